@@ -15,7 +15,7 @@ import {
   treasurer,
 } from '../testing';
 import { ConfirmItem, EnterPayment, PostObligation, RejectItem } from '.';
-import { creditOf } from './state/balances';
+import { totalCredit } from './state/balances';
 
 const member = memberId(1);
 const party = { kind: 'MEMBER' as const, id: member };
@@ -68,7 +68,7 @@ describe('a member’s debt', () => {
     posts(story, 'later', 500_00);
     const correction = { party, itemId: 'note', action: { kind: 'bulkPurchase', id: story.id } };
     story.does(PostObligation, { ...correction, amount: story.money(-800_00), corrects: true }, systemActor);
-    expect([owed(story), creditOf(story.account(member))]).toEqual([-300_00, 300_00]);
+    expect([owed(story), totalCredit(story.account(member))]).toEqual([-300_00, 300_00]);
     story.does(PostObligation, { ...correction, itemId: 'back', undoes: 'note' }, systemActor);
     expect(story.openOn(member)).toEqual({ later: 500_00 });
   });
@@ -111,7 +111,7 @@ describe('a payment', () => {
     const story = charged();
     story.pay(member, 9_500_00);
     story.invoice([{ kind: 'FEE', minor: 900_00 }], 'F-1');
-    expect([creditOf(story.account(member)), owed(story)]).toEqual([200_00, -200_00]);
+    expect([totalCredit(story.account(member)), owed(story)]).toEqual([200_00, -200_00]);
     expect(story.purchase.charges.count(({ settled }) => settled)).toBe(2);
   });
 

@@ -1,22 +1,24 @@
 // The account of one party in one book: what the party owes and is owed, item by item.
 import { days, later, money, type Aggregate, type Deadline } from '@jointly/kernel';
-import { getOrThrow } from '../framework/get-or-throw';
 import { requireExisting } from '../framework/existing';
-import { ConfirmItem, RejectItem } from './commands/deciding';
+import { getOrThrow } from '../framework/get-or-throw';
 import { ReverseItem, WriteOff } from './commands/correcting';
-import { EnterPayment } from './commands/entering';
+import { ConfirmItem, RejectItem } from './commands/deciding';
+import { DisputeItem } from './commands/dispute-item';
+import { EnterPayment } from './commands/enter-payment';
+import { EnterTransfer } from './commands/enter-transfer';
 import { AddPaymentEvidence, ConfirmPaymentEvidence, RejectPaymentEvidence } from './commands/evidence';
-import { DisputeItem, FreeAdvances } from './commands/matchable';
+import { FreeAdvances } from './commands/free-advances';
 import { EnterExpense, EnterIncome } from './commands/own-entries';
-import { PostObligation, PostTransfer } from './commands/posting';
-import { EnterTransfer } from './commands/transfer';
+import { PostObligation } from './commands/post-obligation';
+import { PostTransfer } from './commands/post-transfer';
 import { NotePrepaidBill, NoteWaiver } from './commands/waiver';
 import type { AccountEvent } from './events';
+import { DismissPaymentNotice, ReportPayment, WithdrawPaymentNotice } from './notices/commands';
+import { currentDueDate, noAccount, type AccountState } from './state/account';
 import { openItems } from './state/balances';
 import { evolveAccount } from './state/evolve';
-import { DismissPaymentNotice, ReportPayment, WithdrawPaymentNotice } from './notices/commands';
 import { packOldItems } from './state/packing';
-import { dueOf, noAccount, type AccountState } from './state/account';
 
 export const account: Aggregate<AccountState, AccountEvent> = {
   category: 'account',
@@ -54,11 +56,12 @@ export const account: Aggregate<AccountState, AccountEvent> = {
 function deadlines(state: AccountState): readonly Deadline[] {
   if (state.status === 'ABSENT') return [];
   return openItems(state).flatMap((item) => {
-    // Only debts that count for a member's reliability have `observed`. `lapsed` is the due date that lapsed already.
-    const isPostponed = item.disputed !== undefined && !item.decidedBy?.length;
-    const due = item.observed && !isPostponed && dueOf(state.items, item);
-    const hasLapsed = item.lapsed === due;
-    return due && !hasLapsed ? [{ name: item.itemId, due: later(due, days(item.observed.graceDays)) }] : [];
+    const isInFirstDispute = item.disputed !== undefined && !item.decidedBy?.length;
+    // Only debts that count for a member's reliability have `observed`.
+    if (!item.observed || isInFirstDispute) return [];
+    const dueAt = currentDueDate(state.items, item);
+    const hasLapsed = item.lapsed === dueAt;
+    return dueAt && !hasLapsed ? [{ name: item.itemId, due: later(dueAt, days(item.observed.graceDays)) }] : [];
   });
 }
 

@@ -6,7 +6,7 @@ import { campaignOpened, idIn, memberId, testAssociation, Story, treasurer } fro
 import type { Answer, PlainAccount, World } from '../testing';
 import { checkEvent, EnterPayment, FreeAdvances, PostObligation, emptyCheck, type AccountEvent } from '.';
 import { SlowLedger } from './slow-ledger.fixture';
-import { dueOf } from './state/account';
+import { currentDueDate } from './state/account';
 
 const actions = ['seed', 'press'].map((id) => ({ kind: 'campaign', id }));
 
@@ -124,7 +124,7 @@ export class Histories {
       matched: matches.filter(({ minor }) => minor > 0).toObject(),
       open: items
         .filter(({ open }) => open > 0)
-        .map((item) => [item.open, dueOf(items, item)])
+        .map((item) => [item.open, currentDueDate(items, item)])
         .toObject(),
     };
   }
@@ -146,7 +146,7 @@ export class Histories {
       id: item.itemId,
       left: item.left,
       open: item.open,
-      due: dueOf(items, item),
+      due: currentDueDate(items, item),
     }));
     expect(fast).toEqual(this.slow.items.map(({ id, left, open, due }) => ({ id, left, open, due })));
   }

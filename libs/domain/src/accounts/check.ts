@@ -1,9 +1,12 @@
 // Checks accounts for auditors: computes from the events what the account should hold, and compares.
 import { Map } from 'immutable';
+import { sumBy } from 'es-toolkit';
 import type { RecordedEvent } from '@jointly/kernel';
 import type { AccountEvent } from './events';
+import type { Standing } from './events/schemas';
+import { noAccount, findItem, type AccountState, type Posting } from './state/account';
 import { evolveAccount } from './state/evolve';
-import { noAccount, type AccountState, type Posting } from './state/account';
+import type { Item } from './state/items';
 
 /** An account as its events describe it, with sums that are counted separately to check it. */
 export interface CheckedAccount {
@@ -19,8 +22,8 @@ export interface CheckedAccount {
 export const emptyCheck: CheckedAccount = { state: noAccount, balance: 0, open: 0, matched: Map() };
 
 /** The open amount of an item in the books, which contain only the matched part of a write-off. */
-const openIn = (state: AccountState, id: string): number => {
-  const item = state.status === 'OPEN' ? state.items.get(id) : undefined;
+const openInBooks = (state: AccountState, id: string): number => {
+  const item = findItem(state, id);
   return item && item.kind !== 'WRITE_OFF' ? Math.sign(item.minor) * item.open : 0;
 };
 
@@ -37,27 +40,30 @@ export function checkEvent(
 ): CheckedAccount & { faults: string[] } {
   // `lines` is the double entry, `matches` are changes of matches, and `standing` is the new status of affected items.
   const { lines = [], matches = [], standing = [] } = event.data as Partial<Posting>;
-  const sum = (of: typeof lines): number => of.reduce((total, { minor }) => total + minor, 0);
-  const balance = before.balance + sum(lines.filter(({ account }) => account === `party:${state.whose.party.id}`));
+  const linesOfParty = lines.filter(({ account }) => account === `party:${state.whose.party.id}`);
+  const balance = before.balance + sumBy(linesOfParty, ({ minor }) => minor);
   const matched = before.matched.withMutations((all) => {
     for (const { debit, credit, minor } of matches)
       for (const id of [debit, credit]) all.update(id, 0, (known) => known + minor);
   });
-  const open = standing.reduce(
-    (total, { itemId }) => total + openIn(state, itemId) - openIn(before.state, itemId),
-    before.open,
+  const open =
+    before.open + sumBy(standing, ({ itemId }) => openInBooks(state, itemId) - openInBooks(before.state, itemId));
+  const faults = standing.flatMap(
+    (recorded) => findFault(state.items.get(recorded.itemId), recorded, matched.get(recorded.itemId, 0)) ?? [],
   );
-  const faults = standing.flatMap(({ itemId, open: recorded }) => {
-    const item = state.items.get(itemId);
-    if (!item || item.open < 0 || item.left < 0 || item.left > Math.abs(item.minor))
-      return [`${itemId} is matched or taken back more than once`];
-    // Reversals and transfers are never matched. `left` is the amount of the item without what was reversed.
-    const canBeMatched = item.undoes === undefined && item.kind !== 'TRANSFER';
-    if (canBeMatched && item.left !== item.open + matched.get(itemId, 0))
-      return [`${itemId} has ${item.left}, which is not what is matched of it and what is open`];
-    return item.open === recorded ? [] : [`${itemId} is said to have ${recorded} open, and has ${item.open}`];
-  });
-  if (sum(lines) !== 0) faults.push(`its lines come to ${sum(lines)} instead of 0`);
+  const imbalance = sumBy(lines, ({ minor }) => minor);
+  if (imbalance !== 0) faults.push(`its lines come to ${imbalance} instead of 0`);
   if (balance !== open) faults.push(`the books say ${balance} and the items ${open}`);
   return { state, balance, open, matched, faults };
+}
+
+/** Compares an item with the status that the event recorded, and with the sum of its matches. */
+function findFault(item: Item | undefined, { itemId, open: recorded }: Standing, matched: number): string | undefined {
+  if (!item || item.open < 0 || item.left < 0 || item.left > Math.abs(item.minor))
+    return `${itemId} is matched or taken back more than once`;
+  // Reversals and transfers are never matched. `left` is the amount of the item without what was reversed.
+  const canBeMatched = item.undoes === undefined && item.kind !== 'TRANSFER';
+  if (canBeMatched && item.left !== item.open + matched)
+    return `${itemId} has ${item.left}, which is not what is matched of it and what is open`;
+  return item.open === recorded ? undefined : `${itemId} is said to have ${recorded} open, and has ${item.open}`;
 }

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit';
 import type { Discharge, ObligationFact } from '@jointly/indicators';
 import {
   days,
@@ -10,12 +11,12 @@ import {
   type EnterpriseId,
   type Instant,
 } from '@jointly/kernel';
-import { getOrThrow } from '../framework/get-or-throw';
 import { noFacts, type FactTable } from '../framework/fact-table';
+import { getOrThrow } from '../framework/get-or-throw';
 import type { AccountEvent, RecordedAccountEvent } from './events';
-import { matchesOf } from './state/balances';
-import { differenceIdOf, paymentOfDifference } from './state/differences';
-import { dueOf, type AccountState, type Item, type OpenAccount } from './state/account';
+import { currentDueDate, type AccountState, type Item, type OpenAccount } from './state/account';
+import { getMatches } from './state/balances';
+import { differenceId, paymentOfDifference } from './state/item-ids';
 
 /**
  * The facts of an account, from which the indicators are computed: what a member had to pay, and how it paid. Every
@@ -23,14 +24,14 @@ import { dueOf, type AccountState, type Item, type OpenAccount } from './state/a
  */
 export const accountFacts: FactTable<AccountState, AccountEvent> = {
   ItemEntered: noFacts,
-  ItemPosted: restated,
-  ItemRejected: restated,
-  AdvancesFreed: restated,
-  ItemDisputed: restated,
+  ItemPosted: factsAboutChangedItems,
+  ItemRejected: factsAboutChangedItems,
+  AdvancesFreed: factsAboutChangedItems,
+  ItemDisputed: factsAboutChangedItems,
   ReductionReplaced: noFacts,
   PaymentEvidenceAdded: noFacts,
   PaymentEvidenceConfirmed: (_before, { data: { itemId }, association }, account) =>
-    debtsPaidBy(account, itemId).flatMap((debt) => factsAbout(account, debt, association)),
+    debtsPaidBy(account, itemId).flatMap((debt) => factsAboutItem(account, debt, association)),
   PaymentEvidenceRejected: noFacts,
   WaiverChanged: noFacts,
   PrepaymentBilled: noFacts,
@@ -38,36 +39,36 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
   PaymentNoticeWithdrawn: noFacts,
   PaymentNoticeDismissed: noFacts,
   ObligationLapsed: (_before, event, account) =>
-    factsAbout(account, getOrThrow(account.items, event.data.itemId), event.association),
+    factsAboutItem(account, getOrThrow(account.items, event.data.itemId), event.association),
 };
 
-function restated(
+function factsAboutChangedItems(
   _before: AccountState,
   event: RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
   account: OpenAccount,
 ) {
   return event.data.standing.flatMap(({ itemId }) =>
-    factsAbout(account, getOrThrow(account.items, itemId), event.association),
+    factsAboutItem(account, getOrThrow(account.items, itemId), event.association),
   );
 }
 
 /** What an item of a member's account says about the member. */
-export function factsAbout(account: OpenAccount, item: Item, association: string): ObligationFact[] {
+export function factsAboutItem(account: OpenAccount, item: Item, association: string): ObligationFact[] {
   const { party } = account.whose;
-  const dueAt = dueOf(account.items, item);
+  const dueAt = currentDueDate(account.items, item);
   if (party.kind !== 'MEMBER' || item.minor < 0 || dueAt === undefined) return [];
   const { itemId: obligation, observed, left, minor } = item;
   const action = item.action ?? { kind: 'enterprise', id: party.id };
   const about = { obligation, enterprise: party.id as EnterpriseId, action };
   const value = money(left === 0 ? minor : left, account.currency);
-  const unpaid = unpaidOf(account, item);
+  const unpaid = unpaidAmount(account, item);
   // Only debts that count for a member's reliability have `observed`.
   if (!observed) return [{ fact: 'otherDebt', ...about, dueAt, value, unpaid }];
   const { graceDays } = observed;
   const due = { of: 'PAYMENT', counterparty: association, dueAt, graceDays, value } as const;
   return [
     { fact: 'obligationDue', ...about, ...due, ...(unpaid > 0 && { unpaid }) },
-    ...partsOf(account, item, due).map(([part, observation]): ObligationFact => {
+    ...observedParts(account, item, due).map(({ minor: part, ...observation }): ObligationFact => {
       const share = shareOfValue(money(part, account.currency), value);
       return { fact: 'obligationDischarged', ...about, share, ...observation };
     }),
@@ -75,27 +76,31 @@ export function factsAbout(account: OpenAccount, item: Item, association: string
 }
 
 /** What is open or was written off. */
-const unpaidOf = (account: OpenAccount, { itemId, open }: Item): number =>
-  paidBy(account, itemId).reduce((sum, [{ kind }, minor]) => sum + (kind === 'WRITE_OFF' ? minor : 0), open);
+const unpaidAmount = (account: OpenAccount, { itemId, open }: Item): number =>
+  open + sumBy(settlingCredits(account, itemId), ({ credit, minor }) => (credit.kind === 'WRITE_OFF' ? minor : 0));
 
 interface Due {
   readonly dueAt: Instant;
   readonly graceDays: number;
 }
 type Observation = Pick<Discharge, 'outcome' | 'observedAt' | 'paidAt' | 'unpaid'>;
+type ObservedPart = Observation & { readonly minor: number };
 
 /** The parts of a debt whose outcome is known, each in minor units. It is known when the grace period ends, at the latest. */
-function partsOf(account: OpenAccount, { itemId, minor, left, open, lapsed }: Item, due: Due): [number, Observation][] {
+function observedParts(account: OpenAccount, { itemId, minor, left, open, lapsed }: Item, due: Due): ObservedPart[] {
   const { dueAt, graceDays } = due;
-  if (left === 0) return [[minor, { outcome: neutral, observedAt: dueAt }]];
-  const settled = paidBy(account, itemId).map(([credit, part]): [number, Observation] => [part, observe(credit, due)]);
+  if (left === 0) return [{ minor, outcome: neutral, observedAt: dueAt }];
+  const settled = settlingCredits(account, itemId).map(({ credit, minor }) => ({
+    minor,
+    ...observeCredit(credit, due),
+  }));
   // If the due date was changed after the grace period of the old one had ended, the member has time again.
   if (lapsed !== dueAt || open === 0) return settled;
-  return [...settled, [open, { outcome: '0', observedAt: later(dueAt, days(graceDays)), unpaid: true }]];
+  return [...settled, { minor: open, outcome: '0', observedAt: later(dueAt, days(graceDays)), unpaid: true }];
 }
 
 /** An outcome goes from 0 (not paid) to 1 (paid in time); `neutral` counts neither for nor against the member. */
-function observe({ kind, payer, guaranteed, paidAt, countsFrom }: Item, { dueAt, graceDays }: Due): Observation {
+function observeCredit({ kind, payer, guaranteed, paidAt, countsFrom }: Item, { dueAt, graceDays }: Due): Observation {
   if (kind === 'WRITE_OFF') return { outcome: '0', observedAt: dueAt, unpaid: true };
   if (payer ?? guaranteed) return { outcome: '0', observedAt: paidAt ? observedAt(dueAt, paidAt, graceDays) : dueAt };
   // The debt was settled with money that the association owed the member, which says nothing about the member.
@@ -105,25 +110,24 @@ function observe({ kind, payer, guaranteed, paidAt, countsFrom }: Item, { dueAt,
 }
 
 /** The items that settled an obligation, such as payments, each with the amount that it settled. */
-const paidBy = (account: OpenAccount, obligation: string) =>
-  matchesOf(account, obligation)
+const settlingCredits = (account: OpenAccount, obligation: string) =>
+  getMatches(account, obligation)
     .filter(({ minor }) => minor > 0)
-    .map(({ credit, minor }) => [payingItem(account, credit), minor] as const);
+    .map(({ credit, minor }) => ({ credit: payingItem(account, credit), minor }));
 
 /** A small difference that was let go, or a difference of exchange rates, counts as a part of its payment. */
 const payingItem = ({ items }: OpenAccount, id: string): Item => getOrThrow(items, paymentOfDifference(id) ?? id);
 
 function debtsPaidBy(account: OpenAccount, payment: string): Item[] {
-  const credits = [payment, differenceIdOf(payment)].filter((id) => account.items.has(id));
-  const debts = new Set(credits.flatMap((id) => matchesOf(account, id).map(({ debit }) => debit)));
+  const credits = [payment, differenceId(payment)].filter((id) => account.items.has(id));
+  const debts = new Set(credits.flatMap((id) => getMatches(account, id).map(({ debit }) => debit)));
   return [...debts].map((id) => getOrThrow(account.items, id));
 }
 
 /** The minor units of a debt that the member itself paid by the due date. */
 export function paidOnTime(account: OpenAccount, debt: Item): number {
-  const due = { dueAt: dueOf(account.items, debt)!, graceDays: 0 };
-  return paidBy(account, debt.itemId).reduce(
-    (sum, [credit, minor]) => sum + (observe(credit, due).outcome === '1' ? minor : 0),
-    0,
+  const due = { dueAt: currentDueDate(account.items, debt)!, graceDays: 0 };
+  return sumBy(settlingCredits(account, debt.itemId), ({ credit, minor }) =>
+    observeCredit(credit, due).outcome === '1' ? minor : 0,
   );
 }

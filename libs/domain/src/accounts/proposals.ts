@@ -9,14 +9,14 @@ type Entry = Extract<AccountEvent, { readonly type: 'ItemEntered' }>['data'];
  * The accounts of a transfer, as `enterTransfer` names them. The reversal of a transfer moves the money back. Transfers
  * of joint actions also change accounts that have no such name, so theirs are left out.
  */
-function accountsOf({ amount, against, to, action }: Entry): { readonly from?: string; readonly to?: string } {
+function transferAccounts({ amount, against, to, action }: Entry): { readonly from?: string; readonly to?: string } {
   if (against === undefined || to === undefined || action || categoryOfAccount(to)) return {};
   const [from, target] = amount.minor > 0 ? [against, to] : [to, against];
   return { from: from.toUpperCase(), to: target.toUpperCase() };
 }
 
 /** An income or an expense of the book itself is a transfer between its money and the account of a category. */
-function ownEntryOf({ amount, against = 'bank', to = '' }: Entry) {
+function describeOwnEntry({ amount, against = 'bank', to = '' }: Entry) {
   const category = categoryOfAccount(to);
   const direction = amount.minor > 0 ? 'OUT' : 'IN';
   if (!category) return undefined;
@@ -30,14 +30,14 @@ function ownEntryOf({ amount, against = 'bank', to = '' }: Entry) {
  */
 function termsOfEntry(entry: Entry): NonNullable<Proposal['terms']> {
   const { kind, undoes, amount } = entry;
-  if (undoes !== undefined) return termsOf({ kind: 'REVERSAL', ...accountsOf(entry) });
-  if (kind !== 'PAYMENT') return termsOf(ownEntryOf(entry) ?? { kind, ...accountsOf(entry) });
+  if (undoes !== undefined) return termsOf({ kind: 'REVERSAL', ...transferAccounts(entry) });
+  if (kind !== 'PAYMENT') return termsOf(describeOwnEntry(entry) ?? { kind, ...transferAccounts(entry) });
   // The amount of a payment is positive if the party receives it, and negative if the party pays it.
   return amount.minor > 0 ? termsOf({ direction: 'OUT' }) : [];
 }
 
 /** What the book gains or loses because the rate has changed since the bill. */
-function exchangeResultOf({ amount, settledAmount = amount }: Entry) {
+function exchangeResult({ amount, settledAmount = amount }: Entry) {
   const gain = subtractMoney(settledAmount, amount);
   return gain.minor === 0 ? {} : { [gain.minor > 0 ? 'exchangeGain' : 'exchangeLoss']: absoluteAmount(gain) };
 }
@@ -77,15 +77,15 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
           through: against.toUpperCase(),
         };
         const party = entry.party.kind === 'BOOK' ? undefined : entry.party;
-        const own = ownEntryOf(entry);
+        const own = describeOwnEntry(entry);
         return {
           party,
           ...own,
           kind: undoes ? 'REVERSAL' : (own?.kind ?? kind),
           amount: absoluteAmount(amount),
           ...payment,
-          ...exchangeResultOf(entry),
-          ...accountsOf(entry),
+          ...exchangeResult(entry),
+          ...transferAccounts(entry),
         };
       },
     },

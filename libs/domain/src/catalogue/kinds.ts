@@ -11,7 +11,7 @@ import { disputeKind } from '../dispute/kind';
 import { batchKind } from '../accounts/dues-and-opening-lists/kind';
 import { accountKind } from '../accounts/kind';
 import { financialYearKind } from '../accounts/years/kind';
-import { lenderRecordKind } from '../accounts/lender-record';
+import { lenderRecordKind } from '../accounts/lender-record/kind';
 import { joinKind } from '../parties/duplicates/kind';
 import { programmeKind } from '../programme/kind';
 import { programKeyKind } from '../parties/program-key/kind';

@@ -12,7 +12,7 @@ import {
   type StreamState,
 } from '@jointly/kernel';
 import { isJointAction } from '../accounts/chart';
-import { isTakenBack } from '../accounts/commands/reductions';
+import { isBillTakenBack } from '../accounts/rules/dispute-reductions';
 import { batchStream } from '../accounts/dues-and-opening-lists/state';
 import { officeIn, requiresRole, type AccountLookups, type MemberLookups } from '../authority';
 import { isDelegate, type Delegates } from '../authority/delegates';
@@ -116,7 +116,9 @@ const isOwed: DisputeRule<unknown, MatterLookups & AccountLookups> = (
   _command,
   { account: { state } },
 ) =>
-  proposed?.amount && state.status === 'OPEN' && isTakenBack(state.items, lineId) ? refusal('BILL_VOIDED') : undefined;
+  proposed?.amount && state.status === 'OPEN' && isBillTakenBack(state.items, lineId)
+    ? refusal('BILL_VOIDED')
+    : undefined;
 
 export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
   fields: { ...matterFields, outcomeId: described(idSchema, 'The proposal.') },

@@ -1,7 +1,7 @@
 import { days, later, money, systemActor } from '@jointly/kernel';
 import { checkEvent, PostObligation, emptyCheck } from '../accounts';
 import type { Action } from '../accounts/events';
-import { dueOf, type OpenAccount } from '../accounts/state/account';
+import { currentDueDate, type OpenAccount } from '../accounts/state/account';
 import { accountStream, enterpriseStream } from '../framework/streams';
 import {
   AssetStory,
@@ -94,7 +94,7 @@ describe('A dispute about a bill', () => {
     story.wait(24 * 90);
     disputes.decides(opened, { amount: etb(200) });
     const { items } = story.world.state<OpenAccount>(accountStream(testAssociation, first));
-    expect(dueOf(items, items.get(line.lineId)!)).toBe(later(story.world.now, days(30)));
+    expect(currentDueDate(items, items.get(line.lineId)!)).toBe(later(story.world.now, days(30)));
     disputes.decides(opened);
     expect([story.owes(first), story.balance(/^use/)]).toEqual([800_00, before]);
   });

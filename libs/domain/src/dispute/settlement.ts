@@ -1,7 +1,9 @@
-import { money } from '@jointly/kernel';
+import { money, type Instant } from '@jointly/kernel';
 import type { AccountEvent } from '../accounts/events';
-import { defineProcessManager, type Reaction } from '../framework/process-manager';
 import { memberParty, postCancellation, postTransfer } from '../accounts/settlement/postings';
+import type { Posting } from '../accounts/state/account';
+import { cancellationId, isChangeByDispute } from '../accounts/state/item-ids';
+import { defineProcessManager, type Reaction } from '../framework/process-manager';
 import type { DisputeEvent, RecordedDisputeEvent } from './events';
 
 /**
@@ -9,35 +11,43 @@ import type { DisputeEvent, RecordedDisputeEvent } from './events';
  * decision is posted. If the item is on no account, the accounts ignore this.
  */
 export const disputeSettlementProcess = defineProcessManager<DisputeEvent | AccountEvent>('dispute-settlement', {
-  DisputeOpened: ({ data }) => [holdOrRelease(data, { disputeId: data.disputeId })],
-  DisputeWithdrawn: ({ data }) => [holdOrRelease(data)],
-  DisputeLapsed: ({ data }) => [holdOrRelease(data)],
-  DisputeDecided: ({ data }) => {
-    const { enterpriseId, action, lineId, outcomeId: itemId, amount: leaves, replaces, dueAt } = data;
-    const party = memberParty(enterpriseId);
-    // A new decision first undoes the one that it replaces. `leaves` is the item's new amount, if it changes.
-    return [
-      ...(replaces === undefined
-        ? []
-        : postCancellation(party, { itemId: `${replaces}_back`, action, undoes: replaces })),
-      ...(leaves ? postCancellation(party, { itemId, action, undoes: lineId, leaves }) : []),
-      holdOrRelease(data, leaves && { dueAt }),
-    ];
-  },
-  ItemPosted: ({ data: { itemId, undoes = '', action, against, amount } }) => {
-    // The costs that members share are fixed, so the association bears what one of them no longer owes.
-    const isOutcome = itemId.startsWith('outcome_') || undoes.startsWith('outcome_');
-    // All other kinds of item say what they are posted `against`.
-    const isSharedCost = against === undefined;
-    if (!isOutcome || !action || !isSharedCost) return [];
-    const lost = money(-amount.minor, amount.currency);
-    return postTransfer({ itemId: `${itemId}_loss`, action, amount: lost, against: 'action', to: 'loss' });
-  },
+  DisputeOpened: ({ data }) => [markItem(data, { disputeId: data.disputeId })],
+  DisputeWithdrawn: ({ data }) => [markItem(data)],
+  DisputeLapsed: ({ data }) => [markItem(data)],
+  DisputeDecided: ({ data }) => [
+    ...cancelEarlierDecision(data),
+    ...reduceItem(data),
+    markItem(data, data.amount && { dueAt: data.dueAt }),
+  ],
+  ItemPosted: ({ data }) => bookLossOfSharedCost(data),
 });
 
-/** Puts the item on hold if a dispute is named, and otherwise releases it. */
-const holdOrRelease = ({ enterpriseId, lineId: itemId, action }: Data, change: object = {}): Reaction => ({
-  type: 'DisputeItem',
-  data: { party: memberParty(enterpriseId), action, itemId, ...change },
-});
-type Data = RecordedDisputeEvent<'DisputeLapsed'>['data'];
+type DisputedItem = RecordedDisputeEvent<'DisputeLapsed'>['data'];
+type Outcome = RecordedDisputeEvent<'DisputeDecided'>['data'];
+
+/** With `disputeId`, this puts the item on hold. Without it, it releases the item, which may get a new due date. */
+const markItem = (
+  { enterpriseId, lineId: itemId, action }: DisputedItem,
+  change?: { readonly disputeId: string } | { readonly dueAt: Instant },
+): Reaction => ({ type: 'DisputeItem', data: { party: memberParty(enterpriseId), action, itemId, ...change } });
+
+const cancelEarlierDecision = ({ enterpriseId, action, replaces: earlierId }: Outcome): Reaction[] =>
+  earlierId === undefined
+    ? []
+    : postCancellation(memberParty(enterpriseId), { itemId: cancellationId(earlierId), action, undoes: earlierId });
+
+/** Cancels the part of the item that is above the decided amount. The reduction gets the id of the outcome. */
+const reduceItem = ({ enterpriseId, action, lineId, outcomeId, amount: stillOwed }: Outcome): Reaction[] =>
+  stillOwed
+    ? postCancellation(memberParty(enterpriseId), { itemId: outcomeId, action, undoes: lineId, leaves: stillOwed })
+    : [];
+
+/** The costs that members share are fixed, so the association bears what one of them no longer owes. */
+function bookLossOfSharedCost(posting: Posting): Reaction[] {
+  const { itemId, action, against, amount } = posting;
+  // All other kinds of item say what they are posted `against`.
+  const isSharedCost = against === undefined;
+  if (!isChangeByDispute(posting) || !action || !isSharedCost) return [];
+  const loss = money(-amount.minor, amount.currency);
+  return postTransfer({ itemId: `${itemId}_loss`, action, amount: loss, against: 'action', to: 'loss' });
+}

@@ -2,12 +2,15 @@ import type { Aggregate, Deadline, Instant } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { requireExisting } from '../framework/existing';
 import { confirmationCommands } from '../joint-action/confirmation-commands';
-import { CancelFunding, RecordContributionStanding, ReturnUnspent } from './cancelling';
+import { CancelFunding, ReturnUnspent } from './cancelling';
+import { closingEvents } from './closing-events';
 import type { FundingEvent } from './events';
 import { fundingApproval } from './funding-command';
-import { BridgeGrant, EndPledgeOfLeaver, Pledge, RecordGrant, WithdrawGrant, WithdrawPledge } from './giving';
+import { BridgeGrant, RecordGrant, WithdrawGrant } from './grants';
 import { CloseFunding, OpenFunding } from './opening';
-import { currentFunding, closingEvents } from './rules';
+import { RecordContributionStanding } from './payments';
+import { Pledge, WithdrawPledge, EndPledgeOfLeaver } from './pledges';
+import { currentFunding } from './rules';
 import { evolveFund, noFund, type FundingHistory, type FundingState } from './state';
 
 /** The funding of a joint action of any kind: target, grants, pledges, calls, and money that is returned. */

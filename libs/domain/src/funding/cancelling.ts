@@ -1,5 +1,4 @@
 // Money of a funding goes back because its plan was given up, or because the joint action is over.
-import { Type } from '@sinclair/typebox';
 import {
   accept,
   days,
@@ -14,21 +13,21 @@ import {
   type StreamState,
   type Money,
 } from '@jointly/kernel';
-import { noSuch } from '../framework/refusals';
-import { isStillTrue, withCausingAccount, type CausingAccountLookups } from '../accounts/commands/causing-account';
 import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../authority';
 import { rejectLapsedPapers, type PaperEvent } from '../authority/unconfirmed-commands';
-import { withAssociation } from '../framework/lookups';
 import { getOrThrow } from '../framework/get-or-throw';
-import { amountSchema, enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
-import { surplusOf } from '../sharing-out/rules';
-import type { SharingOutState } from '../sharing-out/state';
+import { withAssociation } from '../framework/lookups';
+import { noSuch } from '../framework/refusals';
+import { amountSchema, idSchema, reasonSchema } from '../framework/schemas';
 import { sharedAssetStream, sharingOutStream } from '../framework/streams';
 import { systemOnly } from '../framework/system-only';
+import { unsharedSurplus } from '../sharing-out/rules';
+import type { SharingOutState } from '../sharing-out/state';
+import { returnEvents } from './closing-events';
 import type { FundingEvent, RecordedFundingEvent } from './events';
 import { fundingCommand, type FundRule } from './funding-command';
 import { refusal } from './refusals';
-import { borneBy, lossesAlreadyCovered, currentFunding, returnEvents, fundingIds } from './rules';
+import { shareLoss, lossesAlreadyCovered, currentFunding, fundingIds } from './rules';
 import type { FundingHistory, Funding } from './state';
 
 interface NamesFunding {
@@ -71,12 +70,12 @@ const isNotInAsset: FundRule<NamesFunding, PoolLookups> = (fund, { data }, { ass
  * The money that was spent or written off and that nobody has borne yet, according to the accounts. Two people were
  * needed for each of these entries.
  */
-function lostFor(fund: FundingHistory, { fundingId, isRaised }: Funding, { pool }: PoolLookups): Money {
+function unsharedLoss(fund: FundingHistory, { fundingId, isRaised }: Funding, { pool }: PoolLookups): Money {
   if (!isRaised || pool.state.status === 'ABSENT') return money(0, fund.currency);
   // What the givers of other cancelled fundings bear.
   const borneAlready = lossesAlreadyCovered(fund, fundingId);
   // A loss is a surplus below zero. With `spent`, a cost counts only once it is paid or written off.
-  const loss = -surplusOf(pool.state, borneAlready, 'spent');
+  const loss = -unsharedSurplus(pool.state, borneAlready, 'spent');
   return money(Math.max(0, loss), fund.currency);
 }
 
@@ -88,13 +87,12 @@ function endingEvents(
   fund: FundingHistory,
   funding: Funding,
   ending: Ending,
-  borne: Borne,
+  borne: ReadonlyMap<string, Money>,
 ) {
-  const posting = { borne, returnId: newId('return', id), dueAt: later(now, days(funding.paymentDueDays)) };
+  const terms = { borne, returnId: newId('return', id), dueAt: later(now, days(funding.paymentDueDays)) };
   const event: FundingEvent = { type: 'FundingCancelled', data: { ...ending, ...fundingIds(fund, funding) } };
-  return [event, ...returnEvents(fund, funding, posting)];
+  return [event, ...returnEvents(fund, funding, terms)];
 }
-type Borne = ReturnType<typeof borneBy>;
 
 const anyFunding = optional(idSchema, 'The attempt to fund it. Absent for the latest.');
 const reason = described(reasonSchema, 'What happened.');
@@ -119,9 +117,9 @@ export const CancelFunding = fundingCommand<PoolLookups, { fundingId: typeof any
   decide: (command, fund, known) => {
     const { reason, ...data } = command.data;
     const funding = namedFunding(fund, data)!;
-    const lost = lostFor(fund, funding, known);
+    const lost = unsharedLoss(fund, funding, known);
     return accept<FundingEvent | PaperEvent>(
-      ...endingEvents(command, fund, funding, { lost, reason }, borneBy([funding], lost)),
+      ...endingEvents(command, fund, funding, { lost, reason }, shareLoss([funding], lost)),
       ...(funding.outcome ? [] : rejectLapsedPapers(fund)),
     );
   },
@@ -137,48 +135,11 @@ export const ReturnUnspent = fundingCommand({
   allowedWhenClosed: true,
   decide: (command, fund) => {
     const funding = getOrThrow(fund.fundings, command.data.fundingId);
-    // The givers of all fundings bear what was spent. The event has the part of this funding's givers. `true` means
-    // that the money was spent for its purpose, so that grants that are repaid first bear a part too.
-    const borne = borneBy([...fund.fundings.values()], command.data.spent, true);
+    // The givers of all fundings bear what was spent. The event has the part of this funding's givers.
+    const borne = shareLoss([...fund.fundings.values()], command.data.spent, { isSpent: true });
     const pledges = [...funding.contributions.values()].map(({ pledgeId }) => pledgeId);
     const parts = [...funding.grants.keys(), ...pledges].flatMap((id) => borne.get(id) ?? []);
     const lost = sumMoney(parts, fund.currency);
     return accept(...endingEvents(command, fund, funding, { lost, isSpent: true }, borne));
-  },
-});
-
-/** Ignores items of the account that are neither contributions nor grants. Repeating it changes nothing. */
-export const RecordContributionStanding = fundingCommand({
-  type: 'RecordContributionStanding',
-  description: 'The system records that a contribution or a grant is paid in full, or is open again.',
-  fields: { fundingId: idSchema, enterpriseId: enterpriseIdSchema, chargeId: idSchema, settled: Type.Boolean() },
-  lookups: withCausingAccount,
-  allowed: [systemOnly],
-  allowedWhenClosed: true,
-  decide: ({ id, data }, fund, known: CausingAccountLookups) => {
-    const { fundingId, enterpriseId, chargeId, settled } = data;
-    // The account that caused this command may have changed since. Another command then reports its new status.
-    const isOutdated = !isStillTrue(known, chargeId, data);
-    if (isOutdated) return accept();
-    const funding = fund.fundings.get(fundingId);
-    // A grant and its item on the account have the same id.
-    const grant = funding?.grants.get(chargeId);
-    if (funding && grant?.party && grant.settled !== settled) {
-      // The party that advances the grant until its grantor pays, if there is one.
-      const { bridge: advancer } = grant;
-      const bridge = advancer && {
-        bridge: { party: advancer.party, undoes: advancer.itemId, itemId: newId('return', id) },
-      };
-      const settlement = { ...fundingIds(fund, funding), grantId: chargeId, settled, ...bridge };
-      return accept({ type: 'GrantSettlementRecorded', data: settlement });
-    }
-    const contribution = funding?.contributions.get(enterpriseId);
-    const isNew = contribution?.chargeId === chargeId && contribution.settled !== settled;
-    if (funding?.outcome !== 'REACHED' || !contribution || !isNew) return accept();
-    const { pledgeId } = contribution;
-    return accept({
-      type: 'ContributionSettlementRecorded',
-      data: { ...fundingIds(fund, funding), pledgeId, enterpriseId, settled },
-    });
   },
 });

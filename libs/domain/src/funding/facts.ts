@@ -12,13 +12,13 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
   FundingOpened: noFacts,
   ContributionPledged: (before, { data, eventId }) => {
     const { enterpriseId, amount } = data;
-    const earlier = fundingIn(before, data).contributions.get(enterpriseId)?.boundBy;
+    const earlier = getFunding(before, data).contributions.get(enterpriseId)?.boundBy;
     const responded = { fact: 'responded', enterprise: enterpriseId, response: 'JOINED' } as const;
     const first = earlier === undefined ? [{ ...responded, action: partOfAction(data) }] : [];
-    return [...first, ...committed(data, enterpriseId, amount, eventId, earlier)];
+    return [...first, ...commitmentFacts(data, enterpriseId, amount, eventId, earlier)];
   },
-  PledgeWithdrawn: unpledged,
-  PledgeLapsed: unpledged,
+  PledgeWithdrawn: endedPledgeFacts,
+  PledgeLapsed: endedPledgeFacts,
   GrantRecorded: noFacts,
   GrantBridged: noFacts,
   GrantSettlementRecorded: noFacts,
@@ -26,53 +26,65 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
   GrantReturned: noFacts,
   /** Each member is committed to the amount that it is asked to pay. If the target was missed, this is nothing. */
   FundingClosed: (before, { data, eventId }) => {
-    const funding = fundingIn(before, data);
+    const funding = getFunding(before, data);
     const parties = [...funding.contributions.keys()];
     // Owning a consortium together is not counted as acting together.
     const isActingTogether = data.reached && parties.length > 1 && data.action.kind !== 'consortium';
     const tie = { fact: 'tie', parties, action: partOfAction(data) } as const;
-    return [...recommitted(data, funding, amountsToCall(funding), eventId), ...(isActingTogether ? [tie] : [])];
+    return [...newCommitmentFacts(data, funding, amountsToCall(funding), eventId), ...(isActingTogether ? [tie] : [])];
   },
   ContributionCalled: noFacts,
   ContributionSettlementRecorded: noFacts,
   /** Changes to amounts that were already called follow from the events that return money. */
   FundingCancelled: (before, { data, eventId }) => {
-    const funding = fundingIn(before, data);
-    return funding.outcome ? [] : recommitted(data, funding, new Map(), eventId);
+    const funding = getFunding(before, data);
+    return funding.outcome ? [] : newCommitmentFacts(data, funding, new Map(), eventId);
   },
   ContributionReturned: (before, { data, eventId }) => {
-    const { boundBy } = getOrThrow(fundingIn(before, data).contributions, data.enterpriseId);
-    return committed(data, data.enterpriseId, data.borne, eventId, boundBy);
+    const { boundBy } = getOrThrow(getFunding(before, data).contributions, data.enterpriseId);
+    return commitmentFacts(data, data.enterpriseId, data.borne, eventId, boundBy);
   },
 };
 
 type OfFunding = Pick<FundingEvent['data'], 'action' | 'fundingId'>;
 
-const fundingIn = (state: FundingState, { fundingId }: OfFunding): Funding =>
+const getFunding = (state: FundingState, { fundingId }: OfFunding): Funding =>
   getOrThrow(requireExisting(state).fundings, fundingId);
 
 const partOfAction = ({ action, fundingId: part }: OfFunding): ActionRef => ({ ...action, part });
 
 /** A commitment by the event `by`. It replaces the one by the event `earlier`. Nothing secures the amount. */
-function committed(of: OfFunding, enterprise: EnterpriseId, value: Money, by: EventId, earlier?: EventId): NewFact[] {
-  const idOf = (event: EventId): string => `${event}/committed/${enterprise}`;
-  const factIds = { id: idOf(by), ...(earlier !== undefined && { supersedes: idOf(earlier) }) };
-  const [action, secured] = [partOfAction(of), money(0, value.currency)];
+function commitmentFacts(
+  ids: OfFunding,
+  enterprise: EnterpriseId,
+  value: Money,
+  by: EventId,
+  earlier?: EventId,
+): NewFact[] {
+  const factId = (event: EventId): string => `${event}/committed/${enterprise}`;
+  const factIds = { id: factId(by), ...(earlier !== undefined && { supersedes: factId(earlier) }) };
+  const [action, secured] = [partOfAction(ids), money(0, value.currency)];
   return [
     { fact: 'committed', enterprise, value, binding: value.minor > 0, action, ...factIds },
     { fact: 'exposure', enterprise, value, secured, action },
   ];
 }
 
-const recommitted = (of: OfFunding, funding: Funding, to: ReadonlyMap<EnterpriseId, Money>, by: EventId): NewFact[] =>
+/** Commits each member to its amount, or to nothing if it has none. */
+const newCommitmentFacts = (
+  ids: OfFunding,
+  funding: Funding,
+  amounts: ReadonlyMap<EnterpriseId, Money>,
+  by: EventId,
+): NewFact[] =>
   [...funding.contributions].flatMap(([enterprise, { boundBy }]) =>
-    committed(of, enterprise, to.get(enterprise) ?? money(0, funding.target.currency), by, boundBy),
+    commitmentFacts(ids, enterprise, amounts.get(enterprise) ?? money(0, funding.target.currency), by, boundBy),
   );
 
-function unpledged(
+function endedPledgeFacts(
   before: FundingState,
   { data, eventId }: RecordedFundingEvent<'PledgeWithdrawn' | 'PledgeLapsed'>,
 ): NewFact[] {
-  const { pledged, boundBy } = getOrThrow(fundingIn(before, data).contributions, data.enterpriseId);
-  return committed(data, data.enterpriseId, money(0, pledged.currency), eventId, boundBy);
+  const { pledged, boundBy } = getOrThrow(getFunding(before, data).contributions, data.enterpriseId);
+  return commitmentFacts(data, data.enterpriseId, money(0, pledged.currency), eventId, boundBy);
 }

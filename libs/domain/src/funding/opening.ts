@@ -3,13 +3,14 @@ import { accept, defineCommand, newIdOf, described, systemActor, type Policy } f
 import { isNotClusterAgent, noWithdrawalWaits, requiresRole, type AssociationLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { bookOfCommand, withAssociation } from '../framework/lookups';
-import { actionIn, actionOf, canBeFunded, withActions, type ActionsLookups } from '../parts/kinds';
 import { idSchema, objectSchema } from '../framework/schemas';
 import { fundingStream, associationBook } from '../framework/streams';
+import { actionIn, actionOf, canBeFunded, withActions, type ActionsLookups } from '../parts/kinds';
+import { closingEvents } from './closing-events';
 import { FundingOpened, type FundingEvent } from './events';
 import { isAnAmount, fundingCommand, whatIsFunded, type FundRule } from './funding-command';
 import { refusal } from './refusals';
-import { currentFunding, closingEvents, isReached } from './rules';
+import { currentFunding, isReached } from './rules';
 import type { FundingState } from './state';
 
 export const newFundingId = newIdOf('funding');

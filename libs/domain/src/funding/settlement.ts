@@ -1,6 +1,7 @@
 import type { AccountEvent, Party } from '../accounts/events';
-import { defineProcessManager } from '../framework/process-manager';
 import { creditor, memberParty, itemsWithNewStatus, postDebt, postCancellation } from '../accounts/settlement/postings';
+import { cancellationId } from '../accounts/state/item-ids';
+import { defineProcessManager } from '../framework/process-manager';
 import type { FundingEvent } from './events';
 
 /**
@@ -13,33 +14,45 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
   {
     GrantRecorded: ({ data }) => {
       const { party, grantId: itemId, amount, dueAt } = data;
-      return postDebt(grantor(data, party), { itemId, action: partOf(data), amount, dueAt, against: 'grant' });
+      return postDebt(grantor(data, party), {
+        itemId,
+        action: actionWithFunding(data),
+        amount,
+        dueAt,
+        against: 'grant',
+      });
     },
     GrantReturned: ({ data }) => {
       const { party, grantId: undoes, itemId, difference: amount, dueAt } = data;
-      const correction = { action: partOf(data), against: 'grant', corrects: true as const };
+      const correction = { action: actionWithFunding(data), against: 'grant', corrects: true as const };
       return postDebt(grantor(data, party), { itemId, ...correction, amount, dueAt, undoes });
     },
     GrantBridged: ({ data }) => {
       const { bridge, replaces, amount, dueAt } = data;
-      const action = partOf(data);
+      const action = actionWithFunding(data);
       return [
-        ...(replaces ? cancelAdvance(data, replaces) : []),
+        ...(replaces ? cancelBridge(data, replaces) : []),
         ...(bridge ? postDebt(bridge.party, { itemId: bridge.itemId, action, amount, dueAt }) : []),
       ];
     },
-    GrantWithdrawn: ({ data }) => (data.bridge ? cancelAdvance(data, data.bridge) : []),
+    GrantWithdrawn: ({ data }) => (data.bridge ? cancelBridge(data, data.bridge) : []),
     GrantSettlementRecorded: ({ data }) => {
       const { bridge } = data;
-      return bridge ? postCancellation(bridge.party, { ...bridge, action: partOf(data) }) : [];
+      return bridge ? postCancellation(bridge.party, { ...bridge, action: actionWithFunding(data) }) : [];
     },
     ContributionCalled: ({ data }) => {
       const { enterpriseId, chargeId: itemId, amount, dueAt } = data;
-      return postDebt(memberParty(enterpriseId), { itemId, action: partOf(data), amount, dueAt, against: 'capital' });
+      return postDebt(memberParty(enterpriseId), {
+        itemId,
+        action: actionWithFunding(data),
+        amount,
+        dueAt,
+        against: 'capital',
+      });
     },
     ContributionReturned: ({ data }) => {
       const { enterpriseId, itemId, difference: amount, dueAt } = data;
-      const correction = { action: partOf(data), against: 'capital', corrects: true as const };
+      const correction = { action: actionWithFunding(data), against: 'capital', corrects: true as const };
       return postDebt(memberParty(enterpriseId), { itemId, ...correction, amount, dueAt });
     },
   },
@@ -56,10 +69,10 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
 /** The party that owes the grant: the grantor, or the book itself if the grantor has no account. */
 const grantor = ({ action }: FundingEvent['data'], party = creditor(action)): Party => party;
 
-const cancelAdvance = (
+const cancelBridge = (
   data: FundingEvent['data'],
   { party, itemId }: { readonly party: Party; readonly itemId: string },
-) => postCancellation(party, { itemId: `${itemId}_back`, action: partOf(data), undoes: itemId });
+) => postCancellation(party, { itemId: cancellationId(itemId), action: actionWithFunding(data), undoes: itemId });
 
 /** Accounts record a contribution under the joint action, with the funding as a part of it. */
-const partOf = ({ action, fundingId: part }: FundingEvent['data']) => ({ ...action, part });
+const actionWithFunding = ({ action, fundingId: part }: FundingEvent['data']) => ({ ...action, part });

@@ -72,7 +72,7 @@ export type FundingState = { readonly status: 'ABSENT' } | FundingHistory;
 
 export const noFund: FundingState = { status: 'ABSENT' };
 
-const folded = evolveByType<FundingState, FundingEvent>({
+const evolveByEvents = evolveByType<FundingState, FundingEvent>({
   FundingOpened: {
     creates: ({ data: { action, ...terms }, occurredAt: openedAt }, state) => {
       const funding = {
@@ -124,7 +124,7 @@ const folded = evolveByType<FundingState, FundingEvent>({
 });
 
 /** Also keeps, as `words`, the pledges from signed papers that another person still has to confirm. */
-export const evolveFund = withUnconfirmedCommands(folded);
+export const evolveFund = withUnconfirmedCommands(evolveByEvents);
 
 const withFunding = (
   fund: FundingHistory,

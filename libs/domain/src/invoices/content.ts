@@ -1,6 +1,7 @@
 // What a member's invoice states. A kind of joint action bills a member with an event that has `enterpriseId` and this
 // content as `memberInvoice`. The number, the day of issue and both parties' details are added for it.
 import { Type, type Static } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import {
   Decimal,
   described,
@@ -75,7 +76,7 @@ export function billIn({ data }: DomainEvent<string, object>) {
 }
 
 /** The tax on these lines. It is rounded once for each rate, halves away from zero. The lowest rate comes first. */
-export function taxesOf(lines: readonly BilledLine[]): BilledTax[] {
+export function computeTaxes(lines: readonly BilledLine[]): BilledTax[] {
   const nets = new Map<string, number>();
   for (const { taxRate, minor } of lines) {
     if (taxRate === undefined) continue;
@@ -91,4 +92,4 @@ export function taxesOf(lines: readonly BilledLine[]): BilledTax[] {
 }
 
 export const totalOf = (lines: readonly BilledLine[], taxes: readonly BilledTax[], currency: Currency): Money =>
-  money(lines.reduce((sum, { minor }) => sum + minor, 0) + taxes.reduce((sum, { tax }) => sum + tax, 0), currency);
+  money(sumBy(lines, ({ minor }) => minor) + sumBy(taxes, ({ tax }) => tax), currency);

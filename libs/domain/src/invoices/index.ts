@@ -5,7 +5,7 @@ export {
   billIn,
   billingCategories,
   memberInvoiceId,
-  taxesOf,
+  computeTaxes,
   totalOf as invoiceTotalOf,
 } from './content';
 export type { BilledLine, BilledTax, MemberInvoice } from './content';

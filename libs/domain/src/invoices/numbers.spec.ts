@@ -1,6 +1,6 @@
 import { logStream, systemActor } from '@jointly/kernel';
 import { coordinator, Story, testAssociation } from '../testing';
-import { taxesOf, totalOf } from './content';
+import { computeTaxes, totalOf } from './content';
 import { NumberInvoices, printedNumber } from './numbers';
 
 describe('The numbers of members’ invoices', () => {
@@ -40,9 +40,9 @@ describe('The numbers of members’ invoices', () => {
 it('Tax is rounded once for each rate, halves away from zero', () => {
   const line = (minor: number, taxRate?: string) => ({ kind: 'GOODS' as const, minor, ...(taxRate && { taxRate }) });
   const lines = [line(4, '0.1'), line(4, '0.10'), line(-25, '0.06'), line(100)];
-  expect(taxesOf(lines)).toEqual([
+  expect(computeTaxes(lines)).toEqual([
     { rate: '0.06', net: -25, tax: -2 },
     { rate: '0.1', net: 8, tax: 1 },
   ]);
-  expect(totalOf(lines, taxesOf(lines), 'EUR').minor).toBe(82);
+  expect(totalOf(lines, computeTaxes(lines), 'EUR').minor).toBe(82);
 });

@@ -60,7 +60,7 @@ export const printedNumber = (series: string | undefined, number: number): strin
   `${series === undefined ? '' : `${series}-`}${String(number).padStart(6, '0')}`;
 
 /** Invoices that were lost with the end of the log may be on paper. No two restores have the same epoch. */
-export const seriesAfter = ({ epoch }: Restores): string | undefined =>
+export const currentSeries = ({ epoch }: Restores): string | undefined =>
   epoch === 0 ? undefined : epoch.toString(36).toUpperCase();
 
 export const NumberInvoices = defineCommand<
@@ -77,7 +77,7 @@ export const NumberInvoices = defineCommand<
   policies: [systemOnly],
   decide: ({ data }, numbers, { log }) => {
     if (numbers.billings.has(data.billingId)) return accept();
-    const series = seriesAfter(log.state);
+    const series = currentSeries(log.state);
     const first = series === numbers.series ? numbers.next : 1;
     return accept({ type: 'InvoicesNumbered', data: { ...data, ...(series !== undefined && { series }), first } });
   },

@@ -1,12 +1,7 @@
 import type { Aggregate } from '@jointly/kernel';
-import {
-  AgreeOnSharing,
-  ApproveDistribution,
-  CountTakings,
-  ProposeDistribution,
-  RejectDistribution,
-  ReleaseAdvances,
-} from './commands';
+import { AgreeOnSharing } from './agreeing';
+import { CountTakings, ReleaseAdvances } from './counting';
+import { ApproveDistribution, ProposeDistribution, RejectDistribution } from './distributing';
 import type { SharingOutEvent } from './events';
 import { evolvePool, noPool, type SharingOutState } from './state';
 

@@ -1,7 +1,9 @@
 export { sharingOut } from './aggregate';
-export * from './commands';
+export { AgreeOnSharing } from './agreeing';
+export * from './counting';
+export * from './distributing';
 export * from './events';
 export * from './facts';
-export { surplusOf } from './rules';
+export { unsharedSurplus } from './rules';
 export { sharingOutProcess } from './settlement';
 export type { SharingOutState } from './state';

@@ -1,5 +1,6 @@
 // All income and costs of a joint action, and the distributions of its surplus.
 import { Map } from 'immutable';
+import { omit } from 'es-toolkit';
 import type { Currency, EnterpriseId, Instant } from '@jointly/kernel';
 import type { Party, TakingKind } from '../accounts/events';
 import { evolveByType } from '../framework/fold-table';
@@ -13,6 +14,8 @@ export interface Taking {
   readonly party: Party;
   readonly minor: number;
 }
+
+export const takingKey = (kind: TakingKind, party: Party): string => `${kind} ${party.id}`;
 
 /** The time of the last distribution, and the amounts at that time. Only later changes belong to the next one. */
 export interface Closing {
@@ -29,7 +32,7 @@ export interface Pool {
   readonly terms: SharingTerms;
   /** New terms that were agreed after money came in. They apply after the next distribution. */
   readonly next?: SharingTerms;
-  /** What each party has paid, by `<kind> <party's id>`. */
+  /** What each party has paid, by `takingKey`. */
   readonly takings: Map<string, Taking>;
   /** The history of each member's paid capital, the latest last. */
   readonly capital: Map<EnterpriseId, readonly { readonly at: Instant; readonly minor: number }[]>;
@@ -52,7 +55,7 @@ export const noPool: SharingOutState = { status: 'ABSENT' };
 /** If nothing else was agreed, all of the surplus is shared in proportion to what each member has paid for use. */
 const defaultTerms: SharingTerms = { reserves: [], rest: 'USE' };
 
-const opened = (state: SharingOutState, action: Pool['action']): Pool =>
+const openPool = (state: SharingOutState, action: Pool['action']): Pool =>
   state.status === 'OPEN'
     ? state
     : {
@@ -75,26 +78,26 @@ const hasEarned = ({ takings, closed }: Pool): boolean =>
 export const evolvePool = evolveByType<SharingOutState, SharingOutEvent>({
   SharingAgreed: {
     creates: ({ data: { action, ...terms } }, state) => {
-      const pool = opened(state, action);
+      const pool = openPool(state, action);
       return hasEarned(pool) ? { ...pool, next: terms } : { ...pool, terms };
     },
   },
-  TakingsCounted: { creates: (event, state) => counted(opened(state, event.data.action), event) },
-  AdvancesReleased: { creates: ({ data: { action } }, state) => ({ ...opened(state, action), isOver: true }) },
+  TakingsCounted: { creates: (event, state) => withTaking(openPool(state, event.data.action), event) },
+  AdvancesReleased: { creates: ({ data: { action } }, state) => ({ ...openPool(state, action), isOver: true }) },
   DistributionProposed: (pool, { data: distribution }) => {
     const closing = { countedAt: distribution.countedAt, counted: pool.takings.map(({ minor }) => minor) };
     return { ...pool, proposed: { distribution, closing } };
   },
-  DistributionApproved: sharedOut,
-  DistributionRejected: ({ proposed: _, ...pool }) => pool,
+  DistributionApproved: withApprovedDistribution,
+  DistributionRejected: (pool) => omit(pool, ['proposed']),
   // The distribution was counted when it was approved.
   SurplusShared: (pool) => pool,
 });
 
-function counted(pool: Pool, { data, occurredAt: at }: RecordedSharingOutEvent<'TakingsCounted'>): Pool {
+function withTaking(pool: Pool, { data, occurredAt: at }: RecordedSharingOutEvent<'TakingsCounted'>): Pool {
   const { party, of, amount } = data;
   const { minor, currency } = amount;
-  const takings = pool.takings.set(`${of} ${party.id}`, { of, party, minor });
+  const takings = pool.takings.set(takingKey(of, party), { of, party, minor });
   const capital =
     party.kind === 'MEMBER' && of === 'capital'
       ? pool.capital.update(party.id as EnterpriseId, [], (balances) => [...balances, { at, minor }])
@@ -102,7 +105,7 @@ function counted(pool: Pool, { data, occurredAt: at }: RecordedSharingOutEvent<'
   return { ...pool, currency, takings, capital };
 }
 
-function sharedOut({ proposed, next, ...pool }: Pool): Pool {
+function withApprovedDistribution({ proposed, next, ...pool }: Pool): Pool {
   const { distribution, closing } = proposed!;
   // If the distribution takes back an earlier one, its amounts are negative.
   const { undoes, surplus, putAside } = distribution;

@@ -59,7 +59,7 @@ const ofParty = { party: described(paidPartySchema, 'The party whose account it 
 type OfParty = Static<TObject<typeof ofParty>>;
 
 /** The party and the book, as events of an account contain them. */
-export function whoseIn(data: Pick<OfParty, 'party'>): Whose {
+export function partyAndBook(data: Pick<OfParty, 'party'>): Whose {
   const book = bookOfCommand(data);
   return { party: data.party, ...(book !== associationBook && { book }) };
 }

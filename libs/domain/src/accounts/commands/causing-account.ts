@@ -1,5 +1,5 @@
 import type { Command, StreamState, StreamId } from '@jointly/kernel';
-import type { AccountState } from '../state/account';
+import { findItem, type AccountState } from '../state/account';
 
 /** The account whose event the command follows from. */
 export interface CausingAccountLookups {
@@ -9,13 +9,15 @@ export interface CausingAccountLookups {
 export const withCausingAccount = ({ cause }: Pick<Command, 'cause'>): Readonly<Record<string, StreamId>> =>
   cause ? { account: cause.stream } : {};
 
+/** `open` includes what was written off. */
+type ItemStatus = { readonly settled: boolean } | { readonly open: number };
+
 /**
  * Whether the item on the account still has the status that the causing event gave it. A process that starts over sends
  * the commands of old events again. They must change nothing if a later event changed the item.
  */
 export function isStillTrue({ account }: CausingAccountLookups, itemId: string, status: ItemStatus): boolean {
-  const item = account?.state.status === 'OPEN' ? account.state.items.get(itemId) : undefined;
+  const item = account && findItem(account.state, itemId);
   if (!item) return false;
   return 'settled' in status ? status.settled === (item.open === 0) : status.open === item.open + item.lost;
 }
-type ItemStatus = { readonly settled: boolean } | { /** Includes what was written off. */ readonly open: number };

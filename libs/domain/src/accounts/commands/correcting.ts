@@ -6,33 +6,33 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { isJointAction } from '../chart';
+import { buildReversal } from '../rules/postings';
+import { currentDueDate, reversibleAmount, findItem, type AccountState } from '../state/account';
 import { dateField, dateRefusal } from '../state/dates';
-import { paymentOfDifference } from '../state/differences';
-import { reversalOf } from '../rules/matching';
-import { dueOf, reversibleAmount, type AccountState } from '../state/account';
+import { paymentOfDifference } from '../state/item-ids';
 import { accountCommand, type AccountRule } from './account-command';
-import { itemIn, newItemId } from './entering';
+import { newItemId } from './entries';
 
 interface OnItem {
   readonly itemId: string;
 }
 
 const isDatedAfterItem: AccountRule<OnItem & { readonly datedAt?: Instant }> = ({ data, now }, state) =>
-  dateRefusal(data.datedAt, now, itemIn(state, data.itemId)?.datedAt);
+  dateRefusal(data.datedAt, now, findItem(state, data.itemId)?.datedAt);
 
 /** Dues can be dated in the next year. What corrects them must not count before they do. */
-function dateOfCorrection(state: AccountState, itemId: string, now: Instant, given: Instant | undefined) {
-  const { datedAt: own = now } = itemIn(state, itemId)!;
-  const datedAt = given ?? (own > now ? own : undefined);
+function correctionDateField(state: AccountState, itemId: string, now: Instant, given: Instant | undefined) {
+  const { datedAt: itemDate = now } = findItem(state, itemId)!;
+  const datedAt = given ?? (itemDate > now ? itemDate : undefined);
   return datedAt && { datedAt };
 }
 
 const isOverdue: AccountRule<OnItem & { readonly beforeDue?: boolean }> = ({ data, now }, state) => {
-  const item = itemIn(state, data.itemId);
+  const item = findItem(state, data.itemId);
   if (!item || item.undoes !== undefined || item.kind === 'WRITE_OFF') return noSuch('item', 'itemId');
   if (item.open === 0) return refusal('NOTHING_OPEN');
   if (item.disputed) return refusal('ITEM_DISPUTED');
-  const due = dueOf(requireExisting(state).items, item);
+  const due = currentDueDate(requireExisting(state).items, item);
   return due === undefined || due <= now || data.beforeDue
     ? undefined
     : refusal('NOT_OVERDUE', { due: due.slice(0, 10) });
@@ -54,7 +54,7 @@ export const WriteOff = accountCommand({
     const { minor, open, action, bound, kind } = getOrThrow(items, meantFor);
     const amount = money(-Math.sign(minor) * open, currency);
     const item = { itemId: newItemId(id), kind: 'WRITE_OFF' as const, amount, meantFor, reason };
-    const dated = dateOfCorrection(state, meantFor, now, datedAt);
+    const dated = correctionDateField(state, meantFor, now, datedAt);
     // A lost advance becomes a cost of its joint action. Other losses are the book's.
     const isAdvance = kind === 'PAYMENT' && action;
     const copied = { ...(action && { action }), ...(isAdvance && { against: 'cost' }), ...(bound && { bound }) };
@@ -64,7 +64,7 @@ export const WriteOff = accountCommand({
 
 /** An item that a joint action posted can be corrected only through the joint action, so that both always agree. */
 const canBeReversed: AccountRule<OnItem> = ({ data }, state) => {
-  const item = itemIn(state, data.itemId);
+  const item = findItem(state, data.itemId);
   if (!item) return noSuch('item', 'itemId');
   if (paymentOfDifference(item.itemId)) return refusal('PART_OF_PAYMENT');
   const isOfBatch = item.kind === 'TRANSFER' && item.action && !isJointAction(item.action);
@@ -89,8 +89,8 @@ export const ReverseItem = accountCommand({
   },
   rules: [canBeReversed, isDatedAfterItem],
   decide: ({ id, now, data: { itemId: undoes, ...rest } }, state) => {
-    const dated = dateOfCorrection(state, undoes, now, rest.datedAt);
-    const item = reversalOf(requireExisting(state), newItemId(id), undoes);
+    const dated = correctionDateField(state, undoes, now, rest.datedAt);
+    const item = buildReversal(requireExisting(state), newItemId(id), undoes);
     return accept({ type: 'ItemEntered', data: { ...rest, partyId: rest.party.id, ...item, ...dated } });
   },
 });

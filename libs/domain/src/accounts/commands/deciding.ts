@@ -6,20 +6,22 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import type { Action } from '../events';
-import { postEntry, Postings } from '../rules/confirmed-items';
-import { rejectionEffectsOf } from '../rules/matching';
-import type { AccountState, Entered } from '../state/account';
+import { postEntry } from '../rules/confirmed-items';
+import { effectsOfRejection } from '../rules/effects';
+import { Postings } from '../rules/postings';
+import { findItem, type AccountState, type Entered } from '../state/account';
 import { accountApproval, type AccountRule } from './account-command';
 import { reversalRefusal } from './correcting';
-import { coverRefusal, jointActionSchema } from './entering';
+import { coverRefusal } from './cover';
+import { jointActionSchema } from './enter-payment';
 import { aboveBillRefusal } from './foreign-payment';
-import { repaymentsOf } from './loan';
+import { loanItems } from './loan';
 
 interface OnItem {
   readonly itemId: string;
 }
 
-const entryIn = (state: AccountState, id: string): Entered => getOrThrow(requireExisting(state).entered, id);
+const getEntry = (state: AccountState, id: string): Entered => getOrThrow(requireExisting(state).entered, id);
 
 function findEntry(account: AccountState, { itemId }: OnItem): Proposed | Refusal {
   if (account.status === 'ABSENT') return noSuch('item', 'itemId');
@@ -35,12 +37,12 @@ interface Confirming extends OnItem {
 
 /** Something that was possible when it was entered may no longer be possible. */
 const isStillPossible: AccountRule<Confirming> = ({ data: { itemId, party, advanceFor } }, state, known) => {
-  const { kind, amount, action, undoes, payer, meantFor = '', settledAmount } = entryIn(state, itemId);
-  if (undoes !== undefined) return reversalRefusal(state, undoes);
-  if (kind === 'WRITE_OFF' && requireExisting(state).items.get(meantFor)?.disputed) return refusal('ITEM_DISPUTED');
+  const { kind, amount, action, undoes: reversedId, payer, meantFor: billId, settledAmount } = getEntry(state, itemId);
+  if (reversedId !== undefined) return reversalRefusal(state, reversedId);
+  if (kind === 'WRITE_OFF' && findItem(state, billId)?.disputed) return refusal('ITEM_DISPUTED');
   const isPaidOut = kind === 'PAYMENT' && amount.minor >= 0;
   if (!isPaidOut) return undefined;
-  if (settledAmount) return aboveBillRefusal(state, meantFor, settledAmount.minor);
+  if (settledAmount) return aboveBillRefusal(state, billId!, settledAmount.minor);
   // `known.owner` is the consortium in whose book the account is, if any. What it may spend on a joint action includes
   // its advances to other parties. They are looked up by `advanceFor`, so this must name the joint action of the entry.
   if (known.owner && action?.id !== advanceFor?.id) return noSuch('advance', 'advanceFor');
@@ -66,16 +68,16 @@ export const [ConfirmItem, RejectItem] = accountApproval({
     },
     rules: [isStillPossible],
     decide: ({ now, data }, state, { association }) => {
-      const entry = entryIn(state, data.itemId);
+      const entry = getEntry(state, data.itemId);
       const postings = new Postings(requireExisting(state), now);
       postEntry(postings, entry, requireExisting(association.state).rules.smallDifferenceLimit);
       // If the payment is a loan, the member owes it in instalments. The first item settles the payment itself, so that
       // the member does not owe the loan twice. For other payments there are no such items.
-      const repayments = repaymentsOf(entry, postings.account.whose, association.state, now);
+      const repayments = loanItems(entry, postings.account.whose, association.state, now);
       const [settlement, ...instalments] = repayments.map((part) => ({ ...part, datedAt: entry.paidAt! }));
-      if (settlement) postings.post(settlement, entry.itemId);
+      if (settlement) postings.post(settlement, [entry.itemId]);
       for (const part of instalments) postings.post(part);
-      return accept(...postings.all.map((posting) => ({ type: 'ItemPosted' as const, data: posting })));
+      return accept(...postings.events);
     },
   },
   reject: {
@@ -83,7 +85,7 @@ export const [ConfirmItem, RejectItem] = accountApproval({
     description: 'Another person, or the person who made the entry, rejects an entry on an account.',
     fields: { reason: described(reasonSchema, 'Why the entry is wrong.') },
     decide: ({ now, data }, state) => {
-      const effects = rejectionEffectsOf(requireExisting(state), data.itemId, now);
+      const effects = effectsOfRejection(requireExisting(state), data.itemId, now);
       return accept({ type: 'ItemRejected', data: { ...data, partyId: data.party.id, ...effects } });
     },
   },

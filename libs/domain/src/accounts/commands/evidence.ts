@@ -5,19 +5,19 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { evidenceSchema } from '../../parts/evidence';
-import type { AccountState, Item } from '../state/account';
-import { paymentOfDifference } from '../state/differences';
-import { accountCommand, whoseIn, accountApproval, type AccountRule } from './account-command';
+import { findItem, type AccountState, type Item } from '../state/account';
+import { paymentOfDifference } from '../state/item-ids';
+import { accountCommand, partyAndBook, accountApproval, type AccountRule } from './account-command';
 
 const itemId = described(idSchema, 'The payment, as `accountItems` lists it.');
 
-function paymentIn(state: AccountState, id: string): Item | undefined {
-  const item = state.status === 'OPEN' ? state.items.get(id) : undefined;
+function findPayment(state: AccountState, id: string): Item | undefined {
+  const item = findItem(state, id);
   return item?.kind === 'PAYMENT' && item.paidAt && !paymentOfDifference(id) ? item : undefined;
 }
 
 const lacksEvidence: AccountRule<{ readonly itemId: string }> = ({ data }, state) => {
-  const payment = paymentIn(state, data.itemId);
+  const payment = findPayment(state, data.itemId);
   if (!payment) return noSuch('confirmed payment', 'itemId');
   return payment.hasEvidence || payment.addedEvidence ? refusal('HAS_EVIDENCE') : undefined;
 };
@@ -40,7 +40,7 @@ export const AddPaymentEvidence = accountCommand({
 export const [ConfirmPaymentEvidence, RejectPaymentEvidence] = accountApproval({
   fields: { itemId, evidenceId: described(idSchema, 'The evidence that was added.') },
   findProposal: (account, { itemId, evidenceId }) => {
-    const added = paymentIn(account, itemId)?.addedEvidence;
+    const added = findPayment(account, itemId)?.addedEvidence;
     return added?.evidenceId === evidenceId ? added : noSuch('proposal', 'evidenceId');
   },
   proposerMayReject: true,
@@ -50,7 +50,7 @@ export const [ConfirmPaymentEvidence, RejectPaymentEvidence] = accountApproval({
     decide: ({ data }) =>
       accept({
         type: 'PaymentEvidenceConfirmed',
-        data: { ...whoseIn(data), itemId: data.itemId, evidenceId: data.evidenceId },
+        data: { ...partyAndBook(data), itemId: data.itemId, evidenceId: data.evidenceId },
       }),
   },
   reject: {

@@ -1,10 +1,11 @@
 // The rules for a payment whose bank paper names an amount in another currency.
 import { inputRefusal, money, moneySchema, optional, type Money, type Refusal } from '@jointly/kernel';
-import { refusal } from '../../framework/refusals';
 import { spendingRefusal } from '../../book-owner/spending';
-import { settledBy } from '../rules/exchange-difference';
-import type { AccountState, Item } from '../state/account';
+import { refusal } from '../../framework/refusals';
+import { amountSettledBy } from '../rules/exchange-difference';
+import { findItem, type AccountState, type Item } from '../state/account';
 import type { AccountRule } from './account-command';
+import type { PaymentInput } from './entries';
 
 export const foreignFields = {
   foreignAmount: optional(
@@ -13,29 +14,17 @@ export const foreignFields = {
   ),
 };
 
-interface Paying {
-  readonly direction: 'IN' | 'OUT';
-  readonly amount: Money;
-  readonly foreignAmount?: Money;
-  readonly obligationId?: string;
-  readonly furtherObligationIds?: readonly string[];
-  readonly advanceFor?: object;
-}
-
 /** A rate that differs by more than this factor is taken for a typing mistake. */
 const widestRateChange = 3;
 
-const billIn = (state: AccountState, id = ''): Item | undefined =>
-  state.status === 'OPEN' ? state.items.get(id) : undefined;
-
 /** What a payment in another currency settles of its bill. Undefined for other payments. */
-export function settledAmountOf(state: AccountState, { foreignAmount, obligationId, amount }: Paying) {
-  return foreignAmount && money(settledBy(foreignAmount, billIn(state, obligationId)!), amount.currency);
+export function settledForeignAmount(state: AccountState, { foreignAmount, obligationId, amount }: PaymentInput) {
+  return foreignAmount && money(amountSettledBy(foreignAmount, findItem(state, obligationId)!), amount.currency);
 }
 
 /** The refusal if less is open of the bill than the payment would settle. */
 export function aboveBillRefusal(state: AccountState, billId: string, minor: number): Refusal | undefined {
-  return minor > 0 && minor <= billIn(state, billId)!.open ? undefined : refusal('ABOVE_FOREIGN_BILL');
+  return minor > 0 && minor <= findItem(state, billId)!.open ? undefined : refusal('ABOVE_FOREIGN_BILL');
 }
 
 function currencyRefusal(paid: Money, own: Money, { foreignAmount: billed }: Item): Refusal | undefined {
@@ -46,13 +35,13 @@ function currencyRefusal(paid: Money, own: Money, { foreignAmount: billed }: Ite
   return paid.minor > 0 ? undefined : refusal('AMOUNT_NOT_POSITIVE', { field });
 }
 
-export const fitsForeignBill: AccountRule<Paying> = ({ data }, state, known) => {
+export const fitsForeignBill: AccountRule<PaymentInput> = ({ data }, state, known) => {
   const { foreignAmount, amount, party, direction, obligationId, furtherObligationIds, advanceFor } = data;
   if (!foreignAmount) return undefined;
-  const bill = billIn(state, obligationId);
+  const bill = findItem(state, obligationId);
   if (!bill || party.kind !== 'SUPPLIER' || direction === 'IN' || advanceFor || furtherObligationIds?.length)
     return inputRefusal('foreignAmount', 'can only be given for a payment of one bill of a supplier');
-  const minor = settledBy(foreignAmount, bill);
+  const minor = amountSettledBy(foreignAmount, bill);
   const refused = currencyRefusal(foreignAmount, amount, bill) ?? aboveBillRefusal(state, bill.itemId, minor);
   if (refused) return refused;
   if (amount.minor > minor * widestRateChange || minor > amount.minor * widestRateChange)

@@ -2,15 +2,15 @@
 import { Type } from '@sinclair/typebox';
 import { allocate, Decimal, inputRefusal, money, optional, type Instant } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
-import type { AssociationState } from '../../parties/association/state';
 import { refusal } from '../../framework/refusals';
 import { instantSchema } from '../../framework/schemas';
+import type { AssociationState } from '../../parties/association/state';
 import { calendarLater } from '../../parts/time-zone';
 import type { Action } from '../events';
-import { loanSettlementId } from '../rules/matching';
+import { newDebt } from '../rules/obligation';
 import type { Entered, NewItem, Whose } from '../state/account';
+import { numberedId, loanSettlementId } from '../state/item-ids';
 import type { AccountRule } from './account-command';
-import { newDebt } from './posting';
 
 export const loanFields = {
   dueAt: optional(instantSchema, 'When the last part of a loan is due. Only for a loan, which `advanceFor` describes.'),
@@ -20,8 +20,6 @@ export const loanFields = {
   ),
 };
 
-const one = new Decimal(1);
-
 interface Lending {
   readonly direction: 'IN' | 'OUT';
   readonly advanceFor?: Pick<Action, 'kind'>;
@@ -30,7 +28,10 @@ interface Lending {
 }
 
 /** The due dates of the parts of a loan: one a month, and the last one at `dueAt`. */
-const duesOf = ({ dueAt, instalments = 1 }: Pick<Lending, 'dueAt' | 'instalments'>, timeZone: string): Instant[] =>
+const instalmentDates = (
+  { dueAt, instalments = 1 }: Pick<Lending, 'dueAt' | 'instalments'>,
+  timeZone: string,
+): Instant[] =>
   Array.from({ length: instalments }, (_, place) =>
     calendarLater(dueAt!, { months: place + 1 - instalments }, timeZone),
   );
@@ -43,7 +44,7 @@ export const hasTermsOfLoan: AccountRule<Lending> = ({ now, data }, _state, { as
     return inputRefusal('dueAt', 'must be given for a loan, and for nothing else');
   if (isLoan && (data.direction === 'IN' || data.party.kind !== 'MEMBER'))
     return inputRefusal('advanceFor', 'can name a consortium only if it pays a loan to a member');
-  const isLate = isLoan && duesOf(data, requireExisting(association.state).timeZone)[0]! <= now;
+  const isLate = isLoan && instalmentDates(data, requireExisting(association.state).timeZone)[0]! <= now;
   return isLate ? refusal('DEADLINE_PASSED', { field: 'dueAt' }) : undefined;
 };
 
@@ -51,20 +52,20 @@ export const hasTermsOfLoan: AccountRule<Lending> = ({ now, data }, _state, { as
  * What follows from paying out a loan. The first item settles the payment, so that the member owes only the parts. If
  * the payment is reversed, this item settles the parts instead.
  */
-export function repaymentsOf(
-  { itemId: loan, amount, action, bound, dueAt: last, ...terms }: Entered,
+export function loanItems(
+  { itemId: loan, amount, action, bound, dueAt: lastDueAt, ...terms }: Entered,
   { party }: Whose,
   association: AssociationState,
   now: Instant,
 ): NewItem[] {
   // `bound` marks advances. Of these, only a loan has a due date.
-  if (!action || !bound || !last) return [];
+  if (!action || !bound || !lastDueAt) return [];
   const { rules, timeZone } = requireExisting(association);
   const instalment = (itemId: string, minor: number, dueAt = now): NewItem =>
     newDebt({ party, itemId, action, dueAt }, money(minor, amount.currency), now, rules);
-  const dues = duesOf({ ...terms, dueAt: last }, timeZone).map((dueAt, place) => ({
-    id: `${loan}_${place + 1}`,
-    weight: one,
+  const dues = instalmentDates({ ...terms, dueAt: lastDueAt }, timeZone).map((dueAt, place) => ({
+    id: numberedId(loan, place + 1),
+    weight: new Decimal(1),
     dueAt,
   }));
   // The parts add up exactly to the loan. The last argument determines which parts get the odd cents.

@@ -1,6 +1,7 @@
 // The book's own income and expenses, such as rent, a bank fee or a donation. Each is a transfer between a place of
 // money and the account of its category, so no party owes or is owed anything.
 import type { Static } from '@sinclair/typebox';
+import { omit } from 'es-toolkit';
 import {
   accept,
   defineCommand,
@@ -13,17 +14,17 @@ import {
   type Policy,
 } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
+import { spendingRefusal } from '../../book-owner/spending';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
 import { ownAccountStream } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
-import { spendingRefusal } from '../../book-owner/spending';
 import { expenseAccount, expenseCategorySchema, incomeAccount, incomeCategorySchema } from '../chart';
 import type { AccountEvent } from '../events';
 import type { AccountState } from '../state/account';
 import { mayKeepBooks } from './account-command';
-import { amountRefusal, newItemId } from './entering';
+import { newItemId, isValidAmount, isPaidAlready } from './entries';
 
 const moneyPlaceSchema = enumSchema('MoneyPlace', 'Where a book keeps money.', {
   BANK: 'In the bank.',
@@ -56,10 +57,6 @@ const expense = objectSchema({
 
 type Rule = Policy<Entry & { readonly category: string }, AccountState, AssociationLookups>;
 
-const isValid: Rule = ({ data: { amount, paidAt }, now }, _state, { association }) =>
-  amountRefusal(association.state, amount) ??
-  (paidAt > now ? refusal('OCCURRED_IN_THE_FUTURE', { field: 'paidAt' }) : undefined);
-
 const hasPaper: Rule = ({ data: { category, evidence, reference } }) =>
   evidence || reference !== undefined || category === 'SHORTFALL' || category === 'OVERAGE'
     ? undefined
@@ -74,8 +71,8 @@ const onOwnAccount = {
 };
 
 /** As in a payment, the amount is below zero if money came in. */
-function entered({ id, data }: Command<Entry & { readonly category: string }>, to: string, sign: 1 | -1) {
-  const { category: _, through = 'BANK', amount, ...entry } = data;
+function acceptEntry({ id, data }: Command<Entry & { readonly category: string }>, to: string, sign: 1 | -1) {
+  const { through = 'BANK', amount, ...entry } = omit(data, ['category']);
   const partyId = bookOfCommand(data);
   const item = {
     party: { kind: 'BOOK' as const, id: partyId },
@@ -93,8 +90,8 @@ export const EnterIncome = defineCommand<Static<typeof income>, AccountState, As
     'A treasurer or coordinator enters money that the association earned or was given outside joint actions, such as a donation. It counts once another person confirms it. `reverseItem` takes it back.',
   ...onOwnAccount,
   input: income,
-  policies: [...mayKeepBooks, isValid, hasPaper],
-  decide: (command) => entered(command, incomeAccount(command.data.category), -1),
+  policies: [...mayKeepBooks, isValidAmount, isPaidAlready, hasPaper],
+  decide: (command) => acceptEntry(command, incomeAccount(command.data.category), -1),
 });
 
 export const EnterExpense = defineCommand<Static<typeof expense>, AccountState, AssociationLookups, AccountEvent>({
@@ -103,6 +100,6 @@ export const EnterExpense = defineCommand<Static<typeof expense>, AccountState, 
     'A treasurer or coordinator enters money that the association spent outside joint actions, such as rent, or money that is missing. It counts once another person confirms it. `reverseItem` takes it back.',
   ...onOwnAccount,
   input: expense,
-  policies: [...mayKeepBooks, isValid, hasPaper, maySpend],
-  decide: (command) => entered(command, expenseAccount(command.data.category), 1),
+  policies: [...mayKeepBooks, isValidAmount, isPaidAlready, hasPaper, maySpend],
+  decide: (command) => acceptEntry(command, expenseAccount(command.data.category), 1),
 });

@@ -5,7 +5,7 @@ import type { SharingOutState } from '../../sharing-out/state';
 import type { AccountEvent, Action } from '../events';
 import type { OpenAccount } from '../state/account';
 import type { Waivers } from '../rules/waiver';
-import { systemCommand } from './following';
+import { systemCommand } from './system-command';
 
 /** The pool is the surplus of the joint action. Its state also says whether the joint action is over. */
 export type PoolLookups = { readonly pool: StreamState<SharingOutState> };

@@ -16,7 +16,7 @@ import {
 import { netOf } from '../state/balances';
 import { duesKind } from '../chart';
 import { EnterExpense } from '../commands/own-entries';
-import { EnterTransfer } from '../commands/transfer';
+import { EnterTransfer } from '../commands/enter-transfer';
 import { memberParty, supplierParty } from '../settlement/postings';
 
 const [member, rates] = [memberId(1), [{ amount: etb(100) }]];

@@ -20,12 +20,12 @@ interface OnBatch {
 }
 
 const notFound = noSuch('run of dues or opening list', 'batchId');
-const batchIn = ({ batches }: Batches, data: OnBatch): Batch => getOrThrow(batches, data.batchId);
+const getBatch = ({ batches }: Batches, data: OnBatch): Batch => getOrThrow(batches, data.batchId);
 
 const exists: BatchRule<OnBatch> = ({ data }, { batches }) => (batches.has(data.batchId) ? undefined : notFound);
 
 function findBatchOrReversal(state: Batches, data: OnBatch): Proposed | Refusal {
-  const { isApproved, postings, reversal, proposedBy } = batchIn(state, data);
+  const { isApproved, postings, reversal, proposedBy } = getBatch(state, data);
   if (data.reversalId !== undefined)
     return reversal?.reversalId === data.reversalId ? { by: reversal.proposedBy } : noSuch('proposal');
   if (isApproved) return refusal('ALREADY_DECIDED', { status: 'confirmed' });
@@ -38,7 +38,7 @@ const isNotOwnAccount: BatchRule<OnBatch> = ({ actor }, _state, { member }) =>
 
 /** Otherwise the rule above would look at another member. */
 const namesItsParty: BatchRule<OnBatch> = ({ data }, state) => {
-  const { reversal } = batchIn(state, data);
+  const { reversal } = getBatch(state, data);
   return !reversal || reversal.partyId === (data.partyId ?? bookOfCommand(data)) ? undefined : noSuch('proposal');
 };
 
@@ -54,7 +54,7 @@ export const [ApproveBatch, RejectBatch] = batchApproval({
     fields: { partyId },
     rules: [namesItsParty, isNotOwnAccount],
     decide: ({ data }, state) => {
-      const { postings, reversal } = batchIn(state, data);
+      const { postings, reversal } = getBatch(state, data);
       if (!reversal) return accept({ type: 'BatchApproved', data: postings });
       const { reversalId, lines } = reversal;
       return accept({ type: 'BatchReversed', data: { ...postings, reversalId, lines } });
@@ -70,10 +70,10 @@ export const [ApproveBatch, RejectBatch] = batchApproval({
 });
 
 const linesToReverse = (state: Batches, data: OnBatch) =>
-  batchIn(state, data).postings.lines.filter(({ party }) => data.partyId === undefined || party?.id === data.partyId);
+  getBatch(state, data).postings.lines.filter(({ party }) => data.partyId === undefined || party?.id === data.partyId);
 
 const canBeReversed: BatchRule<OnBatch> = ({ data }, state) => {
-  const { isApproved, reversal } = batchIn(state, data);
+  const { isApproved, reversal } = getBatch(state, data);
   if (reversal) return refusal('REVERSAL_WAITS');
   return isApproved && linesToReverse(state, data).length > 0 ? undefined : refusal('NOTHING_TO_TAKE_BACK');
 };
@@ -87,6 +87,6 @@ export const ReverseBatch = batchCommand({
   decide: ({ id, data }, state) => {
     const { reason, partyId: whose = bookOfCommand(data) } = data;
     const reversal = { reversalId: newId('reversal', id), partyId: whose, reason, lines: linesToReverse(state, data) };
-    return accept({ type: 'BatchReversalProposed', data: { ...batchIn(state, data).postings, ...reversal } });
+    return accept({ type: 'BatchReversalProposed', data: { ...getBatch(state, data).postings, ...reversal } });
   },
 });

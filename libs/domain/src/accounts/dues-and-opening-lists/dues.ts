@@ -2,12 +2,12 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { accept, described, inputRefusal, later, latest, moneySchema, type Instant, type Money } from '@jointly/kernel';
 import { idSchema, objectSchema, oneOfSchema } from '../../framework/schemas';
-import { amountRefusal } from '../commands/entering';
+import { entryAmountRefusal } from '../commands/entries';
 import { memberParty } from '../settlement/postings';
 import { batchCommand, newBatch, type BatchRule } from './batch-command';
 import { duesFields, mostBatchLines, type DuesTerms } from './events';
 import { refusal } from './refusals';
-import { chargedIn, type Batches } from './state';
+import { findChargedMembers, type Batches } from './state';
 
 const chargeSchema = objectSchema({
   memberId: idSchema,
@@ -25,22 +25,25 @@ export interface DuesPayer extends Required<Omit<Rate, 'amount'>> {
   readonly joinedAt: Instant;
 }
 
-const fits = (member: DuesPayer, { size = member.size, kind = member.kind, clusterId = member.clusterId }: Rate) =>
-  size === member.size && kind === member.kind && clusterId === member.clusterId;
+/** A rate applies to all members, unless it names a size, a kind or a cluster. */
+const rateApplies = (
+  member: DuesPayer,
+  { size = member.size, kind = member.kind, clusterId = member.clusterId }: Rate,
+) => size === member.size && kind === member.kind && clusterId === member.clusterId;
 
 /** What a run charges each member. `withoutDues` says why a member pays no dues in it. */
 export function duesFor(terms: DuesTerms, members: readonly DuesPayer[], state: Batches) {
   const { rates, periodEndsAt, joiningFee, joinedSinceAt = terms.periodStartsAt } = terms;
-  const charged = chargedIn(state, terms);
-  const reasonOf = ({ id, joinedAt }: DuesPayer, rate: Money | undefined) => {
+  const charged = findChargedMembers(state, terms);
+  const whyWithoutDues = ({ id, joinedAt }: DuesPayer, rate: Money | undefined) => {
     if (joinedAt >= periodEndsAt) return 'JOINED_LATER' as const;
     if (charged.DUES.has(id)) return 'CHARGED_ALREADY' as const;
     return rate?.minor ? undefined : ('EXEMPT' as const);
   };
   return members.map((member) => {
     const { id: memberId, joinedAt } = member;
-    const rate = rates.find((one) => fits(member, one))?.amount;
-    const withoutDues = reasonOf(member, rate);
+    const rate = rates.find((one) => rateApplies(member, one))?.amount;
+    const withoutDues = whyWithoutDues(member, rate);
     const isNew = joinedSinceAt <= joinedAt && joinedAt < periodEndsAt && !charged.JOINING_FEE.has(memberId);
     const charges: DuesCharge[] = [
       ...(withoutDues ? [] : [{ memberId, kind: 'DUES' as const, amount: rate! }]),
@@ -58,7 +61,7 @@ const hasValidTerms: BatchRule<DuesTerms> = ({ data, now }, _state, { associatio
   if (data.dueAt <= now) return refusal('DEADLINE_PASSED', { field: 'dueAt' });
   const amounts = [...data.rates.map(({ amount }) => amount), ...(data.joiningFee ? [data.joiningFee] : [])];
   // An amount of zero exempts members, and still has to be in the book's currency.
-  return amounts.map((one) => amountRefusal(association.state, { ...one, minor: one.minor || 1 })).find(Boolean);
+  return amounts.map((one) => entryAmountRefusal(association.state, { ...one, minor: one.minor || 1 })).find(Boolean);
 };
 
 const hasCharges: BatchRule<Run> = ({ data: { charges } }) => {
@@ -68,7 +71,7 @@ const hasCharges: BatchRule<Run> = ({ data: { charges } }) => {
 
 /** A run that waits for approval counts too, so that nothing has to be checked again then. */
 const chargesOnce: BatchRule<Run> = ({ data }, state) => {
-  const charged = chargedIn(state, data);
+  const charged = findChargedMembers(state, data);
   for (const { memberId, kind } of data.charges) {
     if (charged[kind].has(memberId)) return refusal('CHARGED_ALREADY');
     charged[kind].add(memberId);
@@ -77,7 +80,7 @@ const chargesOnce: BatchRule<Run> = ({ data }, state) => {
 };
 
 /** Dues count on the day of the run, or else on the nearest day of their period. So they are income of the right year. */
-const dateOfDues = ({ periodStartsAt, periodEndsAt }: DuesTerms, now: Instant): Instant =>
+const accountingDate = ({ periodStartsAt, periodEndsAt }: DuesTerms, now: Instant): Instant =>
   now < periodEndsAt ? latest(periodStartsAt, now) : later(periodEndsAt, -1);
 
 export const ProposeDues = batchCommand({
@@ -88,7 +91,7 @@ export const ProposeDues = batchCommand({
   rules: [hasValidTerms, hasCharges, chargesOnce],
   decide: ({ id, now, data: { charges, book, ...terms } }) => {
     const lines = charges.map(({ memberId, ...charge }) => ({ party: memberParty(memberId), ...charge }));
-    const data = { ...terms, ...newBatch(id, book, lines), datedAt: dateOfDues(terms, now) };
+    const data = { ...terms, ...newBatch(id, book, lines), datedAt: accountingDate(terms, now) };
     return accept({ type: 'DuesProposed', data });
   },
 });

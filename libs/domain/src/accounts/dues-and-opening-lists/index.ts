@@ -4,5 +4,5 @@ export * from './dues';
 export * from './events';
 export * from './opening';
 export { isOnPartyAccount } from './settlement';
-export { batchCategory, batchStream, chargedIn, type Batches } from './state';
+export { batchCategory, batchStream, findChargedMembers, type Batches } from './state';
 export * from './totals';

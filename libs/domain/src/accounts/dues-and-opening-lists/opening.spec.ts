@@ -14,7 +14,7 @@ import {
 } from '../../testing';
 import { freeReserve } from '../state/balances';
 import { classOfAccount, openingKind } from '../chart';
-import { EnterTransfer } from '../commands/transfer';
+import { EnterTransfer } from '../commands/enter-transfer';
 import { memberParty, supplierParty } from '../settlement/postings';
 
 const [first, second] = [memberId(1), memberId(2)];

@@ -11,20 +11,20 @@ import {
   optional,
   type Refusal,
 } from '@jointly/kernel';
+import { spendingRefusal } from '../../book-owner/spending';
 import { bookOfCommand } from '../../framework/lookups';
 import { absoluteAmount } from '../../framework/proposals';
 import { instantSchema, objectSchema } from '../../framework/schemas';
 import type { AssociationState } from '../../parties/association/state';
 import { evidenceSchema } from '../../parts/evidence';
-import { spendingRefusal } from '../../book-owner/spending';
 import { isMoneyAccount } from '../chart';
 import { paidPartySchema } from '../commands/account-command';
-import { amountRefusal } from '../commands/entering';
+import { entryAmountRefusal } from '../commands/entries';
 import { dateRefusal } from '../state/dates';
 import { batchCommand, newBatch, type BatchRule } from './batch-command';
 import { documentNumberSchema, mostBatchLines, openingLineKindSchema, type BatchLine } from './events';
 import { refusal } from './refusals';
-import { linesIn } from './state';
+import { listLines, type Batch } from './state';
 import { totalOfLines } from './totals';
 
 const lineSchema = named(
@@ -54,22 +54,25 @@ function lineRefusal(line: Line, path: string, association: AssociationState): R
   if (party && isMoney(line)) return inputRefusal(`${path}.party`, 'must be left out for money');
   if (amount.minor === 0 || (amount.minor < 0 && kind !== 'BANK'))
     return inputRefusal(`${path}.amount`, 'must be above zero');
-  return amountRefusal(association, { ...amount, minor: Math.abs(amount.minor) });
+  return entryAmountRefusal(association, { ...amount, minor: Math.abs(amount.minor) });
 }
 
 const hasValidLines: BatchRule<List> = ({ data: { lines } }, _state, { association }) =>
   lines.map((line, place) => lineRefusal(line, `lines.${place}`, association.state)).find(Boolean);
 
+/** Only runs of dues have a period. */
+const isOpeningList = ({ period }: Batch): boolean => !period;
+
 /** Lines with the same key are the same thing. A book has one opening balance for each place of money. */
-const keyOf = (line: Omit<BatchLine, 'itemId'>): string => {
+const duplicateKey = (line: Omit<BatchLine, 'itemId'>): string => {
   const { kind, party, amount, document } = line;
   return isMoney(line) ? kind : canonicalJson([kind, party?.id ?? null, document ?? amount.minor]);
 };
 
 /** A further list may add what the first one lacked. It can't enter the same thing again. */
 const repeatsNothing: BatchRule<List> = ({ data: { lines } }, state) => {
-  const known = new Set(linesIn(state, ({ period }) => !period).map(keyOf));
-  const place = lines.findIndex((line) => known.has(keyOf(line)));
+  const known = new Set(listLines(state, isOpeningList).map(duplicateKey));
+  const place = lines.findIndex((line) => known.has(duplicateKey(line)));
   return place < 0 ? undefined : refusal('OPENED_ALREADY', { line: place + 1 });
 };
 
@@ -81,7 +84,7 @@ const isDebtToPay = ({ kind, amount }: Pick<BatchLine, 'kind' | 'amount'>): bool
  * are spending, for which the officers of a consortium have a limit.
  */
 const mayOwe: BatchRule<List> = ({ data: { lines } }, state, known) => {
-  const debts = [...linesIn(state, ({ period }) => !period), ...lines].filter(isDebtToPay);
+  const debts = [...listLines(state, isOpeningList), ...lines].filter(isDebtToPay);
   const byParty = groupBy(debts, ({ party }) => party?.id ?? 'bank');
   return [...byParty.values()]
     .map((owed) => spendingRefusal(known, { total: absoluteAmount(totalOfLines(owed)) }))

@@ -1,4 +1,5 @@
-import { money } from '@jointly/kernel';
+import { partition, sum } from 'es-toolkit';
+import { money, type Money } from '@jointly/kernel';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { associationBook } from '../../framework/streams';
 import type { BatchEvent, BatchLine, BatchPostings } from './events';
@@ -7,35 +8,34 @@ import { debitOf, isOfDues, totalOfLines } from './totals';
 type Listed = Pick<BatchPostings, 'batchId' | 'book' | 'lines'>;
 
 /** The amount of an opening list is all that the book has and is owed, which is the total of its balance sheet. */
-function amountOf(lines: readonly BatchLine[]) {
-  const [debits, { currency }] = [lines.map(debitOf), lines[0]!.amount];
-  const sideOf = (sign: number): number => debits.reduce((sum, minor) => sum + Math.max(0, sign * minor), 0);
-  return money(Math.max(sideOf(1), sideOf(-1)), currency);
+function balanceSheetTotal(lines: readonly BatchLine[]): Money {
+  const [debits, credits] = partition(lines.map(debitOf), (minor) => minor > 0);
+  return money(Math.max(sum(debits), Math.abs(sum(credits))), lines[0]!.amount.currency);
 }
 
-const proposalOf = (kind: Proposal['kind'], { batchId, book, lines }: Listed, more = {}): Proposal => ({
+const batchProposal = (kind: Proposal['kind'], { batchId, book, lines }: Listed, more = {}): Proposal => ({
   id: batchId,
   kind,
   subjectId: batchId,
-  amount: amountOf(lines),
+  amount: balanceSheetTotal(lines),
   approve: 'ApproveBatch',
   reject: 'RejectBatch',
   data: { batchId, ...(book !== undefined && { book }), ...more },
 });
 
 /** The lines come last, since there may be thousands. */
-const listed = ({ lines }: Listed) => ({
+const totalAndLines = ({ lines }: Listed) => ({
   [isOfDues(lines[0]!) ? 'total' : 'toReserve']: totalOfLines(lines),
   entries: lines.map(({ party, kind, amount, dueAt, document }) => ({ party, kind, amount, dueAt, document })),
 });
 
 export const batchProposals: ProposalsOf<BatchEvent> = {
   opened: {
-    DuesProposed: (run) => proposalOf('DUES', run),
-    OpeningListProposed: (list) => proposalOf('OPENING_LIST', list),
+    DuesProposed: (run) => batchProposal('DUES', run),
+    OpeningListProposed: (list) => batchProposal('OPENING_LIST', list),
     BatchReversalProposed: ({ reversalId, partyId, ...batch }) => {
       const whose = partyId !== (batch.book ?? associationBook) && { partyId };
-      return { ...proposalOf('BATCH_REVERSAL', batch, { reversalId, ...whose }), id: reversalId };
+      return { ...batchProposal('BATCH_REVERSAL', batch, { reversalId, ...whose }), id: reversalId };
     },
   },
   changes: {
@@ -44,11 +44,11 @@ export const batchProposals: ProposalsOf<BatchEvent> = {
       leftOut: ['title', 'periodStartsAt', 'periodEndsAt', 'dueAt', 'datedAt', 'lines'],
       adds: (run) => {
         const { title, periodStartsAt, periodEndsAt, dueAt, datedAt } = run;
-        return { title, periodStartsAt, periodEndsAt, dueAt, datedAt, ...listed(run) };
+        return { title, periodStartsAt, periodEndsAt, dueAt, datedAt, ...totalAndLines(run) };
       },
     },
-    OpeningListProposed: { leftOut: ['lines', 'ownerId'], adds: listed },
-    BatchReversalProposed: { leftOut: ['lines', 'partyId'], adds: listed },
+    OpeningListProposed: { leftOut: ['lines', 'ownerId'], adds: totalAndLines },
+    BatchReversalProposed: { leftOut: ['lines', 'partyId'], adds: totalAndLines },
   },
   approved: { BatchApproved: 'batchId', BatchReversed: 'reversalId' },
   rejected: { BatchRejected: ({ batchId, reversalId = batchId }) => reversalId },

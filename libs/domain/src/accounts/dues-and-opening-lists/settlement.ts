@@ -1,9 +1,10 @@
 // Posts the lines of an approved batch to the accounts, and reverses those that were taken back.
 import { money, partId } from '@jointly/kernel';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { duesKind, incomeAccount, openingKind } from '../chart';
 import type { AccountEvent, Action } from '../events';
 import { postCancellation, postDebt, postTransfer } from '../settlement/postings';
-import { defineProcessManager, type Reaction } from '../../framework/process-manager';
+import { cancellationId, isChangeByDispute } from '../state/item-ids';
 import type { BatchEvent, BatchLine, BatchPostings } from './events';
 import { debitOf, isOfDues, totalOfLines } from './totals';
 
@@ -22,16 +23,16 @@ const accounts: Readonly<Record<BatchLine['kind'], string>> = {
 
 export const isOnPartyAccount = (line: BatchLine): boolean => isOfDues(line) || accounts[line.kind] === 'opening';
 
-const actionOf = ({ batchId: id, lines }: BatchPostings): Action => ({
+const asAction = ({ batchId: id, lines }: BatchPostings): Action => ({
   kind: isOfDues(lines[0]!) ? duesKind : openingKind,
   id,
 });
 
-function posting(batch: BatchPostings, line: BatchLine): Reaction[] {
+function postLine(batch: BatchPostings, line: BatchLine): Reaction[] {
   const { itemId, kind, party, amount, dueAt = batch.dueAt, document } = line;
   const item = {
     itemId,
-    action: actionOf(batch),
+    action: asAction(batch),
     datedAt: batch.datedAt,
     amount: money(debitOf(line), amount.currency),
   };
@@ -40,9 +41,9 @@ function posting(batch: BatchPostings, line: BatchLine): Reaction[] {
   return postDebt(party!, { ...item, ...names, against: accounts[kind], dueAt });
 }
 
-function reversal(batch: BatchPostings, line: BatchLine): Reaction[] {
+function reverseLine(batch: BatchPostings, line: BatchLine): Reaction[] {
   const { itemId: undoes, kind, party, amount } = line;
-  const item = { itemId: `${undoes}_back`, undoes, action: actionOf(batch), datedAt: batch.datedAt };
+  const item = { itemId: cancellationId(undoes), undoes, action: asAction(batch), datedAt: batch.datedAt };
   if (isOnPartyAccount(line))
     return postCancellation(party!, { ...item, ...(batch.title && { purpose: batch.title }) });
   return postTransfer({
@@ -56,23 +57,26 @@ function reversal(batch: BatchPostings, line: BatchLine): Reaction[] {
 const intoReserve = { against: 'reserve', to: 'opening' };
 
 /** What an opening list leaves goes to the free reserve, so that the account `opening` ends at zero. */
-function rest(batch: BatchPostings, cause: string, sign: 1 | -1): Reaction[] {
-  const [action, { minor, currency }] = [actionOf(batch), totalOfLines(batch.lines)];
+function moveRestToReserve(batch: BatchPostings, causeId: string, sign: 1 | -1): Reaction[] {
+  const [action, { minor, currency }] = [asAction(batch), totalOfLines(batch.lines)];
   if (action.kind !== openingKind) return [];
-  const item = { itemId: partId('entry', cause, 'reserve'), action, datedAt: batch.datedAt };
+  const item = { itemId: partId('entry', causeId, 'reserve'), action, datedAt: batch.datedAt };
   return postTransfer({ ...item, amount: money(sign * minor, currency), ...intoReserve });
 }
 
 export const batchSettlementProcess = defineProcessManager<BatchEvent | AccountEvent>('batch-settlement', {
-  BatchApproved: ({ data }) => [...data.lines.flatMap((line) => posting(data, line)), ...rest(data, data.batchId, 1)],
+  BatchApproved: ({ data }) => [
+    ...data.lines.flatMap((line) => postLine(data, line)),
+    ...moveRestToReserve(data, data.batchId, 1),
+  ],
   BatchReversed: ({ data }) => [
-    ...data.lines.flatMap((line) => reversal(data, line)),
-    ...rest(data, data.reversalId, -1),
+    ...data.lines.flatMap((line) => reverseLine(data, line)),
+    ...moveRestToReserve(data, data.reversalId, -1),
   ],
   // A dispute that changes an opening item changes what the list left.
-  ItemPosted: ({ data: { itemId, undoes = '', kind, action, amount, datedAt } }) => {
-    const isOutcome = kind === 'OBLIGATION' && [itemId, undoes].some((id) => id.startsWith('outcome_'));
-    if (!isOutcome || action?.kind !== openingKind) return [];
+  ItemPosted: ({ data }) => {
+    const { itemId, kind, action, amount, datedAt } = data;
+    if (kind !== 'OBLIGATION' || !isChangeByDispute(data) || action?.kind !== openingKind) return [];
     return postTransfer({ itemId: partId('entry', itemId, 'reserve'), action, amount, datedAt, ...intoReserve });
   },
 });

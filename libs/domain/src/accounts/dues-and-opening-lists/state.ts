@@ -47,7 +47,7 @@ export const noBatches: Batches = { status: 'OPEN', batches: Map() };
 
 type Proposed = RecordedEvent<Extract<BatchEvent, { type: 'DuesProposed' | 'OpeningListProposed' }>>;
 
-function withProposed(state: Batches, { data, metadata }: Proposed): Batches {
+function withProposedBatch(state: Batches, { data, metadata }: Proposed): Batches {
   const { batchId, book, datedAt, lines } = data;
   const postings = { batchId, ...(book !== undefined && { book }), datedAt, lines };
   const dues = 'title' in data && {
@@ -58,24 +58,24 @@ function withProposed(state: Batches, { data, metadata }: Proposed): Batches {
   return { ...state, batches: state.batches.set(batchId, batch) };
 }
 
-function changed(state: Batches, id: string, change: (batch: Batch) => Partial<Batch>): Batches {
+function withChangedBatch(state: Batches, id: string, change: (batch: Batch) => Partial<Batch>): Batches {
   const batch = getOrThrow(state.batches, id);
   return { ...state, batches: state.batches.set(id, { ...batch, ...change(batch) }) };
 }
 
 export const evolveBatches = evolveByType<Batches, BatchEvent>({
-  DuesProposed: withProposed,
-  OpeningListProposed: withProposed,
-  BatchApproved: (state, { data }) => changed(state, data.batchId, () => ({ isApproved: true })),
+  DuesProposed: withProposedBatch,
+  OpeningListProposed: withProposedBatch,
+  BatchApproved: (state, { data }) => withChangedBatch(state, data.batchId, () => ({ isApproved: true })),
   BatchRejected: (state, { data: { batchId, reversalId } }) =>
-    changed(state, batchId, ({ postings }) =>
+    withChangedBatch(state, batchId, ({ postings }) =>
       reversalId === undefined ? { postings: { ...postings, lines: [] } } : { reversal: undefined },
     ),
   BatchReversalProposed: (state, { data: { batchId, reversalId, partyId, lines }, metadata }) =>
-    changed(state, batchId, () => ({ reversal: { reversalId, proposedBy: metadata.actor, partyId, lines } })),
+    withChangedBatch(state, batchId, () => ({ reversal: { reversalId, proposedBy: metadata.actor, partyId, lines } })),
   BatchReversed: (state, { data }) => {
     const reversed = new Set(data.lines.map(({ itemId }) => itemId));
-    return changed(state, data.batchId, ({ postings }) => ({
+    return withChangedBatch(state, data.batchId, ({ postings }) => ({
       reversal: undefined,
       postings: { ...postings, lines: postings.lines.filter(({ itemId }) => !reversed.has(itemId)) },
     }));
@@ -83,18 +83,18 @@ export const evolveBatches = evolveByType<Batches, BatchEvent>({
 });
 
 /** The lines that count or wait for approval, of the batches that pass the test. */
-export const linesIn = ({ batches }: Batches, isCounted: (batch: Batch) => boolean = () => true): BatchLine[] =>
+export const listLines = ({ batches }: Batches, isCounted: (batch: Batch) => boolean = () => true): BatchLine[] =>
   [...batches.values()].filter(isCounted).flatMap(({ postings }) => postings.lines);
 
 /** The members that are charged dues for any part of a period, and those that were ever charged the joining fee. */
-export function chargedIn(state: Batches, { periodStartsAt: start, periodEndsAt: end }: Period) {
+export function findChargedMembers(state: Batches, { periodStartsAt: start, periodEndsAt: end }: Period) {
   const overlaps = ({ period }: Batch): boolean =>
     isBefore(period?.periodStartsAt, end) && isBefore(start, period?.periodEndsAt);
   const membersWith = (kind: BatchLine['kind'], lines: readonly BatchLine[]) =>
     new Set(lines.flatMap((line) => (line.kind === kind ? line.party!.id : [])));
   return {
-    DUES: membersWith('DUES', linesIn(state, overlaps)),
-    JOINING_FEE: membersWith('JOINING_FEE', linesIn(state)),
+    DUES: membersWith('DUES', listLines(state, overlaps)),
+    JOINING_FEE: membersWith('JOINING_FEE', listLines(state)),
   };
 }
 

@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit';
 import { money, type Money } from '@jointly/kernel';
 import type { BatchLine } from './events';
 
@@ -10,8 +11,4 @@ export const debitOf = ({ kind, amount: { minor } }: Line): number =>
   kind === 'PAYABLE' || kind === 'CAPITAL' || kind === 'LOAN' ? -minor : minor;
 
 /** What dues charge in total, or what an opening list leaves for the reserve. There has to be a line. */
-export const totalOfLines = (lines: readonly Line[]): Money =>
-  money(
-    lines.reduce((sum, line) => sum + debitOf(line), 0),
-    lines[0]!.amount.currency,
-  );
+export const totalOfLines = (lines: readonly Line[]): Money => money(sumBy(lines, debitOf), lines[0]!.amount.currency);

@@ -1,11 +1,12 @@
 // Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
+import { sumBy } from 'es-toolkit';
 import { days, Decimal, formatMoney, later, latest, money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isPrepayment } from '../rules/waiver';
-import { matchesOf } from '../state/balances';
-import { paymentOfDifference } from '../state/differences';
+import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
+import { getMatches } from '../state/balances';
+import { paymentOfDifference } from '../state/item-ids';
 import { allItems } from '../state/items';
-import { dueOf, type AccountState, type Item, type OpenAccount } from '../state/account';
 import type { PaymentFigures, RecordedBill } from './schema';
 
 /** A part of a bill, with the item that settled it. The open part has none. */
@@ -22,14 +23,14 @@ interface Bill {
   readonly parts: readonly Part[];
 }
 
-const sum = (parts: readonly { readonly minor: number }[]): number => parts.reduce((all, { minor }) => all + minor, 0);
-const unpaidOf = ({ parts }: Bill): number => sum(parts.filter(({ settledAt }) => !settledAt));
-const daysFrom = (dueAt: Instant, at: Instant): number =>
+const sumParts = (parts: readonly { readonly minor: number }[]): number => sumBy(parts, ({ minor }) => minor);
+const unpaidAmount = ({ parts }: Bill): number => sumParts(parts.filter(({ settledAt }) => !settledAt));
+const countDaysLate = (dueAt: Instant, at: Instant): number =>
   Math.max(0, Math.ceil((Date.parse(at) - Date.parse(dueAt)) / days(1)));
 
 /** A small difference that was let go counts as a part of its payment. */
-function partsOf(account: OpenAccount, { itemId, open }: Item): Part[] {
-  const matches = matchesOf(account, itemId).filter(({ minor }) => minor > 0);
+function splitBySettlement(account: OpenAccount, { itemId, open }: Item): Part[] {
+  const matches = getMatches(account, itemId).filter(({ minor }) => minor > 0);
   const settled = matches.map(({ credit, minor }): Part => {
     const by = getOrThrow(account.items, paymentOfDifference(credit) ?? credit);
     return { minor, by, ...(by.kind !== 'WRITE_OFF' && { settledAt: by.paidAt ?? by.datedAt! }) };
@@ -37,30 +38,31 @@ function partsOf(account: OpenAccount, { itemId, open }: Item): Part[] {
   return open > 0 ? [...settled, { minor: open }] : settled;
 }
 
-function billsIn(account: AccountState, startsAt: Instant): Bill[] {
+/** The bills since `startsAt`, and older ones that are unpaid, by their due dates. */
+function listBills(account: AccountState, startsAt: Instant): Bill[] {
   if (account.status === 'ABSENT') return [];
   const all = allItems(account.items).flatMap((item) => {
-    const dueAt = item.minor > 0 && item.left > 0 && !item.undoes ? dueOf(account.items, item) : undefined;
-    return dueAt ? { item, dueAt, parts: partsOf(account, item) } : [];
+    const dueAt = item.minor > 0 && item.left > 0 && !item.undoes ? currentDueDate(account.items, item) : undefined;
+    return dueAt ? { item, dueAt, parts: splitBySettlement(account, item) } : [];
   });
-  const listed = all.filter((bill) => latest(bill.item.datedAt!, bill.dueAt) >= startsAt || unpaidOf(bill) > 0);
+  const listed = all.filter((bill) => latest(bill.item.datedAt!, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
   return listed.sort((one, other) => Date.parse(one.dueAt) - Date.parse(other.dueAt));
 }
 
-function rowOf(bill: Bill, now: Instant, text: (minor: number) => string): RecordedBill {
+function describeBill(bill: Bill, now: Instant, format: (minor: number) => string): RecordedBill {
   const { item, dueAt, parts } = bill;
   const payments = parts.flatMap(({ minor, by }) =>
     by?.paidAt
-      ? { amount: text(minor), paidAt: by.paidAt, recordedAt: by.postedAt!, hasEvidence: by.hasEvidence === true }
+      ? { amount: format(minor), paidAt: by.paidAt, recordedAt: by.postedAt!, hasEvidence: by.hasEvidence === true }
       : [],
   );
   return {
     billedAt: item.datedAt!,
     dueAt,
-    amount: text(item.left),
-    unpaid: text(unpaidOf(bill)),
+    amount: format(item.left),
+    unpaid: format(unpaidAmount(bill)),
     payments,
-    daysPastDue: Math.max(0, ...parts.map(({ settledAt }) => daysFrom(dueAt, settledAt ?? now))),
+    daysPastDue: Math.max(0, ...parts.map(({ settledAt }) => countDaysLate(dueAt, settledAt ?? now))),
     isPrepaid:
       isPrepayment(item.itemId) || parts.every(({ by }) => by?.paidAt !== undefined && by.paidAt < item.datedAt!),
     isWrittenOff: parts.some(({ by }) => by?.kind === 'WRITE_OFF'),
@@ -71,7 +73,7 @@ function rowOf(bill: Bill, now: Instant, text: (minor: number) => string): Recor
 }
 
 /** What was paid ahead never counts as owed. */
-function highestBalanceOf(bills: readonly Bill[]): number {
+function highestBalance(bills: readonly Bill[]): number {
   const changes = bills.flatMap(({ item: { datedAt }, parts }) =>
     parts.flatMap(({ minor, settledAt }) => {
       const billed = { at: datedAt!, minor };
@@ -81,41 +83,49 @@ function highestBalanceOf(bills: readonly Bill[]): number {
   );
   changes.sort((one, other) => Date.parse(one.at) - Date.parse(other.at) || one.minor - other.minor);
   let balance = 0;
-  return changes.reduce((highest, { minor }) => Math.max(highest, (balance += minor)), 0);
+  let highest = 0;
+  for (const { minor } of changes) {
+    balance += minor;
+    highest = Math.max(highest, balance);
+  }
+  return highest;
 }
 
-function daysLateOf(bills: readonly Bill[], now: Instant): string {
+/** Weighted by amount. Parts that are not settled count from their due date until now. */
+function averageDaysLate(bills: readonly Bill[], now: Instant): string {
   const known = bills.flatMap(({ dueAt, parts }) =>
     parts.flatMap(({ minor, settledAt }) =>
-      settledAt || dueAt < now ? { minor, late: daysFrom(dueAt, settledAt ?? now) } : [],
+      settledAt || dueAt < now ? { minor, late: countDaysLate(dueAt, settledAt ?? now) } : [],
     ),
   );
   const weighted = known.reduce((all, { minor, late }) => all.plus(new Decimal(minor).times(late)), new Decimal(0));
-  return weighted.div(sum(known) || 1).toFixed(1);
+  return weighted.div(sumParts(known) || 1).toFixed(1);
 }
+
+const twoYears = days(731);
 
 export type AccountFigures = Omit<PaymentFigures, 'reliability' | 'formulaVersion'>;
 
 export function accountFiguresOf(account: AccountState, currency: string, now: Instant): AccountFigures {
-  const startsAt = later(now, -days(731));
-  const bills = billsIn(account, startsAt);
-  const text = (minor: number): string => formatMoney(money(minor, currency));
-  const openFor = (least: number, most: number): string => {
-    const within = bills.filter(({ dueAt }) => daysFrom(dueAt, now) >= least && daysFrom(dueAt, now) <= most);
-    return text(within.reduce((all, { item }) => all + item.open, 0));
+  const startsAt = later(now, -twoYears);
+  const bills = listBills(account, startsAt);
+  const format = (minor: number): string => formatMoney(money(minor, currency));
+  const openAndLateBy = (least: number, most: number): string => {
+    const within = bills.filter(({ dueAt }) => countDaysLate(dueAt, now) >= least && countDaysLate(dueAt, now) <= most);
+    return format(sumBy(within, ({ item }) => item.open));
   };
   return {
     currency,
     startsAt,
     issuedAt: now,
-    bills: bills.map((bill) => rowOf(bill, now, text)),
-    billed: text(bills.reduce((all, { item }) => all + item.left, 0)),
-    highestBalance: text(highestBalanceOf(bills)),
-    owed: openFor(0, Infinity),
-    arrearsTo30: openFor(1, 30),
-    arrearsTo60: openFor(31, 60),
-    arrearsTo90: openFor(61, 90),
-    arrearsOver90: openFor(91, Infinity),
-    daysLate: daysLateOf(bills, now),
+    bills: bills.map((bill) => describeBill(bill, now, format)),
+    billed: format(sumBy(bills, ({ item }) => item.left)),
+    highestBalance: format(highestBalance(bills)),
+    owed: openAndLateBy(0, Infinity),
+    arrearsTo30: openAndLateBy(1, 30),
+    arrearsTo60: openAndLateBy(31, 60),
+    arrearsTo90: openAndLateBy(61, 90),
+    arrearsOver90: openAndLateBy(91, Infinity),
+    daysLate: averageDaysLate(bills, now),
   };
 }

@@ -1,30 +1,37 @@
 // How much a member with a good record may order without paying ahead. It follows from the member's account alone.
+import { sumBy } from 'es-toolkit';
 import { monthNumber, monthsLookedBack, reliability, secondLargest } from '@jointly/indicators';
-import { groupBy, money } from '@jointly/kernel';
-import type { AssociationId, EnterpriseId, Instant, JsonObject, Money, StreamId, StreamState } from '@jointly/kernel';
+import {
+  groupBy,
+  money,
+  type AssociationId,
+  type EnterpriseId,
+  type Instant,
+  type JsonObject,
+  type Money,
+  type StreamId,
+  type StreamState,
+} from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { accountStream, bookOf } from '../../framework/streams';
 import type { AssociationRules } from '../../parties/association/rules';
-import { creditFor, openItems } from '../state/balances';
 import type { Action } from '../events';
 import { paidOnTime } from '../facts';
+import { isPrepayment, type Waiver } from '../rules/waiver';
+import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
+import { creditFor, openItems } from '../state/balances';
 import { allItems } from '../state/items';
 import { paymentReliabilityOf } from './payment-record';
-import { dueOf, type AccountState, type Item, type OpenAccount } from '../state/account';
-import { isPrepayment, type Waiver } from '../rules/waiver';
 
 const purchaseKinds: ReadonlySet<string | undefined> = new Set(['bulkPurchase', 'orderRound']);
-
-const sumOf = <One>(all: Iterable<One>, minorOf: (one: One) => number): number =>
-  [...all].reduce((sum, one) => sum + minorOf(one), 0);
 
 /** The member's bills and prepayments for purchases. */
 const purchaseDebts = ({ items }: OpenAccount): Item[] =>
   allItems(items).filter(({ observed, action, left }) => observed && left > 0 && purchaseKinds.has(action?.kind));
 
 /** What the member was billed, by the id of the purchase. */
-const billsOf = (debts: readonly Item[]) =>
+const billsByPurchase = (debts: readonly Item[]) =>
   groupBy(
     debts.filter(({ itemId }) => !isPrepayment(itemId)),
     ({ action }) => action!.id,
@@ -35,29 +42,29 @@ const billsOf = (debts: readonly Item[]) =>
  * counts once its purchase is billed. Until then the member could take it back.
  */
 function provenAmount(account: OpenAccount, debts: readonly Item[], now: Instant): number {
-  const bills = billsOf(debts);
-  const ageOf = (debt: Item): number => monthNumber(now) - monthNumber(dueOf(account.items, debt)!);
+  const bills = billsByPurchase(debts);
+  const ageInMonths = (debt: Item): number => monthNumber(now) - monthNumber(currentDueDate(account.items, debt)!);
   const counted = debts
     .filter(({ action }) => bills.has(action!.id) || account.prepaidBills?.has(action!.id))
-    .filter((debt) => ageOf(debt) >= 0 && ageOf(debt) < monthsLookedBack);
-  const months = groupBy(counted, (debt) => String(ageOf(debt))).values();
-  return secondLargest([...months].map((month) => sumOf(month, (debt) => paidOnTime(account, debt)))) ?? 0;
+    .filter((debt) => ageInMonths(debt) >= 0 && ageInMonths(debt) < monthsLookedBack);
+  const months = groupBy(counted, (debt) => String(ageInMonths(debt))).values();
+  return secondLargest([...months].map((month) => sumBy(month, (debt) => paidOnTime(account, debt)))) ?? 0;
 }
 
 /** Unpaid bills, and waivers that are not billed yet. What the member said before in this joint action is replaced. */
 function amountInUse(account: OpenAccount, debts: readonly Item[], actionId: string): number {
-  const bills = billsOf(debts);
+  const bills = billsByPurchase(debts);
   const isReplaced = ({ itemId, action }: Item): boolean => isPrepayment(itemId) && action?.id === actionId;
   const unpaid = openItems(account).filter((item) => isDebt(item) && !isReplaced(item));
   const unbilled = ([id, waived]: [string, number]): number =>
-    id === actionId ? 0 : Math.max(0, waived - sumOf(bills.get(id) ?? [], ({ left }) => left));
-  return sumOf(unpaid, ({ open }) => open) + sumOf(account.waivers ?? [], unbilled);
+    id === actionId ? 0 : Math.max(0, waived - sumBy(bills.get(id) ?? [], ({ left }) => left));
+  return sumBy(unpaid, ({ open }) => open) + sumBy([...(account.waivers ?? [])], unbilled);
 }
 
 const isDebt = ({ minor, kind }: Item): boolean => minor > 0 && kind !== 'WRITE_OFF';
 
 /** The member's reliability by its account, and its allowance for a joint action in minor units. */
-function recordOn(account: AccountState, actionId: string, now: Instant, rules: AssociationRules) {
+function computeAllowance(account: AccountState, actionId: string, now: Instant, rules: AssociationRules) {
   if (account.status === 'ABSENT') return { expected: null, allowance: 0 };
   const { expected, goodRecord } = paymentReliabilityOf(account, account.whose.party.id as EnterpriseId, now, rules);
   if (!goodRecord) return { expected, allowance: 0 };
@@ -76,7 +83,7 @@ export function waiverOf(
   now: Instant,
   rules: AssociationRules,
 ): Waiver {
-  const { expected, allowance } = recordOn(state, actionId, now, rules);
+  const { expected, allowance } = computeAllowance(state, actionId, now, rules);
   return {
     amount: money(Math.min(cost, allowance), currency),
     allowance: money(allowance, currency),
@@ -96,7 +103,7 @@ export const withAccount = (
   data ? { account: accountStream(association, data['enterpriseId'] as string, bookOf(actionId)) } : {};
 
 /** The field `waiver` of an event. The account was not looked up if the terms changed in the same moment. */
-export function waiverFor(
+export function waiverFields(
   cost: Money,
   actionId: string,
   now: Instant,
@@ -109,5 +116,5 @@ export function waiverFor(
 export function coverFor(account: AccountState, action: Pick<Action, 'kind' | 'id'>, waived: number): number {
   const credit = creditFor(account, action);
   if (waived === 0 || account.status === 'ABSENT') return credit;
-  return waived + credit + sumOf(openItems(account).filter(isDebt), ({ open }) => open);
+  return waived + credit + sumBy(openItems(account).filter(isDebt), ({ open }) => open);
 }

@@ -14,7 +14,7 @@ import {
   treasurer,
 } from '../../testing';
 import { AddPaymentEvidence, ConfirmPaymentEvidence, RejectPaymentEvidence } from '../commands/evidence';
-import { obligationsIn, paymentReliabilityOf } from './payment-record';
+import { listObligations, paymentReliabilityOf } from './payment-record';
 
 const member = memberId(1);
 const party = { kind: 'MEMBER' as const, id: member };
@@ -33,7 +33,7 @@ function after(story: PurchaseStory, dayCount: number): PurchaseStory {
 }
 
 const outcomes = (story: PurchaseStory) =>
-  obligationsIn(story.account(member))['bill']!.discharges.map(({ outcome }) => outcome);
+  listObligations(story.account(member))['bill']!.discharges.map(({ outcome }) => outcome);
 
 describe('A payment that is entered late', () => {
   it.each([

@@ -4,16 +4,16 @@ import type { Obligation, Obligations, Reliability } from '@jointly/indicators';
 import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { associationBook } from '../../framework/streams';
 import type { AssociationRules } from '../../parties/association/rules';
-import { factsAbout } from '../facts';
+import { factsAboutItem } from '../facts';
 import { allItems } from '../state/items';
 import type { AccountState } from '../state/account';
 
 /** The debts on a member's account as the indicators see them, by the ids of their items. */
-export function obligationsIn(account: AccountState): Obligations {
+export function listObligations(account: AccountState): Obligations {
   if (account.status === 'ABSENT') return {};
   const obligations: Record<string, Obligation> = {};
   for (const item of allItems(account.items)) {
-    const noted = factsAbout(account, item, associationBook).reduce(noteObligation, {})[item.itemId];
+    const noted = factsAboutItem(account, item, associationBook).reduce(noteObligation, {})[item.itemId];
     if (noted) obligations[item.itemId] = { ...noted, aside: item.excused === true, disputed: Boolean(item.disputed) };
   }
   return obligations;
@@ -25,4 +25,4 @@ export const paymentReliabilityOf = (
   member: EnterpriseId,
   asOf: Instant,
   rules: AssociationRules,
-): Reliability => reliabilityOf({ [member]: obligationsIn(account) }, member, asOf, reliabilityRules(rules));
+): Reliability => reliabilityOf({ [member]: listObligations(account) }, member, asOf, reliabilityRules(rules));

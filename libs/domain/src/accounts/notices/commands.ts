@@ -10,10 +10,10 @@ import { idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from 
 import { accountStream, enterpriseStream } from '../../framework/streams';
 import { actsFor } from '../../parties/enterprise/state';
 import { evidenceSchema } from '../../parts/evidence';
-import { accountCommand, paidPartySchema, whoseIn } from '../commands/account-command';
-import { amountRefusal, itemIn } from '../commands/entering';
+import { accountCommand, paidPartySchema, partyAndBook } from '../commands/account-command';
+import { isValidAmount, isPaidAlready } from '../commands/entries';
 import type { AccountEvent } from '../events';
-import type { AccountState } from '../state/account';
+import { findItem, type AccountState } from '../state/account';
 import { paymentMethodSchema } from './events';
 import { refusal } from './refusals';
 import { openNotice } from './taking-up';
@@ -44,11 +44,11 @@ const { command: delegateCommand } = commandsIn<AccountState, AccountEvent, Memb
 });
 
 const isOpenBill: Rule<unknown> = ({ data }, account) => {
-  const bill = itemIn(account, data.itemId);
+  const bill = findItem(account, data.itemId);
   return bill && bill.minor > 0 && bill.open > 0 ? undefined : noSuch('open bill', 'itemId');
 };
 
-const isFirstToWait: Rule<unknown> = ({ data }, account) => {
+const noNoticeWaits: Rule<unknown> = ({ data }, account) => {
   const { notices, entered } = requireExisting(account);
   const isEntered = entered.has(notices?.get(data.itemId)?.takenUpBy ?? '');
   return isEntered || openNotice(account, data.itemId) ? refusal('PAYMENT_REPORTED') : undefined;
@@ -68,16 +68,14 @@ export const ReportPayment = delegateCommand({
     reference: optional(nameSchema, 'What helps to find the payment, such as a transaction code. Stored encrypted.'),
     evidence: optional(evidenceSchema, 'A photo of the receipt or bank slip.'),
   },
-  rules: [
-    isOpenBill,
-    isFirstToWait,
-    ({ data }, _account, { association }) => amountRefusal(association.state, data.amount),
-    ({ data, now }) => (data.paidAt <= now ? undefined : refusal('OCCURRED_IN_THE_FUTURE', { field: 'paidAt' })),
-  ],
+  rules: [isOpenBill, noNoticeWaits, isValidAmount, isPaidAlready],
   decide: ({ data, now }, account) => {
     const isFirst = !requireExisting(account).notices?.has(data.itemId);
     const pause = isFirst && { pauseEndsAt: later(now, days(daysOfPause)) };
-    return accept({ type: 'PaymentReported', data: { ...data, ...whoseIn(data), partyId: data.party.id, ...pause } });
+    return accept({
+      type: 'PaymentReported',
+      data: { ...data, ...partyAndBook(data), partyId: data.party.id, ...pause },
+    });
   },
 });
 
@@ -85,7 +83,8 @@ export const WithdrawPaymentNotice = delegateCommand({
   type: 'WithdrawPaymentNotice',
   description: 'A delegate takes back the notice that a bill was paid, unless an officer has entered the payment.',
   rules: [hasOpenNotice],
-  decide: ({ data }) => accept({ type: 'PaymentNoticeWithdrawn', data: { ...whoseIn(data), itemId: data.itemId } }),
+  decide: ({ data }) =>
+    accept({ type: 'PaymentNoticeWithdrawn', data: { ...partyAndBook(data), itemId: data.itemId } }),
 });
 
 export const DismissPaymentNotice = accountCommand({

@@ -1,9 +1,10 @@
 // Which notices an officer's entry of a payment answers.
+import { uniq, sumBy } from 'es-toolkit';
 import type { Instant, Money } from '@jointly/kernel';
-import { countsFromOf } from '../rules/counts-from';
+import { countsFromField } from '../rules/counts-from';
 import type { AccountState, Notice } from '../state/account';
 
-type Payment = Parameters<typeof countsFromOf>[0] & {
+type Payment = Parameters<typeof countsFromField>[0] & {
   readonly amount: Money;
   readonly obligationId?: string;
   readonly furtherObligationIds?: readonly string[];
@@ -18,27 +19,31 @@ export function openNotice(account: AccountState, billId: string): Notice | unde
   return isWaiting ? notice : undefined;
 }
 
-/** Those of the bills that the payment names. If it names none: one with its amount, or all if they add up to it. */
+/** The notices of the bills that the payment names. If it names none: one with its amount, or all if they add up to it. */
 function noticesAnsweredBy(payment: Payment, account: AccountState): Notice[] {
   const { direction, payer, advanceFor, obligationId, furtherObligationIds = [], amount } = payment;
   if (account.status === 'ABSENT' || !account.notices || direction !== 'IN' || payer) return [];
-  const openOf = (bills: Iterable<string>) => [...new Set(bills)].flatMap((id) => openNotice(account, id) ?? []);
-  if (obligationId !== undefined) return openOf([obligationId, ...furtherObligationIds]);
+  const openNotices = (bills: Iterable<string>) => uniq([...bills]).flatMap((id) => openNotice(account, id) ?? []);
+  if (obligationId !== undefined) return openNotices([obligationId, ...furtherObligationIds]);
   if (advanceFor) return [];
-  const all = openOf(account.notices.keys());
-  const same = all.find(({ minor }) => minor === amount.minor);
-  return same ? [same] : sumOf(all) === amount.minor && all.length <= 50 ? all : [];
+  const all = openNotices(account.notices.keys());
+  const withSameAmount = all.find(({ minor }) => minor === amount.minor);
+  if (withSameAmount) return [withSameAmount];
+  return totalReported(all) === amount.minor && all.length <= mostBills ? all : [];
 }
 
-const sumOf = (notices: readonly Notice[]): number => notices.reduce((sum, { minor }) => sum + minor, 0);
+/** One payment names so many bills at most. */
+const mostBills = 50;
+
+const totalReported = (notices: readonly Notice[]): number => sumBy(notices, ({ minor }) => minor);
 
 /** The fields of an entry that depend on notices. A notice dates a payment only if it reported that much. */
-export function takingUp(payment: Payment, account: AccountState, now: Instant) {
+export function fieldsFromNotices(payment: Payment, account: AccountState, now: Instant) {
   const notices = noticesAnsweredBy(payment, account);
   const times = notices.map(({ reportedAt }) => reportedAt).sort();
-  const knownAt = sumOf(notices) >= payment.amount.minor ? times.at(-1)! : now;
+  const knownAt = totalReported(notices) >= payment.amount.minor ? times.at(-1)! : now;
   return {
-    ...countsFromOf(payment, knownAt),
+    ...countsFromField(payment, knownAt),
     ...(notices.length > 0 && { takesUp: notices.map(({ billId }) => billId) }),
   };
 }

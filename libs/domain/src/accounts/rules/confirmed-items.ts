@@ -1,66 +1,58 @@
 // What is posted when an entry is confirmed: the entry itself, and the difference that belongs to it.
-import type { Instant, Money } from '@jointly/kernel';
-import { getOrThrow } from '../../framework/get-or-throw';
-import { differenceIdOf } from '../state/differences';
-import { exchangeDifferenceOf } from './exchange-difference';
-import { postingOf, reversalOf } from './matching';
-import { smallDifferenceOf } from './small-difference';
-import { withPosting, type Entered, type NewItem, type OpenAccount, type Posting } from '../state/account';
+import { omit } from 'es-toolkit';
+import type { Money } from '@jointly/kernel';
+import { reversalChain, type Entered, type NewItem } from '../state/account';
+import { differenceId } from '../state/item-ids';
+import { findExchangeDifference } from './exchange-difference';
+import { Postings, buildReversal } from './postings';
+import { findSmallDifference } from './small-difference';
 
-/** Posts items one after the other. Each finds the account as the earlier ones left it. */
-export class Postings {
-  readonly all: Posting[] = [];
+/** @param smallDifferenceLimit the largest difference that the association lets go */
+export function postEntry(postings: Postings, entry: Entered, smallDifferenceLimit: Money | undefined): void {
+  const item = omit(entry, ['enteredBy', 'instalments', 'settledAmount', 'hasEvidence', 'meantFor', 'alsoFor']);
+  if (item.undoes !== undefined) return postReversal(postings, item, item.undoes);
 
-  constructor(
-    public account: OpenAccount,
-    private readonly now: Instant,
-  ) {}
+  const { meantFor: firstBill, alsoFor: furtherBills = [] } = entry;
+  const bills = firstBill === undefined ? [] : [firstBill, ...furtherBills];
+  const exchangeDifference = findExchangeDifference(entry);
+  if (exchangeDifference) postWithExchangeDifference(postings, item, exchangeDifference, bills);
+  else postings.post(item, bills);
 
-  /** @param settles the items that are settled before others */
-  post(item: NewItem, ...settles: readonly string[]): void {
-    const posting = postingOf(this.account, item, this.now, ...settles);
-    this.account = withPosting(this.account, posting);
-    this.all.push(posting);
+  if (item.kind !== 'PAYMENT' || item.foreignAmount) return;
+  const smallDifference = findSmallDifference(postings.account, item.itemId, smallDifferenceLimit);
+  if (smallDifference) postings.post(smallDifference.writeOff, [smallDifference.openItemId]);
+}
+
+function postWithExchangeDifference(
+  postings: Postings,
+  payment: NewItem,
+  difference: NewItem,
+  bills: readonly string[],
+): void {
+  const isGain = difference.amount.minor > 0;
+  if (isGain) {
+    // The gain settles a part of the bill, and the payment settles the rest.
+    postings.post(difference, bills);
+    postings.post(payment, bills);
+  } else {
+    // The loss takes its part of the payment before that reaches the bill.
+    postings.post(difference);
+    postings.post(payment, [difference.itemId, ...bills]);
   }
 }
 
-/** @param limit the largest difference that the association lets go */
-export function postEntry(postings: Postings, entry: Entered, limit: Money | undefined): void {
-  const {
-    enteredBy: _,
-    instalments: __,
-    settledAmount: ___,
-    hasEvidence: ____,
-    meantFor,
-    alsoFor = [],
-    ...item
-  } = entry;
-  if (item.undoes !== undefined) return postReversal(postings, item, item.undoes);
-  const bills = meantFor === undefined ? [] : [meantFor, ...alsoFor];
-  const exchange = exchangeDifferenceOf(entry);
-  const isLoss = exchange !== undefined && exchange.amount.minor < 0;
-  // A gain settles a part of the bill. A loss takes its part of the payment, before that reaches the bill.
-  if (exchange) postings.post(exchange, ...(isLoss ? [] : bills));
-  postings.post(item, ...(isLoss ? [exchange.itemId] : []), ...bills);
-  if (item.kind !== 'PAYMENT' || item.foreignAmount) return;
-  const small = smallDifferenceOf(postings.account, item.itemId, limit);
-  if (small) postings.post(small.item, small.restOf);
-}
-
-/** A difference is taken back after its payment, and restored before it, so that the payment finds its old matches. */
-function postReversal(postings: Postings, reversal: NewItem, undoes: string): void {
+/** Reverses an item, and with it the difference that came with it, if any. */
+function postReversal(postings: Postings, reversal: NewItem, reversedId: string): void {
   const { account } = postings;
-  const difference = account.items.get(differenceIdOf(undoes));
-  if (!difference) return postings.post(reversal);
-  const opposite = {
-    ...reversalOf(account, differenceIdOf(reversal.itemId), difference.itemId),
+  if (!account.items.has(differenceId(reversedId))) return postings.post(reversal);
+  const differenceReversal = {
+    ...buildReversal(account, differenceId(reversal.itemId), differenceId(reversedId)),
     datedAt: reversal.datedAt!,
   };
-  for (const item of isTakingBack(account, undoes) ? [reversal, opposite] : [opposite, reversal]) postings.post(item);
-}
-
-/** Whether reversing this item takes the original one back. Otherwise it restores it. */
-function isTakingBack(account: OpenAccount, id: string): boolean {
-  const { undoes } = getOrThrow(account.items, id);
-  return undoes === undefined || !isTakingBack(account, undoes);
+  // Reversals alternate: the first takes the payment back, the second restores it, the third takes it back again.
+  const earlierReversals = reversalChain(account.items, reversedId).length - 1;
+  const restoresPayment = earlierReversals % 2 === 1;
+  // The difference is restored before its payment and taken back after it, so that the payment finds its old matches.
+  const inOrder = restoresPayment ? [differenceReversal, reversal] : [reversal, differenceReversal];
+  for (const item of inOrder) postings.post(item);
 }

@@ -18,7 +18,7 @@ interface Payment {
  * @param knownAt when the log first heard of the payment: the time of its entry or, if the member has given notice that
  * it paid, the time of that notice
  */
-export function countsFromOf(payment: Payment, knownAt: Instant): { readonly countsFrom?: Instant } {
+export function countsFromField(payment: Payment, knownAt: Instant): { readonly countsFrom?: Instant } {
   const { party, direction, paidAt, payer, evidence } = payment;
   const isOwnPayment = party.kind === 'MEMBER' && direction === 'IN' && !payer;
   const countsFrom = later(knownAt, -days(daysWithoutEvidence));

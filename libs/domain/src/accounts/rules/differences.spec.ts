@@ -2,7 +2,7 @@ import { days, later, money, systemActor } from '@jointly/kernel';
 import fc from 'fast-check';
 import { RecordInvoice, VoidInvoice } from '../../kinds/bulk-purchase';
 import { etb, idIn, memberId, paper, PurchaseStory, supplierId, treasurer } from '../../testing';
-import { differenceIdOf, PostObligation, WriteOff } from '..';
+import { differenceId, PostObligation, WriteOff } from '..';
 
 const member = memberId(1);
 const party = { kind: 'MEMBER' as const, id: member };
@@ -80,7 +80,7 @@ describe('A small difference', () => {
 
   it('can’t be reversed without its payment', () => {
     const { story, pays } = owing(100_00);
-    expect(story.entersReversal(member, differenceIdOf(pays(99_72))).refusal?.code).toBe('PART_OF_PAYMENT');
+    expect(story.entersReversal(member, differenceId(pays(99_72))).refusal?.code).toBe('PART_OF_PAYMENT');
   });
 
   it('is taken back with its payment, and restored with it', () => {

@@ -1,6 +1,6 @@
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { MatchChange } from '../events';
-import { matchesOf } from '../state/balances';
+import { getMatches } from '../state/balances';
 import { withMatchChange, type Item, type Match, type OpenAccount } from '../state/account';
 
 /** Limits the matches in one event to a size that every store accepts. The rest is matched with the next item. */
@@ -20,22 +20,22 @@ export class Draft {
     return getOrThrow(this.account.items, id);
   }
 
-  matchesOf(id: string): Match[] {
-    return matchesOf(this.account, id);
+  getMatches(id: string): Match[] {
+    return getMatches(this.account, id);
   }
 
-  /** Matches the open amounts of two items, up to `most`, and returns the matched amount. */
-  match(debit: string, credit: string, most = Infinity): number {
-    const minor = Math.min(most, this.item(debit).open, this.item(credit).open);
+  /** Matches the open amounts of two items, up to `limit`, and returns the matched amount. */
+  match(debit: string, credit: string, limit = Infinity): number {
+    const minor = Math.min(limit, this.item(debit).open, this.item(credit).open);
     if (minor <= 0 || this.changes.length >= mostMatches) return 0;
     this.change({ debit, credit, by: this.by, minor });
     return minor;
   }
 
   /** Reduces a match by up to this amount. */
-  lessen(match: Match, most: number): void {
-    const existing = this.matchesOf(match.debit).find((other) => isSame(match, other))!;
-    const minor = Math.min(most, existing.minor);
+  reduce(match: Match, limit: number): void {
+    const existing = this.getMatches(match.debit).find((other) => isSameMatch(match, other))!;
+    const minor = Math.min(limit, existing.minor);
     if (minor > 0) this.change({ ...match, minor: -minor });
   }
 
@@ -43,9 +43,9 @@ export class Draft {
   restore(match: Match): void {
     const sides = [match.debit, match.credit];
     for (const side of sides) {
-      const matches = this.matchesOf(side);
-      const later = matches.slice(matches.findIndex((other) => isSame(match, other)) + 1);
-      for (const other of later.toReversed()) this.lessen(other, match.minor - this.item(side).open);
+      const matches = this.getMatches(side);
+      const later = matches.slice(matches.findIndex((other) => isSameMatch(match, other)) + 1);
+      for (const other of later.toReversed()) this.reduce(other, match.minor - this.item(side).open);
     }
     const minor = Math.min(match.minor, ...sides.map((side) => this.item(side).open));
     if (minor > 0) this.change({ ...match, minor });
@@ -57,5 +57,5 @@ export class Draft {
   }
 }
 
-const isSame = (one: Match, other: Match): boolean =>
+const isSameMatch = (one: Match, other: Match): boolean =>
   one.debit === other.debit && one.credit === other.credit && one.by === other.by;

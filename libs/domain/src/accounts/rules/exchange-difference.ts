@@ -2,14 +2,14 @@
 // What the bank took more or less than that is an expense or income of the book.
 import { Decimal, money, type Money } from '@jointly/kernel';
 import { expenseAccount, incomeAccount } from '../chart';
-import { differenceIdOf } from '../state/differences';
+import { differenceId } from '../state/item-ids';
 import type { Entered, Item, NewItem } from '../state/account';
 
 /**
  * What an amount in the bill's currency settles of it, in minor units of the book's currency. It is all that is open if
  * the bill has no foreign amount, or if only rounding lies between the two.
  */
-export function settledBy(paid: Money, { minor, open, foreignAmount: billed }: Item): number {
+export function amountSettledBy(paid: Money, { minor, open, foreignAmount: billed }: Item): number {
   if (!billed) return open;
   const rate = new Decimal(minor).div(billed.minor).abs();
   const worth = rate.times(paid.minor);
@@ -20,12 +20,12 @@ export function settledBy(paid: Money, { minor, open, foreignAmount: billed }: I
  * The item that makes up for the difference between what was paid and what it settles. It is a payment from or into
  * the account of exchange differences, so that a later credit note or a voided bill leaves it as it is.
  */
-export function exchangeDifferenceOf({ itemId, amount, settledAmount, paidAt }: Entered): NewItem | undefined {
+export function findExchangeDifference({ itemId, amount, settledAmount, paidAt }: Entered): NewItem | undefined {
   const gain = (settledAmount ?? amount).minor - amount.minor;
   if (gain === 0) return undefined;
   const against = gain > 0 ? incomeAccount('EXCHANGE') : expenseAccount('EXCHANGE');
   return {
-    itemId: differenceIdOf(itemId),
+    itemId: differenceId(itemId),
     kind: 'PAYMENT',
     amount: money(gain, amount.currency),
     against,

@@ -1,8 +1,9 @@
 // The double entry of each posting, for the association's books.
+import { sum } from 'es-toolkit';
 import { accountsOfBook } from '../chart';
-import type { Draft } from './draft';
 import type { Action, EntryLine, MatchChange } from '../events';
 import type { Item, NewItem } from '../state/account';
+import type { Draft } from './draft';
 
 /** Accounts that a book has only once, such as its bank account. */
 const accountOfBook = new RegExp(`^(${accountsOfBook})$`);
@@ -15,20 +16,22 @@ const fullName = (account: string, action?: Action): string =>
  * The double entry of a posting, debits positive: the party, or the target of a transfer, and the other account. An
  * amount that is written off or revived is a loss or gain of the book. A lost advance is a cost of its joint action.
  */
-export function linesOf(draft: Draft, { kind, amount, action, against, to }: NewItem): EntryLine[] {
-  const others = new Map<string, number>();
-  const add = (account: string, minor: number) => others.set(account, (others.get(account) ?? 0) + minor);
+export function doubleEntryLines(draft: Draft, { kind, amount, action, against, to }: NewItem): EntryLine[] {
+  const oppositeAmounts = new Map<string, number>();
+  const add = (account: string, minor: number) =>
+    oppositeAmounts.set(account, (oppositeAmounts.get(account) ?? 0) + minor);
   // A write-off counts only as far as it is matched. The matches are added below.
   if (kind !== 'WRITE_OFF') add(fullName(against ?? (kind === 'PAYMENT' ? 'bank' : 'action'), action), -amount.minor);
   for (const change of draft.changes) {
-    const writeOff = writeOffIn(draft, change);
+    const writeOff = findWriteOff(draft, change);
     if (writeOff) add(fullName(writeOff.against ?? 'loss', writeOff.action), -Math.sign(writeOff.minor) * change.minor);
   }
-  const ownAmount = -[...others.values()].reduce((sum, minor) => sum + minor, 0);
+  const ownAmount = -sum([...oppositeAmounts.values()]);
   const ownAccount = to === undefined ? `party:${draft.account.whose.party.id}` : fullName(to, action);
-  const lines = [[ownAccount, ownAmount] as const, ...others];
+  const lines = [[ownAccount, ownAmount] as const, ...oppositeAmounts];
   return lines.filter(([, minor]) => minor !== 0).map(([account, minor]) => ({ account, minor }));
 }
 
-export const writeOffIn = (draft: Draft, { debit, credit }: MatchChange): Item | undefined =>
+/** The side of a match that is a write-off, if one is. */
+export const findWriteOff = (draft: Draft, { debit, credit }: MatchChange): Item | undefined =>
   [debit, credit].map((id) => draft.item(id)).find(({ kind }) => kind === 'WRITE_OFF');

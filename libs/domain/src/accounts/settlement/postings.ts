@@ -1,9 +1,10 @@
 // All kinds of joint action post to accounts, and learn about payments, by these functions. Posting the same item again
 // changes nothing.
 import { money, type RecordedEvent, type Instant, type Money } from '@jointly/kernel';
-import type { RecordedAccountEvent, Action, Party, Standing } from '../events';
-import { bookOf, associationBook } from '../../framework/streams';
 import type { Reaction } from '../../framework/process-manager';
+import { bookOf, associationBook } from '../../framework/streams';
+import type { RecordedAccountEvent, Action, Party, Standing } from '../events';
+import type { Obligation } from '../rules/obligation';
 
 export const memberParty = (id: string): Party => ({ kind: 'MEMBER', id });
 export const supplierParty = (id: string): Party => ({ kind: 'SUPPLIER', id });
@@ -14,38 +15,14 @@ export const ownAccount = (book = associationBook): Party => ({ kind: 'BOOK', id
 export const creditor = ({ id }: Action, supplierId?: string): Party =>
   supplierId === undefined ? ownAccount(bookOf(id)) : supplierParty(supplierId);
 
-export { mostFormerDocuments } from '../commands/reductions';
-
-interface Owed {
-  readonly itemId: string;
-  readonly action: Action;
-  /** Absent for the book that the joint action belongs to. */
-  readonly book?: string;
+interface Owed extends Omit<Obligation, 'party' | 'amount' | 'leaves' | 'dueAt' | 'datedAt' | 'undoes'> {
   readonly amount: Money;
-  /** The opposite ledger account, such as `income` or `cost`; absent for costs that members share. */
-  readonly against?: string;
   /** Absent if it is due at once. */
   readonly dueAt?: Instant | undefined;
   /** The accounting date, such as the date of an invoice. Absent for the time of the event that is reacted to. */
   readonly datedAt?: Instant | undefined;
   /** An earlier item. If the amount corrects it downwards, this is taken off that item first. */
   readonly undoes?: string | undefined;
-  /** Set if a guarantor pays for the party. */
-  readonly guaranteed?: true;
-  /** What it is for, if that is no joint action. */
-  readonly purpose?: string;
-  /** The number of the document behind it. */
-  readonly document?: string;
-  /** The amount on that document, if it is in another currency. */
-  readonly foreignAmount?: Money;
-  /** The numbers of earlier documents that it corrects. */
-  readonly formerDocuments?: readonly string[];
-  /** Set if the amount is a change of what was owed. A negative amount reduces the oldest open items first. */
-  readonly corrects?: true;
-  /** Set if the amount is the change of a bill that was computed again. What a dispute decided on it still counts. */
-  readonly revises?: true;
-  /** For a voided document: the numbers of those that were approved beside it, and may have taken its place. */
-  readonly replacedBy?: readonly string[];
 }
 
 /**
@@ -53,10 +30,10 @@ interface Owed {
  */
 export const postDebt = (party: Party, { dueAt, undoes, ...item }: Owed): Reaction[] => {
   const optionalFields = { ...(dueAt !== undefined && { dueAt }), ...(undoes !== undefined && { undoes }) };
-  return item.amount.minor === 0 ? [] : [reactionWith('PostObligation', party, { ...item, ...optionalFields })];
+  return item.amount.minor === 0 ? [] : [commandOnAccount('PostObligation', party, { ...item, ...optionalFields })];
 };
 
-const reactionWith = (
+const commandOnAccount = (
   type: string,
   party: Party,
   { datedAt, ...item }: Pick<Owed, 'action' | 'datedAt'>,
@@ -69,15 +46,15 @@ const reactionWith = (
 export const postCredit = (party: Party, { amount, ...item }: Owed): Reaction[] =>
   postDebt(party, { ...item, amount: money(-amount.minor, amount.currency) });
 
-/** Cancels the item that it `undoes`, or the part of it above the amount that it `leaves`. */
+/** Cancels the item with the id `undoes`. If the amount `leaves` is given, so much of it is still owed. */
 export const postCancellation = (
   party: Party,
   item: Pick<Owed, 'itemId' | 'action' | 'book' | 'undoes' | 'datedAt' | 'purpose'> & { readonly leaves?: Money },
-): Reaction[] => [reactionWith('PostObligation', party, item)];
+): Reaction[] => [commandOnAccount('PostObligation', party, item)];
 
 /** Makes the account agree with the joint action on what the member need not pay ahead. */
 export const noteWaiver = (member: string, action: Action): Reaction[] => [
-  reactionWith('NoteWaiver', memberParty(member), { action }),
+  commandOnAccount('NoteWaiver', memberParty(member), { action }),
 ];
 
 interface Transfer extends Pick<Owed, 'itemId' | 'action' | 'amount' | 'datedAt' | 'undoes'> {
@@ -90,7 +67,7 @@ interface Transfer extends Pick<Owed, 'itemId' | 'action' | 'amount' | 'datedAt'
  * `against` grows, and one in `to` shrinks. A negative amount does the opposite.
  */
 export const postTransfer = (item: Transfer): Reaction[] =>
-  item.amount.minor === 0 ? [] : [reactionWith('PostTransfer', ownAccount(bookOf(item.action.id)), item)];
+  item.amount.minor === 0 ? [] : [commandOnAccount('PostTransfer', ownAccount(bookOf(item.action.id)), item)];
 
 /**
  * The items of joint actions, or of one kind, that an account's event settled or opened again. The event lists them as

@@ -1,11 +1,12 @@
 // The state of an account: its items, and which of them settle each other. A member who owes 300 and pays 500 has two
 // items, which are matched for 300. The other 200 stay open as the member's credit.
 import { Map, OrderedMap, Set } from 'immutable';
+import { omit } from 'es-toolkit';
 import type { Currency, Instant, Money, PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { PackableMap } from '../../framework/packed-map';
-import { isSmallDifference } from './differences';
 import type { RecordedAccountEvent, Action, MatchChange } from '../events';
+import { isSmallDifference } from './item-ids';
 import { isOfAction, itemsOfAction, type Item, type Items } from './items';
 
 export { isOfAction, type Item, type Items };
@@ -72,6 +73,9 @@ export type AccountState = { readonly status: 'ABSENT' } | OpenAccount;
 
 export const noAccount: AccountState = { status: 'ABSENT' };
 
+export const findItem = (state: AccountState, id: string | undefined): Item | undefined =>
+  state.status === 'OPEN' && id !== undefined ? state.items.get(id) : undefined;
+
 /** The first entry or posting opens the account. */
 export const openAccount = (
   state: AccountState,
@@ -92,19 +96,22 @@ export const openAccount = (
 
 /** Adds an item with all changes of its posting. */
 export function withPosting(before: OpenAccount, { matches, standing, ...posting }: Posting): OpenAccount {
-  const { party: _, book: __, lines: ___, takings: ____, ...item } = posting;
-  const changed = matches.filter(({ by }) => by !== item.itemId);
-  return affected(withPostedItem(before, item, changed), { matches, standing }, item.itemId);
+  const item = omit(posting, ['party', 'book', 'lines', 'takings']);
+  const changedEarlierMatches = matches.filter(({ by }) => by !== item.itemId);
+  return withEffects(withPostedItem(before, item, changedEarlierMatches), { matches, standing }, item.itemId);
 }
 
-/** Applies changed matches and due dates. Once the item `by` is reversed, the dates that it set no longer count. */
-export function affected(before: OpenAccount, { matches, standing }: Effects, by?: string): OpenAccount {
+/**
+ * Applies changed matches and due dates.
+ * @param postedId the item whose posting had these effects. Once it is reversed, its dates no longer count.
+ */
+export function withEffects(before: OpenAccount, { matches, standing }: Effects, postedId?: string): OpenAccount {
   const account = matches.reduce(withMatchChange, before);
   let { items } = account;
   for (const { itemId, dueAt } of standing) {
     const item = getOrThrow(items, itemId);
-    const isNew = dueAt !== undefined && dueOf(items, item) !== dueAt;
-    if (isNew) items = items.set(itemId, { ...item, dues: [...item.dues, { by: by ?? itemId, dueAt }] });
+    const isNew = dueAt !== undefined && currentDueDate(items, item) !== dueAt;
+    if (isNew) items = items.set(itemId, { ...item, dues: [...item.dues, { by: postedId ?? itemId, dueAt }] });
   }
   return { ...account, items };
 }
@@ -116,8 +123,8 @@ export function withPostedItem(
   changed: Item['changed'] = [],
 ): OpenAccount {
   const size = Math.abs(amount.minor);
-  const isRoot = undoes === undefined;
-  const openAmount = isRoot && details.kind !== 'TRANSFER' ? size : 0;
+  const isOriginal = undoes === undefined;
+  const openAmount = isOriginal && details.kind !== 'TRANSFER' ? size : 0;
   const item: Item = {
     ...details,
     nth: before.items.size,
@@ -127,10 +134,10 @@ export function withPostedItem(
     lost: 0,
     changed,
     matchedBy: [],
-    ...(isRoot ? {} : { undoes }),
-    dues: isRoot && dueAt ? [{ by: details.itemId, dueAt }] : [],
+    ...(isOriginal ? {} : { undoes }),
+    dues: isOriginal && dueAt ? [{ by: details.itemId, dueAt }] : [],
   };
-  const account = withItem(isRoot ? before : lessened(before, undoes, size), item);
+  const account = withItem(isOriginal ? before : withReducedItem(before, undoes, size), item);
   return { ...account, entered: account.entered.delete(details.itemId) };
 }
 
@@ -140,13 +147,13 @@ const withItem = (account: OpenAccount, item: Item): OpenAccount => ({
   open: item.open > 0 ? account.open.add(item.itemId) : account.open.delete(item.itemId),
 });
 
-/** Reduces an item. If it is a reversal, the item that it reversed grows again. */
-function lessened(account: OpenAccount, id: string, size: number): OpenAccount {
+/** Reduces an item by `size`, or increases it if that is negative. If it is a reversal, the item that it reversed changes the other way. */
+function withReducedItem(account: OpenAccount, id: string, size: number): OpenAccount {
   const item = getOrThrow(account.items, id);
   const { kind, undoes, left } = item;
   const openAmount = undoes !== undefined || kind === 'TRANSFER' ? 0 : item.open - size;
-  const less = withItem(account, { ...item, left: left - size, open: openAmount });
-  return undoes === undefined ? less : lessened(less, undoes, -size);
+  const reduced = withItem(account, { ...item, left: left - size, open: openAmount });
+  return undoes === undefined ? reduced : withReducedItem(reduced, undoes, -size);
 }
 
 /**
@@ -155,14 +162,20 @@ function lessened(account: OpenAccount, id: string, size: number): OpenAccount {
  */
 export function reversibleAmount(items: Items, id: string): number {
   const { undoes, left } = getOrThrow(items, id);
-  const restored = undoes === undefined ? undefined : getOrThrow(items, undoes).undoes;
-  return restored === undefined ? left : Math.min(left, reversibleAmount(items, restored));
+  const restoredId = undoes === undefined ? undefined : getOrThrow(items, undoes).undoes;
+  return restoredId === undefined ? left : Math.min(left, reversibleAmount(items, restoredId));
+}
+
+/** The ids from an item back to the original: the item, the one that it reverses, the one that this reverses, and so on. */
+export function reversalChain(items: Items, id: string): string[] {
+  const { undoes } = getOrThrow(items, id);
+  return undoes === undefined ? [id] : [id, ...reversalChain(items, undoes)];
 }
 
 /** Makes advances and deposits for a joint action available for any item. */
 export function withoutBinding(account: OpenAccount, action: Action): OpenAccount {
   let { items } = account;
-  for (const { bound, boundAt: _, ...free } of itemsOfAction(items, action))
+  for (const { bound, boundAt: _boundAt, ...free } of itemsOfAction(items, action))
     if (bound) items = items.set(free.itemId, free);
   return { ...account, items };
 }
@@ -172,19 +185,19 @@ export function withMatchChange(account: OpenAccount, change: MatchChange): Open
   const { debit, credit, by } = change;
   const key = `${debit} ${credit} ${by}`;
   const known = account.matches.get(key);
-  const withLessOpen = (all: OpenAccount, id: string, other: string): OpenAccount => {
-    const item = getOrThrow(all.items, id);
-    const otherItem = getOrThrow(all.items, other);
+  const withLessOpen = (current: OpenAccount, id: string, otherId: string): OpenAccount => {
+    const item = getOrThrow(current.items, id);
+    const otherItem = getOrThrow(current.items, otherId);
     const isLoss = otherItem.kind === 'WRITE_OFF' && !isSmallDifference(otherItem);
     const lost = isLoss ? item.lost + change.minor : item.lost;
     // A spread would reserve room for 16 more keys in each item.
     const matchedBy = known ? item.matchedBy : item.matchedBy.concat(key);
-    return withItem(all, { ...item, open: item.open - change.minor, lost, matchedBy });
+    return withItem(current, { ...item, open: item.open - change.minor, lost, matchedBy });
   };
   const matches = account.matches.set(key, { ...change, minor: (known?.minor ?? 0) + change.minor });
   return { ...withLessOpen(withLessOpen(account, debit, credit), credit, debit), matches };
 }
 
 /** The due date of an item. Dates that were set by reversed items do not count. */
-export const dueOf = (items: Items, { itemId, dues }: Item): Instant | undefined =>
+export const currentDueDate = (items: Items, { itemId, dues }: Item): Instant | undefined =>
   dues.findLast(({ by }) => by === itemId || getOrThrow(items, by).left > 0)?.dueAt;

@@ -1,34 +1,37 @@
 // What an account amounts to: its open items, what is owed in either direction, and the free reserve of a book.
+import { sumBy } from 'es-toolkit';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { Action, Party } from '../events';
-import { inOrder, itemsOfAction, itemsOfDocument, itemsOfReserve } from './items';
 import { isOfAction, type AccountState, type Entered, type Item, type Match, type OpenAccount } from './account';
+import { inPostingOrder, itemsOfAction, itemsOfDocument, itemsOfReserve, signedAmountLeft } from './items';
 
-/** In the order in which they were made. */
-export const matchesOf = ({ items, matches }: OpenAccount, id: string): Match[] =>
+/** The matches of an item, in the order in which they were made. */
+export const getMatches = ({ items, matches }: OpenAccount, id: string): Match[] =>
   getOrThrow(items, id).matchedBy.map((key) => getOrThrow(matches, key));
 
 /** The items with an open part, in the order of posting. */
 export const openItems = ({ items, open }: OpenAccount): Item[] =>
-  inOrder([...open].map((id) => getOrThrow(items, id)));
+  inPostingOrder([...open].map((id) => getOrThrow(items, id)));
 
 /** Leaves out write-offs, since the books contain only their matched part. */
-const openOf = (account: OpenAccount, isCounted: (item: Item) => boolean): number =>
-  openItems(account).reduce((sum, item) => sum + (item.kind !== 'WRITE_OFF' && isCounted(item) ? item.open : 0), 0);
+const sumOpen = (account: OpenAccount, isCounted: (item: Item) => boolean): number =>
+  sumBy(openItems(account), (item) => (item.kind !== 'WRITE_OFF' && isCounted(item) ? item.open : 0));
+
+const totalDebt = (account: OpenAccount): number => sumOpen(account, ({ minor }) => minor > 0);
 
 /** What the party owes minus what it is owed, in minor units. */
-export const netOf = (account: OpenAccount): number => openOf(account, ({ minor }) => minor > 0) - creditOf(account);
+export const netOf = (account: OpenAccount): number => totalDebt(account) - totalCredit(account);
 
 /** The unmatched amounts in the party's favour: what it is owed, and what it paid above its debts. */
-export const creditOf = (account: OpenAccount): number => openOf(account, ({ minor }) => minor < 0);
+export const totalCredit = (account: OpenAccount): number => sumOpen(account, ({ minor }) => minor < 0);
 
 /** The credit of the party, or of its payer, that is neither for a joint action nor reserved to be paid out. */
 export function freeCredit(account: OpenAccount, payer?: Party): number {
-  const isTheirs = (of: Pick<Item, 'payer'>): boolean => of.payer?.id === payer?.id;
+  const hasSamePayer = (item: Pick<Item, 'payer'>): boolean => item.payer?.id === payer?.id;
   const isWaitingPayout = ({ kind, amount, bound, undoes, ...item }: Entered): boolean =>
-    kind === 'PAYMENT' && amount.minor > 0 && !bound && undoes === undefined && isTheirs(item);
+    kind === 'PAYMENT' && amount.minor > 0 && !bound && undoes === undefined && hasSamePayer(item);
   const waitingPayouts = account.entered.filter(isWaitingPayout);
-  const credit = openOf(account, ({ minor, bound, ...item }) => minor < 0 && !bound && isTheirs(item));
+  const credit = sumOpen(account, ({ minor, bound, ...item }) => minor < 0 && !bound && hasSamePayer(item));
   return waitingPayouts.reduce((left, { amount, settledAmount = amount }) => left - settledAmount.minor, credit);
 }
 
@@ -36,27 +39,25 @@ export function freeCredit(account: OpenAccount, payer?: Party): number {
 export const creditFor = (state: AccountState, action: Pick<Action, 'kind' | 'id'>): number =>
   state.status === 'ABSENT'
     ? 0
-    : openOf(state, (item) => item.minor < 0 && (!item.bound || isOfAction(item, action))) -
-      openOf(state, ({ minor }) => minor > 0);
+    : sumOpen(state, (item) => item.minor < 0 && (!item.bound || isOfAction(item, action))) - totalDebt(state);
 
 /** All advances that the party received for a joint action, even if they were matched since. */
-export const advancedFor = (state: AccountState, action: Pick<Action, 'kind' | 'id'>): number =>
-  state.status === 'ABSENT'
-    ? 0
-    : itemsOfAction(state.items, action)
-        .filter(({ kind, minor }) => kind === 'PAYMENT' && minor > 0)
-        .reduce((sum, { left }) => sum + left, 0);
+export function totalAdvanced(state: AccountState, action: Pick<Action, 'kind' | 'id'>): number {
+  if (state.status === 'ABSENT') return 0;
+  const advances = itemsOfAction(state.items, action).filter(({ kind, minor }) => kind === 'PAYMENT' && minor > 0);
+  return sumBy(advances, ({ left }) => left);
+}
 
 /** The book's free reserve, which may pay for costs, without what this joint action added to it. */
-export const freeReserve = (state: AccountState, exceptAction?: Action): number =>
-  state.status === 'ABSENT'
-    ? 0
-    : itemsOfReserve(state.items).reduce((sum, item) => {
-        const { minor, left, against, to, undoes } = item;
-        const moved = undoes === undefined ? Math.sign(minor) * left : 0;
-        const isCounted = against === 'reserve' && !(exceptAction && isOfAction(item, exceptAction));
-        return sum + (isCounted ? moved : 0) - (to === 'reserve' ? moved : 0);
-      }, 0);
+export function freeReserve(state: AccountState, exceptAction?: Action): number {
+  if (state.status === 'ABSENT') return 0;
+  const originals = itemsOfReserve(state.items).filter(({ undoes }) => undoes === undefined);
+  const credited = originals.filter(
+    (item) => item.against === 'reserve' && !(exceptAction && isOfAction(item, exceptAction)),
+  );
+  const debited = originals.filter(({ to }) => to === 'reserve');
+  return sumBy(credited, signedAmountLeft) - sumBy(debited, signedAmountLeft);
+}
 
 /** Whether there is a valid invoice with this number. */
 export const hasDocument = (state: AccountState, number: string): boolean =>
@@ -64,4 +65,4 @@ export const hasDocument = (state: AccountState, number: string): boolean =>
 
 /** Whether nothing is owed in either direction, and no entry waits for a decision. */
 export const isSettled = (state: AccountState): boolean =>
-  state.status === 'ABSENT' || (openOf(state, () => true) === 0 && state.entered.isEmpty());
+  state.status === 'ABSENT' || (sumOpen(state, () => true) === 0 && state.entered.isEmpty());

@@ -18,7 +18,7 @@ export const dateField = {
 };
 
 /** What follows from a joint action has the date that it names, or else that of the event that caused it. */
-export function dateOfPosting({ data, cause, now }: Pick<Command<Dated>, 'data' | 'cause' | 'now'>): Dated {
+export function postingDateField({ data, cause, now }: Pick<Command<Dated>, 'data' | 'cause' | 'now'>): Dated {
   const datedAt = data.datedAt ?? cause?.occurredAt ?? now;
   return datedAt === now ? {} : { datedAt };
 }

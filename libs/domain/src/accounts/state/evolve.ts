@@ -1,12 +1,12 @@
 // How each event changes an account.
 import { Map, OrderedMap, Set } from 'immutable';
+import { omit } from 'es-toolkit';
 import { evolveByType } from '../../framework/fold-table';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
-import { accountingDateOf } from './dates';
 import type { AccountEvent } from '../events';
 import {
-  affected,
-  dueOf,
+  withEffects,
+  currentDueDate,
   openAccount,
   withoutBinding,
   withPosting,
@@ -15,13 +15,13 @@ import {
   type Notice,
   type OpenAccount,
 } from './account';
+import { accountingDateOf } from './dates';
 
 export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemEntered: {
     creates: ({ data, metadata, occurredAt }, state) => {
-      const { party: _, book: __, partyId: ___, reference: ____, reason: _____, evidence, ...entered } = data;
-      const { takesUp = [], ...item } = entered;
-      const account = withNotices(openAccount(state, data), takesUp, { takenUpBy: data.itemId });
+      const { takesUp = [], evidence, ...item } = omit(data, ['party', 'book', 'partyId', 'reference', 'reason']);
+      const account = withChangedNotices(openAccount(state, data), takesUp, { takenUpBy: data.itemId });
       // An entry keeps its date, however late it is confirmed.
       const dated = !item.paidAt && { datedAt: accountingDateOf({ data, occurredAt }) };
       const entry = { ...item, ...dated, ...(evidence && { hasEvidence: true as const }), enteredBy: metadata.actor };
@@ -35,35 +35,28 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
       if (!data.bound && data.kind !== 'PAYMENT') return account;
       const { hasEvidence } = before.entered.get(data.itemId) ?? {};
       const payment = data.kind === 'PAYMENT' && { postedAt: recordedAt, ...(hasEvidence && { hasEvidence }) };
-      return changed(account, data.itemId, { ...payment, ...(data.bound && { boundAt: recordedAt }) });
+      return withChangedItem(account, data.itemId, { ...payment, ...(data.bound && { boundAt: recordedAt }) });
     },
   },
   // An entry can reserve credit, which is free again once the entry is rejected.
   ItemRejected: ({ entered, rejected, ...account }, { data: { itemId, ...effects } }) =>
-    affected({ ...account, entered: entered.delete(itemId), rejected: rejected.set(itemId, true) }, effects),
-  AdvancesFreed: (account, { data: { action, ...effects } }) => affected(withoutBinding(account, action), effects),
+    withEffects({ ...account, entered: entered.delete(itemId), rejected: rejected.set(itemId, true) }, effects),
+  AdvancesFreed: (account, { data: { action, ...effects } }) => withEffects(withoutBinding(account, action), effects),
   ItemDisputed: (account, { data: { itemId, disputeId: disputed, excused, ...effects }, metadata }) => {
     // An event without a `disputeId` records that the dispute has ended.
     const { decidedBy: before = [] } = getOrThrow(account.items, itemId);
     const decidedBy = disputed === undefined ? [...before, metadata.causationId] : before;
-    return affected(
-      { ...account, items: updateOrThrow(account.items, itemId, { disputed, excused, decidedBy }) },
-      effects,
-    );
+    return withEffects(withChangedItem(account, itemId, { disputed, excused, decidedBy }), effects);
   },
-  ReductionReplaced: (account, { data: { itemId } }) => ({
-    ...account,
-    items: updateOrThrow(account.items, itemId, { replaced: true }),
-  }),
-  ObligationLapsed: (account, { data: { itemId } }) => ({
-    ...account,
-    items: updateOrThrow(account.items, itemId, { lapsed: dueOf(account.items, getOrThrow(account.items, itemId))! }),
-  }),
+  ReductionReplaced: (account, { data: { itemId } }) => withChangedItem(account, itemId, { replaced: true }),
+  ObligationLapsed: (account, { data: { itemId } }) =>
+    withChangedItem(account, itemId, { lapsed: currentDueDate(account.items, getOrThrow(account.items, itemId))! }),
   PaymentEvidenceAdded: (account, { data: { itemId, evidenceId }, metadata: { actor: by } }) =>
-    changed(account, itemId, { addedEvidence: { evidenceId, by } }),
+    withChangedItem(account, itemId, { addedEvidence: { evidenceId, by } }),
   PaymentEvidenceConfirmed: (account, { data: { itemId } }) =>
-    changed(account, itemId, { addedEvidence: undefined, hasEvidence: true, countsFrom: undefined }),
-  PaymentEvidenceRejected: (account, { data: { itemId } }) => changed(account, itemId, { addedEvidence: undefined }),
+    withChangedItem(account, itemId, { addedEvidence: undefined, hasEvidence: true, countsFrom: undefined }),
+  PaymentEvidenceRejected: (account, { data: { itemId } }) =>
+    withChangedItem(account, itemId, { addedEvidence: undefined }),
   WaiverChanged: ({ waivers = Map<string, number>(), ...account }, { data: { action, amount } }) => ({
     ...account,
     waivers: amount.minor > 0 ? waivers.set(action.id, amount.minor) : waivers.delete(action.id),
@@ -76,17 +69,17 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
     ...account,
     notices: notices.set(data.itemId, { billId: data.itemId, minor: data.amount.minor, reportedAt }),
   }),
-  PaymentNoticeWithdrawn: (account, { data }) => withNotices(account, [data.itemId], { hasEnded: true }),
-  PaymentNoticeDismissed: (account, { data }) => withNotices(account, [data.itemId], { hasEnded: true }),
+  PaymentNoticeWithdrawn: (account, { data }) => withChangedNotices(account, [data.itemId], { hasEnded: true }),
+  PaymentNoticeDismissed: (account, { data }) => withChangedNotices(account, [data.itemId], { hasEnded: true }),
 });
 
-const withNotices = (account: OpenAccount, bills: readonly string[], change: Partial<Notice>): OpenAccount =>
+const withChangedNotices = (account: OpenAccount, bills: readonly string[], change: Partial<Notice>): OpenAccount =>
   bills.reduce(
     (all, bill) => ({ ...all, notices: all.notices!.set(bill, { ...getOrThrow(all.notices!, bill), ...change }) }),
     account,
   );
 
-const changed = (account: OpenAccount, itemId: string, change: Partial<Item>): OpenAccount => ({
+const withChangedItem = (account: OpenAccount, itemId: string, change: Partial<Item>): OpenAccount => ({
   ...account,
   items: updateOrThrow(account.items, itemId, change),
 });

@@ -2,6 +2,7 @@
 import type { Instant, Money, PersonId } from '@jointly/kernel';
 import { allValues, valuesBy, type Index, type PackableMap } from '../../framework/packed-map';
 import type { Action, ItemKind, MatchChange, Party } from '../events';
+import { isPostedByDecision } from './item-ids';
 
 /** An obligation, a payment, a write-off, a transfer, or the reversal of one, in either direction. */
 export interface Item {
@@ -74,31 +75,36 @@ export type Items = PackableMap<Item>;
 export const isOfAction = ({ action }: Pick<Item, 'action'>, { kind, id }: Action): boolean =>
   action?.kind === kind && action.id === id;
 
-const ofDecisions = 'outcome_';
-const ofReserve = 'reserve';
+/** The part of its amount that was not reversed, with the sign of the amount. */
+export const signedAmountLeft = ({ minor, left }: Item): number => Math.sign(minor) * left;
+
+/** Two of the indexes have one key only. */
+const decisionsKey = 'outcome_';
+const reserveKey = 'reserve';
 
 /** What everyday decisions search by, so that they open few packs or none. */
 export const itemIndexes = {
   action: ({ action }) => action?.id,
   document: ({ document }) => document,
-  decisions: ({ itemId }) => (itemId.startsWith(ofDecisions) ? ofDecisions : undefined),
-  reserve: ({ against, to }) => (against === ofReserve || to === ofReserve ? ofReserve : undefined),
+  decisions: ({ itemId }) => (isPostedByDecision(itemId) ? decisionsKey : undefined),
+  reserve: ({ against, to }) => (against === 'reserve' || to === 'reserve' ? reserveKey : undefined),
 } satisfies Record<string, Index<Item>>;
 
-/** All lists of items are in the order of posting. */
-export const inOrder = (items: Item[]): Item[] => items.sort((one, other) => one.nth - other.nth);
+export const inPostingOrder = (items: Item[]): Item[] => items.sort((one, other) => one.nth - other.nth);
 
 /** This takes as long as the account is, so use one of the searches below where it will do. */
-export const allItems = (items: Items): Item[] => inOrder(allValues(items));
+export const allItems = (items: Items): Item[] => inPostingOrder(allValues(items));
 
 export const itemsOfAction = (items: Items, action: Action): Item[] =>
-  inOrder(valuesBy(items, itemIndexes.action, action.id)).filter((item) => isOfAction(item, action));
+  inPostingOrder(valuesBy(items, itemIndexes.action, action.id)).filter((item) => isOfAction(item, action));
 
 export const itemsOfDocument = (items: Items, number: string): Item[] =>
-  inOrder(valuesBy(items, itemIndexes.document, number));
+  inPostingOrder(valuesBy(items, itemIndexes.document, number));
 
 /** The items that decisions on disputes posted. */
-export const itemsOfDecisions = (items: Items): Item[] => inOrder(valuesBy(items, itemIndexes.decisions, ofDecisions));
+export const itemsOfDecisions = (items: Items): Item[] =>
+  inPostingOrder(valuesBy(items, itemIndexes.decisions, decisionsKey));
 
 /** The items that changed the book's free reserve. */
-export const itemsOfReserve = (items: Items): Item[] => inOrder(valuesBy(items, itemIndexes.reserve, ofReserve));
+export const itemsOfReserve = (items: Items): Item[] =>
+  inPostingOrder(valuesBy(items, itemIndexes.reserve, reserveKey));

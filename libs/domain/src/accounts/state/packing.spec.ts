@@ -6,11 +6,11 @@ import { etb, idIn, memberId, morning, Story, World, type Answer } from '../../t
 import { account, PostObligation } from '..';
 import { waiverOf } from '../member-record/allowance';
 import { Histories, step } from '../any-history.fixture';
-import { advancedFor, freeReserve, hasDocument } from './balances';
+import { totalAdvanced, freeReserve, hasDocument } from './balances';
 import { allItems } from './items';
 import { accountFiguresOf } from '../lender-record';
 import { withPackedItems } from './packing';
-import { obligationsIn } from '../member-record/payment-record';
+import { listObligations } from '../member-record/payment-record';
 import { beginnings, history, stepsOf } from '../settlement/any-history.fixture';
 import type { OpenAccount } from './account';
 import { netReceived } from './takings';
@@ -50,12 +50,12 @@ function answersOf(state: OpenAccount, { now }: World) {
         .map((match) => JSON.stringify(match))
         .sort(),
     ],
-    obligations: obligationsIn(state),
+    obligations: listObligations(state),
     waiver: waiverOf({ state, revision: 0 }, etb(1e9), 'another', now, { ...defaultRules('ETB'), version: 1 }),
     forLender: accountFiguresOf(state, 'ETB', now),
     reserve: freeReserve(state),
     documents: all.map(({ document = '' }) => hasDocument(state, document)),
-    advances: actions.map((action) => [advancedFor(state, action), netReceived(state, action, 'advance')]),
+    advances: actions.map((action) => [totalAdvanced(state, action), netReceived(state, action, 'advance')]),
   };
 }
 

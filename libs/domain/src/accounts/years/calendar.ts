@@ -17,10 +17,10 @@ export interface YearRule {
 function twelveMonthsAround(at: Instant, { timeZone, rules }: YearRule): FinancialYear {
   const { financialYearStartMonth: month = 1 } = rules;
   const local = Temporal.Instant.from(at).toZonedDateTimeISO(timeZone);
-  const startOf = (year: number): Instant =>
+  const startOfYear = (year: number): Instant =>
     instant(Temporal.PlainDate.from({ year, month, day: 1 }).toZonedDateTime(timeZone).epochMilliseconds);
   const year = local.month < month ? local.year - 1 : local.year;
-  return { startsAt: startOf(year), endsAt: startOf(year + 1) };
+  return { startsAt: startOfYear(year), endsAt: startOfYear(year + 1) };
 }
 
 /**

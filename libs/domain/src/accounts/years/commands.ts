@@ -22,7 +22,7 @@ import { financialYearsStream } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import { calendarLater } from '../../parts/time-zone';
 import { mayKeepBooks } from '../commands/account-command';
-import { amountRefusal } from '../commands/entering';
+import { entryAmountRefusal } from '../commands/entries';
 import { financialYearOf, momentBefore } from './calendar';
 import { accountNumberSchema, type YearEvent } from './events';
 import { accountGroupSchema } from './groups';
@@ -74,7 +74,7 @@ const isPossibleCount: Rule<OfYear & { readonly cashCounted: Money; readonly cou
   if (countedAt && countedAt > now) return refusal('OCCURRED_IN_THE_FUTURE', { field: 'countedAt' });
   if (countedAt && countedAt < since) return refusal('TOLD_OUT_OF_ORDER', { since, field: 'countedAt' });
   // A cash box may be empty.
-  const wrong = amountRefusal(known.association.state, { ...cashCounted, minor: cashCounted.minor || 1 });
+  const wrong = entryAmountRefusal(known.association.state, { ...cashCounted, minor: cashCounted.minor || 1 });
   return wrong && { ...wrong, field: 'cashCounted' };
 };
 

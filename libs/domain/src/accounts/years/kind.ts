@@ -17,7 +17,7 @@ export const financialYears: Aggregate<YearsState, YearEvent> = {
 
 type Proposed = Extract<YearEvent, { type: 'YearClosingProposed' | 'YearReopeningProposed' }>['data'];
 
-const proposalOf =
+const yearProposal =
   (kind: Proposal['kind']) =>
   ({ book, yearChangeId }: Proposed): Proposal => ({
     id: yearChangeId,
@@ -30,7 +30,7 @@ const proposalOf =
   });
 
 const yearProposals: ProposalsOf<YearEvent, YearsState> = {
-  opened: { YearClosingProposed: proposalOf('YEAR_CLOSING'), YearReopeningProposed: proposalOf('YEAR_REOPENING') },
+  opened: { YearClosingProposed: yearProposal('YEAR_CLOSING'), YearReopeningProposed: yearProposal('YEAR_REOPENING') },
   changes: {
     YearClosingProposed: {
       // The fields are added again in the order in which people read them.

@@ -4,11 +4,11 @@ import { sumBy } from 'es-toolkit';
 import { accept, Decimal, inputRefusal, money, optional, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../authority';
-import { borneBy, openOrRaisedFundings, maxContributions } from '../../funding/rules';
+import { shareLoss, openOrRaisedFundings, maxContributions } from '../../funding/rules';
 import type { Funding, FundingLookups } from '../../funding/state';
 import { withAssociation } from '../../framework/lookups';
 import { enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
-import { surplusOf } from '../../sharing-out/rules';
+import { unsharedSurplus } from '../../sharing-out/rules';
 import type { SharingOutState } from '../../sharing-out/state';
 import { fundingStream, sharingOutStream } from '../../framework/streams';
 import { campaignCommand, type CampaignRule } from './budget';
@@ -57,9 +57,8 @@ function partsOf(
   if (lines.length === 0) return [];
   const alone = amount(Decimal.sum(0, ...lines.map((line) => line.alone!.minor)));
   const spentOnLines = Decimal.sum(0, ...lines.map(({ name }) => spentOn(campaign, name)));
-  // How much of the spent money comes from each pledge and grant. `true` means that it was spent for its purpose, and
-  // not lost.
-  const borne = borneBy(fundings, spent, true);
+  // How much of the spent money comes from each pledge and grant.
+  const borne = shareLoss(fundings, spent, { isSpent: true });
   const cost = spentOnLines.div(enterpriseIds.length);
   return enterpriseIds.map((enterpriseId) => {
     const pledges = fundings.flatMap(({ contributions }) => contributions.get(enterpriseId)?.pledgeId ?? []);
@@ -95,7 +94,7 @@ export const EndCampaign = campaignCommand<MoneyLookups, typeof fields>({
     // The accounts know more, such as lost advances, but learn of a cost later than the campaign does.
     const recorded = sumBy(campaign.lines, ({ name }) => spentOn(campaign, name));
     // In the accounts, the cost is a negative surplus. The 0 means that the funders' money does not reduce it.
-    const posted = pool.status === 'ABSENT' ? 0 : -surplusOf(pool, 0);
+    const posted = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, 0);
     const spent = money(Math.max(recorded, posted), campaign.currency);
     const fundings = openOrRaisedFundings(funding.state);
     const { enterpriseIds = campaign.ended?.enterpriseIds ?? [] } = data;

@@ -2,7 +2,7 @@ import type { Deadline, Instant } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import type { ConsortiumEvent } from './events';
 import { abandonedEvent, sharesRedeemedEvent } from './rules/decisions';
-import { votesOf } from './rules/members';
+import { countVotes } from './rules/members';
 import { voteEnded } from './rules/votes';
 import type { Consortium, ConsortiumState } from './state/consortium';
 
@@ -41,7 +41,7 @@ function duesOf(consortium: Consortium): Due[] {
 
 const meetingOpened = (consortium: Consortium, meetingId: string): ConsortiumEvent => {
   const { consortiumId, shares } = consortium;
-  const electorate = [...shares.keys()].map((id) => ({ enterpriseId: id, votes: votesOf(consortium, id) }));
+  const electorate = [...shares.keys()].map((id) => ({ enterpriseId: id, votes: countVotes(consortium, id) }));
   return { type: 'MeetingOpened', data: { consortiumId, meetingId, electorate } };
 };
 

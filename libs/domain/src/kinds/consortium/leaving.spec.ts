@@ -17,7 +17,7 @@ import {
 } from '../../testing';
 import { AgreeToShareTransfer, FoundConsortium, LeaveConsortium, type Motion } from '.';
 import { lossOf } from './rules/guarantees';
-import { accountsOf, shareCapital } from './rules/members';
+import { drawUpAnnualAccounts, shareCapital } from './rules/share-value';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
 const accounts = (birr: number): Motion => ({ subject: 'APPROVE_ACCOUNTS', amount: etb(birr) });
@@ -162,7 +162,7 @@ describe('A share of which a founder paid any part', () => {
   it('is worth its price as long as nothing is lost', () => {
     const isWorthIt = (minor: number) => {
       const founded = paid(minor, 'ALL');
-      expect(accountsOf(founded, shareCapital(founded)).perShare).toEqual(price);
+      expect(drawUpAnnualAccounts(founded, shareCapital(founded)).perShare).toEqual(price);
     };
     fc.assert(fc.property(anyPart, isWorthIt));
   });

@@ -1,7 +1,5 @@
 import { money, partId, type RecordedEvent, type JsonObject, type Money } from '@jointly/kernel';
 import type { AccountEvent, Action } from '../../accounts/events';
-import type { FundingEvent } from '../../funding/events';
-import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import {
   creditor,
   postCredit,
@@ -12,7 +10,10 @@ import {
   supplierParty,
   postCancellation,
 } from '../../accounts/settlement/postings';
+import { cancellationId } from '../../accounts/state/item-ids';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { associationBook } from '../../framework/streams';
+import type { FundingEvent } from '../../funding/events';
 import type { ConsortiumEvent, RecordedConsortiumEvent } from './events';
 import { claimOf } from './rules/guarantees';
 import { loanOf } from './state/evolve';
@@ -114,7 +115,7 @@ const inAssociationBook = { book: associationBook };
 /** Reverses what a founder owes or has paid to the association for shares, except what the consortium keeps. */
 const cancelCharge = (action: Action, { enterpriseId, chargeId: undoes }: FounderCharge, kept?: Money): Reaction[] =>
   postCancellation(memberParty(enterpriseId), {
-    itemId: `${undoes}_back`,
+    itemId: cancellationId(undoes),
     action,
     ...inAssociationBook,
     undoes,

@@ -1,6 +1,5 @@
 import { ifSet, partId, subtractMoney } from '@jointly/kernel';
 import type { Action } from '../../accounts/events';
-import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import {
   creditor,
   postCredit,
@@ -9,6 +8,8 @@ import {
   postCancellation,
   postTransfer,
 } from '../../accounts/settlement/postings';
+import { cancellationId } from '../../accounts/state/item-ids';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { priceItemOf, type SharedAssetEvent, type RecordedSharedAssetEvent } from './events';
 import { priceOf } from './rules/depreciation';
 
@@ -97,7 +98,7 @@ function priceOwed(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Rea
   const { assetId, supplierId, acquiredAt: incurredAt, replaces } = bill;
   const action = actionOf(assetId);
   const cost = { ...bill, costId: priceItemOf(bill), amount: priceOf(bill), incurredAt };
-  const cancellation = replaces && { itemId: `${replaces.itemId}_back`, action, undoes: replaces.itemId };
+  const cancellation = replaces && { itemId: cancellationId(replaces.itemId), action, undoes: replaces.itemId };
   const data = { party: creditor(action, supplierId), action };
   return [
     ...(cancellation ? postCancellation(creditor(action, replaces.supplierId), cancellation) : []),

@@ -1,5 +1,5 @@
 // Finds the invoices that a new one corrects, so that what disputes decided about them still counts.
-import { mostFormerDocuments } from '../../../accounts/settlement/postings';
+import { mostFormerDocuments } from '../../../accounts/rules/obligation';
 import type { Invoice, Purchase } from '../state/purchase';
 
 /**

@@ -1,5 +1,6 @@
 // From the proposal of a consortium to its registration as a legal person.
 import type { Static } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import {
   accept,
   Decimal,
@@ -13,7 +14,6 @@ import {
   type EnterpriseId,
   type Policy,
 } from '@jointly/kernel';
-import { noSuch } from '../../../framework/refusals';
 import {
   clusterExists,
   enterpriseRefusal,
@@ -24,20 +24,21 @@ import {
   type ClusterLookups,
   type EnterpriseLookups,
 } from '../../../authority';
-import { evidenceSchema } from '../../../parts/evidence';
+import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { requireExisting } from '../../../framework/existing';
 import { withAssociation, withEnterprise } from '../../../framework/lookups';
-import { foreignCurrencySchema } from '../../../parts/exchange';
+import { noSuch } from '../../../framework/refusals';
 import { enterpriseIdSchema, idSchema, objectSchema } from '../../../framework/schemas';
 import { clusterStream, consortiumStream, rulePackStream } from '../../../framework/streams';
+import { evidenceSchema } from '../../../parts/evidence';
+import { foreignCurrencySchema } from '../../../parts/exchange';
 import { consortiumFields, registeredFields, signedFields, statutesRulesSchema, type ConsortiumEvent } from '../events';
 import { packIn, type PackLookups } from '../packs/packs';
 import { refusal } from '../refusals';
 import { sharesIssuedEvent, officersReelectedEvents } from '../rules/decisions';
-import { founders, fullRefusal, holdingRefusal, sum } from '../rules/members';
-import { amendedRules, incompleteRefusal, lawRefusal, neededRule, numberIn, sharePrice } from '../state/statutes';
+import { founders, memberLimitRefusal, holdingRefusal } from '../rules/members';
 import type { ConsortiumState } from '../state/consortium';
-import { amountIn, ruleOn } from '../../../book-owner/statutes';
+import { amendedRules, incompleteRefusal, lawRefusal, neededRule, numberIn, sharePrice } from '../state/statutes';
 import { memberConsortiumCommand, isNotFounded, consortiumCommand, type ConsortiumRule } from './consortium-command';
 
 const proposal = objectSchema({
@@ -134,7 +135,7 @@ const hasNotSigned: ConsortiumRule<Signing> = ({ signatures, version }, { data }
 
 /** Checked only during the founding. Later, the number of members is checked when one is admitted. */
 const hasRoom: ConsortiumRule<Signing> = (consortium) =>
-  consortium.status === 'PROPOSED' ? fullRefusal(consortium, founders(consortium).length + 1) : undefined;
+  consortium.status === 'PROPOSED' ? memberLimitRefusal(consortium, founders(consortium).length + 1) : undefined;
 
 export const SignStatutes = memberConsortiumCommand({
   type: 'SignStatutes',
@@ -160,7 +161,7 @@ const hasEnoughMembers: ConsortiumRule<unknown> = (consortium) => {
 const hasEnoughCapital: ConsortiumRule<unknown> = (consortium) => {
   const least = ruleOn(consortium, 'LEAST_CAPITAL');
   const holdings = founders(consortium).map(([id, { shares }]) => [id, shares] as const);
-  const capital = sharePrice(consortium).minor * sum(holdings.map(([, shares]) => shares));
+  const capital = sharePrice(consortium).minor * sumBy(holdings, ([, shares]) => shares);
   if (least && capital < amountIn(least, consortium).minor)
     return refusal('CAPITAL_TOO_SMALL', { least: amountIn(least, consortium), clause: least.clause });
   return holdingRefusal(consortium, holdings);

@@ -12,7 +12,7 @@ import { withEnterprise } from '../../../framework/lookups';
 import { enterpriseIdSchema } from '../../../framework/schemas';
 import { relationFields } from '../events';
 import { refusal } from '../refusals';
-import { headOf } from '../rules/members';
+import { findGroupHead } from '../rules/members';
 import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 
 interface Relating {
@@ -25,9 +25,10 @@ type RelatedLookups = AssociationLookups & EnterpriseLookups;
 const isRegistered: ConsortiumRule<unknown, RelatedLookups> = (_consortium, _command, { enterprise }) =>
   enterpriseRefusal(enterprise.state);
 
-/** `headOf` returns the main enterprise of a group. Two enterprises with the same one belong together already. */
+/** `findGroupHead` returns the main enterprise of a group. Two enterprises with the same one belong together already. */
 const isNoCircle: ConsortiumRule<Relating> = (consortium, { data }) =>
-  data.relatedId !== undefined && headOf(consortium, data.relatedId) === headOf(consortium, data.enterpriseId)
+  data.relatedId !== undefined &&
+  findGroupHead(consortium, data.relatedId) === findGroupHead(consortium, data.enterpriseId)
     ? refusal('RELATED_ALREADY')
     : undefined;
 

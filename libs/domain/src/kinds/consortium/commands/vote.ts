@@ -1,4 +1,5 @@
 // Votes on the items of an agenda: by ballot here, or counted by tellers in the room.
+import { sum } from 'es-toolkit';
 import { accept, newId, optional, described, recordAs, type EnterpriseId } from '@jointly/kernel';
 import { isNotClusterAgent } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
@@ -6,7 +7,6 @@ import { enterpriseIdSchema, idSchema } from '../../../framework/schemas';
 import { evidenceSchema } from '../../../parts/evidence';
 import { BallotCast, countFields } from '../events';
 import { refusal } from '../refusals';
-import { sum } from '../rules/members';
 import { countConfirmed, electorateOf, isCounted } from '../rules/votes';
 import type { Consortium } from '../state/consortium';
 import { neededRule, numberIn } from '../state/statutes';
@@ -120,7 +120,7 @@ const isNotReported: ConsortiumRule<OnItem> = (consortium, { data }) =>
 
 const isPossibleCount: ConsortiumRule<Counted> = (consortium, { data }) => {
   const { meeting, item } = findItem(consortium, data)!;
-  const electorate = sum(electorateOf(consortium, meeting, item).values());
+  const electorate = sum([...electorateOf(consortium, meeting, item).values()]);
   const reported = data.votesFor + data.votesAgainst + data.abstained;
   return reported <= electorate ? undefined : refusal('COUNT_TOO_HIGH', { electorate });
 };

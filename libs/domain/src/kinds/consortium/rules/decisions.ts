@@ -9,13 +9,14 @@ import {
   type Instant,
   type PersonId,
 } from '@jointly/kernel';
-import type { ConsortiumEvent, RecordedConsortiumEvent } from '../events';
-import { sharesWithValue, unpaidFounderCharges, type Consortium } from '../state/consortium';
 import type { Subject } from '../../../book-owner/schemas';
 import type { Officer } from '../../../book-owner/state';
 import { amountIn, ruleOn } from '../../../book-owner/statutes';
-import { accountsOf, sharedByShares, worthOf } from './members';
+import type { ConsortiumEvent, RecordedConsortiumEvent } from '../events';
+import { sharesWithValue, unpaidFounderCharges, type Consortium } from '../state/consortium';
 import { amendedRules, neededRule, numberIn, sharePrice, multiplyMoney } from '../state/statutes';
+import { divideByShares } from './members';
+import { redemptionValue, drawUpAnnualAccounts } from './share-value';
 
 type Decision = Omit<RecordedConsortiumEvent<'DecisionTaken'>['data'], 'consortiumId'>;
 type Effect = (consortium: Consortium, decision: Decision, now: Instant) => ConsortiumEvent[];
@@ -44,7 +45,7 @@ export function sharesRedeemedEvent(
   enterpriseId: EnterpriseId,
   cause: RecordedConsortiumEvent<'SharesRedeemed'>['data']['cause'],
   now: Instant,
-  amount = worthOf(consortium, sharesWithValue(consortium, enterpriseId)),
+  amount = redemptionValue(consortium, sharesWithValue(consortium, enterpriseId)),
 ): ConsortiumEvent {
   const { consortiumId } = consortium;
   const unpaid = [...unpaidFounderCharges(consortium, enterpriseId)].map(([chargeId, { amount, open }]) => ({
@@ -129,7 +130,7 @@ const amendmentEvents: Effect = (consortium, { decisionId, motion }) => {
  */
 const accountsEvents: Effect = (consortium, { decisionId, motion }, now) => {
   const { consortiumId, status, shares } = consortium;
-  const accounts = accountsOf(consortium, motion.amount!);
+  const accounts = drawUpAnnualAccounts(consortium, motion.amount!);
   const approved: ConsortiumEvent = { type: 'AccountsApproved', data: { consortiumId, ...accounts } };
   const corrections = [...consortium.redeemed].flatMap(([redemptionId, redemption]): ConsortiumEvent[] => {
     const amount = multiplyMoney(accounts.perShare, redemption.shares);
@@ -141,7 +142,7 @@ const accountsEvents: Effect = (consortium, { decisionId, motion }, now) => {
   });
   if (status !== 'DISSOLVING') return [approved, ...corrections];
   const remainder = money(Math.max(0, accounts.netAssets.minor - accounts.reserves.minor), accounts.netAssets.currency);
-  const parts = sharedByShares(consortium, remainder, decisionId);
+  const parts = divideByShares(consortium, remainder, decisionId);
   const redemptions = [...shares.keys()].map((id) =>
     sharesRedeemedEvent(consortium, id, 'DISSOLVED', now, parts.get(id) ?? money(0, remainder.currency)),
   );
@@ -150,7 +151,7 @@ const accountsEvents: Effect = (consortium, { decisionId, motion }, now) => {
 
 /** Shared by the number of shares, exact to the minor unit. */
 const dividendEvents: Effect = (consortium, { decisionId, motion }) => {
-  const parts = sharedByShares(consortium, motion.amount!, decisionId);
+  const parts = divideByShares(consortium, motion.amount!, decisionId);
   return [...parts].flatMap(([id, amount]): ConsortiumEvent[] => {
     const itemId = partId('dividend', decisionId, id);
     const data = { consortiumId: consortium.consortiumId, enterpriseId: id as EnterpriseId, itemId, amount };

@@ -1,11 +1,13 @@
 // How much a consortium may guarantee, and who bears the loss if it has to pay.
+import { sumBy } from 'es-toolkit';
 import { money, type EnterpriseId, type Money, type Refusal } from '@jointly/kernel';
-import { refusal } from '../refusals';
-import { sharesWithValue, type Consortium, type Guarantee } from '../state/consortium';
 import type { Rule } from '../../../book-owner/schemas';
 import { ruleOn } from '../../../book-owner/statutes';
-import { amountPerShare, paidShares, sum, surplusOf, worthOf } from './members';
+import { refusal } from '../refusals';
+import { sharesWithValue, type Consortium, type Guarantee } from '../state/consortium';
 import { partOf } from '../state/statutes';
+import { paidShares } from './members';
+import { redemptionValue, freeSurplus, amountPerShare } from './share-value';
 
 export const guaranteedAmount = ({ debt, part }: Pick<Guarantee, 'debt' | 'part'>): Money =>
   partOf(debt, { value: part });
@@ -15,7 +17,7 @@ export const claimOf = (guaranteeId: string): string => `${guaranteeId}_claim`;
 
 /** The sum of all guarantees that were not called, in minor units. A call turns a guarantee into a debt. */
 export const outstandingGuarantees = ({ guarantees }: Consortium): number =>
-  sum(guarantees.valueSeq().map((guarantee) => (guarantee.claimed ? 0 : guaranteedAmount(guarantee).minor)));
+  sumBy([...guarantees.values()], (guarantee) => (guarantee.claimed ? 0 : guaranteedAmount(guarantee).minor));
 
 /**
  * The guarantee fund: capital that is paid and not about to be withdrawn, and the reserves. `leaving` is a member whose
@@ -24,7 +26,10 @@ export const outstandingGuarantees = ({ guarantees }: Consortium): number =>
 function fundOf(consortium: Consortium, leaving?: EnterpriseId): Money {
   const { shares, leaving: alreadyLeaving, accounts, currency } = consortium;
   const staying = [...shares.keys()].filter((id) => id !== leaving && !alreadyLeaving.has(id));
-  const paidIn = worthOf(consortium, sum(staying.map((id) => paidShares(consortium, id))));
+  const paidIn = redemptionValue(
+    consortium,
+    sumBy([...staying], (id) => paidShares(consortium, id)),
+  );
   return money(paidIn.minor + (accounts?.reserves.minor ?? 0), currency);
 }
 
@@ -49,11 +54,11 @@ export function leverageRefusal(consortium: Consortium, added: number, leaving?:
  */
 export function lossOf(consortium: Consortium, guarantee: Guarantee) {
   const { currency, accounts } = consortium;
-  const valueOfShare = worthOf(consortium, 1);
+  const valueOfShare = redemptionValue(consortium, 1);
   // Founders' shares that are not paid have no value, so `sharesWithValue` leaves them out.
   const ownShares = sharesWithValue(consortium, guarantee.enterpriseId);
-  const aboveOwnShares = Math.max(0, guaranteedAmount(guarantee).minor - worthOf(consortium, ownShares).minor);
-  const aboveSurplus = Math.max(0, aboveOwnShares - surplusOf(consortium).minor);
+  const aboveOwnShares = Math.max(0, guaranteedAmount(guarantee).minor - redemptionValue(consortium, ownShares).minor);
+  const aboveSurplus = Math.max(0, aboveOwnShares - freeSurplus(consortium).minor);
   const reserves = accounts?.reserves.minor ?? 0;
   const otherShares = sharesWithValue(consortium) - ownShares;
   const lossPerShare = amountPerShare(consortium, Math.max(0, aboveSurplus - reserves), otherShares)

@@ -1,14 +1,15 @@
 // Which fields each kind of motion needs, and when it is possible.
 import type { Instant, Refusal } from '@jointly/kernel';
+import type { Subject } from '../../../book-owner/schemas';
+import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { moneyRefusal } from '../../../parts/amounts';
 import type { Motion } from '../events/meeting';
 import { refusal } from '../refusals';
 import type { Consortium } from '../state/consortium';
-import type { Subject } from '../../../book-owner/schemas';
-import { amountIn, ruleOn } from '../../../book-owner/statutes';
-import { guaranteedAmount, leverageRefusal } from './guarantees';
-import { fullRefusal, hasPaid, holdingRefusal, surplusOf } from './members';
 import { amendedRules, incompleteRefusal, lawRefusal, neededRule } from '../state/statutes';
+import { guaranteedAmount, leverageRefusal } from './guarantees';
+import { memberLimitRefusal, hasPaid, holdingRefusal } from './members';
+import { freeSurplus } from './share-value';
 
 type Field = Exclude<keyof Motion, 'subject'>;
 /**
@@ -50,7 +51,9 @@ const isAdmissible: Refuses = (consortium, motion, now) => {
   // Whoever signed for a member's shares gets them by a TRANSFER. Admission issues new shares.
   if (signed.sellerId) return refusal('SHARE_TRANSFER_NOT_AGREED');
   const sharesAfter = shares.update(enterpriseId!, 0, (held) => held + signed.shares);
-  return fullRefusal(consortium, sharesAfter.size) ?? holdingRefusal(consortium, sharesAfter, motion.enterpriseId);
+  return (
+    memberLimitRefusal(consortium, sharesAfter.size) ?? holdingRefusal(consortium, sharesAfter, motion.enterpriseId)
+  );
 };
 
 /** The motion names the buyer, whose signature names the seller and the number of shares. */
@@ -65,7 +68,9 @@ const isTransferable: Refuses = (consortium, motion, now) => {
   const remaining =
     sellerShares === soldShares ? shares.delete(sellerId) : shares.set(sellerId, sellerShares - soldShares);
   const sharesAfter = remaining.update(motion.enterpriseId!, 0, (own) => own + soldShares);
-  return fullRefusal(consortium, sharesAfter.size) ?? holdingRefusal(consortium, sharesAfter, motion.enterpriseId);
+  return (
+    memberLimitRefusal(consortium, sharesAfter.size) ?? holdingRefusal(consortium, sharesAfter, motion.enterpriseId)
+  );
 };
 
 const isOfficer: Refuses = ({ officers }, { personId }) =>
@@ -94,7 +99,7 @@ const canBeBorrowed: Refuses = (consortium, motion, now) =>
 
 /** The amount must be covered by the net assets in the last accounts above capital and reserves. */
 const isCoveredBySurplus: Refuses = (consortium, motion, now) => {
-  const surplus = surplusOf(consortium);
+  const surplus = freeSurplus(consortium);
   return (
     isAnAmount(consortium, motion, now) ??
     (motion.amount!.minor <= surplus.minor ? undefined : refusal('ABOVE_SURPLUS', { surplus }))

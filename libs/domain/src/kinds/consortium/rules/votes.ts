@@ -1,15 +1,15 @@
 // Counts votes by the rules that applied when the meeting began, and decides elections.
+import { sum } from 'es-toolkit';
 import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
+import type { Office, Rule } from '../../../book-owner/schemas';
+import { ruleOn } from '../../../book-owner/statutes';
 import type { ConsortiumEvent, RecordedConsortiumEvent, Result } from '../events';
 import type { Choice, Outcome } from '../events/enums';
 import type { Consortium, Item, Meeting } from '../state/consortium';
-import type { Office, Rule } from '../../../book-owner/schemas';
-import { ruleOn } from '../../../book-owner/statutes';
-import { decisionEvents, officerDismissedEvent } from './decisions';
-import { sum } from './members';
-import { motionRefusal } from './motions';
 import { evolveConsortium } from '../state/evolve';
 import { fewestIn, neededRule, numberIn } from '../state/statutes';
+import { decisionEvents, officerDismissedEvent } from './decisions';
+import { motionRefusal } from './motions';
 
 type Count = Pick<Result, 'votesFor' | 'votesAgainst' | 'abstained'>;
 
@@ -64,7 +64,7 @@ export function standingOf(consortium: Consortium, meeting: Meeting, item: Item)
   const { statutes } = meeting.opened!;
   const { subject } = item.motion;
   const { votesFor, votesAgainst, abstained } = countOf(consortium, meeting, item);
-  const electorate = sum(electorateOf(consortium, meeting, item).values());
+  const electorate = sum([...electorateOf(consortium, meeting, item).values()]);
   const cast = votesFor + votesAgainst;
   const quorum = neededRule(statutes, meeting.secondCallOf ? 'SECOND_QUORUM' : 'QUORUM', subject);
   return {

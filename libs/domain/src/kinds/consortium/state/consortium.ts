@@ -98,7 +98,7 @@ export interface Relation {
   readonly outsiders?: Outsiders;
 }
 
-export interface Accounts {
+export interface AnnualAccounts {
   readonly netAssets: Money;
   /** The part of the net assets that nobody can withdraw. */
   readonly reserves: Money;
@@ -123,7 +123,7 @@ export interface Consortium extends BookOwner {
   /** The members that gave notice, each with the end of its notice period. */
   readonly leaving: Map<EnterpriseId, Instant>;
   readonly redeemed: Map<string, Redemption>;
-  readonly accounts?: Accounts;
+  readonly accounts?: AnnualAccounts;
   readonly guarantees: Map<string, Guarantee>;
   readonly loans: Map<string, Loan>;
   readonly relations: Map<EnterpriseId, Relation>;

@@ -9,7 +9,7 @@ import type { Officer } from '../../../book-owner/state';
 import { sharePrice, multiplyMoney } from './statutes';
 import { sharesWithValue } from './consortium';
 import type {
-  Accounts,
+  AnnualAccounts,
   Charge,
   Consortium,
   ConsortiumState,
@@ -245,7 +245,10 @@ const withoutSignature = (consortium: Consortium, enterprise: EnterpriseId): Con
 });
 
 /** Changes the accounts. Before the first ones, the consortium's value is its capital. */
-const withAccounts = (consortium: Consortium, change: (accounts: Accounts) => Partial<Accounts>): Consortium => {
+const withAccounts = (
+  consortium: Consortium,
+  change: (accounts: AnnualAccounts) => Partial<AnnualAccounts>,
+): Consortium => {
   const shares = sharesWithValue(consortium);
   const perShare = sharePrice(consortium);
   const nothing = money(0, consortium.currency);

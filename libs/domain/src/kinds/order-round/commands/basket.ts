@@ -1,6 +1,6 @@
 // A member fills its basket. It binds from the deadline on.
 import { accept, Decimal, described, money, type EnterpriseId, type Refusal } from '@jointly/kernel';
-import { waiverFor, withAccount } from '../../../accounts/member-record/allowance';
+import { waiverFields, withAccount } from '../../../accounts/member-record/allowance';
 import { isWithinMandate, requiresMembership, type MemberLookups, type OnBehalf } from '../../../authority';
 import { largeQuantityRefusal } from '../../../parts/item';
 import { basketLinesSchema, type BasketLine } from '../events/ordering';
@@ -94,7 +94,7 @@ export const SetBasket = memberRoundCommand<RoundLookups & MemberLookups, typeof
     const { goods, limit } = basketValue(round, articlesOf(known), lines);
     const value = { goods: money(goods, round.currency), limit: money(limit, round.currency) };
     const waiver =
-      isWaivedByRecord(round) && waiverFor(limitWithTax(round, articlesOf(known), lines), round.roundId, now, known);
+      isWaivedByRecord(round) && waiverFields(limitWithTax(round, articlesOf(known), lines), round.roundId, now, known);
     return accept({ type: 'BasketSet', data: { ...data, lines, ...value, ...waiver } });
   },
 });

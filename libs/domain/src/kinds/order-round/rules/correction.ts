@@ -1,7 +1,7 @@
 // A member's correction takes back each line that changed, and states it again as it is now.
 import { uniq } from 'es-toolkit';
 import { indexBy } from '@jointly/kernel';
-import { taxesOf, type BilledLine, type BilledTax } from '../../../invoices/content';
+import { computeTaxes, type BilledLine, type BilledTax } from '../../../invoices/content';
 
 const keyOf = ({ kind, code = '' }: BilledLine): string => `${kind} ${code}`;
 
@@ -34,8 +34,8 @@ export function correctingLines(billed: readonly BilledLine[], right: readonly B
 
 /** The change of the tax at each rate. So the documents of a member always add up to one right invoice. */
 export function correctingTaxes(billed: readonly BilledLine[], right: readonly BilledLine[]): BilledTax[] {
-  const changes = indexBy(taxesOf(right), 'rate');
-  for (const { rate, net, tax } of taxesOf(billed)) {
+  const changes = indexBy(computeTaxes(right), 'rate');
+  for (const { rate, net, tax } of computeTaxes(billed)) {
     const now = changes.get(rate) ?? { net: 0, tax: 0 };
     changes.set(rate, { rate, net: now.net - net, tax: now.tax - tax });
   }

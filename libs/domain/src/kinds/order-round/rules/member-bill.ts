@@ -1,7 +1,7 @@
 // What one member pays in a round, and what it saves.
 import { sumBy } from 'es-toolkit';
 import { Decimal, ifSet } from '@jointly/kernel';
-import { taxesOf, type BilledLine } from '../../../invoices/content';
+import { computeTaxes, type BilledLine } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
 import { minorAt } from '../price-list/article';
@@ -43,7 +43,7 @@ export function billOf(
     { kind: 'FEE', minor: fee, ...ifSet({ taxRate: salesTax }) },
   ];
   const lines = [...goodsLines, ...charges.filter(({ minor }) => minor > 0)];
-  const tax = sumBy(taxesOf(lines), (each) => each.tax);
+  const tax = sumBy(computeTaxes(lines), (each) => each.tax);
   const sums = {
     goods,
     freight,

@@ -1,7 +1,7 @@
 // How baskets become an order: which cases are ordered, and what they cost.
 import { sumBy } from 'es-toolkit';
 import { Decimal, money, type Money } from '@jointly/kernel';
-import { taxesOf } from '../../../invoices/content';
+import { computeTaxes } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import { unitPriceAt } from '../../../parts/tiers';
 import type { SupplyTerms } from '../agreement/events';
@@ -39,7 +39,7 @@ export const freightFor = ({ freight, freeFrom }: SupplyTerms, goods: number): n
 
 /** The tax on amounts, rounded once for each rate. */
 export const taxOnAll = (amounts: readonly { readonly minor: number; readonly taxRate: string }[]): number =>
-  sumBy(taxesOf(amounts.map((amount) => ({ kind: 'OTHER', ...amount }))), ({ tax }) => tax);
+  sumBy(computeTaxes(amounts.map((amount) => ({ kind: 'OTHER', ...amount }))), ({ tax }) => tax);
 
 export interface OrderFigures {
   readonly lines: OrderLine[];

@@ -1,6 +1,6 @@
 // Members commit to a quantity after the award.
 import { accept, quantityToDecimal, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
-import { waiverFor, withAccount } from '../../../../accounts/member-record/allowance';
+import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
 import { requiresMembership } from '../../../../authority';
 import { amountRoundedDown, exactAmount, type UnitPrice } from '../../../../framework/price';
 import { frozenBaselines } from '../../rules/baseline';
@@ -108,7 +108,7 @@ export const MakeCommitment = memberPurchaseCommand({
       ...data,
       baselines: frozenBaselines(purchase, enterpriseId, quantity),
       estimatedCost: cost,
-      ...(isWaivedByRecord(purchase) && waiverFor(cost, purchaseId, now, known)),
+      ...(isWaivedByRecord(purchase) && waiverFields(cost, purchaseId, now, known)),
     };
     return accept<BulkPurchaseEvent>(
       ...(purchase.commitments.has(enterpriseId) ? [replacedEvent(data)] : []),

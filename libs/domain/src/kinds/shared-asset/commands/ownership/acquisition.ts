@@ -8,7 +8,7 @@ import { withAssociation } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';
 import { reasonSchema } from '../../../../framework/schemas';
 import { fundingStream } from '../../../../framework/streams';
-import { heldRefusal } from '../../../../funding/rules';
+import { fundsHeldRefusal } from '../../../../funding/holds';
 import type { FundingLookups } from '../../../../funding/state';
 import { areValidAmounts } from '../../../../parts/amounts';
 import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
@@ -130,7 +130,7 @@ export const CommissionAsset = assetCommand({
 const canBeRetired: AssetRule<unknown, FundingLookups> = (asset, _command, { funding }) => {
   if (currentUse(asset)) return refusal('ASSET_IN_HAND', { instead: 'Record its return first.' });
   // Money that was raised for an asset which was never acquired has to be returned first.
-  return heldRefusal(funding.state, asset.acquisition !== undefined);
+  return fundsHeldRefusal(funding.state, asset.acquisition !== undefined);
 };
 
 const endOfTime = instant('9999-12-31T23:59:59.999Z');

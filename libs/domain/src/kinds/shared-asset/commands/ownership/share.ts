@@ -1,11 +1,11 @@
 // Ownership shares of an asset, which enterprises receive and pass on.
-import { type Command, type EnterpriseId, type StreamState, recordAs } from '@jointly/kernel';
+import { recordAs, type Command, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { isNotClusterAgent, requiresMembership, requiresRole, type MemberLookups } from '../../../../authority';
-import type { EnterpriseState } from '../../../../parties/enterprise/state';
-import { contributionRefusal, unpaidRefusal } from '../../../../funding/rules';
-import type { FundingLookups } from '../../../../funding/state';
 import { withEnterprise } from '../../../../framework/lookups';
 import { enterpriseStream, fundingStream } from '../../../../framework/streams';
+import { contributionRefusal, unpaidRefusal } from '../../../../funding/holds';
+import type { FundingLookups } from '../../../../funding/state';
+import type { EnterpriseState } from '../../../../parties/enterprise/state';
 import { ShareIssued, ShareTransferred } from '../../events';
 import { refusal } from '../../refusals';
 import type { AssetRule } from '../../rules/asset';

@@ -1,36 +1,18 @@
 // Officers enter payments. Each has an effect once a second person confirms it.
 import { Type } from '@sinclair/typebox';
-import {
-  accept,
-  money,
-  moneySchema,
-  named,
-  newIdOf,
-  optional,
-  described,
-  subtractMoney,
-  enumSchema,
-  type Money,
-  type Refusal,
-} from '@jointly/kernel';
-import { evidenceSchema } from '../../parts/evidence';
-import { requireExisting } from '../../framework/existing';
+import { accept, money, moneySchema, named, optional, described, enumSchema } from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
-import { spendingRefusal } from '../../book-owner/spending';
-import type { AssociationState } from '../../parties/association/state';
-import { refusal, noSuch } from '../../framework/refusals';
+import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, nameSchema, objectSchema } from '../../framework/schemas';
 import { bookOf } from '../../framework/streams';
-import { takingUp } from '../notices/taking-up';
-import type { Action, Party } from '../events';
-import { advancedFor, freeCredit } from '../state/balances';
-import type { AccountState, Item } from '../state/account';
-import { fitsForeignBill, foreignFields, settledAmountOf } from './foreign-payment';
+import { evidenceSchema } from '../../parts/evidence';
+import { fieldsFromNotices } from '../notices/taking-up';
+import { findItem, type Item } from '../state/account';
+import { accountCommand, paidPartySchema, partyAndBook, type AccountRule } from './account-command';
+import { isCovered } from './cover';
+import { isValidAmount, isPaidAlready, newItemId, type PaymentInput } from './entries';
+import { fitsForeignBill, foreignFields, settledForeignAmount } from './foreign-payment';
 import { hasTermsOfLoan, loanFields } from './loan';
-import { accountCommand, paidPartySchema, whoseIn, type AccountRule, type PartyLookups } from './account-command';
-
-/** The id of the item that this command enters. */
-export const newItemId = newIdOf('item');
 
 export const paymentDirectionSchema = enumSchema('PaymentDirection', 'The direction of the money.', {
   IN: 'To the association: a member pays what it owes, or a supplier refunds.',
@@ -64,43 +46,17 @@ export const jointActionSchema = named(
   }),
 );
 
-/** In minor units. It keeps the sums of an account exact. */
-const largestAmount = 1e14;
-
-export function amountRefusal(association: AssociationState, amount: Money): Refusal | undefined {
-  const { currency } = requireExisting(association);
-  if (amount.currency !== currency) return refusal('WRONG_CURRENCY', { currency });
-  if (amount.minor <= 0) return refusal('AMOUNT_NOT_POSITIVE');
-  return amount.minor <= largestAmount ? undefined : refusal('AMOUNT_TOO_LARGE');
-}
-
-const isValidAmount: AccountRule<{ readonly amount: Money }> = ({ data }, _state, { association }) =>
-  amountRefusal(association.state, data.amount);
-
-const isPaidAlready: AccountRule<{ readonly paidAt: string }> = ({ data, now }) =>
-  data.paidAt <= now ? undefined : refusal('OCCURRED_IN_THE_FUTURE', { field: 'paidAt' });
-
-interface Paying {
-  readonly direction: 'IN' | 'OUT';
-  readonly amount: Money;
-  readonly foreignAmount?: Money;
-  readonly obligationId?: string;
-  readonly furtherObligationIds?: readonly string[];
-  readonly advanceFor?: Pick<Action, 'kind' | 'id'>;
-  readonly payer?: Party;
-}
-
-const isMeantForAnObligation: AccountRule<Paying> = ({ data }, state) => {
+const namesPayableItems: AccountRule<PaymentInput> = ({ data }, state) => {
   const { obligationId, furtherObligationIds: further = [], direction, payer } = data;
   const notFound = noSuch('obligation', 'obligationId');
   // Somebody else can pay only for a certain obligation.
   if (obligationId === undefined) return (payer && direction === 'IN') || further.length > 0 ? notFound : undefined;
-  if (!isPaidBy(direction, itemIn(state, obligationId))) return notFound;
-  const areOwed = further.every((id) => isPaidBy(direction, itemIn(state, id)));
+  if (!canBePaid(direction, findItem(state, obligationId))) return notFound;
+  const areOwed = further.every((id) => canBePaid(direction, findItem(state, id)));
   return areOwed ? undefined : noSuch('obligation', 'furtherObligationIds');
 };
 
-function isPaidBy(direction: Paying['direction'], item: Item | undefined): boolean {
+function canBePaid(direction: PaymentInput['direction'], item: Item | undefined): boolean {
   const { kind, undoes, minor = 0 } = item ?? {};
   // Above zero, the party owes the amount. Below zero, the association owes it.
   const owedDirection = minor > 0 ? 'IN' : 'OUT';
@@ -113,58 +69,10 @@ function isPaidBy(direction: Paying['direction'], item: Item | undefined): boole
  * An advance becomes free when its joint action ends, in the book of that joint action. In another book, or without a
  * joint action, it would never become free.
  */
-const isForActionInSameBook: AccountRule<Paying> = ({ data }, _state, { advanced }) =>
+const isForActionInSameBook: AccountRule<PaymentInput> = ({ data }, _state, { advanced }) =>
   advanced && (advanced.state.status === 'ABSENT' || bookOf(data.advanceFor!.id) !== bookOfCommand(data))
     ? noSuch('joint action in this book', 'advanceFor')
     : undefined;
-
-export const itemIn = (state: AccountState, id: string): Item | undefined =>
-  state.status === 'OPEN' ? state.items.get(id) : undefined;
-
-/** Money that came in is always accepted. */
-const isCovered: AccountRule<Paying> = ({ data }, state, known) =>
-  data.direction === 'IN'
-    ? undefined
-    : coverRefusal(
-        state,
-        { ...data, amount: settledAmountOf(state, data) ?? data.amount, action: data.advanceFor },
-        known,
-      );
-
-interface PaidOut {
-  readonly amount: Money;
-  readonly party: Party;
-  readonly payer?: Party | undefined;
-  /** The joint action of the advance. */
-  readonly action?: Pick<Action, 'kind' | 'id'> | undefined;
-}
-
-/**
- * The refusal for a payment to a party that is neither owed to it nor allowed as an advance or as a cost of the book
- * itself.
- */
-export function coverRefusal(state: AccountState, { amount, party, payer, action }: PaidOut, known: PartyLookups) {
-  if (action) {
-    const total = money(advancedFor(state, action) + advancedToOthers(known, party) + amount.minor, amount.currency);
-    // Only consortia have a limit for this.
-    return spendingRefusal(known, { on: action.id, total });
-  }
-  const credit = money(state.status === 'OPEN' ? Math.max(0, freeCredit(state, payer)) : 0, amount.currency);
-  if (amount.minor <= credit.minor) return undefined;
-  return party.kind === 'BOOK'
-    ? spendingRefusal(known, { total: subtractMoney(amount, credit) })
-    : refusal('ABOVE_CREDIT', { credit });
-}
-
-/**
- * Advances to other parties for the same joint action. `pool` has the totals that each party paid for it (`takings`).
- * `minor` is below zero if the association paid the party.
- */
-function advancedToOthers({ pool }: PartyLookups, { id }: Party): number {
-  if (pool?.state.status !== 'OPEN') return 0;
-  const others = pool.state.takings.filter(({ of, party, minor }) => of === 'advance' && party.id !== id && minor < 0);
-  return others.reduce((sum, { minor }) => sum - minor, 0);
-}
 
 export const EnterPayment = accountCommand({
   type: 'EnterPayment',
@@ -200,7 +108,7 @@ export const EnterPayment = accountCommand({
     isValidAmount,
     isPaidAlready,
     isForActionInSameBook,
-    isMeantForAnObligation,
+    namesPayableItems,
     hasTermsOfLoan,
     fitsForeignBill,
     isCovered,
@@ -208,12 +116,12 @@ export const EnterPayment = accountCommand({
   decide: ({ id, now, data }, state) => {
     const { obligationId: meantFor, furtherObligationIds: alsoFor = [], advanceFor: action, ...paid } = data;
     const { direction, amount, through = 'BANK', ...payment } = paid;
-    const settledAmount = settledAmountOf(state, data);
+    const settledAmount = settledForeignAmount(state, data);
     // An item is below zero if it is in the party's favour.
     const minor = direction === 'IN' ? -amount.minor : amount.minor;
     const entered = {
       ...payment,
-      ...whoseIn(data),
+      ...partyAndBook(data),
       partyId: payment.party.id,
       itemId: newItemId(id),
       kind: 'PAYMENT' as const,
@@ -222,7 +130,7 @@ export const EnterPayment = accountCommand({
       ...(meantFor !== undefined && { meantFor }),
       ...(alsoFor.length > 0 && { alsoFor }),
       ...(settledAmount && { settledAmount }),
-      ...takingUp(data, state, now),
+      ...fieldsFromNotices(data, state, now),
       // A `bound` payment is reserved for its joint action.
       ...(action && { action, bound: true as const }),
     };

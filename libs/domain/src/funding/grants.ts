@@ -1,4 +1,5 @@
-// Members pledge contributions, and officers record grants from outside and who advances them.
+// Officers record grants from outside and who advances them.
+import { omit } from 'es-toolkit';
 import {
   accept,
   days,
@@ -11,97 +12,27 @@ import {
   described,
   subtractMoney,
   type Command,
-  type EnterpriseId,
   type StreamState,
 } from '@jointly/kernel';
-import { getOrThrow } from '../framework/get-or-throw';
-import { matchesOf } from '../accounts/state/balances';
-import type { AccountState, Match, OpenAccount } from '../accounts/state/account';
-import { noSuch } from '../framework/refusals';
 import type { Party } from '../accounts/events';
-import {
-  isWithinMandate,
-  isNotClusterAgent,
-  requiresMembership,
-  requiresRole,
-  type AssociationLookups,
-  type PolicyOn,
-} from '../authority';
-import { evidenceSchema } from '../parts/evidence';
-import { withAssociation } from '../framework/lookups';
-import { mandateFor, type EnterpriseState } from '../parties/enterprise/state';
-import { amountSchema, idSchema, nameSchema, reasonSchema } from '../framework/schemas';
 import { memberParty, supplierParty } from '../accounts/settlement/postings';
+import type { AccountState } from '../accounts/state/account';
+import { getMatches } from '../accounts/state/balances';
+import { isWithinMandate, isNotClusterAgent, requiresRole, type AssociationLookups, type PolicyOn } from '../authority';
+import { getOrThrow } from '../framework/get-or-throw';
+import { withAssociation } from '../framework/lookups';
+import { noSuch } from '../framework/refusals';
+import { amountSchema, idSchema, nameSchema, reasonSchema } from '../framework/schemas';
 import { bookOf, enterpriseStream, ownAccountStream, supplierStream } from '../framework/streams';
+import { mandateFor, type EnterpriseState } from '../parties/enterprise/state';
+import { evidenceSchema } from '../parts/evidence';
 import { grantFields, type FundingEvent } from './events';
-import {
-  leaverFundingCommand,
-  memberFundingCommand,
-  isAnAmount,
-  fundingCommand,
-  type FundRule,
-} from './funding-command';
+import { isAnAmount, fundingCommand, type FundRule } from './funding-command';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
 import type { FundingHistory } from './state';
 
-/** The id of the pledge that this command makes. */
-export const newPledgeId = newIdOf('pledge');
 export const newGrantId = newIdOf('grant');
-
-interface ByEnterprise {
-  readonly enterpriseId: EnterpriseId;
-}
-
-const hasRoomForPledge: FundRule<ByEnterprise> = (fund, { data }) => {
-  const { contributions } = currentFunding(fund);
-  const fits = contributions.has(data.enterpriseId) || contributions.size < maxContributions;
-  return fits ? undefined : refusal('TOO_MANY_PLEDGES', { most: maxContributions });
-};
-
-export const Pledge = memberFundingCommand({
-  type: 'Pledge',
-  description: 'A member pledges a contribution, which it owes if the target is reached.',
-  fields: { amount: described(amountSchema, 'The maximum of its contribution. It replaces an earlier pledge.') },
-  mandate: 'PLEDGE',
-  // If a pledge is recorded from a signed paper, another person has to confirm it.
-  binds: true,
-  replacesUnconfirmed: true,
-  worth: ({ amount }) => new Decimal(amount.minor),
-  allowed: [requiresMembership],
-  rules: [isAnAmount('amount'), hasRoomForPledge],
-  decide: ({ id, data: { actionId: _, ...pledge } }, fund) =>
-    accept({
-      type: 'ContributionPledged',
-      data: { ...pledge, ...fundingIds(fund, currentFunding(fund)), pledgeId: newPledgeId(id) },
-    }),
-});
-
-const hasPledged: FundRule<ByEnterprise> = (fund, { data }) =>
-  currentFunding(fund).contributions.has(data.enterpriseId) ? undefined : noSuch('pledge', 'enterpriseId');
-
-export const WithdrawPledge = memberFundingCommand({
-  type: 'WithdrawPledge',
-  description: 'A member withdraws its pledge before the deadline.',
-  mandate: 'PLEDGE',
-  // Others rely on the pledge. If its withdrawal is recorded from a signed paper, another person has to confirm it.
-  binds: true,
-  replacesUnconfirmed: true,
-  rules: [hasPledged],
-  decide: ({ data: { actionId: _, ...withdrawn } }, fund) =>
-    accept({ type: 'PledgeWithdrawn', data: { ...withdrawn, ...fundingIds(fund, currentFunding(fund)) } }),
-});
-
-export const EndPledgeOfLeaver = leaverFundingCommand({
-  type: 'EndPledgeOfLeaver',
-  description: 'The system ends a former member’s pledge, unless the funding is closed.',
-  ends: (fund, { enterpriseId }) => {
-    const funding = currentFunding(fund);
-    const isOpen = !funding.outcome && funding.contributions.has(enterpriseId);
-    return isOpen ? [{ type: 'PledgeLapsed', data: { ...fundingIds(fund, funding), enterpriseId } }] : [];
-  },
-  rejects: () => true,
-});
 
 /** The status of `supplier` is ABSENT if the command names none. */
 type GrantorLookups = AssociationLookups & { readonly supplier: StreamState<{ readonly status: string }> };
@@ -136,7 +67,8 @@ export const RecordGrant = fundingCommand({
   lookups: (command) => withGrantor(command, command.data.grantorId),
   allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
   rules: [isAnAmount('amount'), hasRoomForGrant, isKnownGrantor],
-  decide: ({ id, data: { actionId: _, grantorId, ...grant } }, fund) => {
+  decide: ({ id, data }, fund) => {
+    const { grantorId, ...grant } = omit(data, ['actionId']);
     const funding = currentFunding(fund);
     const dueAt = later(funding.closesAt, days(funding.paymentDueDays));
     const debt = grantorId !== undefined && { party: supplierParty(grantorId), dueAt };
@@ -148,20 +80,20 @@ export const RecordGrant = fundingCommand({
 });
 
 /** Finds a grant in any attempt to fund the joint action. */
-const grantIn = ({ fundings }: FundingHistory, grantId: string) =>
+const findGrant = ({ fundings }: FundingHistory, grantId: string) =>
   [...fundings.values()].flatMap((funding) => {
     const grant = funding.grants.get(grantId);
     return grant ? [{ funding, grant }] : [];
   })[0];
 
 const isStillOwed: FundRule<{ readonly grantId: string }> = (fund, { data }) => {
-  const { party, settled } = grantIn(fund, data.grantId)?.grant ?? {};
+  const { party, settled } = findGrant(fund, data.grantId)?.grant ?? {};
   return party && !settled ? undefined : noSuch('grant that somebody owes', 'grantId');
 };
 
 /** A grant that has been paid can't simply fail; money that came in is returned by other commands. */
 const mayStillFail: FundRule<{ readonly grantId: string }> = (fund, { data }) => {
-  const { grant } = grantIn(fund, data.grantId) ?? {};
+  const { grant } = findGrant(fund, data.grantId) ?? {};
   if (!grant || grant.owed.minor === 0) return noSuch('grant that is still to come', 'grantId');
   return grant.settled ? refusal('GRANT_SETTLED') : undefined;
 };
@@ -170,11 +102,11 @@ type OwnLookups = AssociationLookups & { readonly own: StreamState<AccountState>
 
 /** If the grantor has no account, the book's own account shows whether money came in. */
 const nothingCameIn: FundRule<{ readonly grantId: string }, OwnLookups> = (_fund, { data: { grantId } }, { own }) => {
-  const { state } = own;
+  const { state: account } = own;
+  if (account.status === 'ABSENT' || !account.items.has(grantId)) return undefined;
   // A match says which credit settled a debt. That can also be a write-off.
-  const isPaid = ({ credit }: Match): boolean => getOrThrow((state as OpenAccount).items, credit).kind === 'PAYMENT';
-  const hasPayment = state.status !== 'ABSENT' && state.items.has(grantId) && matchesOf(state, grantId).some(isPaid);
-  return hasPayment ? refusal('GRANT_SETTLED') : undefined;
+  const credits = getMatches(account, grantId).map(({ credit }) => getOrThrow(account.items, credit));
+  return credits.some(({ kind }) => kind === 'PAYMENT') ? refusal('GRANT_SETTLED') : undefined;
 };
 
 export const WithdrawGrant = fundingCommand({
@@ -193,7 +125,7 @@ export const WithdrawGrant = fundingCommand({
   rules: [mayStillFail, nothingCameIn],
   allowedWhenClosed: true,
   decide: ({ id, now: dueAt, data: { grantId, reason } }, fund, _known: OwnLookups) => {
-    const { funding, grant } = grantIn(fund, grantId)!;
+    const { funding, grant } = findGrant(fund, grantId)!;
     // `party` is the grantor, if it has an account. `bridge` names who advances the grant, if anybody does.
     const { party, bridge, owed } = grant;
     const ids = { ...fundingIds(fund, funding), grantId };
@@ -210,14 +142,14 @@ export const WithdrawGrant = fundingCommand({
 /** Both `supplier` and `member` are looked up by `partyId`, and at most one of them exists. */
 type BridgeLookups = GrantorLookups & { readonly member: StreamState<EnterpriseState> };
 
-const partyIn = (id: string | undefined, known: BridgeLookups): Party | undefined => {
+const findParty = (id: string | undefined, known: BridgeLookups): Party | undefined => {
   if (id === undefined) return undefined;
   if (known.member.state.status === 'REGISTERED') return memberParty(id);
   return known.supplier.state.status === 'ACTIVE' ? supplierParty(id) : undefined;
 };
 
-const isKnown: FundRule<{ readonly partyId?: string }, BridgeLookups> = (_fund, { data: { partyId } }, known) =>
-  partyId === undefined || partyIn(partyId, known) ? undefined : noSuch('member or supplier', 'partyId');
+const isKnownParty: FundRule<{ readonly partyId?: string }, BridgeLookups> = (_fund, { data: { partyId } }, known) =>
+  partyId === undefined || findParty(partyId, known) ? undefined : noSuch('member or supplier', 'partyId');
 
 /** Only a member's own delegate may make it owe money. */
 const speaksForParty: PolicyOn<BridgeLookups> = (command, state, known) => {
@@ -229,7 +161,7 @@ const speaksForParty: PolicyOn<BridgeLookups> = (command, state, known) => {
 };
 
 const isWithinItsMandate: FundRule<{ readonly grantId: string }, BridgeLookups> = (fund, command, known) => {
-  const worth = () => new Decimal(grantIn(fund, command.data.grantId)!.grant.owed.minor);
+  const worth = () => new Decimal(findGrant(fund, command.data.grantId)!.grant.owed.minor);
   const { association, member: enterprise } = known;
   if (enterprise.state.status !== 'REGISTERED') return undefined;
   return isWithinMandate('PLEDGE', worth)(fund, command, { association, enterprise });
@@ -249,11 +181,11 @@ export const BridgeGrant = fundingCommand({
     member: enterpriseStream(command.association, command.data.partyId ?? 'none'),
   }),
   allowed: [speaksForParty, isNotClusterAgent],
-  rules: [isStillOwed, isKnown, isWithinItsMandate],
+  rules: [isStillOwed, isKnownParty, isWithinItsMandate],
   allowedWhenClosed: true,
   decide: ({ id, now, data: { grantId, partyId, evidence } }, fund, known: BridgeLookups) => {
-    const { funding, grant } = grantIn(fund, grantId)!;
-    const party = partyIn(partyId, known);
+    const { funding, grant } = findGrant(fund, grantId)!;
+    const party = findParty(partyId, known);
     const bridge = party && { bridge: { party, itemId: newId('charge', id) } };
     const replaces = grant.bridge && { replaces: grant.bridge };
     const due = { amount: grant.owed, dueAt: later(now, days(funding.paymentDueDays)) };

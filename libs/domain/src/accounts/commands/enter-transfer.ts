@@ -1,16 +1,16 @@
 // Officers move money within a book, such as from the bank to the cash box.
 import { accept, defineCommand, moneySchema, described, enumSchema, type Policy } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
+import { spendingRefusal } from '../../book-owner/spending';
 import { bookField, withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { reasonSchema, objectSchema } from '../../framework/schemas';
 import { ownAccountStream, associationBook } from '../../framework/streams';
-import { spendingRefusal } from '../../book-owner/spending';
-import { dateField, dateRefusal } from '../state/dates';
 import type { AccountEvent } from '../events';
 import type { AccountState } from '../state/account';
-import { amountRefusal, newItemId } from './entering';
+import { dateField, dateRefusal } from '../state/dates';
 import { mayKeepBooks } from './account-command';
+import { isValidAmount, newItemId } from './entries';
 
 const ownAccountSchema = enumSchema('OwnAccount', 'An account of the book itself.', {
   BANK: 'The money in the bank.',
@@ -37,8 +37,6 @@ const transfer = objectSchema({
 });
 type Transfer = (typeof transfer)['static'];
 type Rule = Policy<Transfer, AccountState, AssociationLookups>;
-
-const isValidAmount: Rule = ({ data }, _state, { association }) => amountRefusal(association.state, data.amount);
 
 const isNotInFuture: Rule = ({ data, now }) => dateRefusal(data.datedAt, now);
 

@@ -1,0 +1,52 @@
+// A book pays a party only what it owes it, an advance, or a cost of the book itself.
+import { money, subtractMoney, type Money } from '@jointly/kernel';
+import { spendingRefusal } from '../../book-owner/spending';
+import { refusal } from '../../framework/refusals';
+import type { Party, Action } from '../events/schemas';
+import type { AccountState } from '../state/account';
+import { totalAdvanced, freeCredit } from '../state/balances';
+import type { AccountRule, PartyLookups } from './account-command';
+import type { PaymentInput } from './entries';
+import { settledForeignAmount } from './foreign-payment';
+
+/** Money that came in is always accepted. */
+export const isCovered: AccountRule<PaymentInput> = ({ data }, state, known) => {
+  if (data.direction === 'IN') return undefined;
+  const amount = settledForeignAmount(state, data) ?? data.amount;
+  return coverRefusal(state, { ...data, amount, action: data.advanceFor }, known);
+};
+
+interface PaidOut {
+  readonly amount: Money;
+  readonly party: Party;
+  readonly payer?: Party | undefined;
+  /** The joint action of the advance. */
+  readonly action?: Pick<Action, 'kind' | 'id'> | undefined;
+}
+
+/**
+ * The refusal for a payment to a party that is neither owed to it nor allowed as an advance or as a cost of the book
+ * itself.
+ */
+export function coverRefusal(state: AccountState, { amount, party, payer, action }: PaidOut, known: PartyLookups) {
+  if (action) {
+    const total = money(totalAdvanced(state, action) + advancedToOthers(known, party) + amount.minor, amount.currency);
+    // Only consortia have a limit for this.
+    return spendingRefusal(known, { on: action.id, total });
+  }
+  const credit = money(state.status === 'OPEN' ? Math.max(0, freeCredit(state, payer)) : 0, amount.currency);
+  if (amount.minor <= credit.minor) return undefined;
+  return party.kind === 'BOOK'
+    ? spendingRefusal(known, { total: subtractMoney(amount, credit) })
+    : refusal('ABOVE_CREDIT', { credit });
+}
+
+/**
+ * Advances to other parties for the same joint action. `pool` has the totals that each party paid for it (`takings`).
+ * `minor` is below zero if the association paid the party.
+ */
+function advancedToOthers({ pool }: PartyLookups, { id }: Party): number {
+  if (pool?.state.status !== 'OPEN') return 0;
+  const others = pool.state.takings.filter(({ of, party, minor }) => of === 'advance' && party.id !== id && minor < 0);
+  return others.reduce((sum, { minor }) => sum - minor, 0);
+}

@@ -1,0 +1,37 @@
+// The system puts a disputed item on hold, and releases it when the dispute ends.
+import { optional, instantSchema, accept, type StreamState } from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
+import { idSchema } from '../../framework/schemas';
+import { disputeStream, disputeIdOf } from '../../framework/streams';
+import { effectsOfDispute } from '../rules/effects';
+import { findItem } from '../state/account';
+import { systemCommand } from './system-command';
+
+type DisputeLookups = { readonly dispute: StreamState<{ readonly status: string; readonly excused?: true }> };
+
+/** An old event changes nothing if the dispute has another status by now. */
+export const DisputeItem = systemCommand({
+  type: 'DisputeItem',
+  description: 'The system records that an item is disputed or, without `disputeId`, no longer disputed.',
+  fields: { itemId: idSchema, disputeId: optional(idSchema), dueAt: optional(instantSchema) },
+  lookups: ({ association, data: { party, itemId, action } }) => ({
+    dispute: disputeStream(association, disputeIdOf(party.id, itemId, action.id)),
+  }),
+  decide: ({ now, data }, state, { dispute }: DisputeLookups) => {
+    const { itemId, disputeId, dueAt } = data;
+    const item = findItem(state, itemId);
+    const isDisputed = disputeId !== undefined;
+    const isStillTrue = isDisputed === (dispute.state.status === 'OPEN');
+    const { excused } = dispute.state;
+    const changesNothing = item?.disputed === disputeId && item?.excused === excused && dueAt === undefined;
+    if (!item || !isStillTrue || changesNothing) return accept();
+    const account = requireExisting(state);
+    const about = {
+      ...account.whose,
+      itemId,
+      ...(disputeId !== undefined && { disputeId }),
+      ...(excused && { excused }),
+    };
+    return accept({ type: 'ItemDisputed', data: { ...about, ...effectsOfDispute(account, data, now) } });
+  },
+});

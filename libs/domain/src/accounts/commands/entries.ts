@@ -1,0 +1,40 @@
+// What all entries of people have in common.
+import { newIdOf, type Money, type Refusal, type Policy, type Instant } from '@jointly/kernel';
+import type { AssociationLookups } from '../../authority';
+import { requireExisting } from '../../framework/existing';
+import { refusal } from '../../framework/refusals';
+import type { AssociationState } from '../../parties/association/state';
+import type { Action, Party } from '../events/schemas';
+
+/** The id of the item that this command enters. */
+export const newItemId = newIdOf('item');
+
+/** In minor units. It keeps the sums of an account exact. */
+const largestAmount = 1e14;
+
+export function entryAmountRefusal(association: AssociationState, amount: Money): Refusal | undefined {
+  const { currency } = requireExisting(association);
+  if (amount.currency !== currency) return refusal('WRONG_CURRENCY', { currency });
+  if (amount.minor <= 0) return refusal('AMOUNT_NOT_POSITIVE');
+  return amount.minor <= largestAmount ? undefined : refusal('AMOUNT_TOO_LARGE');
+}
+
+export const isValidAmount: Policy<{ readonly amount: Money }, unknown, AssociationLookups> = (
+  { data },
+  _state,
+  { association },
+) => entryAmountRefusal(association.state, data.amount);
+
+export const isPaidAlready: Policy<{ readonly paidAt: Instant }, unknown, unknown> = ({ data, now }) =>
+  data.paidAt <= now ? undefined : refusal('OCCURRED_IN_THE_FUTURE', { field: 'paidAt' });
+
+/** What the rules look at of the input of `EnterPayment`. */
+export interface PaymentInput {
+  readonly direction: 'IN' | 'OUT';
+  readonly amount: Money;
+  readonly foreignAmount?: Money;
+  readonly obligationId?: string;
+  readonly furtherObligationIds?: readonly string[];
+  readonly advanceFor?: Pick<Action, 'kind' | 'id'>;
+  readonly payer?: Party;
+}

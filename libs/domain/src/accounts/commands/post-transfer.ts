@@ -1,0 +1,32 @@
+import { omit } from 'es-toolkit';
+import { moneySchema, optional, accept } from '@jointly/kernel';
+import { idSchema } from '../../framework/schemas';
+import { ledgerAccountSchema } from '../events/schemas';
+import { computePosting } from '../rules/effects';
+import { findItem, openAccount } from '../state/account';
+import { dateField, postingDateField } from '../state/dates';
+import { partyAndBook } from './account-command';
+import { systemCommand } from './system-command';
+
+/** Transfers an amount on the book's own account. A negative amount goes in the other direction. */
+export const PostTransfer = systemCommand({
+  type: 'PostTransfer',
+  description:
+    'The system moves an amount within the book because of a joint action: an asset’s loss of value, or an amount from or into the reserve.',
+  fields: {
+    itemId: idSchema,
+    amount: moneySchema,
+    against: ledgerAccountSchema,
+    to: ledgerAccountSchema,
+    undoes: optional(idSchema),
+    ...dateField,
+  },
+  lookups: () => ({}),
+  decide: (command, state) => {
+    const { now, data } = command;
+    const transfer = { ...omit(data, ['party', 'book']), ...postingDateField(command) };
+    if (transfer.amount.minor === 0 || findItem(state, transfer.itemId)) return accept();
+    const account = openAccount(state, { ...partyAndBook(data), amount: transfer.amount });
+    return accept({ type: 'ItemPosted', data: computePosting(account, { kind: 'TRANSFER', ...transfer }, now) });
+  },
+});

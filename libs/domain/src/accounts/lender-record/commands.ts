@@ -1,0 +1,150 @@
+// A member's record of payments, which it can hand to a lender. See docs/indicators.md.
+import { omit } from 'es-toolkit';
+import {
+  refusals,
+  commandRefusals,
+  optional,
+  defineCommand,
+  refuse,
+  accept,
+  later,
+  recordAs,
+  days,
+  type RefusalTable,
+  type StreamState,
+  type Instant,
+} from '@jointly/kernel';
+import { enterpriseRefusal, type PolicyOn, type MemberLookups } from '../../authority';
+import { requireExisting } from '../../framework/existing';
+import { enterpriseOfCommand, withEnterprise } from '../../framework/lookups';
+import { commonRefusals, noSuch } from '../../framework/refusals';
+import { objectSchema, enterpriseIdSchema, keyedHashSchema } from '../../framework/schemas';
+import { accountStream, legalIdentityStream, consortiumStream } from '../../framework/streams';
+import { actsFor } from '../../parties/enterprise/state';
+import type { LegalIdentityState } from '../../parties/legal-identity/state';
+import { paymentReliabilityOf } from '../member-record/payment-record';
+import type { AccountState } from '../state/account';
+import { accountFiguresOf } from './figures';
+import { maxBills } from './schema';
+import {
+  identityTextSchema,
+  identityHashSchema,
+  lenderRecordStream,
+  shownToField,
+  type LenderRecordState,
+  type LenderRecordEvent,
+} from './state';
+
+export const recordRefusals = {
+  OTHER_REGISTRATION_NUMBER: [
+    'The association has another registration number for this enterprise, or none. Check the number, or leave it out.',
+    'registrationNumber',
+  ],
+  RECORD_IS_CURRENT: [
+    'The account has not changed since the last record. Use that one, or try again in an hour.',
+    'REFRESH',
+  ],
+  TOO_MANY_BILLS: [
+    'A record holds {most} bills at most, and this one would have more. Ask the treasurer for a statement.',
+    'ASK_SOMEBODY',
+  ],
+} as const satisfies RefusalTable;
+
+const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...recordRefusals });
+
+/** The leader of a network speaks for its members in joint actions, but not to their lenders. */
+const isOwnDelegate: PolicyOn<MemberLookups> = ({ actor, now }, _state, { enterprise: { state } }) => {
+  const own =
+    state.status === 'ABSENT' ? state : { ...state, mandates: state.mandates.filter(({ isElected }) => !isElected) };
+  return actsFor(own, actor, now)
+    ? enterpriseRefusal(state)
+    : refusal('NO_MANDATE', { scope: 'show its payment record' });
+};
+
+const issuing = objectSchema({
+  enterpriseId: enterpriseIdSchema,
+  identity: identityTextSchema,
+  identityHash: identityHashSchema,
+  /** The keyed hash of the registration number that the identity states. */
+  legalIdentity: optional(keyedHashSchema),
+});
+
+type IssuingLookups = MemberLookups & {
+  readonly account: StreamState<AccountState>;
+  readonly legalIdentity?: StreamState<LegalIdentityState>;
+};
+
+export const IssuePaymentRecord = defineCommand<
+  (typeof issuing)['static'],
+  LenderRecordState,
+  IssuingLookups,
+  LenderRecordEvent
+>({
+  type: 'IssuePaymentRecord',
+  description:
+    'A delegate issues a signed record of the enterprise’s payments, for a lender. It has all bills of 24 months and all that is unpaid; nothing can be left out.',
+  input: issuing,
+  stream: ({ association, data }) => lenderRecordStream(association, data.enterpriseId),
+  onBehalfOf: enterpriseOfCommand,
+  lookups: ({ association, data }) => ({
+    ...withEnterprise({ association, data }),
+    account: accountStream(association, data.enterpriseId),
+    ...(data.legalIdentity && { legalIdentity: legalIdentityStream(association, data.legalIdentity) }),
+  }),
+  policies: [
+    isOwnDelegate,
+    ({ data }, _state, { legalIdentity }) =>
+      legalIdentity && legalIdentity.state.enterpriseId !== data.enterpriseId
+        ? refusal('OTHER_REGISTRATION_NUMBER')
+        : undefined,
+  ],
+  decide({ data, now }, record, { association, account }) {
+    if (isCurrent(record, account, now)) return refuse(refusal('RECORD_IS_CURRENT'));
+    const { rules, currency } = requireExisting(association.state);
+    const figures = accountFiguresOf(account.state, currency, now);
+    if (figures.bills.length > maxBills) return refuse(refusal('TOO_MANY_BILLS', { most: maxBills }));
+    const { expected, formulaVersion } = paymentReliabilityOf(account.state, data.enterpriseId, now, rules);
+    const reliability = { ...(expected !== null && { reliability: expected }), formulaVersion };
+    return accept({
+      type: 'PaymentRecordIssued',
+      data: { ...omit(data, ['legalIdentity']), figures: { ...figures, ...reliability } },
+    });
+  },
+});
+
+const anHour = days(1) / 24;
+
+/** Records are long, so the log takes no copy of one that is an hour old. */
+function isCurrent(record: LenderRecordState, { stream, revision }: StreamState, now: Instant): boolean {
+  if (record.status === 'ABSENT' || later(record.issued.recordedAt, anHour) <= now) return false;
+  return record.issued.metadata.authority.some((one) => one.stream === stream && one.revision === revision);
+}
+
+const showing = objectSchema({ enterpriseId: enterpriseIdSchema, ...shownToField });
+
+type ShowingLookups = MemberLookups & { readonly consortium?: StreamState<{ readonly status: string }> };
+
+export const ShowPaymentRecord = defineCommand<
+  (typeof showing)['static'],
+  LenderRecordState,
+  ShowingLookups,
+  LenderRecordEvent
+>({
+  type: 'ShowPaymentRecord',
+  description:
+    'A delegate lets a consortium’s members read the enterprise’s latest payment record, such as before they decide on a loan or a guarantee. Without a consortium, it is shown to none.',
+  input: showing,
+  stream: ({ association, data }) => lenderRecordStream(association, data.enterpriseId),
+  onBehalfOf: enterpriseOfCommand,
+  lookups: ({ association, data }) => ({
+    ...withEnterprise({ association, data }),
+    ...(data.consortiumId && { consortium: consortiumStream(association, data.consortiumId) }),
+  }),
+  policies: [
+    isOwnDelegate,
+    (_command, { status }) => (status === 'ABSENT' ? noSuch('payment record') : undefined),
+    (_command, _state, { consortium }) =>
+      consortium?.state.status === 'ABSENT' ? noSuch('consortium', 'consortiumId') : undefined,
+  ],
+  decide: recordAs('PaymentRecordShown'),
+});

@@ -1,0 +1,122 @@
+// Computes everything that a new item, a rejection, a dispute or the end of a joint action changes on an account.
+import { latest, type Instant } from '@jointly/kernel';
+import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
+import type { Action, Standing } from '../events/schemas';
+import {
+  withPostedItem,
+  withoutBinding,
+  currentDueDate,
+  type OpenAccount,
+  type NewItem,
+  type Posting,
+  type Effects,
+} from '../state/account';
+import { itemsOfAction, type Item } from '../state/items';
+import { changedTakings } from '../state/takings';
+import { Draft } from './draft';
+import { doubleEntryLines } from './lines';
+import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
+
+/**
+ * Computes everything that a new item changes on its account. A reversal first undoes matches. Then the item is matched
+ * with the items `settlesFirst`. Last, free credit is matched with what is owed.
+ */
+export function computePosting(
+  before: OpenAccount,
+  item: NewItem,
+  now: Instant,
+  settlesFirst: readonly string[] = [],
+): Posting {
+  const { itemId, kind, undoes, dueAt } = item;
+  const draft = new Draft(withPostedItem(before, item), itemId);
+  const originalId = undoes === undefined ? undefined : undoMatches(draft, undoes);
+  for (const id of settlesFirst) matchWith(draft, item, id);
+  if (originalId !== undefined) cancelInstalments(draft, originalId);
+  matchOpenItems(draft);
+  // Nobody reverses an obligation by hand, so no person has named its date.
+  const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
+  const changedIds = originalId === undefined ? [itemId] : [itemId, originalId];
+  const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson });
+  return { ...item, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
+}
+
+/**
+ * The changes when a party's part of a joint action is settled: the rest of its advances becomes a debt or free credit.
+ */
+export function effectsOfFreedAdvances(before: OpenAccount, action: Action, now: Instant, dueAt: Instant): Effects {
+  const draft = new Draft(withoutBinding(before, action), action.id);
+  matchOpenItems(draft);
+  const freed = itemsOfAction(before.items, action).flatMap(({ itemId, bound }) => (bound ? itemId : []));
+  return collectEffects(before, draft, freed, { now, dueAt });
+}
+
+/** The changes when an entry is rejected: credit that was reserved to be paid out can be used for debts again. */
+export function effectsOfRejection(before: OpenAccount, itemId: string, now: Instant): Effects {
+  const draft = new Draft({ ...before, entered: before.entered.delete(itemId) }, itemId);
+  matchOpenItems(draft);
+  return collectEffects(before, draft, [], { now });
+}
+
+/**
+ * The changes when an item is disputed, or when the dispute ends. After the dispute, the item is matched like any other
+ * again, and may have a later due date.
+ */
+export function effectsOfDispute(
+  { items, ...account }: OpenAccount,
+  { itemId, disputeId, dueAt }: Disputing,
+  now: Instant,
+): Effects {
+  const { dues, minor } = getOrThrow(items, itemId);
+  const item = { disputed: disputeId, dues: dueAt && minor > 0 ? [...dues, { by: itemId, dueAt }] : dues };
+  const before = { ...account, items: updateOrThrow(items, itemId, item) };
+  const draft = new Draft(before, itemId);
+  matchOpenItems(draft);
+  return collectEffects(before, draft, [itemId], { now });
+}
+
+interface Disputing {
+  readonly itemId: string;
+  readonly disputeId?: string;
+  readonly dueAt?: Instant;
+}
+
+interface Dates {
+  readonly now: Instant;
+  readonly dueAt?: Instant | undefined;
+  /** Whether a person named the date for what a reversal opens again: it counts, even if it is earlier. */
+  readonly isNamedByPerson?: boolean;
+}
+
+/**
+ * The changed matches, the new status of all affected items, and the new totals of joint actions. `lost` is the part of
+ * an item that was written off. `takings` are what the party has paid for joint actions, or received from them.
+ */
+function collectEffects(before: OpenAccount, draft: Draft, changedIds: readonly string[], dates: Dates): Effects {
+  const touched = new Set([...changedIds, ...draft.changes.flatMap(({ debit, credit }) => [debit, credit])]);
+  const standing = [...touched].flatMap((itemId): Standing[] => {
+    // A transfer is never matched, so no part of it is open.
+    if (draft.item(itemId).kind === 'TRANSFER') return [];
+    const { action, open, lost } = draft.item(itemId);
+    const dueAt = dueDateAfterChange(before, draft, draft.item(itemId), dates);
+    return [{ itemId, ...(action && { action }), open, ...(lost > 0 && { lost }), ...(dueAt && { dueAt }) }];
+  });
+  const takings = changedTakings(before, draft.account, touched);
+  return { matches: draft.changes, standing, ...(takings.length > 0 && { takings }) };
+}
+
+/**
+ * The due date of an item after the change. An open debt without one is due at `dueAt`, or else now. A debt that had
+ * been settled and is open again gets `dueAt`, but only a person can set an earlier date than before.
+ */
+function dueDateAfterChange(
+  before: OpenAccount,
+  { account }: Draft,
+  item: Item,
+  { now, dueAt, isNamedByPerson }: Dates,
+): Instant | undefined {
+  const due = currentDueDate(account.items, item);
+  if (item.open === 0 || item.minor < 0 || item.bound || item.kind === 'WRITE_OFF') return due;
+  if (due === undefined) return dueAt ?? now;
+  if (!dueAt || before.items.get(item.itemId)?.open !== 0) return due;
+  return isNamedByPerson ? dueAt : latest(due, dueAt);
+}

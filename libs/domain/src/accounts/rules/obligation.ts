@@ -1,0 +1,77 @@
+// What a joint action asks an account to post, and the debt that results.
+import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { optional, moneySchema, instantSchema, later, days, type Money, type Instant } from '@jointly/kernel';
+import { idSchema, nameSchema, amountSchema } from '../../framework/schemas';
+import type { AssociationRules } from '../../parties/association/rules';
+import { isJointAction } from '../chart';
+import { ledgerAccountSchema, type Party, type Action } from '../events/schemas';
+import type { NewItem } from '../state/account';
+import { dateField } from '../state/dates';
+
+/** The most earlier documents that one document corrects. */
+export const mostFormerDocuments = 10;
+
+export const obligationFields = {
+  itemId: idSchema,
+  /**
+   * Positive if the party owes it, negative if it is owed to the party. If absent, the whole earlier item is cancelled.
+   */
+  amount: optional(moneySchema),
+  /** The kind of item, such as income or a cost; absent for costs that members share. */
+  against: optional(ledgerAccountSchema),
+  /** Absent if it is due at once or, for a cost, after the usual payment period. */
+  dueAt: optional(instantSchema),
+  /** Set if a guarantor pays for the party. */
+  guaranteed: optional(Type.Literal(true)),
+  /** What it is for, if that is no joint action. */
+  purpose: optional(nameSchema),
+  /** The number of the document behind it. */
+  document: optional(nameSchema),
+  /** The amount on that document, if it is in another currency. */
+  foreignAmount: optional(moneySchema),
+  /** The numbers of earlier documents that it corrects. */
+  formerDocuments: optional(Type.Array(nameSchema, { maxItems: mostFormerDocuments })),
+  /** An earlier obligation, or a correction of one, that is cancelled first. */
+  undoes: optional(idSchema),
+  /** The part of the cancelled item that is still owed. */
+  leaves: optional(amountSchema),
+  /**
+   * Set if the amount is a change. A reduction is taken off what the party owes for the joint action, the oldest items
+   * first.
+   */
+  corrects: optional(Type.Literal(true)),
+  /** Set if the amount is the change of a bill that was computed again. What a dispute decided on it still counts. */
+  revises: optional(Type.Literal(true)),
+  /** For a voided document: the numbers of those that were approved beside it, and may have taken its place. */
+  replacedBy: optional(Type.Array(nameSchema, { maxItems: mostFormerDocuments })),
+  ...dateField,
+};
+
+export type Obligation = Static<TObject<typeof obligationFields>> & {
+  readonly party: Party;
+  readonly book?: string;
+  readonly action: Action;
+};
+
+/** A new debt in either direction. What a member owes for a joint action counts for its reliability, by the present rules. */
+export function newDebt(
+  { party, itemId, action, against, dueAt, guaranteed, foreignAmount }: Obligation,
+  amount: Money,
+  now: Instant,
+  { graceDays, paymentDueDays, paymentReference: reference }: AssociationRules,
+): NewItem {
+  const countsForReliability = party.kind === 'MEMBER' && amount.minor > 0 && isJointAction(action);
+  // `reference` has no effect any more, but the event requires it.
+  const observed = countsForReliability && { observed: { graceDays, reference } };
+  const origin = { action, ...(against !== undefined && { against }), ...(guaranteed && { guaranteed }) };
+  const usualDueAt = against === 'cost' && amount.minor < 0 ? later(now, days(paymentDueDays)) : now;
+  return {
+    itemId,
+    kind: 'OBLIGATION',
+    ...origin,
+    amount,
+    ...(foreignAmount && { foreignAmount }),
+    dueAt: dueAt ?? usualDueAt,
+    ...observed,
+  };
+}

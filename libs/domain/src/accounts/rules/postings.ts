@@ -1,0 +1,38 @@
+// Builds and posts the items of one command.
+import { money, type Instant } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
+import type { AccountEvent } from '../events';
+import { withPosting, reversibleAmount, type OpenAccount, type NewItem } from '../state/account';
+import { computePosting } from './effects';
+
+/** Posts items one after the other. Each finds the account as the earlier ones left it. */
+export class Postings {
+  readonly events: Extract<AccountEvent, { type: 'ItemPosted' }>[] = [];
+
+  constructor(
+    public account: OpenAccount,
+    private readonly now: Instant,
+    /** Fields that every item gets. */
+    private readonly details: Partial<NewItem> = {},
+  ) {}
+
+  /** @param settlesFirst the ids of the items that it is matched with before all others */
+  post(item: NewItem, settlesFirst: readonly string[] = []): void {
+    const posting = computePosting(this.account, { ...item, ...this.details }, this.now, settlesFirst);
+    this.account = withPosting(this.account, posting);
+    this.events.push({ type: 'ItemPosted', data: posting });
+  }
+}
+
+/** A new item that reverses what is left of the item `undoes`, or `limit` minor units of it at most. */
+export function buildReversal(
+  { items, currency }: OpenAccount,
+  itemId: string,
+  undoes: string,
+  limit = Infinity,
+): NewItem {
+  const { kind, minor, action, against, to } = getOrThrow(items, undoes);
+  const amount = money(-Math.sign(minor) * Math.min(reversibleAmount(items, undoes), limit), currency);
+  const ledgerAccounts = { ...(against !== undefined && { against }), ...(to !== undefined && { to }) };
+  return { itemId, kind, undoes, amount, ...(action && { action }), ...ledgerAccounts };
+}

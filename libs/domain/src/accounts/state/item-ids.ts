@@ -1,0 +1,42 @@
+// Items that belong to another item, or to a decision on a dispute, are linked to it by their ids alone. These ids are
+// in the log, so their form never changes.
+import type { ItemKind } from '../events';
+
+/** The id of the item that cancels this one. */
+export const cancellationId = (itemId: string): string => `${itemId}_back`;
+
+const differenceSuffix = '_diff';
+
+/**
+ * A payment can bring a second item with it: a small difference that is let go, or a difference of exchange rates. It is
+ * posted and reversed together with the payment. Given the id of a payment's reversal, this returns that of the
+ * difference's reversal.
+ */
+export const differenceId = (paymentId: string): string => `${paymentId}${differenceSuffix}`;
+
+/** The id of the payment, or of its reversal, that an item came with. Undefined if the item is no difference. */
+export const paymentOfDifference = (itemId: string): string | undefined =>
+  itemId.endsWith(differenceSuffix) ? itemId.slice(0, -differenceSuffix.length) : undefined;
+
+/** Unlike other write-offs, a small difference counts as a part of its payment. */
+export const isSmallDifference = ({ itemId, kind }: { readonly itemId: string; readonly kind: ItemKind }): boolean =>
+  kind === 'WRITE_OFF' && paymentOfDifference(itemId) !== undefined;
+
+/** The id of the item that settles the payment of a loan, so that the member owes only the instalments. */
+export const loanSettlementId = (loanId: string): string => `${loanId}_loan`;
+
+/** The id of an item that follows from another, such as an instalment of a loan. */
+export const numberedId = (firstId: string, number: number): string => `${firstId}_${number}`;
+
+/** Whether an item's id is made from another one by one of the functions above. */
+export const followsFrom = (itemId: string, firstId: string): boolean => itemId.startsWith(`${firstId}_`);
+
+/** Whether a decision on a dispute posted the item. Its reduction has the id of the outcome, and others follow from that. */
+export const isPostedByDecision = (itemId: string): boolean => itemId.startsWith('outcome_');
+
+/** The id of the decision on a dispute that posted the item, if one did. */
+export const findDecisionId = (itemId: string): string | undefined => /^outcome_[^_]+/.exec(itemId)?.[0];
+
+/** Whether a decision on a dispute posted the item, or the one that it reverses. */
+export const isChangeByDispute = ({ itemId, undoes }: { readonly itemId: string; readonly undoes?: string }): boolean =>
+  isPostedByDecision(itemId) || (undoes !== undefined && isPostedByDecision(undoes));

@@ -1,0 +1,98 @@
+// The events by which a funding closes, and by which its money goes back.
+import {
+  later,
+  days,
+  partId,
+  money,
+  subtractMoney,
+  type Instant,
+  type EnterpriseId,
+  type Money,
+} from '@jointly/kernel';
+import { isWithdrawal, consentIn, rejectLapsedPapers, type PaperEvent } from '../authority';
+import type { FundingEvent } from './events';
+import { currentFunding, isReached, amountsToCall, fundingIds, totalPledged, totalGranted } from './rules';
+import type { Funding, FundingHistory } from './state';
+
+/** Sorted by id, so that the order reveals nothing about the contributions. */
+const sortedContributions = ({ contributions }: Funding) => [
+  ...contributions.sortBy((_contribution, enterprise) => enterprise),
+];
+
+/**
+ * Closes the latest funding. If it reached the target, each member owes its part; otherwise nobody owes anything. A
+ * pledge from a signed paper lapses if nobody has confirmed it. A withdrawal counts unless somebody has rejected it, so
+ * that no member owes what it took back in time.
+ */
+export function closingEvents(
+  history: FundingHistory,
+  by: 'COORDINATOR' | 'DEADLINE',
+  at: Instant,
+): (FundingEvent | PaperEvent)[] {
+  const withdrawals = [...history.words.filter(isWithdrawal).values()];
+  const funding = withoutContributions(currentFunding(history), withdrawals);
+  const reached = isReached(funding);
+  const dueAt = later(at, days(funding.paymentDueDays));
+  const parts = amountsToCall(funding);
+  const ids = fundingIds(history, funding);
+  const called = sortedContributions(funding).flatMap(([enterpriseId, { pledgeId }]): FundingEvent[] => {
+    const amount = parts.get(enterpriseId);
+    const chargeId = partId('charge', pledgeId, enterpriseId);
+    return amount
+      ? [{ type: 'ContributionCalled', data: { ...ids, pledgeId, enterpriseId, chargeId, dueAt, amount } }]
+      : [];
+  });
+  return [
+    ...withdrawals.map(({ enterpriseId, ...record }): FundingEvent => ({
+      type: 'PledgeWithdrawn',
+      data: { ...ids, enterpriseId, consent: consentIn(record) },
+    })),
+    {
+      type: 'FundingClosed',
+      data: { ...ids, by, reached, pledged: totalPledged(funding), granted: totalGranted(funding) },
+    },
+    ...(reached ? called : returnEvents(history, funding, { returnId: funding.fundingId, dueAt })),
+    ...rejectLapsedPapers({ words: history.words.filterNot(isWithdrawal) }),
+  ];
+}
+
+const withoutContributions = (
+  funding: Funding,
+  members: readonly { readonly enterpriseId: EnterpriseId }[],
+): Funding => ({
+  ...funding,
+  contributions: funding.contributions.deleteAll(members.map(({ enterpriseId }) => enterpriseId)),
+});
+
+interface ReturnTerms {
+  /** What each giver bears, by the ids of pledges and grants; absent if nobody bears anything. */
+  readonly borne?: ReadonlyMap<string, Money>;
+  /** The ids of the new items on accounts are derived from it, so each command has its own. */
+  readonly returnId: string;
+  readonly dueAt: Instant;
+}
+
+/** The change of what each party owes, compared with what was posted before. */
+export function returnEvents(
+  history: FundingHistory,
+  funding: Funding,
+  { borne: parts, returnId, dueAt }: ReturnTerms,
+): FundingEvent[] {
+  const changeOfDebt = (id: string, owedBefore: Money | undefined) => {
+    const borne = parts?.get(id) ?? money(0, history.currency);
+    if (!owedBefore || owedBefore.minor === borne.minor) return undefined;
+    return { itemId: partId('return', returnId, id), borne, difference: subtractMoney(borne, owedBefore), dueAt };
+  };
+  const grants = [...funding.grants].flatMap(([grantId, { goesBack, party, owed }]): FundingEvent[] => {
+    // A grant that is never repaid stays owed in full, unless the target was missed.
+    const change = goesBack === 'NEVER' && funding.isRaised ? undefined : changeOfDebt(grantId, owed);
+    const data = { ...fundingIds(history, funding), grantId, ...(party && { party }) };
+    return change ? [{ type: 'GrantReturned', data: { ...data, ...change } }] : [];
+  });
+  const contributions = sortedContributions(funding).flatMap(([enterpriseId, { pledgeId, owed }]): FundingEvent[] => {
+    const change = changeOfDebt(pledgeId, owed);
+    const data = { ...fundingIds(history, funding), pledgeId, enterpriseId };
+    return change ? [{ type: 'ContributionReturned', data: { ...data, ...change } }] : [];
+  });
+  return [...grants, ...contributions];
+}

@@ -1,0 +1,84 @@
+// The system counts what each party has paid for a joint action, and releases advances when it is over.
+import { uniqBy, sumBy } from 'es-toolkit';
+import { described, moneySchema, defineCommand, money, accept, type StreamState, type Command } from '@jointly/kernel';
+import { wholeActionSchema, partySchema, takingSchema } from '../accounts/events/schemas';
+import type { AccountState } from '../accounts/state/account';
+import { netReceived } from '../accounts/state/takings';
+import { objectSchema } from '../framework/schemas';
+import { bookOf, accountStream, associationBook, sharingOutStream } from '../framework/streams';
+import { systemOnly } from '../framework/system-only';
+import type { SharingOutEvent } from './events';
+import { takingKey, type SharingOutState } from './state';
+
+/** A taking is what a party has paid for a joint action so far, of one kind. Negative if it received money. */
+const counting = objectSchema({
+  action: wholeActionSchema,
+  party: partySchema,
+  of: takingSchema.properties.of,
+  amount: described(moneySchema, 'The amount when the event was recorded. The account’s present amount counts.'),
+});
+
+type Counting = (typeof counting)['static'];
+
+type AccountsLookups = Record<string, StreamState<AccountState>>;
+
+/** A consortium's founder can have accounts in two books: the association keeps what is paid before registration. */
+const lookUpAccounts = ({ association, data: { party, action } }: Pick<Command<Counting>, 'association' | 'data'>) => {
+  const book = bookOf(action.id);
+  return {
+    account: accountStream(association, party.id),
+    ...(book !== associationBook && { ownersAccount: accountStream(association, party.id, book) }),
+  };
+};
+
+const endsWithAction = (total: string): boolean => total === 'advance' || total === 'waiver';
+
+export const CountTakings = defineCommand<Counting, SharingOutState, AccountsLookups, SharingOutEvent>({
+  type: 'CountTakings',
+  description: 'The system records what a party has paid for a joint action so far, or is owed for it.',
+  stream: ({ association, data }) => sharingOutStream(association, data.action.id),
+  lookups: lookUpAccounts,
+  input: counting,
+  policies: [systemOnly],
+  decide: ({ data }, state, accounts) => {
+    const { action, party, of } = data;
+    const minor = sumBy(Object.values(accounts), (account) => netReceived(account.state, action, of));
+    const amount = money(minor, data.amount.currency);
+    const countedBefore = state.status === 'OPEN' ? state.takings.get(takingKey(of, party))?.minor : undefined;
+    if ((countedBefore ?? 0) === amount.minor) return accept();
+    // An advance that is paid after the joint action has ended is released at once.
+    const isLate = state.status === 'OPEN' && state.isOver && endsWithAction(of) && amount.minor !== 0;
+    const released: SharingOutEvent = { type: 'AdvancesReleased', data: { action, parties: [party] } };
+    return accept<SharingOutEvent>(
+      { type: 'TakingsCounted', data: { ...data, amount } },
+      ...(isLate ? [released] : []),
+    );
+  },
+});
+
+const ended = objectSchema({ action: wholeActionSchema });
+
+export const ReleaseAdvances = defineCommand<
+  (typeof ended)['static'],
+  SharingOutState,
+  Record<string, StreamState>,
+  SharingOutEvent
+>({
+  type: 'ReleaseAdvances',
+  description: 'The system releases what is left of advances and deposits when a joint action is over.',
+  stream: ({ association, data }) => sharingOutStream(association, data.action.id),
+  input: ended,
+  policies: [systemOnly],
+  decide: ({ data: { action } }, state) => {
+    const pool = state.status === 'OPEN' ? state : undefined;
+    const held = [...(pool?.takings.values() ?? [])].filter(({ of, minor }) => endsWithAction(of) && minor !== 0);
+    const parties = uniqBy(
+      held.map(({ party }) => party),
+      ({ id }) => id,
+    );
+    // The first of these events also marks the joint action as over. So it is recorded even if no advance is left.
+    return pool?.isOver && parties.length === 0
+      ? accept()
+      : accept({ type: 'AdvancesReleased', data: { action, parties } });
+  },
+});

@@ -1,0 +1,142 @@
+// One person proposes a distribution of the surplus, and another one approves it.
+import { sumBy } from 'es-toolkit';
+import { accept, newIdOf, optional, partId, described, type Instant } from '@jointly/kernel';
+import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../authority';
+import { requireExisting } from '../framework/existing';
+import { withAssociation } from '../framework/lookups';
+import { noSuch } from '../framework/refusals';
+import { idSchema } from '../framework/schemas';
+import { fundingStream, sharingOutStream } from '../framework/streams';
+import { lossesAlreadyCovered } from '../funding/rules';
+import type { FundingLookups } from '../funding/state';
+import { commandsOn, type ActionRule } from '../joint-action/commands-on';
+import { actionIn, withActions, type ActionsLookups } from '../parts/kinds';
+import { actionIdDescription, isNotOfConsortium } from './agreeing';
+import { mostParts, type SharingMethod, type SharingOutEvent } from './events';
+import { refusal } from './refusals';
+import { computeDistribution, reverseDistribution } from './rules';
+import type { Pool } from './state';
+
+/** A rule about a pool, which holds all income and costs of one joint action. */
+type PoolRule<Data, Lookups = unknown> = ActionRule<Pool, Data, Lookups>;
+
+const undoes = optional(
+  idSchema,
+  'The latest distribution, to take it back. Absent to share out what came in since then.',
+);
+
+const { command: poolCommand, approval: poolApproval } = commandsOn<Pool, SharingOutEvent, 'actionId'>({
+  id: 'actionId',
+  idDescription: actionIdDescription,
+  stream: sharingOutStream,
+  notFound: refusal('NOTHING_TO_SHARE_OF'),
+  // A surplus can be shared even after the joint action has ended.
+  isUnderway: () => undefined,
+});
+
+/** The id of the distribution that this command proposes. */
+export const newDistributionId = newIdOf('distribution');
+
+interface Proposing {
+  readonly undoes?: string;
+}
+type AllLookups = AssociationLookups & FundingLookups & ActionsLookups;
+type ProposingRule = PoolRule<Proposing, AllLookups>;
+
+const nothingIsProposed: ProposingRule = ({ proposed }) => (proposed ? refusal('SURPLUS_PENDING') : undefined);
+
+const undoesOnlyTheLatest: ProposingRule = ({ distributions }, { data: { undoes } }) =>
+  undoes === undefined || distributions.at(-1)?.distribution.distributionId === undoes
+    ? undefined
+    : noSuch('distribution', 'undoes');
+
+/**
+ * The surplus and its parts, as they are now. The losses that funders bore are `covered`, and do not reduce the
+ * surplus.
+ */
+const presentFigures = (pool: Pool, known: AllLookups, now: Instant) => {
+  const { shares } = actionIn(known) ?? {};
+  // Before any money came in, a pool has no currency of its own.
+  const { currency } = requireExisting(known.association.state);
+  return computeDistribution(
+    { currency, ...pool },
+    { now, covered: lossesAlreadyCovered(known.funding.state), ...(shares && { shares }) },
+  );
+};
+
+const thereIsASurplus: ProposingRule = (pool, { data, now }, known) => {
+  const { received, spent, carried, surplus } = presentFigures(pool, known, now);
+  return data.undoes !== undefined || surplus.minor > 0
+    ? undefined
+    : refusal('NO_SURPLUS', { received, spent, carried });
+};
+
+const hasParts: ProposingRule = (pool, { data, now }, known) => {
+  const { method, parts, putAside, surplus } = presentFigures(pool, known, now);
+  if (data.undoes !== undefined || method === 'KEPT') return undefined;
+  if (parts.length > mostParts) return refusal('TOO_MANY_PARTS', { parts: parts.length, most: mostParts });
+  // The parts add up to less than the surplus if it is to be shared by a measure that nobody has yet, such as use.
+  const shared = sumBy([...parts, ...putAside], ({ amount }) => amount.minor);
+  // The sentence has no place for the method. Programs get it beside the sentence.
+  const values = { by: method, first: firstStep[method] };
+  return shared === surplus.minor ? undefined : refusal('NOBODY_TO_SHARE', values);
+};
+
+const firstStep: Readonly<Record<Exclude<SharingMethod, 'KEPT'>, string>> = {
+  SHARES: 'Issue shares first.',
+  USE: 'Wait until a member has paid for use.',
+  EQUAL: 'Wait until a member has paid for use.',
+};
+
+export const ProposeDistribution = poolCommand<AllLookups, { undoes: typeof undoes }>({
+  type: 'ProposeDistribution',
+  description:
+    'A treasurer or coordinator proposes to share out a joint action’s surplus as agreed, from money that came in, or to take back the latest distribution.',
+  fields: { undoes },
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    ...withActions(association, data.actionId),
+    funding: fundingStream(association, data.actionId),
+  }),
+  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent, isNotOfConsortium],
+  rules: [nothingIsProposed, undoesOnlyTheLatest, thereIsASurplus, hasParts],
+  decide: ({ id, now, actor, data }, pool, known) => {
+    const earlier = data.undoes === undefined ? undefined : pool.distributions.at(-1);
+    const proposal = earlier ? reverseDistribution(earlier.distribution, now) : presentFigures(pool, known, now);
+    const { action } = pool;
+    const distributionId = newDistributionId(id);
+    return accept({ type: 'DistributionProposed', data: { action, distributionId, ...proposal, proposedBy: actor } });
+  },
+});
+
+export const [ApproveDistribution, RejectDistribution] = poolApproval({
+  fields: { distributionId: described(idSchema, 'The proposal.') },
+  allowed: [requiresRole('COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'), isNotClusterAgent],
+  findProposal: ({ proposed }, { distributionId }) =>
+    proposed?.distribution.distributionId === distributionId
+      ? { by: proposed.distribution.proposedBy }
+      : noSuch('distribution', 'distributionId'),
+  proposerMayReject: true,
+  approve: {
+    type: 'ApproveDistribution',
+    description: 'A second person approves a distribution. Each enterprise’s part is credited to its account.',
+    decide: ({ data: { distributionId } }, { action, proposed }) => {
+      const { parts, surplus, putAside, undoes } = proposed!.distribution;
+      const ids = { action, distributionId };
+      const creditId = (distribution: string, id: string): string => partId('credit', distribution, id);
+      const shared = parts.map(({ enterpriseId, amount }): SharingOutEvent => {
+        const earlier = undoes !== undefined && { undoes: creditId(undoes, enterpriseId) };
+        const itemId = creditId(distributionId, enterpriseId);
+        return { type: 'SurplusShared', data: { ...ids, enterpriseId, itemId, ...earlier, amount } };
+      });
+      return accept<SharingOutEvent>({ type: 'DistributionApproved', data: { ...ids, surplus, putAside } }, ...shared);
+    },
+  },
+  reject: {
+    type: 'RejectDistribution',
+    description:
+      'Another person rejects a proposed distribution, or the person who proposed it withdraws it. Nothing is shared.',
+    decide: ({ data: { distributionId } }, { action }) =>
+      accept({ type: 'DistributionRejected', data: { action, distributionId } }),
+  },
+});
