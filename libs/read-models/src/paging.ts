@@ -21,6 +21,9 @@ export interface Page<Entry> {
   readonly total?: number;
 }
 
+/** The same page of a list whose order is the opposite. */
+export const reversed = (page: PageRequest): PageRequest => ({ ...page, backward: !page.backward });
+
 /** The first entries of a list. To know whether more follow, read one more than the page has. */
 export const firstPage = <Entry>(found: readonly Entry[], first: number): Page<Entry> => ({
   entries: found.slice(0, first),

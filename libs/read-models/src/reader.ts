@@ -4,7 +4,7 @@ import type { AnswerCache, SchemaOf } from '@jointly/projections';
 import { CompiledQuery, sql, type AliasedSelectQueryBuilder, type Kysely } from 'kysely';
 import type { RawBuilder, SelectQueryBuilder } from 'kysely';
 import { documentKey, parseShared } from './documents';
-import { firstPage, type Page, type PageRequest } from './paging';
+import { firstPage, reversed, type Page, type PageRequest } from './paging';
 
 interface ReadModel {
   readonly name: string;
@@ -93,7 +93,7 @@ export class Reader<Model extends ReadModel> {
     page: PageRequest,
     columns?: Columns,
   ): Promise<Page<Document<Model, Name>>> {
-    return this.oldestFirst(table, { ...page, backward: !page.backward }, columns);
+    return this.oldestFirst(table, reversed(page), columns);
   }
 
   async count(table: Table<Model>, columns: Columns): Promise<number> {
@@ -162,7 +162,9 @@ function columnConditions(columns: Columns): { text: string; parameters: unknown
 }
 
 /** Joins conditions with AND. Those that are absent are left out. */
-export function allOf(conditions: readonly (RawBuilder<unknown> | false | '' | undefined)[]): RawBuilder<boolean> {
+export function allOf(
+  conditions: readonly (RawBuilder<unknown> | false | '' | null | undefined)[],
+): RawBuilder<boolean> {
   const present = conditions.flatMap((condition) => condition || []);
   return sql<boolean>`${sql.join([sql`1`, ...present], sql` AND `)}`;
 }

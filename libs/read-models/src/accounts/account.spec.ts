@@ -19,7 +19,7 @@ import type { ReadModels } from '../read-models';
 import { sealed, lookAt } from '../testing/look-at';
 import { balanceSheetOf, resultsOf } from './balance-sheet';
 import { standingOf } from './documents';
-import type { ItemFilter } from './queries';
+import type { ItemFilter } from './conditions';
 
 const [first, second] = [memberId(1), memberId(2)];
 

@@ -20,7 +20,7 @@ export interface AgedDebt extends DocumentOf<typeof agedDebtShape> {
 
 const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] as const;
 
-function ageOf(item: ItemDocument, at: Instant): (typeof ages)[number] {
+function classifyAge(item: ItemDocument, at: Instant): (typeof ages)[number] {
   if (standingOf(item, at) !== 'OVERDUE') return 'notDue';
   return ages[Math.ceil((Date.parse(at) - Date.parse(item.dueAt!)) / days(30))] ?? 'over90Days';
 }
@@ -31,7 +31,7 @@ export function agedDebts(open: readonly ItemDocument[], at: Instant): AgedDebt[
   return [...groupBy(debts, ({ partyId }) => partyId)].map(([partyId, items]) => {
     const zero = money(0, items[0]!.open.currency);
     const sums = { notDue: zero, upTo30Days: zero, upTo60Days: zero, upTo90Days: zero, over90Days: zero };
-    for (const item of items) sums[ageOf(item, at)] = addMoney(sums[ageOf(item, at)], item.open);
+    for (const item of items) sums[classifyAge(item, at)] = addMoney(sums[classifyAge(item, at)], item.open);
     const since = items.reduce((first, item) => Math.min(first, item.since), Infinity);
     return { partyId, ...sums, total: Object.values(sums).reduce(addMoney), since };
   });

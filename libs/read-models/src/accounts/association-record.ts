@@ -10,7 +10,8 @@ import type { accounts } from './projection';
 /** A case, with the item whose party or joint action says which members it involves. */
 export type ObservedItem = Omit<Observed, 'members'> & Pick<ItemDocument, 'partyId' | 'actionId'>;
 
-const [daysToPay, daysToRecord] = [30, 7];
+const daysToPay = 30;
+const daysToRecord = 7;
 
 const isReceived = ({ kind }: ItemDocument): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
 
@@ -20,7 +21,7 @@ function owedSince(item: ItemDocument): Instant | undefined {
   return isReceived(item) && !item.isReserved && item.openedAt > item.datedAt ? item.openedAt : undefined;
 }
 
-function* casesOf(item: ItemDocument, isWrittenOff: boolean): Generator<Omit<Observed, 'members'>> {
+function* listCases(item: ItemDocument, isWrittenOff: boolean): Generator<Omit<Observed, 'members'>> {
   const { kind, dueAt, settledAt, paidAt, recordedAt, disputeId } = item;
   const paidBy = (at: Instant) => ({ at, counts: settledAt !== null && settledAt <= at && !isWrittenOff });
   const since = owedSince(item);
@@ -49,7 +50,7 @@ export class PromptnessQueries {
     const writtenOff = new Set(items.filter(({ kind }) => kind === 'WRITE_OFF').map(({ settlesId }) => settlesId));
     return items.flatMap((item) => {
       const { id, partyId, actionId } = item;
-      return [...casesOf(item, writtenOff.has(id))].map((one) => ({ ...one, partyId, actionId }));
+      return [...listCases(item, writtenOff.has(id))].map((one) => ({ ...one, partyId, actionId }));
     });
   }
 }

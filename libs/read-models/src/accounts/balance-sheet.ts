@@ -1,7 +1,17 @@
 // Computes an association's balance sheet, and the income and costs of each joint action, from the accounts of its
 // books.
 import { classOfAccount, idSchema } from '@jointly/domain';
-import { addMoney, money, moneySchema, nullable, described, type Currency, type Money } from '@jointly/kernel';
+import {
+  addMoney,
+  money,
+  moneySchema,
+  nullable,
+  described,
+  subtractMoney,
+  type Currency,
+  type Money,
+} from '@jointly/kernel';
+import { partition, sumBy } from 'es-toolkit';
 import { defineDocument, type DocumentOf } from '../document';
 import type { LedgerDocument } from './documents';
 
@@ -34,28 +44,22 @@ export type BalanceSheet = DocumentOf<typeof balanceSheetShape>;
  * so their sign is changed.
  */
 export function balanceSheetOf(accounts: readonly LedgerDocument[], currency: Currency): BalanceSheet {
-  const sum = (name: RegExp, sign = 1, isCounted = (_minor: number): boolean => true): Money =>
-    money(
-      accounts.reduce(
-        (all, { account, balance: { minor } }) => (name.test(account) && isCounted(minor) ? all + sign * minor : all),
-        0,
-      ),
-      currency,
-    );
+  const sum = (name: RegExp, among = accounts): number =>
+    sumBy(among, ({ account, balance }) => (name.test(account) ? balance.minor : 0));
+  const debit = (minor: number): Money => money(minor, currency);
+  const credit = (minor: number): Money => money(-minor, currency);
+  const [debitBalances, creditBalances] = partition(accounts, ({ balance }) => balance.minor > 0);
   return {
-    money: sum(/^(bank|cash|mobile)$/),
-    receivables: sum(/^party:/, 1, (minor) => minor > 0),
-    assets: sum(/^asset:/),
-    unshared: sum(/^action:/),
-    payables: addMoney(
-      sum(/^party:/, -1, (minor) => minor < 0),
-      sum(/^loan$/, -1),
-    ),
-    tax: sum(/^tax$/, -1),
-    grants: sum(/^grant:/, -1),
-    capital: sum(/^(capital:|equity$)/, -1),
-    reserves: sum(/^(reserve|opening$)/, -1),
-    result: sum(/^(use|income|cost|surplus|loss|revenue|expense)\b/, -1),
+    money: debit(sum(/^(bank|cash|mobile)$/)),
+    receivables: debit(sum(/^party:/, debitBalances)),
+    assets: debit(sum(/^asset:/)),
+    unshared: debit(sum(/^action:/)),
+    payables: credit(sum(/^party:/, creditBalances) + sum(/^loan$/)),
+    tax: credit(sum(/^tax$/)),
+    grants: credit(sum(/^grant:/)),
+    capital: credit(sum(/^(capital:|equity$)/)),
+    reserves: credit(sum(/^(reserve|opening$)/)),
+    result: credit(sum(/^(use|income|cost|surplus|loss|revenue|expense)\b/)),
   };
 }
 
@@ -80,9 +84,8 @@ export function resultsOf(accounts: readonly LedgerDocument[]): IncomeAndCosts[]
     if (accountClass !== 'INCOME' && accountClass !== 'EXPENSE') continue;
     const nothing = money(0, balance.currency);
     const result = results.get(actionId) ?? { actionId, income: nothing, costs: nothing };
-    const isIncome = accountClass === 'INCOME';
-    const [side, sign] = isIncome ? (['income', -1] as const) : (['costs', 1] as const);
-    results.set(actionId, { ...result, [side]: money(result[side].minor + sign * balance.minor, balance.currency) });
+    if (accountClass === 'INCOME') results.set(actionId, { ...result, income: subtractMoney(result.income, balance) });
+    else results.set(actionId, { ...result, costs: addMoney(result.costs, balance) });
   }
   return [...results.values()];
 }

@@ -1,10 +1,10 @@
 // Enters postings in the books of the association and of its consortia.
 import { accountingDateOf, type AccountEvent } from '@jointly/domain';
 import type { Recorded } from '@jointly/projections';
-import { dayOf } from './days';
-import { kindOf } from './items';
+import { localDay } from './days';
+import { classifyItem } from './item-kind';
 import type { AccountTables } from './tables';
-import { countingOf } from './years/closings';
+import { moveToOpenYear } from './years/closings';
 
 type Posted = Recorded<Extract<AccountEvent, { type: 'ItemPosted' }>>;
 
@@ -13,8 +13,15 @@ export function enterIntoBooks(event: Posted, tables: AccountTables): void {
   const { occurredAt: at, data } = event;
   // `book` is null for the association's own book.
   const { book = null, itemId, action, lines, amount } = data;
-  const { datedAt, belongsAt } = countingOf(accountingDateOf(event), event, tables);
-  const times = { at, datedAt, belongsAt, day: dayOf(datedAt, event.association, tables) };
-  const entry = { book, ...times, kind: kindOf(data), itemId, actionId: action?.id ?? null, currency: amount.currency };
+  const { datedAt, belongsAt } = moveToOpenYear(accountingDateOf(event), event, tables);
+  const times = { at, datedAt, belongsAt, day: localDay(datedAt, event.association, tables) };
+  const entry = {
+    book,
+    ...times,
+    kind: classifyItem(data),
+    itemId,
+    actionId: action?.id ?? null,
+    currency: amount.currency,
+  };
   for (const { account, minor } of lines) tables.entries.append({ ...entry, account, minor });
 }

@@ -2,13 +2,14 @@
 import { Type } from '@sinclair/typebox';
 import { sql } from 'kysely';
 import { instantSchema } from '@jointly/domain';
-import { described, enumSchema, money, moneySchema, type Instant } from '@jointly/kernel';
+import { described, enumSchema, money, moneySchema } from '@jointly/kernel';
 import { sortBy } from 'es-toolkit';
 import { defineDocument, type DocumentOf } from '../document';
 import { firstPage, readPage, type Page, type PageRequest } from '../paging';
 import { allOf, type Reader } from '../reader';
 import { statementLineShape } from './documents';
 import type { accounts } from './projection';
+import type { InBook } from './conditions';
 
 export const moneyAccountSchema = enumSchema('MoneyAccount', 'Where a book keeps money.', {
   BANK: 'In the bank.',
@@ -40,13 +41,9 @@ export interface CashBookLine extends DocumentOf<typeof cashBookLineShape> {
   readonly since: number;
 }
 
-export interface CashBookRequest {
-  /** Absent for the association's own book. */
-  readonly book?: string;
+export interface CashBookRequest extends Pick<InBook, 'book' | 'datedFrom' | 'datedUntil'> {
   /** Absent for all three. */
   readonly account?: MoneyAccount;
-  readonly datedFrom?: Instant;
-  readonly datedUntil?: Instant;
 }
 
 /** The entries of the money accounts. */
@@ -58,7 +55,7 @@ function selectEntries(reader: Reader<typeof accounts>, { book, account }: CashB
 }
 
 /** The lines by their accounting days. Those of one day are in the order of posting. */
-export async function cashBook(
+export async function readCashBook(
   reader: Reader<typeof accounts>,
   page: PageRequest,
   request: CashBookRequest,
@@ -73,8 +70,8 @@ export async function cashBook(
     .selectAll()
     .where(allOf([datedFrom && sql`"datedAt" >= ${datedFrom}`, datedUntil && sql`"datedAt" < ${datedUntil}`]));
   // A line has two entries at most, so these reach into the line after the page.
-  const rows = { ...page, first: 2 * page.first + 1 };
-  const found = await readPage(inPeriod, rows, { by: 'sequence', sorted: { by: ['day'], rows: entries } });
+  const rowPage = { ...page, first: 2 * page.first + 1 };
+  const found = await readPage(inPeriod, rowPage, { by: 'sequence', sorted: { by: ['day'], rows: entries } });
   const lines = new Map<number, CashBookLine>();
   for (const { sequence: since, account, minor, balance, currency, ...line } of found.entries) {
     const amounts = { amount: money(minor, currency), balance: money(balance, currency) };

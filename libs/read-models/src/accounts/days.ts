@@ -12,7 +12,7 @@ export function noteTimeZone(event: Recorded<AssociationEvent>, { timeZones }: A
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** The day, such as "2026-12-31". */
-export function dayOf(at: Instant, association: AssociationId, { timeZones }: AccountTables): string {
+export function localDay(at: Instant, association: AssociationId, { timeZones }: AccountTables): string {
   const { timeZone } = timeZones.getOrThrow(association);
   // Swedish writes days as ISO 8601 does.
   if (!formats.has(timeZone)) formats.set(timeZone, new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short' }));

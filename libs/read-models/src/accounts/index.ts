@@ -3,7 +3,8 @@ export { cashBookLineShape, moneyAccountSchema, type CashBookLine, type MoneyAcc
 export * from './balance-sheet';
 export * from './documents';
 export { PromptnessQueries } from './association-record';
-export { kindOf as itemKindOf } from './items';
+export { classifyItem as itemKindOf } from './item-kind';
 export { accounts } from './projection';
-export { AccountQueries, type ItemFilter, type InBook } from './queries';
+export type { InBook, ItemFilter } from './conditions';
+export { AccountQueries } from './queries';
 export * from './years';

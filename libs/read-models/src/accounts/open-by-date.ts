@@ -3,37 +3,39 @@
 import { accountingDateOf, type AccountEvent } from '@jointly/domain';
 import { latest, type Instant } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { documentKey } from '../documents';
 import { isWriteOff } from './documents';
 import type { AccountTables } from './tables';
-import { countingOf } from './years/closings';
+import { moveToOpenYear } from './years/closings';
+import { changeItem, getItem } from './change-item';
 
-type Matching = Recorded<Extract<AccountEvent, { data: { standing: unknown } }>>;
+type MatchingEvent = Recorded<Extract<AccountEvent, { data: { standing: unknown } }>>;
 
-/** Splits the change of each open amount into its matches and the rest. It needs the open amounts before the event. */
-export function dateOpenAmounts(event: Matching, tables: AccountTables): void {
-  const { items, openChanges } = tables;
+/**
+ * Dates each change of an open amount. A match is an amount by which a debit and a credit settle each other; it is
+ * negative if they no longer do. Call this while the items still have their open amounts from before the event.
+ */
+export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): void {
   const { book = null, matches, standing } = event.data;
   const eventDate = event.type === 'ItemPosted' ? accountingDateOf(event) : event.occurredAt;
-  const keyOf = (item: string): string => documentKey(event.association, item);
-  const change = (item: string, minor: number, datedAt: Instant): void => {
-    const known = items.getOrThrow(keyOf(item));
+  const addToOpen = (id: string, minor: number, datedAt: Instant): void => {
+    const item = getItem(id, event, tables);
     // Nobody owes a write-off.
-    if (minor === 0 || isWriteOff(known)) return;
-    openChanges.append({ book, item, minor, ...countingOf(datedAt, event, tables) });
-    if (minor > 0 && datedAt > known.openedAt) items.put(keyOf(item), { ...known, openedAt: datedAt });
+    if (minor === 0 || isWriteOff(item)) return;
+    tables.openChanges.append({ book, item: id, minor, ...moveToOpenYear(datedAt, event, tables) });
+    if (minor > 0 && datedAt > item.openedAt) changeItem(id, event, tables, { openedAt: datedAt });
   };
   const matched = new Map<string, number>();
   for (const { debit, credit, minor } of matches)
-    for (const item of [debit, credit]) matched.set(item, (matched.get(item) ?? 0) + minor);
+    for (const id of [debit, credit]) matched.set(id, (matched.get(id) ?? 0) + minor);
   // What no match explains is the posting itself: a new item, or a reversal of one.
   for (const { itemId, open } of standing)
-    change(itemId, open - items.getOrThrow(keyOf(itemId)).open.minor + (matched.get(itemId) ?? 0), eventDate);
+    addToOpen(itemId, open - getItem(itemId, event, tables).open.minor + (matched.get(itemId) ?? 0), eventDate);
   for (const { debit, credit, minor } of matches) {
     // Two items settle each other from the date on which both are open.
-    const dates = [debit, credit]
-      .map((item) => items.getOrThrow(keyOf(item)))
-      .map(({ openedAt, belongsAt, datedAt }) => (minor > 0 ? openedAt : (belongsAt ?? datedAt)));
-    for (const item of [debit, credit]) change(item, -minor, dates.reduce(latest, eventDate));
+    const date = [debit, credit]
+      .map((id) => getItem(id, event, tables))
+      .map(({ openedAt, belongsAt, datedAt }) => (minor > 0 ? openedAt : (belongsAt ?? datedAt)))
+      .reduce(latest, eventDate);
+    for (const id of [debit, credit]) addToOpen(id, -minor, date);
   }
 }

@@ -1,44 +1,44 @@
 // Computes the read model of accounts from their events.
 import type { AccountEvent, AssociationEvent, YearEvent } from '@jointly/domain';
 import { defineProjection, type Recorded } from '@jointly/projections';
-import { applyFold, documentKey, documentsUnchanged, type FoldsInto } from '../documents';
+import { applyFold, documentsUnchanged, type FoldsInto } from '../documents';
 import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts } from './items';
 import { enterIntoBooks } from './books';
 import { noteTimeZone } from './days';
-import { followEntry, noticeFolds } from './notices';
+import { updateAnsweredNotices, noticeFolds } from './notices';
 import { evidenceFolds } from './payment-evidence';
 import { tables, type AccountTables } from './tables';
 import { yearFolds } from './years/closings';
+import { changeItem } from './change-item';
 
 const folds: FoldsInto<AccountTables, AccountEvent> = {
   ItemEntered: (event, tables) => {
     enterItem(event, tables);
-    followEntry(event, tables);
+    updateAnsweredNotices(event, tables);
   },
   ItemPosted: (event, tables) => {
     postItem(event, tables);
     updateOpenAmounts(event, tables);
     enterIntoBooks(event, tables);
-    if (event.data.kind === 'PAYMENT') followEntry(event, tables);
+    if (event.data.kind === 'PAYMENT') updateAnsweredNotices(event, tables);
   },
   ItemRejected: (event, tables) => {
     rejectItem(event, tables);
-    followEntry(event, tables);
+    updateAnsweredNotices(event, tables);
     updateOpenAmounts(event, tables);
   },
   AdvancesFreed: freeAdvances,
   ItemDisputed: (event, tables) => {
     const { itemId, disputeId = null } = event.data;
     updateOpenAmounts(event, tables);
-    tables.items.update(documentKey(event.association, itemId), (known) => ({ ...known, disputeId }));
+    changeItem(itemId, event, tables, { disputeId });
   },
   ReductionReplaced: documentsUnchanged,
   ...evidenceFolds,
   ...noticeFolds,
   WaiverChanged: documentsUnchanged,
   PrepaymentBilled: documentsUnchanged,
-  ObligationLapsed: ({ association, data, occurredAt: lapsedAt }, { items }) =>
-    items.update(documentKey(association, data.itemId), (known) => ({ ...known, lapsedAt })),
+  ObligationLapsed: (event, tables) => changeItem(event.data.itemId, event, tables, { lapsedAt: event.occurredAt }),
 };
 
 /** The read model of accounts: every item with its history, and every entry in the books. */

@@ -1,96 +1,14 @@
-import { money, type CommandId, type Instant } from '@jointly/kernel';
+import { money, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
-import { allOf, type Reader } from '../reader';
-import { cashBook, type CashBookRequest } from './cash-book';
-import type { AccountItemKind, ItemDocument, ItemStatus, LedgerDocument, StatementLine } from './documents';
+import type { Reader } from '../reader';
+import { readCashBook, type CashBookRequest } from './cash-book';
+import type { ItemDocument, LedgerDocument, StatementLine } from './documents';
 import type { accounts } from './projection';
-import { closedBalances, YearQueries } from './years/queries';
-
-/**
- * Conditions for items: the party, the book, whether an amount is open and who is entitled to it, whether the item is in
- * effect, and the last command that changed it. Absent conditions are not applied.
- */
-export interface ItemFilter {
-  readonly party?: string;
-  /** Null for the association's own book. */
-  readonly book?: string | null;
-  readonly open?: boolean;
-  readonly inFavourOf?: ItemDocument['inFavourOf'];
-  readonly status?: ItemStatus;
-  readonly changedBy?: CommandId;
-  readonly kinds?: readonly AccountItemKind[];
-  readonly actionId?: string;
-  /** Only bills with a notice of payment that no officer has answered. */
-  readonly isReportedPaid?: true;
-  /** Only open items that were due before this time and are not disputed. */
-  readonly overdueAt?: Instant;
-  /** The period of their accounting dates. */
-  readonly datedFrom?: Instant;
-  readonly datedUntil?: Instant;
-}
-
-/**
- * The book and the period. Without a book it is the association's own; without a period it is everything until now. A
- * period includes its start and not its end.
- */
-export interface InBook {
-  readonly book?: string;
-  /** The period in which entries were recorded. */
-  readonly from?: Instant;
-  readonly until?: Instant;
-  /** The number of the last event that counts. */
-  readonly upTo?: number;
-  /** The period of their accounting dates. */
-  readonly datedFrom?: Instant;
-  readonly datedUntil?: Instant;
-}
-
-/** Which lines of an account a statement shows, and in which order. */
-export interface StatementRequest extends InBook {
-  /** Whether the statement begins with the latest line. Otherwise it begins with the earliest. */
-  readonly latestFirst?: boolean;
-  /** Whether lines and balances follow the accounting days. Lines of one day stay in the order of posting.
-   A period of accounting dates implies it. */
-  readonly byDate?: boolean;
-}
-
-/** The condition for entries within a period. */
-function isWithin({ from, until, upTo, datedFrom, datedUntil }: InBook) {
-  return allOf([
-    from && sql`at >= ${from}`,
-    until && sql`at < ${until}`,
-    upTo !== undefined && sql`sequence <= ${upTo}`,
-    datedFrom && sql`"datedAt" >= ${datedFrom}`,
-    datedUntil && sql`"datedAt" < ${datedUntil}`,
-  ]);
-}
-
-const itemField = (name: string) => sql`document ->> ${sql.lit(name)}`;
-
-const isOverdue = (at: Instant) =>
-  sql`("isOpen" = 1 AND ${itemField('dueAt')} < ${at} AND ${itemField('disputeId')} IS NULL)`;
-
-/** The condition for items that pass a filter. */
-function passes(filter: ItemFilter) {
-  const { party, book, open, inFavourOf, status, changedBy, kinds, actionId, overdueAt, datedFrom, datedUntil } =
-    filter;
-  return allOf([
-    party && sql`party = ${party}`,
-    book !== undefined && sql`book IS ${book}`,
-    open !== undefined && sql`"isOpen" = ${open ? 1 : 0}`,
-    status && sql`status = ${status}`,
-    changedBy && sql`"changedBy" = ${changedBy}`,
-    inFavourOf && sql`${itemField('inFavourOf')} = ${inFavourOf}`,
-    kinds && sql`${itemField('kind')} IN (${sql.join(kinds)})`,
-    actionId && sql`${itemField('actionId')} = ${actionId}`,
-    overdueAt && isOverdue(overdueAt),
-    filter.isReportedPaid && sql`document ->> '$.paymentNotice.status' = 'OPEN'`,
-    datedFrom && sql`${itemField('datedAt')} >= ${datedFrom}`,
-    datedUntil && sql`${itemField('datedAt')} < ${datedUntil}`,
-  ]);
-}
+import { readClosedBalances, YearQueries } from './years/queries';
+import { isOverdue, isWithin, itemField, matchesFilter, type InBook, type ItemFilter } from './conditions';
+import { readStatement, type StatementRequest } from './party-statement';
 
 /** What a party owes to the association's own book, in minor units. */
 export interface Owed {
@@ -109,32 +27,15 @@ export class AccountQueries {
   }
 
   closedBalances() {
-    return closedBalances(this.reader);
+    return readClosedBalances(this.reader);
   }
 
-  /** Returns the lines in the order of posting or of their dates, each with the balance after it. */
-  async statement(party: string, page: PageRequest, request: StatementRequest = {}): Promise<Page<StatementLine>> {
-    const { book, datedFrom, datedUntil } = request;
-    const backward = request.latestFirst ? !page.backward : page.backward === true;
-    const isByDate = request.byDate === true || (datedFrom ?? datedUntil) !== undefined;
-    const order = isByDate ? sql`day, sequence` : sql`sequence`;
-    const entries = this.reader.from('entries', { book: book ?? null, account: `party:${party}` });
-    const all = entries
-      .select(['sequence', 'at', 'datedAt', 'belongsAt', 'day', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
-      .select(sql<number>`sum(minor) over (order by ${order})`.as('balance'));
-    const lines = this.reader.fromResult(all.as('lines')).selectAll().where(isWithin(request));
-    const sorted = { by: isByDate ? ['day'] : [], rows: entries.selectAll() };
-    const found = await readPage(lines, { ...page, backward }, { by: 'sequence', sorted });
-    return mapPage(found, ({ minor, balance, currency, sequence: since, day: _, ...line }) => ({
-      ...line,
-      amount: money(minor, currency),
-      balance: money(balance, currency),
-      since,
-    }));
+  statement(party: string, page: PageRequest, request: StatementRequest = {}): Promise<Page<StatementLine>> {
+    return readStatement(this.reader, party, page, request);
   }
 
   cashBook(page: PageRequest, request: CashBookRequest = {}) {
-    return cashBook(this.reader, page, request);
+    return readCashBook(this.reader, page, request);
   }
 
   /** The balance of every account or, with a start time, its change since then. All of them add up to zero. */
@@ -145,7 +46,9 @@ export class AccountQueries {
 
   /** The same, with the number of the last event that changed these accounts. */
   async books(period: InBook = {}) {
-    const found = await this.entries(period)
+    const found = await this.reader
+      .from('entries', { book: period.book ?? null })
+      .where(isWithin(period))
       .select(['account', 'currency'])
       .select(({ fn }) => [fn.sum<number>('minor').as('minor'), fn.max<number>('sequence').as('last')])
       .groupBy(['account', 'currency'])
@@ -153,10 +56,6 @@ export class AccountQueries {
       .execute();
     const balances = found.map(({ account, minor, currency }) => ({ account, balance: money(minor, currency) }));
     return { balances, sequence: Math.max(0, ...found.map(({ last }) => last)) };
-  }
-
-  private entries({ book, ...period }: InBook) {
-    return this.reader.from('entries', { book: book ?? null }).where(isWithin(period));
   }
 
   /** The items that are open by the entries with an accounting date before `datedUntil`, the earliest due first. */
@@ -167,17 +66,14 @@ export class AccountQueries {
       .groupBy('item')
       .select(({ fn }) => ['item', fn.sum<number>('minor').as('open')]);
     const found = await this.reader
-      .fromResult(openAmounts.as('stood'))
-      .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || stood.item`))
-      .where('stood.open', '>', 0)
-      .select(['items.document', 'stood.open'])
+      .fromResult(openAmounts.as('past'))
+      .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || past.item`))
+      .where('past.open', '>', 0)
+      .select(['items.document', 'past.open'])
       .orderBy(sql`items.document ->> 'dueAt'`)
       .limit(maxItems)
       .execute();
-    return found.map(({ open, ...row }): ItemDocument => {
-      const item = parseDocument<ItemDocument>(row);
-      return { ...item, open: money(open, item.open.currency) };
-    });
+    return found.map(withOpenAmount);
   }
 
   /** The items that were open at a time, in the order of their due dates. */
@@ -189,17 +85,14 @@ export class AccountQueries {
       .groupBy('item')
       .select(['item', 'open', 'dueAt', sql`max(rowid)`.as('last')]);
     const found = await this.reader
-      .fromResult(latestStandings.as('stood'))
-      .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || stood.item`))
-      .where('stood.open', '>', 0)
-      .select(['items.document', 'stood.open', 'stood.dueAt'])
-      .orderBy('stood.dueAt')
+      .fromResult(latestStandings.as('past'))
+      .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || past.item`))
+      .where('past.open', '>', 0)
+      .select(['items.document', 'past.open', 'past.dueAt'])
+      .orderBy('past.dueAt')
       .limit(maxItems)
       .execute();
-    return found.map(({ open, dueAt, ...row }) => {
-      const item = parseDocument<ItemDocument>(row);
-      return { ...item, open: money(open, item.open.currency), dueAt };
-    });
+    return found.map((row) => ({ ...withOpenAmount(row), dueAt: row.dueAt }));
   }
 
   /** Returns items in the order in which they arose. */
@@ -222,33 +115,26 @@ export class AccountQueries {
   partiesOfActions(actionIds: readonly string[]) {
     return this.itemsWhere({ status: 'POSTED' })
       .where(itemField('actionId'), 'in', sql`(SELECT value FROM json_each(${JSON.stringify(actionIds)}))`)
-      .select([sql<string>`party`.as('party'), sql<string>`${itemField('actionId')}`.as('actionId')])
+      .select([sql<string>`party`.as('party'), itemField<string>('actionId').as('actionId')])
       .select(sql<number>`max(${itemField('kind')} = 'CHARGE')`.as('isCharged'))
       .groupBy(['party', itemField('actionId')])
       .execute();
   }
 
-  private itemsWhere(only: ItemFilter) {
-    return this.reader.from('items').where(passes(only));
-  }
-
   /** Payments in a book that were made since then and not rejected. */
   async payments(since: Instant, book?: string): Promise<ItemDocument[]> {
     const found = await this.reader
-      .from('items', { book: book ?? null })
+      .from('items', { book: book ?? null, status: ['ENTERED', 'POSTED'] })
       .select('document')
-      .where('status', 'in', ['ENTERED', 'POSTED'])
-      .where(sql<string>`document ->> 'paidAt'`, '>=', since)
+      .where(itemField('paidAt'), '>=', since)
       .execute();
     return found.map(parseDocument<ItemDocument>);
   }
 
   /** All that parties owe or owed to a book, such as bills to members. */
-  async bills(book?: string): Promise<{ id: string; partyId: string }[]> {
-    return this.reader
-      .from('items', { book: book ?? null })
-      .select([sql<string>`document ->> 'id'`.as('id'), sql<string>`party`.as('partyId')])
-      .where(sql<string>`document ->> 'inFavourOf'`, '=', 'ASSOCIATION')
+  bills(book?: string): Promise<{ id: string; partyId: string }[]> {
+    return this.itemsWhere({ book: book ?? null, inFavourOf: 'ASSOCIATION' })
+      .select([itemField<string>('id').as('id'), sql<string>`party`.as('partyId')])
       .execute();
   }
 
@@ -256,4 +142,14 @@ export class AccountQueries {
   itemsById(ids: readonly string[]): Promise<ItemDocument[]> {
     return this.reader.byIds('items', ids);
   }
+
+  private itemsWhere(only: ItemFilter) {
+    return this.reader.from('items').where(matchesFilter(only));
+  }
+}
+
+/** An item with the amount that was open at an earlier time. */
+function withOpenAmount(row: { readonly document: string; readonly open: number }): ItemDocument {
+  const item = parseDocument<ItemDocument>(row);
+  return { ...item, open: money(row.open, item.open.currency) };
 }

@@ -2,6 +2,7 @@
 import { batchCategory, totalOfLines, type BatchEvent } from '@jointly/domain';
 import { sealedAt, subtractMoney } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
+import { omit } from 'es-toolkit';
 import { applyFold, documentKey, withChange, withSealPlaces, type Change, type FoldsInto } from '../documents';
 import { proposalOn } from '../proposals';
 import type { BatchDocument, BatchLineDocument } from './documents';
@@ -17,36 +18,45 @@ const tables = {
 type Tables = Writers<typeof tables>;
 type EventOfType<Type extends BatchEvent['type']> = Recorded<Extract<BatchEvent, { type: Type }>>;
 
-const keyOf = ({ association, data }: Recorded<BatchEvent>): string => documentKey(association, data.batchId);
+const batchKey = ({ association, data }: Recorded<BatchEvent>): string => documentKey(association, data.batchId);
 
-function add(
+function addBatch(
   event: EventOfType<'DuesProposed' | 'OpeningListProposed'>,
   tables: Tables,
-  own: Pick<BatchDocument, 'kind' | 'dues' | 'evidence'>,
+  ofKind: Pick<BatchDocument, 'kind' | 'dues' | 'evidence'>,
 ): void {
   const { batchId: id, book: bookId = null, datedAt, lines } = event.data;
   const people = { proposedById: event.metadata.actor, decidedById: null, reason: null };
   const waiting = { status: 'PROPOSED', proposalId: proposalOn(id), since: event.sequence } as const;
-  tables.batches.put(keyOf(event), { id, bookId, datedAt, total: totalOfLines(lines), ...own, ...people, ...waiting });
-  tables.lines.put(keyOf(event), {
-    lines: lines.map(({ party, dueAt = own.dues?.dueAt ?? null, document = null, ...line }) => {
+  tables.batches.put(batchKey(event), {
+    id,
+    bookId,
+    datedAt,
+    total: totalOfLines(lines),
+    ...ofKind,
+    ...people,
+    ...waiting,
+  });
+  tables.lines.put(batchKey(event), {
+    lines: lines.map(({ party, dueAt = ofKind.dues?.dueAt ?? null, document = null, ...line }) => {
       return { ...line, partyId: party?.id ?? null, dueAt, document, isReversed: false };
     }),
   });
 }
 
 const update = (event: Recorded<BatchEvent>, { batches }: Tables, change: Change<BatchDocument>): void =>
-  batches.update(keyOf(event), (batch) => withChange(batch, change));
+  batches.update(batchKey(event), (batch) => withChange(batch, change));
 
+/** No proposal to reverse the batch waits any longer. */
 const noReversal = { proposalId: null, reasonToReverse: undefined };
 
 const folds: FoldsInto<Tables, BatchEvent> = {
   DuesProposed: (event, tables) => {
-    const { batchId: _, book: __, datedAt: ___, lines: ____, ...dues } = event.data;
-    add(event, tables, { kind: 'DUES', dues, evidence: null });
+    const dues = omit(event.data, ['batchId', 'book', 'datedAt', 'lines']);
+    addBatch(event, tables, { kind: 'DUES', dues, evidence: null });
   },
   OpeningListProposed: (event, tables) =>
-    add(event, tables, {
+    addBatch(event, tables, {
       kind: 'OPENING_LIST',
       dues: null,
       evidence: withSealPlaces(event.data.evidence ?? null, event),
@@ -54,9 +64,10 @@ const folds: FoldsInto<Tables, BatchEvent> = {
   BatchApproved: (event, tables) =>
     update(event, tables, { status: 'APPROVED', proposalId: null, decidedById: event.metadata.actor }),
   BatchRejected: (event, tables) => {
-    const rejected = { status: 'REJECTED', proposalId: null, decidedById: event.metadata.actor } as const;
     const { reversalId, reason } = event.data;
-    update(event, tables, reversalId === undefined ? { ...rejected, reason: sealedAt(reason, event) } : noReversal);
+    if (reversalId !== undefined) return update(event, tables, noReversal);
+    const decidedById = event.metadata.actor;
+    update(event, tables, { status: 'REJECTED', proposalId: null, decidedById, reason: sealedAt(reason, event) });
   },
   BatchReversalProposed: (event, tables) =>
     update(event, tables, {
@@ -65,9 +76,9 @@ const folds: FoldsInto<Tables, BatchEvent> = {
     }),
   BatchReversed: (event, tables) => {
     const reversed = new Set(event.data.lines.map(({ itemId }) => itemId));
-    const before = tables.lines.getOrThrow(keyOf(event)).lines;
+    const before = tables.lines.getOrThrow(batchKey(event)).lines;
     const lines = before.map((line) => (reversed.has(line.itemId) ? { ...line, isReversed: true } : line));
-    tables.lines.put(keyOf(event), { lines });
+    tables.lines.put(batchKey(event), { lines });
     update(event, tables, ({ total, reasonToReverse }) => ({
       ...noReversal,
       status: lines.every(({ isReversed }) => isReversed) ? 'REVERSED' : 'APPROVED',

@@ -26,7 +26,7 @@ export interface BilledParty {
 }
 
 /** @param registered the party that has the name in the register */
-export const detailsOf = (party: BilledParty = {}, registered = party): BillingDetails => ({
+export const toBillingDetails = (party: BilledParty = {}, registered = party): BillingDetails => ({
   name: party.legalName ?? registered.name ?? null,
   address: party.address ?? null,
   taxNumber: party.taxNumber ?? null,

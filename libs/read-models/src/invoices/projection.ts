@@ -14,13 +14,16 @@ import { money, parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded } from '@jointly/projections';
 import { documentKey } from '../documents';
 import { bookIdOf } from '../document';
-import { detailsOf, type UnissuedInvoice } from './documents';
+import { toBillingDetails, type UnissuedInvoice } from './documents';
 import { partyCategories, updateParty } from './parties';
 import { tables, type InvoiceTables } from './tables';
 
 type Bill = NonNullable<ReturnType<typeof billIn>>;
 
-function unissued({ billingId, corrects, lastOf: _, lines, taxes, ...bill }: Bill, event: Recorded): UnissuedInvoice {
+function toUnissuedInvoice(
+  { billingId, corrects, lastOf: _, lines, taxes, ...bill }: Bill,
+  event: Recorded,
+): UnissuedInvoice {
   const actionId = parseStreamId(event.stream).id;
   const amount = (minor: number) => money(minor, bill.total.currency);
   return {
@@ -37,26 +40,26 @@ function unissued({ billingId, corrects, lastOf: _, lines, taxes, ...bill }: Bil
 }
 
 function addInvoice(bill: Bill, event: Recorded, { invoices, billings }: InvoiceTables): void {
-  const invoice = unissued(bill, event);
+  const invoice = toUnissuedInvoice(bill, event);
   const billing = documentKey(event.association, bill.billingId);
   invoices.put(documentKey(event.association, invoice.id), invoice);
   billings.put(billing, { invoiceIds: [...(billings.get(billing)?.invoiceIds ?? []), invoice.id] });
 }
 
-function issue(event: Recorded<InvoicesNumberedEvent>, { invoices, billings, parties }: InvoiceTables): void {
+function issueInvoices(event: Recorded<InvoicesNumberedEvent>, { invoices, billings, parties }: InvoiceTables): void {
   const { action, billingId, series, first } = event.data;
-  const keyOf = (id: string): string => documentKey(event.association, id);
-  const book = parties.get(keyOf(bookOf(action.id)));
-  const seller = detailsOf(book, book?.registeredAs === undefined ? book : parties.get(keyOf(book.registeredAs)));
-  for (const [place, id] of billings.getOrThrow(keyOf(billingId)).invoiceIds.entries()) {
-    const { corrects, ...content } = invoices.getOrThrow(keyOf(id)) as UnissuedInvoice;
-    invoices.put(keyOf(id), {
+  const key = (id: string): string => documentKey(event.association, id);
+  const book = parties.get(key(bookOf(action.id)));
+  const seller = toBillingDetails(book, book?.registeredAs === undefined ? book : parties.get(key(book.registeredAs)));
+  for (const [place, id] of billings.getOrThrow(key(billingId)).invoiceIds.entries()) {
+    const { corrects, ...content } = invoices.getOrThrow(key(id)) as UnissuedInvoice;
+    invoices.put(key(id), {
       ...content,
       number: printedNumber(series, first + place),
-      correctsNumber: (corrects && invoices.get(keyOf(corrects))?.number) ?? null,
+      correctsNumber: (corrects && invoices.get(key(corrects))?.number) ?? null,
       issuedAt: event.recordedAt,
       seller,
-      buyer: detailsOf(parties.get(keyOf(content.enterpriseId))),
+      buyer: toBillingDetails(parties.get(key(content.enterpriseId))),
     });
   }
 }
@@ -70,7 +73,7 @@ export const memberInvoices = defineProjection({
   fold(event: Recorded, tables) {
     const bill = billIn(event);
     if (bill) addInvoice(bill, event, tables);
-    else if (event.type === InvoicesNumbered.type) issue(event as Recorded<InvoicesNumberedEvent>, tables);
+    else if (event.type === InvoicesNumbered.type) issueInvoices(event as Recorded<InvoicesNumberedEvent>, tables);
     else updateParty(event, tables);
   },
 });

@@ -1,6 +1,6 @@
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import { detailsOf, type BillingDetails, type MemberInvoiceDocument } from './documents';
+import { toBillingDetails, type BillingDetails, type MemberInvoiceDocument } from './documents';
 import type { memberInvoices } from './projection';
 
 /** Absent conditions are not applied. */
@@ -33,9 +33,7 @@ export class InvoiceQueries {
   async details(partyId: string): Promise<BillingDetails | undefined> {
     const party = await this.reader.get('parties', partyId);
     if (!party) return undefined;
-    return detailsOf(
-      party,
-      party.registeredAs === undefined ? party : await this.reader.get('parties', party.registeredAs),
-    );
+    const registered = party.registeredAs === undefined ? party : await this.reader.get('parties', party.registeredAs);
+    return toBillingDetails(party, registered);
   }
 }

@@ -1,10 +1,12 @@
 import { associationBook } from '@jointly/domain';
 import { money, type Instant, type Money } from '@jointly/kernel';
 import { sql } from 'kysely';
+import { sortBy } from 'es-toolkit';
 import { mapPage, readPage, type Page, type PageRequest } from '../../paging';
 import type { AccountItemKind } from '../documents';
 import type { accounts } from '../projection';
-import type { Reader, Select } from '../../reader';
+import { allOf, type Reader, type Select } from '../../reader';
+import { itemField } from '../conditions';
 import { noYears } from './closings';
 import type { BookYears } from './documents';
 import type { Cut, YearCuts } from './cuts';
@@ -21,11 +23,12 @@ export interface Posting {
   readonly lines: readonly { readonly account: string; readonly amount: Money }[];
 }
 
+/** The date of a posting before it was moved out of a closed year. */
 const ownDate = sql<Instant>`coalesce("belongsAt", "datedAt")`;
 
 type Entries = Select<typeof accounts, 'entries'>;
 
-async function sumsOf(entries: Entries): Promise<Balances> {
+async function sumByAccount(entries: Entries): Promise<Balances> {
   const found = await entries
     .select(({ fn }) => ['account', fn.sum<number>('minor').as('minor')])
     .groupBy('account')
@@ -34,11 +37,15 @@ async function sumsOf(entries: Entries): Promise<Balances> {
   return new Map(found.flatMap(({ account, minor }) => (minor === 0 ? [] : [[account, minor] as const])));
 }
 
-async function sumsWithFees(entries: Entries): Promise<Balances> {
+async function sumWithFees(entries: Entries): Promise<Balances> {
   // SQLite searches a range of names by the index, which it does not do for LIKE.
   const ofActions = entries.where('account', '>', 'action:').where('account', '<', 'action;').select('sequence');
-  const fees = await sumsOf(entries.where('account', '=', 'reserve').where('sequence', 'in', ofActions));
-  return new Map([...(await sumsOf(entries)), ...feeLines(fees.get('reserve') ?? 0)]);
+  const fees = await sumByAccount(entries.where('account', '=', 'reserve').where('sequence', 'in', ofActions));
+  return new Map([...(await sumByAccount(entries)), ...feeLines(fees.get('reserve') ?? 0)]);
+}
+
+async function countPostings(entries: Entries): Promise<number> {
+  return (await entries.select(sql<number>`count(distinct sequence)`.as('n')).executeTakeFirstOrThrow()).n;
 }
 
 type Line = [account: string, minor: number];
@@ -46,8 +53,10 @@ type Line = [account: string, minor: number];
 /** Debits come first. */
 function withFeeLines(lines: readonly Line[]): Line[] {
   const isOfAction = lines.some(([account]) => account.startsWith('action:'));
-  const [, toReserve = 0] = (isOfAction && lines.find(([account]) => account === 'reserve')) || [];
-  return [...lines, ...feeLines(toReserve)].sort(([, one], [, other]) => Math.sign(other) - Math.sign(one));
+  const [, toReserve = 0] = lines.find(([account]) => account === 'reserve') ?? [];
+  return [...lines, ...feeLines(isOfAction ? toReserve : 0)].sort(
+    ([, one], [, other]) => Math.sign(other) - Math.sign(one),
+  );
 }
 
 /** Queries on the financial years of one book. */
@@ -70,37 +79,36 @@ export class YearQueries {
 
   /** The sums of the postings. */
   posted(cut: Cut): Promise<Balances> {
-    return sumsOf(this.within(cut));
+    return sumByAccount(this.before(cut));
   }
 
   /** The same, with the fees of joint actions as income. */
   balances(cut: Cut): Promise<Balances> {
-    return sumsWithFees(this.within(cut));
+    return sumWithFees(this.before(cut));
   }
 
   /** The same of all that counts before a moment. Late postings count on their first open day. */
   balancesCounting(until: Instant): Promise<Balances> {
-    return sumsWithFees(this.counting(null, until));
+    return sumWithFees(this.datedBetween(null, until));
   }
 
   /** The joint actions that have postings in the book, or postings of this kind. */
   async actionIds(kind?: AccountItemKind): Promise<string[]> {
-    const entries = this.entries().$if(kind !== undefined, (query) => query.where('kind', '=', kind!));
+    const entries = this.reader.from('entries', { book: this.book, kind });
     return (await entries.select('actionId').distinct().execute()).flatMap(({ actionId }) => actionId ?? []);
   }
 
   /** The number of postings in a year that belong to an earlier one, which was closed before them. */
   async countLate({ opening, closing }: YearCuts): Promise<number> {
     if (opening.sequence === null) return 0;
-    const found = this.entries(closing.sequence)
-      .where('sequence', '>', opening.sequence)
-      .where(ownDate, '<', opening.until);
-    return (await found.select(sql<number>`count(distinct sequence)`.as('n')).executeTakeFirstOrThrow()).n;
+    return countPostings(
+      this.entries(closing.sequence).where('sequence', '>', opening.sequence).where(ownDate, '<', opening.until),
+    );
   }
 
   /** The postings that count within a period, in the order in which they were recorded. */
   async journal(from: Instant | null, until: Instant | null, page: PageRequest): Promise<Page<Posting>> {
-    const postings = this.counting(from, until)
+    const postings = this.datedBetween(from, until)
       .select(['sequence as since', 'itemId', 'at', 'datedAt', 'belongsAt', 'currency'])
       .select(sql<string>`json_group_array(json_array(account, minor))`.as('lines'))
       .groupBy('sequence');
@@ -115,55 +123,48 @@ export class YearQueries {
   }
 
   /** The number of those postings on all pages. */
-  async journalLength(from: Instant | null, until: Instant | null): Promise<number> {
-    const found = this.counting(from, until).select(sql<number>`count(distinct sequence)`.as('n'));
-    return (await found.executeTakeFirstOrThrow()).n;
+  journalLength(from: Instant | null, until: Instant | null): Promise<number> {
+    return countPostings(this.datedBetween(from, until));
   }
 
   /** What is unfinished on accounts at the end of a year, with the number and the sum of the items. */
   async unfinishedItems(endsAt: Instant) {
-    const field = (name: string) => sql`document ->> ${sql.lit(name)}`;
     const kind = sql<UnfinishedWork['kind'] | null>`CASE
       WHEN status = 'ENTERED' THEN 'UNCONFIRMED_ENTRIES'
-      WHEN ${field('disputeId')} IS NOT NULL THEN 'DISPUTED_ITEMS'
+      WHEN ${itemField('disputeId')} IS NOT NULL THEN 'DISPUTED_ITEMS'
       WHEN party = ${this.book ?? associationBook} THEN 'UNNAMED_ITEMS'
-      WHEN ${field('inFavourOf')} = 'ASSOCIATION' AND ${field('dueAt')} < ${endsAt} THEN 'OVERDUE_DEBTS' END`;
-    const minor = sql<number>`sum(iif(status = 'ENTERED', ${field('$.amount.minor')}, ${field('$.open.minor')}))`;
+      WHEN ${itemField('inFavourOf')} = 'ASSOCIATION' AND ${itemField('dueAt')} < ${endsAt} THEN 'OVERDUE_DEBTS' END`;
+    const minor = sql<number>`sum(iif(status = 'ENTERED', ${itemField('$.amount.minor')}, ${itemField('$.open.minor')}))`;
     const found = await this.reader
       .from('items', { book: this.book })
-      .where(sql<boolean>`(status = 'ENTERED' OR "isOpen" = 1) AND ${field('datedAt')} < ${endsAt}`)
+      .where(sql<boolean>`(status = 'ENTERED' OR "isOpen" = 1) AND ${itemField('datedAt')} < ${endsAt}`)
       .select([kind.as('kind'), sql<number>`count(*)`.as('count'), minor.as('minor')])
       .groupBy(sql`1`)
       .execute();
     return found.flatMap(({ kind, ...sums }) => (kind ? [{ kind, ...sums }] : []));
   }
 
-  private counting(from: Instant | null, until: Instant | null): Entries {
-    return this.entries()
-      .$if(from !== null, (query) => query.where('datedAt', '>=', from!))
-      .$if(until !== null, (query) => query.where('datedAt', '<', until!));
+  private datedBetween(from: Instant | null, until: Instant | null): Entries {
+    return this.entries().where(allOf([from && sql`"datedAt" >= ${from}`, until && sql`"datedAt" < ${until}`]));
   }
 
-  private within({ until, sequence }: Cut): Entries {
+  private before({ until, sequence }: Cut): Entries {
     return this.entries(sequence).where(ownDate, '<', until);
   }
 
   private entries(beforeSequence: number | null = null) {
-    return this.reader
-      .from('entries', { book: this.book })
-      .$if(beforeSequence !== null, (query) => query.where('sequence', '<', beforeSequence!));
+    const entries = this.reader.from('entries', { book: this.book });
+    return beforeSequence === null ? entries : entries.where('sequence', '<', beforeSequence);
   }
 }
 
 /** The balances of every closing in every book, in the order of the log. `verify` derives them again. */
-export async function closedBalances(reader: Reader<typeof accounts>) {
+export async function readClosedBalances(reader: Reader<typeof accounts>) {
   const all = (await reader.find('years')).flatMap(({ book, closings }) => closings.map((one) => ({ book, ...one })));
   return Promise.all(
-    all
-      .sort((one, other) => one.sequence - other.sequence)
-      .map(async ({ book, endsAt, sequence }) => {
-        const balances = await new YearQueries(reader, book).posted({ until: endsAt, sequence });
-        return { sequence, closed: { book: book ?? associationBook, endsAt, balances: Object.fromEntries(balances) } };
-      }),
+    sortBy(all, ['sequence']).map(async ({ book, endsAt, sequence }) => {
+      const balances = await new YearQueries(reader, book).posted({ until: endsAt, sequence });
+      return { sequence, closed: { book: book ?? associationBook, endsAt, balances: Object.fromEntries(balances) } };
+    }),
   );
 }

@@ -9,6 +9,7 @@ import {
   type AccountGroup,
 } from '@jointly/domain';
 import { money, type Currency } from '@jointly/kernel';
+import { sum, sortBy } from 'es-toolkit';
 import type { StatementSection } from './shapes';
 
 /** Balances in minor units by account, debits positive. Accounts without a balance are left out. */
@@ -34,7 +35,7 @@ export const feeLines = (toReserve: number): [account: string, minor: number][] 
         [feesAccount, toReserve],
       ];
 
-const isOfResult = (account: string): boolean => ['INCOME', 'EXPENSE'].includes(classInStatement(account));
+const isIncomeOrExpense = (account: string): boolean => ['INCOME', 'EXPENSE'].includes(classInStatement(account));
 
 /**
  * The balances at the end of a year. Income and expenses begin each year at zero, and those of earlier years are in one
@@ -46,7 +47,7 @@ export function balancesOfYear(opening: Balances, closing: Balances): Balances {
   const balances = new Map(closing);
   const add = (account: string, minor: number) => balances.set(account, (balances.get(account) ?? 0) + minor);
   for (const [account, minor] of opening) {
-    if (!isOfResult(account)) continue;
+    if (!isIncomeOrExpense(account)) continue;
     add(account, -minor);
     add(earlierResultsAccount, minor);
   }
@@ -54,16 +55,16 @@ export function balancesOfYear(opening: Balances, closing: Balances): Balances {
 }
 
 /** These groups have a row for each joint action. */
-const byAction: readonly AccountGroup[] = ['USE', 'ACTION_INCOME', 'ACTION_COSTS', 'EQUIPMENT'];
+const groupsByAction: readonly AccountGroup[] = ['USE', 'ACTION_INCOME', 'ACTION_COSTS', 'EQUIPMENT'];
 
 /** The sums of a class by `<group> <joint action>`. Each is positive on its usual side. */
-function sumsOf(accountClass: AccountClass, balances: Balances): Map<string, number> {
+function sumByRow(accountClass: AccountClass, balances: Balances): Map<string, number> {
   const sign = accountClass === 'ASSET' || accountClass === 'EXPENSE' ? 1 : -1;
   const sums = new Map<string, number>();
   for (const [account, minor] of balances) {
     if (classInStatement(account, minor) !== accountClass) continue;
     const group = groupOfAccount(account);
-    const key = byAction.includes(group) ? `${group} ${account.split(':')[2]}` : group;
+    const key = groupsByAction.includes(group) ? `${group} ${account.split(':')[2]}` : group;
     sums.set(key, (sums.get(key) ?? 0) + sign * minor);
   }
   return sums;
@@ -76,22 +77,21 @@ export function sectionOf(
   before: Balances,
   currency: Currency,
 ): StatementSection {
-  const [sums, previousSums] = [sumsOf(accountClass, year), sumsOf(accountClass, before)];
+  const sums = sumByRow(accountClass, year);
+  const previousSums = sumByRow(accountClass, before);
   const rows = [...new Set([...sums.keys(), ...previousSums.keys()])].map((key) => {
     const [group, actionId = null] = key.split(' ') as [AccountGroup, string?];
-    const amountIn = (of: typeof sums) => money(of.get(key) ?? 0, currency);
-    return { group, actionId, amount: amountIn(sums), previous: amountIn(previousSums) };
+    return {
+      group,
+      actionId,
+      amount: money(sums.get(key) ?? 0, currency),
+      previous: money(previousSums.get(key) ?? 0, currency),
+    };
   });
-  const totalOf = (of: typeof sums) =>
-    money(
-      [...of.values()].reduce((sum, minor) => sum + minor, 0),
-      currency,
-    );
+  const filledRows = rows.filter(({ amount, previous }) => amount.minor !== 0 || previous.minor !== 0);
   return {
-    rows: rows
-      .filter(({ amount, previous }) => amount.minor !== 0 || previous.minor !== 0)
-      .sort((one, other) => accountGroups.indexOf(one.group) - accountGroups.indexOf(other.group)),
-    total: totalOf(sums),
-    previousTotal: totalOf(previousSums),
+    rows: sortBy(filledRows, [({ group }) => accountGroups.indexOf(group)]),
+    total: money(sum([...sums.values()]), currency),
+    previousTotal: money(sum([...previousSums.values()]), currency),
   };
 }

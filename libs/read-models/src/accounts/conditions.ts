@@ -1,0 +1,79 @@
+// Filters for items and entries, and the SQL for them.
+import type { CommandId, Instant } from '@jointly/kernel';
+import { sql } from 'kysely';
+import { allOf } from '../reader';
+import type { AccountItemKind, ItemDocument, ItemStatus } from './documents';
+
+/** Absent conditions are not applied. */
+export interface ItemFilter {
+  readonly party?: string;
+  /** Null for the association's own book. */
+  readonly book?: string | null;
+  /** Whether an amount is open. */
+  readonly open?: boolean;
+  readonly inFavourOf?: ItemDocument['inFavourOf'];
+  readonly status?: ItemStatus;
+  /** The last command that changed it. */
+  readonly changedBy?: CommandId;
+  readonly kinds?: readonly AccountItemKind[];
+  readonly actionId?: string;
+  /** Only bills with a notice of payment that no officer has answered. */
+  readonly isReportedPaid?: true;
+  /** Only open items that were due before this time and are not disputed. */
+  readonly overdueAt?: Instant;
+  /** The period of their accounting dates. */
+  readonly datedFrom?: Instant;
+  readonly datedUntil?: Instant;
+}
+
+/**
+ * The book and the period. Without a book it is the association's own; without a period it is everything until now. A
+ * period includes its start and not its end.
+ */
+export interface InBook {
+  readonly book?: string;
+  /** The period in which entries were recorded. */
+  readonly from?: Instant;
+  readonly until?: Instant;
+  /** The number of the last event that counts. */
+  readonly upTo?: number;
+  /** The period of their accounting dates. */
+  readonly datedFrom?: Instant;
+  readonly datedUntil?: Instant;
+}
+
+/** The condition for entries within a period. */
+export function isWithin({ from, until, upTo, datedFrom, datedUntil }: InBook) {
+  return allOf([
+    from && sql`at >= ${from}`,
+    until && sql`at < ${until}`,
+    upTo !== undefined && sql`sequence <= ${upTo}`,
+    datedFrom && sql`"datedAt" >= ${datedFrom}`,
+    datedUntil && sql`"datedAt" < ${datedUntil}`,
+  ]);
+}
+
+export const itemField = <Value>(name: string) => sql<Value>`document ->> ${sql.lit(name)}`;
+
+export const isOverdue = (at: Instant) =>
+  sql`("isOpen" = 1 AND ${itemField('dueAt')} < ${at} AND ${itemField('disputeId')} IS NULL)`;
+
+/** The condition for items that pass a filter. */
+export function matchesFilter(filter: ItemFilter) {
+  const { party, book, open, inFavourOf, status, changedBy, kinds, actionId, overdueAt, datedFrom, datedUntil } =
+    filter;
+  return allOf([
+    party && sql`party = ${party}`,
+    book !== undefined && sql`book IS ${book}`,
+    open !== undefined && sql`"isOpen" = ${open ? 1 : 0}`,
+    status && sql`status = ${status}`,
+    changedBy && sql`"changedBy" = ${changedBy}`,
+    inFavourOf && sql`${itemField('inFavourOf')} = ${inFavourOf}`,
+    kinds && sql`${itemField('kind')} IN (${sql.join(kinds)})`,
+    actionId && sql`${itemField('actionId')} = ${actionId}`,
+    overdueAt && isOverdue(overdueAt),
+    filter.isReportedPaid && sql`document ->> '$.paymentNotice.status' = 'OPEN'`,
+    datedFrom && sql`${itemField('datedAt')} >= ${datedFrom}`,
+    datedUntil && sql`${itemField('datedAt')} < ${datedUntil}`,
+  ]);
+}

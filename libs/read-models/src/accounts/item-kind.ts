@@ -1,0 +1,51 @@
+// Names the kind of an item as a treasurer would. Events know only obligations, payments, write-offs and transfers.
+import {
+  categoryOfAccount,
+  classOfAccount,
+  duesKind,
+  incomeAccount,
+  isJointAction,
+  openingKind,
+  paymentOfDifference,
+  type AccountEvent,
+} from '@jointly/domain';
+import type { AccountItemKind, ItemDocument } from './documents';
+
+type ItemData = Extract<AccountEvent, { type: 'ItemEntered' | 'ItemPosted' }>['data'];
+
+export function classifyItem(item: ItemData): AccountItemKind {
+  const { kind, amount, undoes, party, bound: isForOneAction } = item;
+  const isDebit = amount.minor > 0;
+  if (undoes !== undefined) return kind === 'OBLIGATION' ? 'CORRECTION' : 'REVERSAL';
+  if (paymentOfDifference(item.itemId)) return kind === 'PAYMENT' ? 'EXCHANGE_DIFFERENCE' : 'SMALL_DIFFERENCE';
+  if (kind === 'WRITE_OFF') return kind;
+  const ownKind = classifyOwnBusiness(item);
+  if (ownKind) return ownKind;
+  if (kind === 'TRANSFER') return kind;
+  if (kind === 'PAYMENT' && isForOneAction) return isDebit ? 'ADVANCE' : 'DEPOSIT';
+  if (kind === 'PAYMENT') return isDebit ? 'PAYMENT_OUT' : 'PAYMENT_IN';
+  if (isDebit) return 'CHARGE';
+  // `BOOK` is the owner of the book. Its account has the costs that name no supplier.
+  if (party.kind === 'BOOK') return 'ADVANCED';
+  return party.kind === 'SUPPLIER' ? 'INVOICE' : 'CREDIT';
+}
+
+/** The kinds of item that are the book's own business, and come from no joint action. */
+function classifyOwnBusiness(item: ItemData): AccountItemKind | undefined {
+  const { action, against } = item;
+  if (action?.kind === openingKind) return 'OPENING';
+  if (action?.kind === duesKind) return against === incomeAccount('JOINING_FEES') ? 'JOINING_FEE' : 'DUES';
+  const { incomeCategory, expenseCategory } = describeOwnBusiness(item);
+  if (incomeCategory) return 'INCOME';
+  return expenseCategory ? 'EXPENSE' : undefined;
+}
+
+type OwnFields = Pick<ItemDocument, 'batchId' | 'purpose' | 'incomeCategory' | 'expenseCategory'>;
+
+/** What an item is for if it comes from no joint action: a run of dues, an opening list, an income or an expense. */
+export function describeOwnBusiness({ kind, action, purpose, against, to }: ItemData): OwnFields {
+  if (action && !isJointAction(action)) return { batchId: action.id, ...(purpose && { purpose }) };
+  const account = kind === 'TRANSFER' ? [to, against].find((one) => categoryOfAccount(one)) : undefined;
+  if (account === undefined) return {};
+  return { [classOfAccount(account) === 'INCOME' ? 'incomeCategory' : 'expenseCategory']: categoryOfAccount(account) };
+}

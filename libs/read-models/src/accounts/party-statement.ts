@@ -1,0 +1,43 @@
+// The statement of one party's account.
+import { money } from '@jointly/kernel';
+import { sql } from 'kysely';
+import { mapPage, readPage, reversed, type Page, type PageRequest } from '../paging';
+import type { Reader } from '../reader';
+import { isWithin, type InBook } from './conditions';
+import type { StatementLine } from './documents';
+import type { accounts } from './projection';
+
+/** Which lines of an account a statement shows, and in which order. */
+export interface StatementRequest extends InBook {
+  /** Whether the statement begins with the latest line. Otherwise it begins with the earliest. */
+  readonly latestFirst?: boolean;
+  /**
+   * Whether lines and balances follow the accounting days. Lines of one day stay in the order of posting. A period of
+   * accounting dates implies it.
+   */
+  readonly byDate?: boolean;
+}
+
+/** Each line has the balance after it, which includes the lines before the period. */
+export async function readStatement(
+  reader: Reader<typeof accounts>,
+  party: string,
+  page: PageRequest,
+  request: StatementRequest,
+): Promise<Page<StatementLine>> {
+  const { book = null, byDate, latestFirst, datedFrom, datedUntil } = request;
+  const isByDate = byDate === true || (datedFrom ?? datedUntil) !== undefined;
+  const entries = reader.from('entries', { book, account: `party:${party}` });
+  const withBalances = entries
+    .select(['sequence', 'at', 'datedAt', 'belongsAt', 'day', 'kind', 'itemId', 'actionId', 'minor', 'currency'])
+    .select(sql<number>`sum(minor) over (order by ${isByDate ? sql`day, sequence` : sql`sequence`})`.as('balance'));
+  const inPeriod = reader.fromResult(withBalances.as('lines')).selectAll().where(isWithin(request));
+  const sorted = { by: isByDate ? ['day'] : [], rows: entries.selectAll() };
+  const found = await readPage(inPeriod, latestFirst ? reversed(page) : page, { by: 'sequence', sorted });
+  return mapPage(found, ({ minor, balance, currency, sequence: since, day: _, ...line }) => ({
+    ...line,
+    amount: money(minor, currency),
+    balance: money(balance, currency),
+    since,
+  }));
+}
