@@ -1,6 +1,6 @@
 // Compares a bank's list with the cash book, and finds the rows and lines that explain a difference.
 import { groupBy, sumMinor } from '@jointly/kernel';
-import { wordsIn } from './matching/parties-named';
+import { significantWords } from './matching/parties-named';
 
 /** A row of the list, or a line of the cash book. */
 export interface Movement {
@@ -42,7 +42,9 @@ export function withoutPairs<Row extends Movement, Line extends Movement>(
   lines: readonly Line[],
 ) {
   const [onlyRows, onlyLines] = [new Set(rows), new Set(lines)];
-  const words = new Map([...rows, ...lines].map((one): [Movement, string] => [one, wordsIn(one.reference).join('')]));
+  const words = new Map(
+    [...rows, ...lines].map((one): [Movement, string] => [one, significantWords(one.reference).join('')]),
+  );
   for (const keyOf of [(one: Movement) => words.get(one)!, () => ''])
     for (const offset of offsets) removePairs(onlyRows, onlyLines, offset, keyOf);
   return { rows: [...onlyRows], lines: [...onlyLines] };
@@ -64,18 +66,18 @@ export function compare<Row extends Movement, Line extends Movement>(
     rows,
     lines.filter(({ day }) => day >= firstDay),
   );
-  const earlierOf = (unpaired: readonly Row[]) => (difference ?? 0) - sumMinor(unpaired) + sumMinor(within.lines);
+  const unexplained = (unpaired: readonly Row[]) => (difference ?? 0) - sumMinor(unpaired) + sumMinor(within.lines);
   // A payment from just before the list, such as a cheque, may have reached the bank only now. An equal amount alone
   // does not show this, so it counts only if it explains more of the difference.
   const late = withoutPairs(
     within.rows,
     lines.filter(({ day }) => day < firstDay),
   ).rows;
-  const isBetter = difference !== undefined && Math.abs(earlierOf(late)) < Math.abs(earlierOf(within.rows));
+  const isBetter = difference !== undefined && Math.abs(unexplained(late)) < Math.abs(unexplained(within.rows));
   const onlyInList = isBetter ? late : within.rows;
   return {
     onlyInList,
     onlyInBook: within.lines,
-    earlier: difference === undefined ? undefined : earlierOf(onlyInList),
+    earlier: difference === undefined ? undefined : unexplained(onlyInList),
   };
 }

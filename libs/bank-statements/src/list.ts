@@ -3,6 +3,12 @@ import type { DayOrder, ListChoices } from '@jointly/tables';
 
 export type Direction = 'IN' | 'OUT';
 
+/** The currency of an association's books. Amounts without a currency are in this one. */
+export interface Books {
+  readonly currency: string;
+  readonly decimals: number;
+}
+
 /** One booking of a bank's list. */
 export interface BankRow {
   /** Such as "2027-01-18". */

@@ -1,15 +1,14 @@
 import { sortBy } from 'es-toolkit';
 import { ifSet, parseMoney } from '@jointly/kernel';
 import { corrected, readTable, sectionsOf, UnreadableTable, writtenDay, type ListColumn } from '@jointly/tables';
-import { camtList } from './formats/camt';
+import { readCamt } from './formats/camt';
 import { bankHeadings } from './table/headings';
-import { columnsIn } from './table/layout';
-import type { Answers, BankList, BankRow, PlacedRow, UncheckedList, Unread } from './list';
-import { messagesIn } from './formats/messages';
-import { mt940List } from './formats/mt940';
-import { ofxList } from './formats/ofx';
-import type { Books } from './table/table';
-import { listOfTables } from './table/tables';
+import { describeBankColumns } from './table/layout';
+import type { Answers, BankList, BankRow, PlacedRow, UncheckedList, Unread, Books } from './list';
+import { readMessages } from './formats/messages';
+import { readMt940 } from './formats/mt940';
+import { readOfx } from './formats/ofx';
+import { readTables } from './table/tables';
 
 /**
  * A bank's list: a table, messages of mobile money, CAMT, OFX or MT940.
@@ -17,26 +16,26 @@ import { listOfTables } from './table/tables';
  * @throws UnreadableTable, AmbiguousList
  */
 export async function readBankList(text: string, books: Books, answers: Answers = {}): Promise<BankList> {
-  return inBooks(await listIn(text, books, answers), books);
+  return checkAgainstBooks(await readAnyFormat(text, books, answers), books);
 }
 
-async function listIn(text: string, books: Books, answers: Answers): Promise<UncheckedList> {
+async function readAnyFormat(text: string, books: Books, answers: Answers): Promise<UncheckedList> {
   const read = standardReader(text);
   if (read) return read(text);
-  const messages = messagesIn(text, books, answers);
+  const messages = readMessages(text, books, answers);
   if (messages) return { ...messages, isOfMessages: true };
-  return listOfTables(corrected((await readTable(text)).rows, answers), books, answers);
+  return readTables(corrected((await readTable(text)).rows, answers), books, answers);
 }
 
 function standardReader(text: string): ((text: string) => UncheckedList) | undefined {
   const start = text.slice(0, 4_000);
-  if (/<([\w-]+:)?BkToCstmr/.test(start)) return ending(/<\/([\w-]+:)?BkToCstmr/, camtList);
-  if (/<OFX>/i.test(start)) return ending(/<\/OFX>/i, ofxList);
-  return /^:\d\d[A-Z]?:/m.test(start) && /^:61:/m.test(text) ? mt940List : undefined;
+  if (/<([\w-]+:)?BkToCstmr/.test(start)) return requireEnd(/<\/([\w-]+:)?BkToCstmr/, readCamt);
+  if (/<OFX>/i.test(start)) return requireEnd(/<\/OFX>/i, readOfx);
+  return /^:\d\d[A-Z]?:/m.test(start) && /^:61:/m.test(text) ? readMt940 : undefined;
 }
 
 /** A download that broke off lacks bookings, so nothing of it is read. */
-const ending = (end: RegExp, read: (text: string) => UncheckedList) => (text: string) => {
+const requireEnd = (end: RegExp, read: (text: string) => UncheckedList) => (text: string) => {
   if (!end.test(text)) throw new UnreadableTable('INCOMPLETE');
   return read(text);
 };
@@ -47,13 +46,13 @@ const ending = (end: RegExp, read: (text: string) => UncheckedList) => (text: st
  */
 export async function bankColumns(text: string, books: Books, answers: Answers = {}): Promise<ListColumn[]> {
   const start = text.slice(0, 40_000);
-  if (standardReader(start) || messagesIn(start, books, { dayOrder: 'DAY_FIRST', decimalMark: '.' })) return [];
+  if (standardReader(start) || readMessages(start, books, { dayOrder: 'DAY_FIRST', decimalMark: '.' })) return [];
   const [first] = sectionsOf(corrected((await readTable(start)).rows, answers), bankHeadings);
-  return columnsIn(first!.rows, books.currency, answers.columns);
+  return describeBankColumns(first!.rows, books.currency, answers.columns);
 }
 
 /** Removes the currency from rows in the currency of the books, and reports rows with an impossible day or amount. */
-function inBooks({ rows, unread, isOfMessages, closing }: UncheckedList, { currency: own }: Books): BankList {
+function checkAgainstBooks({ rows, unread, isOfMessages, closing }: UncheckedList, { currency: own }: Books): BankList {
   const isAmount = ({ amount, currency = own }: BankRow): boolean => {
     try {
       return parseMoney(amount, currency).minor > 0;

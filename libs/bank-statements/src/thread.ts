@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { runInThread, shortText } from '@jointly/tables';
-import { AmbiguousList, type Answers, type BankList, type Question } from './list';
+import { AmbiguousList, type Answers, type BankList, type Question, type Books } from './list';
 import { readBankList } from './read-list';
-import type { Books } from './table/table';
 
 export interface ListToRead {
   readonly text: string;

@@ -1,5 +1,5 @@
 import { sumBy } from 'es-toolkit';
-import { latestOf, type StatedBalance } from '../table/closing-balance';
+import { pickClosingBalance, type StatedBalance } from '../table/closing-balance';
 import type { BankRow, UncheckedList } from '../list';
 import { elementsAt, elementsNamed, parsedXml, textAt, type Element } from './xml';
 
@@ -7,45 +7,49 @@ import { elementsAt, elementsNamed, parsedXml, textAt, type Element } from './xm
  * Reads bank statements in the formats CAMT.052, 053 and 054 of ISO 20022, in any version. Each entry is one booking, or
  * several payments booked together.
  */
-export function camtList(text: string): UncheckedList {
+export function readCamt(text: string): UncheckedList {
   const file = parsedXml(text);
   const entries = elementsNamed(file, 'Ntry').map((entry, index) => ({ entry, row: index + 1 }));
   // An entry without a status counts as booked.
   const isBooked = ({ entry }: (typeof entries)[number]) => ['BOOK', ''].includes(textAt(entry, 'Sts/Cd', 'Sts'));
   return {
-    ...latestOf(['Stmt', 'Rpt'].flatMap((name) => elementsNamed(file, name)).flatMap(closingBalancesOf)),
-    rows: entries.filter(isBooked).flatMap(({ entry, row }) => rowsOf(entry).map((one) => ({ ...one, row }))),
+    ...pickClosingBalance(['Stmt', 'Rpt'].flatMap((name) => elementsNamed(file, name)).flatMap(readClosingBalances)),
+    rows: entries.filter(isBooked).flatMap(({ entry, row }) => readEntry(entry).map((one) => ({ ...one, row }))),
     unread: entries
       .filter((one) => !isBooked(one))
-      .map(({ entry, row }) => ({ row, text: textOf(entry, elementsAt(entry, details)), reason: 'NOT_COMPLETED' })),
+      .map(({ entry, row }) => ({
+        row,
+        text: describeEntry(entry, elementsAt(entry, details)),
+        reason: 'NOT_COMPLETED',
+      })),
   };
 }
 
 /** CLBD is the code of the closing balance of what is booked. */
-const closingBalancesOf = (statement: Element): StatedBalance[] =>
+const readClosingBalances = (statement: Element): StatedBalance[] =>
   elementsAt(statement, 'Bal')
     .filter((balance) => textAt(balance, 'Tp/CdOrPrtry/Cd') === 'CLBD')
     .map((balance) => ({
       day: textAt(balance, 'Dt/Dt', 'Dt/DtTm').slice(0, 10),
-      amount: `${isIn(balance) ? '' : '-'}${textAt(balance, 'Amt')}`,
+      amount: `${isCredit(balance) ? '' : '-'}${textAt(balance, 'Amt')}`,
       currency: textAt(balance, 'Amt/@Ccy'),
       account: textAt(statement, 'Acct/Id/IBAN', 'Acct/Id/Othr/Id'),
     }));
 
 const details = 'NtryDtls/TxDtls';
 
-function rowsOf(entry: Element): BankRow[] {
+function readEntry(entry: Element): BankRow[] {
   const payments = elementsAt(entry, details);
-  const sum = sumBy(payments, (one) => Number(amountOf(one)));
+  const sum = sumBy(payments, (one) => Number(readAmount(one)));
   // Payments booked together become a row each, but only if they add up to the booking.
   const isWhole = payments.length > 1 && Math.abs(sum - Number(textAt(entry, 'Amt'))) < 0.0005;
-  return isWhole ? payments.map((one) => rowOf(entry, [one], one)) : [rowOf(entry, payments, entry)];
+  return isWhole ? payments.map((one) => toRow(entry, [one], one)) : [toRow(entry, payments, entry)];
 }
 
-const amountOf = (one: Element): string => textAt(one, 'Amt', 'AmtDtls/TxAmt/Amt');
+const readAmount = (one: Element): string => textAt(one, 'Amt', 'AmtDtls/TxAmt/Amt');
 
 /** @param source the entry, or the part of it that the row is for */
-function rowOf(entry: Element, payments: readonly Element[], source: Element): BankRow {
+function toRow(entry: Element, payments: readonly Element[], source: Element): BankRow {
   const reference = textAt(
     source,
     'AcctSvcrRef',
@@ -56,20 +60,20 @@ function rowOf(entry: Element, payments: readonly Element[], source: Element): B
   );
   return {
     day: textAt(entry, 'BookgDt/Dt', 'BookgDt/DtTm', 'ValDt/Dt', 'ValDt/DtTm').slice(0, 10),
-    amount: amountOf(source),
+    amount: readAmount(source),
     currency: textAt(entry, 'Amt/@Ccy'),
-    direction: isIn(entry) ? 'IN' : 'OUT',
-    text: textOf(entry, payments),
+    direction: isCredit(entry) ? 'IN' : 'OUT',
+    text: describeEntry(entry, payments),
     ...(reference && { reference }),
   };
 }
 
-const isIn = (entry: Element): boolean => textAt(entry, 'CdtDbtInd') === 'CRDT';
+const isCredit = (entry: Element): boolean => textAt(entry, 'CdtDbtInd') === 'CRDT';
 
 /** The other party, what the payment is for, and what the bank adds. */
-function textOf(entry: Element, payments: readonly Element[]): string {
+function describeEntry(entry: Element, payments: readonly Element[]): string {
   // The standard's names for the debtor, who paid, and the creditor, who was paid.
-  const otherParty = isIn(entry) ? 'Dbtr' : 'Cdtr';
+  const otherParty = isCredit(entry) ? 'Dbtr' : 'Cdtr';
   const texts = payments.flatMap((one) => [
     textAt(one, `RltdPties/${otherParty}/Nm`, `RltdPties/${otherParty}/Pty/Nm`),
     ...elementsAt(one, 'RmtInf/Ustrd').map(String),

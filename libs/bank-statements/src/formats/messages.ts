@@ -1,8 +1,7 @@
 import { namesMeasure } from '@jointly/tables';
 import { dayReader, figureReader } from '../table/cells';
-import type { Answers, Direction, PlacedRow, UncheckedList, Unread } from '../list';
+import type { Answers, Direction, PlacedRow, UncheckedList, Unread, Books } from '../list';
 import { directionInSentence } from '../table/sides';
-import type { Books } from '../table/table';
 
 /** The end of a message, about balances and fees. It is left out of the payment's text. */
 const balancesAndFees =
@@ -29,22 +28,22 @@ interface Message {
  * Reads confirmation messages of mobile money that were pasted one below the other. Returns undefined for any other
  * text.
  */
-export function messagesIn(text: string, books: Books, answers: Answers): UncheckedList | undefined {
+export function readMessages(text: string, books: Books, answers: Answers): UncheckedList | undefined {
   // Messages are separated by empty lines or, if there are none, by line breaks.
   const parts = text.split(/\r?\n\s*\n/).length > 1 ? text.split(/\r?\n\s*\n/) : text.split(/\r?\n/);
   const lines = parts.map((part, index) => ({ row: index + 1, text: part.replace(/\s+/g, ' ').trim() }));
   const filled = lines.filter((line) => line.text !== '');
-  const isMessage = (line: { readonly text: string }): boolean => messageIn(line.text, books) !== undefined;
+  const isMessage = (line: { readonly text: string }): boolean => parseMessage(line.text, books) !== undefined;
   if (!filled.slice(0, 10).some(isMessage)) return undefined;
-  const found = filled.map((line) => ({ ...line, message: messageIn(line.text, books) }));
+  const found = filled.map((line) => ({ ...line, message: parseMessage(line.text, books) }));
   const messages = found.flatMap(({ message }) => message ?? []);
   if (messages.length * 2 < filled.length || messages.length === 0) return undefined;
-  const dayOf = dayReader(
+  const readDay = dayReader(
     messages.map(({ day }) => day),
     '', // messages have no title whose dates could help
     answers.dayOrder,
   );
-  const amountOf = figureReader(
+  const readFigure = figureReader(
     messages.map(({ amount }) => amount),
     books.decimals,
     undefined, // the language is known only for lists with headings
@@ -53,8 +52,8 @@ export function messagesIn(text: string, books: Books, answers: Answers): Unchec
   const rows: PlacedRow[] = [];
   const unread: Unread[] = [];
   for (const { row, text: content, message } of found) {
-    const day = message && dayOf(message.day);
-    const amount = message && amountOf(message.amount)?.value;
+    const day = message && readDay(message.day);
+    const amount = message && readFigure(message.amount)?.value;
     if (!message || !day || !amount) unread.push({ row, text: content, reason: amount ? 'NO_DAY' : 'NO_AMOUNT' });
     else rows.push({ row, day, amount, direction: message.direction, ...textAndReference(message) });
   }
@@ -62,7 +61,7 @@ export function messagesIn(text: string, books: Books, answers: Answers): Unchec
 }
 
 /** The first amount in the account's currency is that of the payment. Fees and balances come after it. */
-function messageIn(text: string, { currency }: Books): Message | undefined {
+function parseMessage(text: string, { currency }: Books): Message | undefined {
   const direction = directionInSentence(text);
   const isOwnCurrency = (word: string | undefined): boolean => Boolean(word) && namesMeasure(word!, { currency });
   const amount = [...text.matchAll(figure)].find(({ index, 0: { length } }) => {

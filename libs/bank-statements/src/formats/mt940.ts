@@ -1,5 +1,5 @@
-import { latestOf, type StatedBalance } from '../table/closing-balance';
-import type { BankRow, PlacedRow, UncheckedList } from '../list';
+import { pickClosingBalance, type StatedBalance } from '../table/closing-balance';
+import type { BankRow, PlacedRow, UncheckedList, Unread } from '../list';
 
 /**
  * Value date, booking date, direction, amount, type, the customer's reference and the bank's reference. The customer's
@@ -8,14 +8,14 @@ import type { BankRow, PlacedRow, UncheckedList } from '../list';
 const booking = /^(\d{2})(\d{2})\d{2}(\d{4})?(R?[CD])[A-Z]?(\d+)(?:,(\d*))?[A-Z][A-Z\d ]{3}(?:(?!\/\/).)*(?:\/\/(.*))?/;
 
 /** Reads MT940 and MT942 of SWIFT. Field 61 is a booking, and the field 86 after it describes it. */
-export function mt940List(text: string): UncheckedList {
+export function readMt940(text: string): UncheckedList {
   const lines = text.replace(/\r\n?/g, '\n');
   // A field ends at the next field, at the end of its message (`-}`), or at the end of the text.
   const fields = [...lines.matchAll(/^:(\d\d[A-Z]?):([^]*?)(?=\n(?::\d\d[A-Z]?:|-\})|$(?![^]))/gm)];
   // Field 60 is the opening balance: C or D, the date in six digits, the currency and the amount.
   const currency = fields.map(([, tag, value]) => (tag!.startsWith('60') ? value!.slice(7, 10) : '')).find(Boolean);
   const rows: PlacedRow[] = [];
-  const unread: UncheckedList['unread'][number][] = [];
+  const unread: Unread[] = [];
   let line = 1;
   let end = 0;
   for (const [index, { index: start, 1: tag, 2: value }] of fields.entries()) {
@@ -23,12 +23,12 @@ export function mt940List(text: string): UncheckedList {
     end = start;
     if (tag !== '61') continue;
     const [, nextTag, description] = fields[index + 1] ?? [];
-    const words = nextTag === '86' ? wordsOf(withinMessage(description!, fields[index + 2]?.[1])) : '';
-    const row = rowOf(value!, words, currency);
+    const words = nextTag === '86' ? readDescription(withinMessage(description!, fields[index + 2]?.[1])) : '';
+    const row = readBooking(value!, words, currency);
     if (row) rows.push({ ...row, row: line });
     else unread.push({ row: line, text: `${value} ${words}`, reason: 'NO_AMOUNT' });
   }
-  return { rows, unread, ...latestOf(closingBalancesIn(fields)) };
+  return { rows, unread, ...pickClosingBalance(readClosingBalances(fields)) };
 }
 
 /** A hyphen on a line of its own ends a message. Before another booking or a closing balance, it is wrapped text. */
@@ -36,7 +36,7 @@ const withinMessage = (field: string, nextTag = ''): string =>
   /^6[1-5]/.test(nextTag) ? field : field.split(/\n-[ \t]*(?:\n|$)/, 1)[0]!;
 
 /** Field 25 names the account. Field 62F is its closing balance, in the same form as the opening balance. */
-function closingBalancesIn(fields: readonly RegExpMatchArray[]): StatedBalance[] {
+function readClosingBalances(fields: readonly RegExpMatchArray[]): StatedBalance[] {
   let account = '';
   return fields.flatMap(([, tag, value = '']) => {
     if (tag === '25') account = value.trim();
@@ -48,7 +48,7 @@ function closingBalancesIn(fields: readonly RegExpMatchArray[]): StatedBalance[]
   });
 }
 
-function rowOf(field: string, text: string, currency: string | undefined): BankRow | undefined {
+function readBooking(field: string, text: string, currency: string | undefined): BankRow | undefined {
   const found = booking.exec(field);
   if (!found) return undefined;
   const [line, year, month, booked, side, whole, cents, bank] = found;
@@ -71,7 +71,7 @@ function rowOf(field: string, text: string, currency: string | undefined): BankR
  * other party. A part with the full length of 27 characters continues in the next one. Labels within the text, such as
  * EREF+ before a reference and SVWZ+ before the purpose, are left out.
  */
-function wordsOf(field: string): string {
+function readDescription(field: string): string {
   const plain = field.replace(/\r?\n/g, '');
   const parts = [...plain.matchAll(/\?(\d\d)([^?]*)/g)].filter(([, tag]) => /^(00|2\d|3[23]|6[0-3])$/.test(tag!));
   const joined = parts.map(([, , part]) => (part!.length === 27 ? part : `${part} `)).join('');

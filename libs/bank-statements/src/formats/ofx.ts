@@ -1,9 +1,9 @@
-import { latestOf, type StatedBalance } from '../table/closing-balance';
+import { pickClosingBalance, type StatedBalance } from '../table/closing-balance';
 import type { BankRow, UncheckedList } from '../list';
 import { elementsNamed, parsedXml, textAt, type Element } from './xml';
 
 /** Reads both versions of OFX. In version 1, fields have no closing tags. */
-export function ofxList(text: string): UncheckedList {
+export function readOfx(text: string): UncheckedList {
   const withClosingTags = text
     .slice(text.search(/<OFX>/i))
     .replace(/<([\w.]+)>([^<]*)(<\/\1>)?/g, (all, tag: string, value: string, closing?: string) =>
@@ -11,27 +11,27 @@ export function ofxList(text: string): UncheckedList {
     );
   const statements = ['STMTRS', 'CCSTMTRS'].flatMap((name) => elementsNamed(parsedXml(withClosingTags), name));
   const rows = statements.flatMap((statement) =>
-    elementsNamed(statement, 'STMTTRN').map((booking) => rowOf(booking, textAt(statement, 'CURDEF'))),
+    elementsNamed(statement, 'STMTTRN').map((booking) => readBooking(booking, textAt(statement, 'CURDEF'))),
   );
-  const closing = latestOf(statements.flatMap(closingBalancesOf));
+  const closing = pickClosingBalance(statements.flatMap(readClosingBalances));
   return { rows: rows.map((row, index) => ({ ...row, row: index + 1 })), unread: [], ...closing };
 }
 
-const dayIn = (time: string): string => time.replace(/^(\d{4})(\d\d)(\d\d).*/, '$1-$2-$3');
+const toDay = (time: string): string => time.replace(/^(\d{4})(\d\d)(\d\d).*/, '$1-$2-$3');
 
-const closingBalancesOf = (statement: Element): StatedBalance[] =>
+const readClosingBalances = (statement: Element): StatedBalance[] =>
   elementsNamed(statement, 'LEDGERBAL').map((balance) => ({
-    day: dayIn(textAt(balance, 'DTASOF')),
+    day: toDay(textAt(balance, 'DTASOF')),
     amount: textAt(balance, 'BALAMT').replace(',', '.').replace('+', ''),
     currency: textAt(statement, 'CURDEF'),
     account: textAt(statement, 'BANKACCTFROM/ACCTID', 'CCACCTFROM/ACCTID'),
   }));
 
-function rowOf(booking: Element, currency: string): BankRow {
+function readBooking(booking: Element, currency: string): BankRow {
   const amount = textAt(booking, 'TRNAMT').replace(',', '.');
   const words = [textAt(booking, 'NAME', 'PAYEE/NAME'), textAt(booking, 'MEMO')];
   return {
-    day: dayIn(textAt(booking, 'DTPOSTED')),
+    day: toDay(textAt(booking, 'DTPOSTED')),
     amount: amount.replace(/^[-+]/, ''),
     currency: textAt(booking, 'CURRENCY/CURSYM') || currency,
     direction: amount.startsWith('-') ? 'OUT' : 'IN',

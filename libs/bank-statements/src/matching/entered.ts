@@ -2,7 +2,7 @@
 import { uniq } from 'es-toolkit';
 import type { BankRow } from '../list';
 import type { Payment } from './known-data';
-import { wordsIn } from './parties-named';
+import { significantWords } from './parties-named';
 
 /** The reference with which a row is entered: the bank's text with its own number, which distinguishes equal payments. */
 export const referenceOf = ({ text, reference }: Pick<BankRow, 'text' | 'reference'>): string =>
@@ -10,22 +10,22 @@ export const referenceOf = ({ text, reference }: Pick<BankRow, 'text' | 'referen
 
 /** Returns a function that says for each row in turn whether it was entered before. Two equal rows are two payments. */
 export function enteredAmong(payments: readonly Payment[]): (row: BankRow) => boolean {
-  const numbers = new Set(payments.flatMap(numbersOf));
+  const numbers = new Set(payments.flatMap(transactionKeys));
   // The words of the entered payments that no row has matched yet. Each payment matches one row only.
   const unmatched = new Map<string, string[][]>();
   for (const payment of payments) {
-    const key = keyOf(payment);
-    (unmatched.get(key) ?? unmatched.set(key, []).get(key)!).push([...wordsIn(payment.reference)]);
+    const key = paymentKey(payment);
+    (unmatched.get(key) ?? unmatched.set(key, []).get(key)!).push([...significantWords(payment.reference)]);
   }
   return (row) => {
-    const candidates = unmatched.get(keyOf(row)) ?? [];
-    const at = indexOfSame(wordsIn(referenceOf(row)), candidates);
+    const candidates = unmatched.get(paymentKey(row)) ?? [];
+    const at = indexOfSame(significantWords(referenceOf(row)), candidates);
     if (at >= 0) candidates.splice(at, 1);
-    return at >= 0 || numbersOf({ ...row, reference: row.reference ?? '' }).some((one) => numbers.has(one));
+    return at >= 0 || transactionKeys({ ...row, reference: row.reference ?? '' }).some((one) => numbers.has(one));
   };
 }
 
-const keyOf = ({ day, amount, direction }: Omit<Payment, 'partyId' | 'reference'>): string =>
+const paymentKey = ({ day, amount, direction }: Omit<Payment, 'partyId' | 'reference'>): string =>
   `${day} ${Number(amount)} ${direction}`;
 
 /** A row has more words than its payment if more of its columns are read than when it was entered. */
@@ -39,7 +39,7 @@ function indexOfSame(words: readonly string[], entered: readonly (readonly strin
  * Transaction numbers have letters and digits. The same number is in the message of a mobile money service and in its
  * monthly list.
  */
-const numbersOf = ({ day, amount, direction, reference }: Omit<Payment, 'partyId'>): string[] =>
+const transactionKeys = ({ day, amount, direction, reference }: Omit<Payment, 'partyId'>): string[] =>
   (reference.toUpperCase().match(/[\p{L}\p{N}]+(?:\.[\p{L}\p{N}]+)*/gu) ?? [])
     .filter((word) => word.length >= 8 && /\d/.test(word) && /\p{L}/u.test(word))
     .map((number) => `${number} ${day} ${Number(amount)} ${direction}`);

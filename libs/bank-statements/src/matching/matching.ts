@@ -59,8 +59,8 @@ function billMatcher(bills: readonly Bill[], open: OpenItems): (row: BankRow) =>
     const unpaid = theirs.filter(({ id }) => namedBills.some((one) => one.id === id));
     const candidates = isSure || partyIds.length > 1 || unpaid.length < namedBills.length ? [] : [unpaid, theirs];
     const several = candidates.find((items) => open.addingUpTo(row, items) === items);
-    if (several) return matchOfSeveral(several, open);
-    return matchOf(row, isSure, unpaid.length > 0 ? unpaid : theirs, partyIds, open);
+    if (several) return settleSeveral(several, open);
+    return toMatch(row, isSure, unpaid.length > 0 ? unpaid : theirs, partyIds, open);
   };
 }
 
@@ -80,14 +80,14 @@ function nameMatcher({ parties, payments }: Known, open: OpenItems): (row: BankR
     const isSure = partyIds.length === 1 && exactAndNamed.length === 1;
     const mayPaySeveral = partyIds.length === 1 && exactAndNamed.length === 0;
     const several = mayPaySeveral && open.addingUpTo(row, open.of(partyIds, row.direction));
-    if (several) return matchOfSeveral(several, open);
+    if (several) return settleSeveral(several, open);
     const itemLists = [exactAndNamed, open.of(partyIds, row.direction), partyIds.length > 0 ? [] : exact];
-    return matchOf(row, isSure, itemLists.find(({ length }) => length > 0) ?? [], partyIds, open);
+    return toMatch(row, isSure, itemLists.find(({ length }) => length > 0) ?? [], partyIds, open);
   };
 }
 
 /** Makes the answer for a row. A sure match uses up the item's open amount, so that later rows do not get it too. */
-function matchOf(
+function toMatch(
   { amount }: BankRow,
   isSure: boolean,
   items: readonly OpenItem[],
@@ -101,7 +101,7 @@ function matchOf(
 }
 
 /** A sure match that uses up all of these items. */
-function matchOfSeveral(items: readonly OpenItem[], open: OpenItems): Match {
+function settleSeveral(items: readonly OpenItem[], open: OpenItems): Match {
   for (const { id } of items) open.take(id, `${open.leftOf(id)}`);
   return { certainty: 'SURE', itemIds: items.map(({ id }) => id), partyId: items[0]!.partyId };
 }

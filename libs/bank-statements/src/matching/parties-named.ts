@@ -11,7 +11,7 @@ import type { KnownParty, Payment } from './known-data';
 export function partyFinder(parties: readonly KnownParty[]): (text: string) => string[] {
   const all = parties.map(({ id, name }) => ({
     id,
-    words: uniq(wordsIn(name)).filter((word) => word.length > 2 || /\d/.test(word)),
+    words: uniq(significantWords(name)).filter((word) => word.length > 2 || /\d/.test(word)),
   }));
   const partiesByWord = new Map<string, Set<string>>();
   for (const { id, words } of all)
@@ -26,7 +26,7 @@ export function partyFinder(parties: readonly KnownParty[]): (text: string) => s
   });
   const byWord = groupBy(lookedUp, ({ word }) => word);
   return (text) => {
-    const textWords = new Set(wordsIn(text));
+    const textWords = new Set(significantWords(text));
     const candidates = new Set([...textWords].flatMap((word) => byWord.get(word)?.map(({ party }) => party) ?? []));
     const isInFull = ({ words }: (typeof all)[number]): boolean => words.every((word) => textWords.has(word));
     const named = [...candidates].filter(
@@ -46,23 +46,23 @@ const common = new Set(
 );
 
 /** The payer as the bank writes it, without numbers, which differ from payment to payment. */
-const payerIn = (text: string): string =>
-  wordsIn(text)
+const extractPayer = (text: string): string =>
+  significantWords(text)
     .filter((word) => !/\d/.test(word) && !common.has(word))
     .join(' ');
 
 /** Returns the party for which earlier payments by the same payer were entered, so that a person chooses it once. */
 export function partyFinderByPayer(payments: readonly Payment[]): (text: string) => string | undefined {
-  const paymentsByPayer = groupBy(payments, ({ reference }) => payerIn(reference));
+  const paymentsByPayer = groupBy(payments, ({ reference }) => extractPayer(reference));
   return (text) => {
-    const payer = payerIn(text);
+    const payer = extractPayer(text);
     const ids = new Set(payer === '' ? [] : paymentsByPayer.get(payer)?.map(({ partyId }) => partyId));
     return ids.size === 1 ? [...ids][0] : undefined;
   };
 }
 
 /** The words of a text, in lower case and without accents. Single letters are left out. */
-export const wordsIn = (text: string): string[] =>
+export const significantWords = (text: string): string[] =>
   wordsOf(text)
     .split(' ')
     .filter((word) => word.length > 1 || /\d/.test(word));

@@ -10,14 +10,14 @@ export function balanceFits(pairs: readonly (readonly [amount: Cell, balance: Ce
   // Indexes of the first and the last possible value of a figure.
   const firstAndLastMeaning = [0, -1];
   return firstAndLastMeaning.some((meaning) => {
-    const found = pairs.map((pair) => pair.map((cell) => figureIn(cell, meaning)));
+    const found = pairs.map((pair) => pair.map((cell) => readNumber(cell, meaning)));
     const known = found.filter((pair): pair is [number, number] => !pair.includes(undefined));
     // `cameIn` tries both orders. `false` only says which one it tries first.
     return known.length > 1 && cameIn(known, false) !== undefined;
   });
 }
 
-function figureIn(cell: Cell, meaning: number): number | undefined {
+function readNumber(cell: Cell, meaning: number): number | undefined {
   if (typeof cell === 'number') return cell;
   const figure = writtenFigure(cell);
   const value = figure?.values.at(meaning)?.value;

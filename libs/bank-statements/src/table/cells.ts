@@ -76,7 +76,7 @@ export function figureReader(
   answered: '.' | ',' | undefined,
 ) {
   const written = cells.flatMap((cell) => (typeof cell === 'string' ? (writtenFigure(cell) ?? []) : []));
-  const mark = answered ?? markOf(written, decimals);
+  const mark = answered ?? findDecimalMark(written, decimals);
   return (cell: Cell): Figure | undefined => {
     if (typeof cell === 'number') return { isNegative: cell < 0, value: decimalText(Math.abs(cell)), words: '' };
     const figure = writtenFigure(cell);
@@ -95,7 +95,7 @@ const decimalText = (value: number): string =>
   /e/.test(`${value}`) ? value.toFixed(6).replace(/\.?0+$/, '') : `${value}`;
 
 /** The decimal mark, if the figures show it. */
-function markOf(all: readonly WrittenFigure[], decimals: number): '.' | ',' | undefined {
+function findDecimalMark(all: readonly WrittenFigure[], decimals: number): '.' | ',' | undefined {
   const other = (mark: '.' | ',') => (mark === '.' ? ',' : '.');
   const marks = all.flatMap<'.' | ','>(({ values: [first, second] }) => {
     if (!first) return [];

@@ -9,7 +9,7 @@ type Change = readonly [amount: number, balance: number | undefined];
 const rounded = (value: number): number => Number(value.toFixed(3));
 
 /** The last balance, if each one follows from the one before. @param changes the oldest first */
-function endOf(changes: readonly Change[]): number | undefined {
+function followBalances(changes: readonly Change[]): number | undefined {
   let running: number | undefined;
   for (const [amount, balance] of changes) {
     const expected = running === undefined ? undefined : rounded(running + amount);
@@ -23,7 +23,7 @@ function endOf(changes: readonly Change[]): number | undefined {
  * The closing balance of a table with running balances, which may begin with the oldest or the newest row.
  * @param rows the bookings among the steps, with their directions
  */
-export function closingOfTable(steps: readonly Step[], rows: readonly BankRow[]): ClosingBalance | undefined {
+export function findClosingBalance(steps: readonly Step[], rows: readonly BankRow[]): ClosingBalance | undefined {
   const [first, last] = [rows[0]?.day, rows.at(-1)?.day];
   const balances = steps.filter(({ balance }) => balance !== undefined);
   // A balance in a line by itself can be the opening or the closing one.
@@ -33,7 +33,10 @@ export function closingOfTable(steps: readonly Step[], rows: readonly BankRow[])
     const row = 'day' in step ? rows[place++]! : undefined;
     return [row ? Number(row.amount) * (row.direction === 'IN' ? 1 : -1) : 0, step.balance];
   });
-  const ends = [first <= last ? endOf(changes) : undefined, first >= last ? endOf(changes.toReversed()) : undefined];
+  const ends = [
+    first <= last ? followBalances(changes) : undefined,
+    first >= last ? followBalances(changes.toReversed()) : undefined,
+  ];
   const [end, another] = new Set(ends.filter((one) => one !== undefined));
   if (end === undefined || another !== undefined) return undefined;
   return { day: rows.reduce((latest, { day }) => (day > latest ? day : latest), first), amount: `${end}` };
@@ -46,7 +49,7 @@ export interface StatedBalance extends ClosingBalance {
 }
 
 /** The latest of the balances in a file, unless they are of several accounts. */
-export function latestOf(balances: readonly StatedBalance[]): { readonly closing?: StatedBalance } {
+export function pickClosingBalance(balances: readonly StatedBalance[]): { readonly closing?: StatedBalance } {
   if (new Set(balances.map(({ account, currency }) => `${account} ${currency}`)).size !== 1) return {};
   return { closing: balances.reduce((latest, one) => (one.day >= latest.day ? one : latest)) };
 }

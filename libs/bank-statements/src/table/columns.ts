@@ -5,7 +5,7 @@ import type { Role } from './headings';
 import { AmbiguousList } from '../list';
 import { balanceFits } from './balance';
 import { isStatus } from './beside-bookings';
-import { currencyIn } from './currency-in';
+import { findCurrency } from './currency';
 import { directionInCell } from './sides';
 
 /** A row of the table, with its number in the list. */
@@ -37,24 +37,24 @@ type Headed = Readonly<Partial<Record<Role, readonly number[]>>>;
  * Uses the headings if the cells below fit them, and otherwise the content of the cells.
  * @throws AmbiguousList
  */
-export function columnsOf(headed: Headed, lines: readonly Line[], currency: string): Columns | undefined {
-  const columnsWith = searchIn(lines);
+export function findColumns(headed: Headed, lines: readonly Line[], currency: string): Columns | undefined {
+  const columnsWith = columnFinder(lines);
   const { side = [], status = [], currency: currencies = [], other = [], text = [] } = headed;
   const isUnknown = (column: number): boolean => !Object.values(headed).some((columns) => columns.includes(column));
   const days = columnsWith(isDay);
-  const sums = columnsWith((cell) => isSum(cell, currency)).filter((column) => !days.includes(column));
+  const amounts = columnsWith((cell) => isAmount(cell, currency)).filter((column) => !days.includes(column));
   const day = dayColumn(
     headed,
     days.filter((column) => !other.includes(column)),
     lines,
   );
-  const money = day === undefined ? undefined : moneyColumns(headed, sums, lines);
+  const money = day === undefined ? undefined : moneyColumns(headed, amounts, lines);
   if (day === undefined || !money) return undefined;
   const state = status[0] ?? columnsWith((cell) => isStatus(String(cell))).find(isUnknown);
   const used = new Set([...days, ...Object.values(money), ...side, ...currencies, ...status, state]);
   const isFree = (column: number): boolean => !used.has(column);
   // Words below an unknown heading may name the payer.
-  const words = columnsWith((cell) => /\p{L}/u.test(String(cell))).filter((column) => !sums.includes(column));
+  const words = columnsWith((cell) => /\p{L}/u.test(String(cell))).filter((column) => !amounts.includes(column));
   const unknownSide = columnsWith(isSide).find((column) => isFree(column) && !other.includes(column));
   const unnamed = words.filter(
     (column) => (isUnknown(column) && column !== unknownSide) || (!headed.text && !other.includes(column)),
@@ -63,7 +63,7 @@ export function columnsOf(headed: Headed, lines: readonly Line[], currency: stri
     day,
     ...money,
     text: uniq([...text, ...unnamed]).filter(isFree),
-    side: side.find((column) => !sums.includes(column)) ?? unknownSide,
+    side: side.find((column) => !amounts.includes(column)) ?? unknownSide,
     currency: currencies[0],
     status: state,
     reference: headed.reference?.[0],
@@ -72,7 +72,7 @@ export function columnsOf(headed: Headed, lines: readonly Line[], currency: stri
 
 /** @throws AmbiguousList if the headings do not say which of two different days is that of the booking */
 function dayColumn(headed: Headed, days: readonly number[], lines: readonly Line[]): number | undefined {
-  const named = firstOf(headed.bookingDay, days) ?? firstOf(headed.day, days);
+  const named = firstAmong(headed.bookingDay, days) ?? firstAmong(headed.day, days);
   const [first, second] = days.filter((column) => !headed.valueDay?.includes(column));
   if (named !== undefined || second === undefined || Object.keys(headed).length === 0) return named ?? first ?? days[0];
   const dayIn = (cell: Cell = '') => JSON.stringify(writtenDay(String(cell)));
@@ -82,61 +82,63 @@ function dayColumn(headed: Headed, days: readonly number[], lines: readonly Line
 }
 
 /** Banks write a dash or a zero in the column that a payment is not in. */
-const isEmpty = (cell: Cell = ''): boolean => /^[-–—]?$/.test(String(cell));
-const isNothing = (cell: Cell = ''): boolean => !/[1-9]/.test(withPlainDigits(String(cell)));
+export const isBlank = (cell: Cell = ''): boolean => /^[-–—]?$/.test(String(cell));
+const isBlankOrZero = (cell: Cell = ''): boolean => !/[1-9]/.test(withPlainDigits(String(cell)));
 
 /** Returns a function that finds the columns in which most cells meet a condition. */
-function searchIn(lines: readonly Line[]) {
+function columnFinder(lines: readonly Line[]) {
   // Titles, totals and notes between the bookings have no day.
   const bookings = lines.filter(({ cells }) => cells.some(isDay)).slice(0, 1_000);
   const width = Math.max(0, ...bookings.map(({ cells }) => cells.length));
   return (is: (cell: Cell) => boolean): number[] =>
     Array.from({ length: width }, (_, column) => column).filter((column) => {
-      const cells = bookings.map((line) => line.cells[column] ?? '').filter((cell) => !isEmpty(cell) || is(cell));
+      const cells = bookings.map((line) => line.cells[column] ?? '').filter((cell) => !isBlank(cell) || is(cell));
       return cells.length > 0 && cells.filter(is).length >= cells.length * 0.6;
     });
 }
 
-const firstOf = (columns: readonly number[] | undefined, among: readonly number[]): number | undefined =>
+const firstAmong = (columns: readonly number[] | undefined, among: readonly number[]): number | undefined =>
   columns?.find((column) => among.includes(column));
 
-function moneyColumns(headed: Headed, sums: readonly number[], lines: readonly Line[]) {
-  const [credit, debit, balance] = [headed.in, headed.out, headed.balance].map((columns) => firstOf(columns, sums));
-  const withoutHeading = sums.filter((column) => !Object.values(headed).some((columns) => columns.includes(column)));
+function moneyColumns(headed: Headed, amounts: readonly number[], lines: readonly Line[]) {
+  const [credit, debit, balance] = [headed.in, headed.out, headed.balance].map((columns) =>
+    firstAmong(columns, amounts),
+  );
+  const withoutHeading = amounts.filter((column) => !Object.values(headed).some((columns) => columns.includes(column)));
   const known = credit ?? debit;
   if (known !== undefined) {
     // If only one heading is known, the other direction is in the column beside it that is filled in the other rows.
     const opposite = withoutHeading.find(
       (column) =>
         Math.abs(column - known) === 1 &&
-        lines.every(({ cells }) => !cells.some(isDay) || isNothing(cells[column]) || isNothing(cells[known])),
+        lines.every(({ cells }) => !cells.some(isDay) || isBlankOrZero(cells[column]) || isBlankOrZero(cells[known])),
     );
     return { in: credit ?? opposite, out: debit ?? opposite, balance };
   }
   // Headings such as "Value" or "Debit credit" can also stand above the amounts.
-  const amount = firstOf(
+  const amount = firstAmong(
     [headed.amount, headed.valueDay, headed.side].flatMap((columns) => columns ?? []),
-    sums,
+    amounts,
   );
   if (amount !== undefined) return { amount, balance };
-  return moneyIn(withoutHeading, balance, lines);
+  return guessMoneyColumns(withoutHeading, balance, lines);
 }
 
 const isDay = (cell: Cell): boolean => typeof cell === 'string' && writtenDay(cell) !== undefined;
 const isSide = (cell: Cell): boolean => directionInCell(String(cell)) !== undefined;
 
 /** A figure with nothing beside it but a currency or "CR". So "MEMBER 12" is not an amount. */
-function isSum(cell: Cell, currency: string): boolean {
+function isAmount(cell: Cell, currency: string): boolean {
   if (typeof cell === 'number') return true;
   // Only the number of a transaction or an account is that long.
   if (/^\d{14}/.test(cell)) return false;
   const words = writtenFigure(cell)?.words;
   if (words === undefined) return false;
-  return namesMeasure(words, { currency }) || currencyIn(words) !== undefined || directionInCell(words) !== undefined;
+  return namesMeasure(words, { currency }) || findCurrency(words) !== undefined || directionInCell(words) !== undefined;
 }
 
 /** For lists without headings: the only column with figures, or the one that fits a running balance. */
-function moneyIn(figures: readonly number[], balance: number | undefined, lines: readonly Line[]) {
+function guessMoneyColumns(figures: readonly number[], balance: number | undefined, lines: readonly Line[]) {
   const candidates = figures.filter((column) => column !== balance);
   if (candidates.length === 0) return undefined;
   if (candidates.length === 1) return { amount: candidates[0], balance };

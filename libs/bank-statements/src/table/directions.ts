@@ -1,4 +1,5 @@
 // Finds out whether each payment came in or went out.
+import { omit } from 'es-toolkit';
 import { cameIn } from './balance';
 import { AmbiguousList, type Direction, type PlacedRow } from '../list';
 
@@ -26,7 +27,7 @@ export function withDirections(steps: readonly Step[]): PlacedRow[] {
   const isReceived = needsBalances ? byBalances(steps, bookings) : () => true;
   return steps.flatMap((step, index) => {
     if (!('day' in step)) return [];
-    const { balance: _, isNegative: __, ...row } = step;
+    const row = omit(step, ['balance', 'isNegative']);
     const received = row.direction ? row.direction === 'IN' : isReceived(index);
     if (received === undefined) throw new AmbiguousList('COLUMNS', `${row.day} ${row.text} ${row.amount}`);
     return [{ ...row, direction: received ? 'IN' : 'OUT' }];

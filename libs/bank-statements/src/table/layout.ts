@@ -8,14 +8,14 @@ import {
   type ColumnChoice,
   type ListColumn,
 } from '@jointly/tables';
-import { columnsOf, type Columns, type Line } from './columns';
+import { findColumns, type Columns, type Line } from './columns';
 import { bankHeadings, bankMeanings } from './headings';
 import { AmbiguousList } from '../list';
 
 type Rows = readonly (readonly Cell[])[];
 
 /** The headings, the lines below them, and the columns by what the headings or the person say. */
-export function tableOf(rows: Rows, choices: readonly ColumnChoice[] = []) {
+export function findTable(rows: Rows, choices: readonly ColumnChoice[] = []) {
   // A column that is left out is not searched for days or amounts either. A chosen day counts before all others.
   const roleOf = (meaning: string) =>
     meaning === 'day' ? 'bookingDay' : bankMeanings.some((known) => known === meaning) ? meaning : 'other';
@@ -52,8 +52,8 @@ const asDay = (cell: Cell): Cell =>
     : cell;
 
 /** The columns with what each is taken for. Where that is not clear, they have what their headings say. */
-export function columnsIn(rows: Rows, currency: string, choices: readonly ColumnChoice[] = []): ListColumn[] {
-  const table = tableOf(rows, choices);
+export function describeBankColumns(rows: Rows, currency: string, choices: readonly ColumnChoice[] = []): ListColumn[] {
+  const table = findTable(rows, choices);
   const found: Partial<Record<keyof Columns, number | readonly number[] | undefined>> = clearColumns(
     table.headed,
     table.lines,
@@ -66,9 +66,9 @@ export function columnsIn(rows: Rows, currency: string, choices: readonly Column
   );
 }
 
-function clearColumns(headed: Parameters<typeof columnsOf>[0], lines: readonly Line[], currency: string) {
+function clearColumns(headed: Parameters<typeof findColumns>[0], lines: readonly Line[], currency: string) {
   try {
-    return columnsOf(headed, lines, currency);
+    return findColumns(headed, lines, currency);
   } catch (error) {
     if (error instanceof AmbiguousList) return undefined;
     throw error;

@@ -1,17 +1,17 @@
 import { sectionsOf, type Cell } from '@jointly/tables';
-import { latestOf } from './closing-balance';
+import { pickClosingBalance } from './closing-balance';
 import { bankHeadings } from './headings';
-import type { Answers, PlacedRow, UncheckedList, Unread } from '../list';
-import { listOfTable, type Books } from './table';
+import type { Answers, PlacedRow, UncheckedList, Unread, Books } from '../list';
+import { readOneTable } from './table';
 
 /**
  * The payments on a list, which may have several tables, such as one for each month, with headings of their own.
  * @param answers what a person said about the list, such as whether its dates begin with the day or the month
  */
-export function listOfTables(rows: readonly (readonly Cell[])[], books: Books, answers: Answers): UncheckedList {
+export function readTables(rows: readonly (readonly Cell[])[], books: Books, answers: Answers): UncheckedList {
   const lists = sectionsOf(rows, bankHeadings).map(({ rows: tableRows, start }, index) => {
     const rowsAbove = rows.slice(0, start);
-    const list = listOfTable(tableRows, books, index === 0 ? answers : { ...answers, columns: [] }, rowsAbove);
+    const list = readOneTable(tableRows, books, index === 0 ? answers : { ...answers, columns: [] }, rowsAbove);
     const placed = <Of extends PlacedRow | Unread>(one: Of): Of => ({ ...one, row: one.row + start });
     return { ...list, rows: list.rows.map(placed), unread: list.unread.map(placed) };
   });
@@ -22,6 +22,6 @@ export function listOfTables(rows: readonly (readonly Cell[])[], books: Books, a
   return {
     rows: read.flatMap((list) => list.rows),
     unread: read.flatMap(({ unread }) => unread),
-    ...(closings.length === read.length && latestOf(closings)),
+    ...(closings.length === read.length && pickClosingBalance(closings)),
   };
 }

@@ -1,0 +1,19 @@
+const codes = new Set(Intl.supportedValuesOf('currency'));
+const signs: Readonly<Record<string, string>> = {
+  '€': 'EUR',
+  '£': 'GBP',
+  '₹': 'INR',
+  '¥': 'JPY',
+  $: 'USD',
+  '₺': 'TRY',
+  '₦': 'NGN',
+  '₵': 'GHS',
+};
+
+/** The currency that a text names by its code or its sign. */
+export const findCurrency = (text: string): string | undefined =>
+  text.match(/\b[A-Z]{3}\b/g)?.find((code) => codes.has(code)) ?? signs[/\p{Sc}/u.exec(text)?.[0] ?? ''];
+
+/** In a title, only a code beside a word for "currency" counts. */
+export const findCurrencyInTitle = (title: string): string | undefined =>
+  findCurrency(/(?:currency|devise|moneda|monnaie|w[äa]hrung)[\s:]*([A-Z]{3})\b/i.exec(title)?.[1] ?? '');
