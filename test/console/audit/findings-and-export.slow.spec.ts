@@ -147,7 +147,7 @@ test('Three purchases of 99,000 under a limit of 100,000, two of them with a tri
     expect((await limited.ask(`{ finding(id: "${id}") { rule } }`)).finding).toBeNull();
   });
 
-  await step('show a member nothing, and take no note from an auditor or on an unknown finding', async () => {
+  await step('are hidden from members, and a note is refused from an auditor or on an unknown finding', async () => {
     const member = village.members[0]!;
     const { body } = await member.by.send('{ findings { count } logCheck { size } }');
     expect(body.data).toEqual({ findings: null, logCheck: null });

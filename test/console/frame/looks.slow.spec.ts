@@ -53,7 +53,7 @@ describeInBrowser('The console', () => {
     expect(sent).toBeLessThanOrEqual(20 * 1_024);
   });
 
-  it('has nothing that axe finds hard to use, in light and in dark', async () => {
+  it('has no accessibility fault by axe, in light and in dark', async () => {
     const schemes = [
       ['light', {}],
       ['dark', { runOnly: ['color-contrast'] }],
@@ -76,7 +76,7 @@ describeInBrowser('The console', () => {
     expect(found).toEqual([]);
   });
 
-  it('takes a member’s promise to a joint sale without a script, and tells it what is credited for what it brings', async () => {
+  it('takes a member’s promise to a joint sale without JavaScript, and shows what its delivery is credited', async () => {
     const { enterpriseId } = village.members[0]!;
     const page = await enter(links[0]!);
     await page.goto(`${server.url}/village/sales`);
@@ -136,7 +136,7 @@ describeInBrowser('The console', () => {
     expect(await flawsOf(page)).toEqual([]);
   });
 
-  it('shows the last look without a connection, with its time, and no button that writes', async () => {
+  it('shows the cached page offline, with its date and without buttons that write', async () => {
     const page = await onPhone(links[2]!);
     await page.evaluate(
       () => (navigator as unknown as { serviceWorker: { ready: Promise<void> } }).serviceWorker.ready,

@@ -106,7 +106,7 @@ test('A whole purchase from the console alone', async () => {
     expect(await stage(approver)).toContain('Orders');
   });
 
-  await step('records no quantity but the one that the button names and the field holds', async () => {
+  await step('does not record an order if the field was changed after the button showed its quantity', async () => {
     for (const page of [await withScript(members[0]!), members[0]!]) {
       await at(page);
       const field = page.getByLabel('Quantity (kg)');
@@ -203,7 +203,7 @@ test('A whole purchase from the console alone', async () => {
     await members[0]!.getByRole('heading', { name: 'Nothing to pay' }).waitFor();
   });
 
-  await step('gives each member a receipt and a statement on paper, signed for all that the log holds', async () => {
+  await step('gives each member a printed receipt and statement, with a signed checkpoint of the log', async () => {
     const { treasurer } = staff;
     await treasurer.goto(`${server.url}/village/members/${village.members[0]!.enterpriseId}`);
     await treasurer.getByRole('link', { name: 'Statement of account' }).click();

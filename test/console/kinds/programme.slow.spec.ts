@@ -114,7 +114,7 @@ test('A cluster’s plan', async () => {
     await agent.getByRole('link', { name: 'Oil content of seed' }).click();
   });
 
-  await step('shows how the cluster develops', async () => {
+  await step('shows the cluster’s progress and its network', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     await agent.getByRole('link', { name: 'Progress' }).click();
     await agent.getByRole('img', { name: 'Members on a ring' }).waitFor();
@@ -235,7 +235,7 @@ test('A cluster’s plan', async () => {
     expect(await member.getByRole('main').innerText()).toMatch(/Adama\s+It has no leader[^]*1 member[^]*Presser 0/);
   });
 
-  await step('can limit a role, which is taken back and can be given again', async () => {
+  await step('can be the limit of a role, and the proposed role can be removed again', async () => {
     await coordinator.goto(`${server.url}/village/people`);
     await coordinator.getByText('Add an officer').click();
     const form = coordinator.locator('form', { has: coordinator.getByLabel('Only in this cluster') });
@@ -265,7 +265,7 @@ test('A cluster’s plan', async () => {
     await page.getByText('Revise the plan').waitFor();
   });
 
-  await step('has nothing that axe finds hard to use', async () => {
+  await step('has no accessibility fault by axe', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     expect(await flawsOf(agent)).toEqual([]);
     for (const name of ['Organisation', 'Progress', 'Report', 'Record a training or a visit']) {

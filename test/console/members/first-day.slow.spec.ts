@@ -56,24 +56,27 @@ test('The first day of an association, by two people with their list of members'
       }),
     );
 
-  await step('begins with the list: what can’t be read is named, the rest is entered with one button', async () => {
-    await coordinator.getByRole('heading', { name: 'First steps' }).waitFor();
-    expect(await flawsOf(coordinator)).toEqual([]);
-    await coordinator.getByRole('link', { name: 'Add your members' }).click();
-    await coordinator.getByLabel('Your list').setInputFiles(file(list));
-    await press(coordinator, 'Preview');
-    await coordinator.getByRole('heading', { name: '60 members found' }).waitFor();
-    expect(await coordinator.getByText(/^Cell [A-Z]/).allInnerTexts()).toEqual(['Cell D10', 'Cell D12', 'Cell B64']);
-    expect(await flawsOf(coordinator)).toEqual([]);
-    await coordinator.getByLabel('What do your members do?').fill('Press oil');
-    await coordinator.getByLabel('Signed list').setInputFiles(paper);
-    await press(coordinator, 'Import 60 members');
-    await coordinator.getByText('60 members added, 0 updated from your list.').waitFor();
-    await press(coordinator, 'Request codes');
-    await coordinator.getByText('60 codes are waiting for approval.').waitFor();
-  });
+  await step(
+    'begins with the import of the list: unreadable cells are named, and one button enters the rest',
+    async () => {
+      await coordinator.getByRole('heading', { name: 'First steps' }).waitFor();
+      expect(await flawsOf(coordinator)).toEqual([]);
+      await coordinator.getByRole('link', { name: 'Add your members' }).click();
+      await coordinator.getByLabel('Your list').setInputFiles(file(list));
+      await press(coordinator, 'Preview');
+      await coordinator.getByRole('heading', { name: '60 members found' }).waitFor();
+      expect(await coordinator.getByText(/^Cell [A-Z]/).allInnerTexts()).toEqual(['Cell D10', 'Cell D12', 'Cell B64']);
+      expect(await flawsOf(coordinator)).toEqual([]);
+      await coordinator.getByLabel('What do your members do?').fill('Press oil');
+      await coordinator.getByLabel('Signed list').setInputFiles(paper);
+      await press(coordinator, 'Import 60 members');
+      await coordinator.getByText('60 members added, 0 updated from your list.').waitFor();
+      await press(coordinator, 'Request codes');
+      await coordinator.getByText('60 codes are waiting for approval.').waitFor();
+    },
+  );
 
-  await step('goes on with the treasurer, who reads whom they confirm, all at once', async () => {
+  await step('goes on with the treasurer, who approves the members and their sign-in codes at once', async () => {
     await treasurer.reload();
     await treasurer.getByRole('link', { name: 'Approve sign-in codes for 60 people' }).click();
     await treasurer.getByRole('button', { name: 'Approve codes' }).waitFor();
@@ -154,7 +157,7 @@ test('The first day of an association, by two people with their list of members'
     expect(await phone()).toBe('+251922000033');
   });
 
-  await step('keeps what was typed where the server refuses a form', async () => {
+  await step('keeps what was typed if the server refuses a form', async () => {
     await coordinator.goto(`${server.url}/adama/members/new`);
     const page = await withScript(coordinator);
     await page.getByLabel('Name').first().fill('Late Press');
@@ -198,7 +201,7 @@ test('The first day of an association, by two people with their list of members'
     await coordinator.getByRole('heading', { name: 'Late Press' }).waitFor();
   });
 
-  await step('appoints anybody, whom a search finds by their own name too', async () => {
+  await step('appoints a delegate as an officer, who is found by their own name', async () => {
     await coordinator.goto(`${server.url}/adama/people`);
     await coordinator.getByText('Add an officer').click();
     await coordinator.getByLabel('Search for a member or a person').fill('zaneta los');

@@ -34,17 +34,20 @@ test('A bank’s list in the console', async () => {
     expect(await flawsOf(treasurer)).toEqual([]);
   });
 
-  await step('enters an advance payment for whoever is chosen by name, and marks it the next time', async () => {
-    await lookAt(treasurer, async (shown) => {
-      const another = shown.getByLabel('Another member').first();
-      expect(await another.evaluate((field) => getComputedStyle(field).opacity)).toBe('1');
-    });
-    await treasurer.getByLabel('Another member').first().fill('Presser 0');
-    await treasurer.getByRole('button', { name: /^Enter/ }).click();
-    expect(treasurer.url()).toMatch(/\/money$/);
-    await bring('list.csv', 'Date;Text;Amount\n18/12/2025;PRESSER 1;250.00');
-    await treasurer.getByText('1 entered already').waitFor();
-  });
+  await step(
+    'enters a row as an advance for a member who is chosen by name, and marks it as entered the next time',
+    async () => {
+      await lookAt(treasurer, async (shown) => {
+        const another = shown.getByLabel('Another member').first();
+        expect(await another.evaluate((field) => getComputedStyle(field).opacity)).toBe('1');
+      });
+      await treasurer.getByLabel('Another member').first().fill('Presser 0');
+      await treasurer.getByRole('button', { name: /^Enter/ }).click();
+      expect(treasurer.url()).toMatch(/\/money$/);
+      await bring('list.csv', 'Date;Text;Amount\n18/12/2025;PRESSER 1;250.00');
+      await treasurer.getByText('1 entered already').waitFor();
+    },
+  );
 
   await step('is asked about where its days can be read in two ways', async () => {
     const page = await withScript(treasurer);
@@ -84,7 +87,7 @@ test('A bank’s list in the console', async () => {
     ]);
   });
 
-  await step('is not taken from a stranger, however long it is', async () => {
+  await step('is refused with 401 before its body is read if nobody is signed in', async () => {
     const length = { 'content-length': 100 * 2 ** 20, 'content-type': 'multipart/form-data; boundary=x' };
     const sent = request(`${server.url}/village/money/bank`, {
       method: 'POST',
@@ -123,7 +126,7 @@ test('A bank’s list in the console', async () => {
     expect(await eventually(refusals, (count) => count > 0)).toBe(1);
   });
 
-  await step('is refused with a reason where it is no list', async () => {
+  await step('is refused with a reason if the file is a PDF', async () => {
     await bring('list.pdf', '%PDF-1.7 a paper');
     await treasurer.getByText('This kind of file cannot be read.').waitFor();
   });

@@ -94,7 +94,7 @@ test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => 
     expect(await words(treasurer)).toMatch(/Difference from before 1 April.* 1,000\.00 ETB/);
   });
 
-  await step('takes 49.50 in cash for a bill of 49.80, and the receipt shows what was let go', async () => {
+  await step('takes 49.50 in cash for a bill of 49.80, and the receipt shows the waived difference', async () => {
     await open(treasurer, 'money/receive');
     await treasurer.getByRole('row').filter({ hasText: '49.80' }).getByRole('link', { name: 'Presser 1' }).click();
     await treasurer.getByLabel('Payment method').selectOption('Cash');

@@ -86,7 +86,7 @@ test('A treasurer who starts to keep the books here', async () => {
     await shows(member, 'money', /Dues 2026.*200\.00/);
   });
 
-  await step('finds nobody to charge in the same run again, until one member’s dues are taken back', async () => {
+  await step('charges nobody twice when the dues are repeated, until one member’s dues are reversed', async () => {
     const openRun = () =>
       open(treasurer, 'money/dues').then(() => treasurer.getByRole('link', { name: 'Dues 2026' }).click());
     const repeat = async () => {

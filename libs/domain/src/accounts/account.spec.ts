@@ -62,7 +62,7 @@ describe('a member’s debt', () => {
     expect(owed(story)).toBe(9_000_00);
   });
 
-  it('is corrected in part or whole, oldest first, and its payments move to the next debt', () => {
+  it('is reduced by a correction, and the freed payment settles the next debt', () => {
     const story = charged();
     story.pay(member, 9_000_00);
     posts(story, 'later', 500_00);
@@ -96,7 +96,7 @@ describe('a payment', () => {
     },
   );
 
-  it('is reported to the purchase when it is complete, and again when it bounces', () => {
+  it('marks the purchase’s charge as settled once it is paid in full, and as open again if it bounces', () => {
     const story = charged();
     const settled = () => story.purchase.charges.count((charge) => charge.settled);
     story.pay(member, 4_000_00);
@@ -134,7 +134,7 @@ describe('a payment', () => {
     expect(story.tries(EnterPayment, { ...payment, ...made }, actor).refusal?.code).toBe(code);
   });
 
-  it('is not entered by a cluster development agent, whatever else the person is', () => {
+  it('is not entered by a cluster development agent, even one who is also a coordinator', () => {
     const story = charged();
     story.grant(cda, 'COORDINATOR');
     const payment = { party, direction: 'IN' as const, amount: story.money(100) };
@@ -181,7 +181,7 @@ describe('a refund', () => {
     expect(story.openOn(member)).toEqual({ next: 50_00 });
   });
 
-  it('that is rejected leaves credit that pays newer debts', () => {
+  it('that is rejected leaves the credit to pay newer debts', () => {
     const story = charged();
     story.pay(member, 9_010_00);
     const ordered = story.enter(member, 10_00, out);
@@ -190,7 +190,7 @@ describe('a refund', () => {
     expect(story.openOn(member)).toEqual({ next: 40_00 });
   });
 
-  it('is not paid out where the credit has gone since it was ordered', () => {
+  it('can’t be approved if the payment behind the credit was reversed meanwhile', () => {
     const story = charged();
     const paid = idIn(story.pay(member, 9_010_00), 'itemId');
     const ordered = story.enter(member, 10_00, out);
@@ -198,7 +198,7 @@ describe('a refund', () => {
     expect(story.confirm(ordered).refusal?.code).toBe('ABOVE_CREDIT');
   });
 
-  it('of a cheque that bounces reopens the old debt from its due date, and is owed back from today', () => {
+  it('of a cheque that then bounces is owed back from today, and the old debt reopens with its due date', () => {
     const story = charged();
     const paid = idIn(story.pay(member, 10_000_00), 'itemId');
     const refund = idIn(story.pay(member, 1_000_00, out), 'itemId');
@@ -243,7 +243,7 @@ describe('a wrongly confirmed item', () => {
   it.each([
     ['later', 50],
     ['earlier', 0],
-  ])('by the association itself gives whoever had paid the due date that it names, also a %s one', (_, after) => {
+  ])('can be reversed with a new due date for the reopened debt, also a %s one', (_, after) => {
     const story = charged();
     const paid = idIn(story.pay(member, 9_000_00), 'itemId');
     const dueAt = later(story.wait(after).world.now, days(10));
@@ -264,7 +264,7 @@ describe('a bad debt', () => {
     expect(story.purchase.charges.count(({ settled }) => settled)).toBe(1);
   });
 
-  it('is revived by a late payment that names it, and its write-off ends if the debt is cancelled', () => {
+  it('that was written off can still be paid or cancelled, which lowers the loss', () => {
     const story = charged();
     story.wait(40).writeOff(member, chargeOf(story));
     story.pay(member, 4_000_00, { obligationId: chargeOf(story) });

@@ -15,7 +15,7 @@ function faults(change: Partial<RecordedAccountEvent<'ItemPosted'>['data']> = {}
 }
 
 describe('a check of the books', () => {
-  it('finds nothing where all is well', () => {
+  it('finds no fault in correct books', () => {
     expect(faults()).toEqual([]);
   });
 

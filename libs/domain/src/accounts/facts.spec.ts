@@ -42,7 +42,7 @@ describe('the facts of accounts', () => {
     [0, '1'],
     [45, '0.5'],
     [70, '0'],
-  ])('a payment after %d days counts %s, by the share that it pays', (after, outcome) => {
+  ])('a payment after %d days has the outcome %s for the share that it pays', (after, outcome) => {
     const story = charged().wait(after);
     story.pay(member, 2_250_00);
     expect(standing(story)).toContain(`0.25 ${outcome}`);
@@ -66,21 +66,21 @@ describe('the facts of accounts', () => {
     expect(standing(story)).toEqual([9_000_00, '0.25 1', '0.75 1']);
   });
 
-  it('an early payment by a guarantor counts as not kept at once', () => {
+  it('a bill that a guarantor pays counts at once as not kept by the member', () => {
     const story = charged();
     story.pay(member, 9_000_00, { obligationId: chargeOf(story), payer: { kind: 'MEMBER', id: memberId(2) } });
     const seen = story.world.facts().findLast(({ fact }) => fact === 'obligationDischarged');
     expect(seen).toMatchObject({ outcome: '0', share: '1', observedAt: story.world.now });
   });
 
-  it('a payment that bounced was never made', () => {
+  it('a payment that bounced does not count as paid', () => {
     const story = charged();
     const paid = idIn(story.pay(member, 9_000_00), 'itemId');
     story.reverse(member, paid);
     expect(standing(story)).toEqual([9_000_00]);
   });
 
-  it('a corrected amount counts as never owed, so paying the rest is paying in full', () => {
+  it('a correction lowers the obligation, so that paying the rest counts as paying in full', () => {
     const story = charged();
     story.pay(member, 2_250_00);
     corrects(story, 6_750_00);
@@ -89,7 +89,7 @@ describe('the facts of accounts', () => {
     expect(standing(story)).toEqual([9_000_00, '1 NEUTRAL']);
   });
 
-  it('what was overdue and turned out never to be owed counts against nobody', () => {
+  it('an overdue debt that is corrected to zero counts as neutral', () => {
     const story = charged().wait(90);
     story.world.tick(accountStream(testAssociation, member));
     expect(standing(story)).toEqual([9_000_00, '1 0']);

@@ -39,7 +39,7 @@ describe('a deposit', () => {
     return { story, itemId, advanceFor: action, held };
   };
 
-  it('is held for its own joint action, and applied to what is owed for that', () => {
+  it('is reserved for its joint action, and pays only the debts from that action', () => {
     const { story, held } = deposited();
     expect([held(), story.openOn(member)[chargeOf(story)]]).toEqual([5_000_00, 9_000_00]);
     posts(story, 'stand', 3_000_00);
@@ -131,7 +131,7 @@ describe('a payment by a third party', () => {
     expect(kept).toMatchObject([{ outcome: '0' }]);
   });
 
-  it('is owed back to the payer if it is not needed', () => {
+  it('can be refunded only to that payer, if it exceeds the debt', () => {
     const story = charged();
     const [charge] = Object.keys(story.openOn(member));
     story.confirm(story.enter(member, 10_000_00, { payer: guarantor, obligationId: charge! }));

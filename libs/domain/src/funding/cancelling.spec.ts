@@ -46,7 +46,7 @@ function loses(story: AssetStory, birr: number): string {
 const owed = (story: AssetStory) => [first, sixth, programme].map((party) => story.owes(party) / 100);
 
 describe('money that was raised for an asset that never came', () => {
-  it('is refunded, the grant first, and a member that had not paid owes its part of the loss', () => {
+  it('is refunded to the grantor first, and a member that had not paid owes its part of the loss', () => {
     const story = raised();
     loses(story, 150_000);
     expect(cancels(story).refusal).toBeUndefined();
@@ -86,7 +86,7 @@ describe('money that was raised for an asset that never came', () => {
     expect(owed(story)).toEqual([-75_000, 25_000, -300_000]);
   });
 
-  it('is the association’s loss beyond all that members gave', () => {
+  it('costs members no more than they pledged, however large the loss', () => {
     const story = raised();
     loses(story, 10_000_000);
     cancels(story);
@@ -103,7 +103,7 @@ describe('money that was raised for an asset that never came', () => {
     expect(owed(story)).toEqual([-90_000, 10_000, 0]);
   });
 
-  it('does not go back while the asset that it bought is shared', () => {
+  it('can’t be refunded while the asset that it bought is in use', () => {
     const story = raised().wait(1);
     story.acquire({ price: etb(900_000) });
     expect(cancels(story).refusal?.code).toBe('MONEY_IN_ASSET');
@@ -112,7 +112,7 @@ describe('money that was raised for an asset that never came', () => {
     expect(owed(story)).toEqual([0, 100_000, -300_000]);
   });
 
-  it('keeps an asset from being retired until it is given back, unless the asset came', () => {
+  it('must be refunded before the asset is retired, unless the asset was bought', () => {
     const story = raised();
     const retires = () => story.tries(RetireAsset, { reason: 'The dealer is bankrupt.' }).refusal?.code;
     expect(retires()).toBe('FUNDING_HELD');
@@ -149,7 +149,7 @@ describe('a funding that is cancelled', () => {
     expect(story.owes(first)).toBe(-900_00);
   });
 
-  it('gives a grantor back what it gave when the target is missed, whatever it bears of what is raised', () => {
+  it('refunds the grant if the target is missed, even a grant that is never refunded otherwise', () => {
     const story = new AssetStory().opensFunding(900);
     story.grants(300, { grantorId: supplierId, goesBack: 'NEVER' });
     story.pay(supplierId, 300_00, { direction: 'IN' });
@@ -165,7 +165,7 @@ it('a grant without an account is not offset by a cost without a supplier', () =
   expect(story.funding.grants.first()).toMatchObject({ settled: false });
 });
 
-it('nobody pays more than it pledged, nor all together more than is needed or was lost', () => {
+it('members pay no more than they pledged, and together no more than the target needs or was lost', () => {
   const birr = fc.integer({ min: 1, max: 1000 });
   fc.assert(
     fc.property(

@@ -55,7 +55,7 @@ describe('the facts of a funding record', () => {
     expect(facts(story, 'tie')).toEqual([]);
   });
 
-  it('a lower call, and each member’s part of the loss if the asset never comes', () => {
+  it('the pledge, then the lower call, then the member’s part of the loss if the asset never comes', () => {
     const story = opened();
     for (const member of [1, 2]) story.pledges(member, 1000);
     story.does(CloseFunding, {});

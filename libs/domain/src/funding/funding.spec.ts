@@ -114,7 +114,7 @@ describe('a grant', () => {
     expect(code(etb(5))).toBe('FUNDING_CLOSED');
   });
 
-  it('that is withdrawn leaves the target to pledges, and nobody owes it', () => {
+  it('that is withdrawn is no longer owed, and no longer counts towards the target', () => {
     const story = opened();
     story.pledges(1, 700);
     const grantId = idIn(story.grants(300, { grantorId: supplierId }), 'grantId');
@@ -126,7 +126,7 @@ describe('a grant', () => {
     expect(story.tries(CloseFunding, {}).refusal?.code).toBe('TARGET_NOT_REACHED');
   });
 
-  it('that a failed funding gave back is not withdrawn once more', () => {
+  it('can’t be withdrawn after the funding has failed', () => {
     const story = opened();
     const grantId = idIn(story.grants(300), 'grantId');
     story.at(closesAt);
@@ -154,7 +154,7 @@ describe('funding', () => {
     ]);
   });
 
-  it('calls no more than the target less its grants, by what each pledged, to the last cent', () => {
+  it('calls only the target less its grants, in proportion to the pledges and exact to the cent', () => {
     const calls = (granted: number) => {
       const story = opened();
       for (const member of [1, 2, 3]) story.pledges(member, 1000);
@@ -230,7 +230,7 @@ describe('a contribution', () => {
     expect(eventsOfType(story, 'ContributionSettlementRecorded').map(({ data }) => data['settled'])).toEqual([true]);
   });
 
-  it('that is pledged or called and not paid gives no shares yet, neither new ones nor another’s', () => {
+  it('must be paid before the member gets shares, by issue or by transfer', () => {
     const open = new AssetStory({ shareCapital: { shares: 100, capPercent: 40 } });
     open.does(IssueShare, { enterpriseId: memberId(2), shares: 20 });
     const gets = (story: AssetStory) => [
@@ -253,7 +253,7 @@ describe('a contribution', () => {
     expect(gets(open)).toEqual([undefined, undefined]);
   });
 
-  it('that bounced keeps whoever has shares for it from giving them away', () => {
+  it('that bounced blocks the transfer of the member’s shares until it is paid', () => {
     const story = called();
     const paid = idIn(story.pay(memberId(1), 1000_00), 'itemId');
     story.does(IssueShare, { enterpriseId: memberId(1), shares: 30 });

@@ -6,7 +6,7 @@ import { OpenFunding, RecordGrant } from '.';
 const code = ({ refusal }: { readonly refusal: { readonly code: string } | undefined }) => refusal?.code;
 
 describe('A grant', () => {
-  it('is not withdrawn once it came in, also from who has no account', () => {
+  it('can’t be withdrawn once it is paid, also if the grantor has no account', () => {
     const story = new CampaignStory().budgets(2_100);
     story.does(OpenFunding, { target: etb(2_100), closesAt: later(story.world.now, days(10)) });
     const grant = { grantor: 'Ministry', goesBack: 'FIRST', amount: etb(1_200), evidence: paper } as const;
@@ -15,7 +15,7 @@ describe('A grant', () => {
     expect(code(story.withdrawsGrant())).toBe('GRANT_SETTLED');
   });
 
-  it('is owed no more once it is withdrawn, also where the campaign cost more at last than at first', () => {
+  it('that is withdrawn is no longer owed, also after the campaign was ended twice with rising costs', () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     for (const spent of [1_500, 300]) {
       story.spends(spent);

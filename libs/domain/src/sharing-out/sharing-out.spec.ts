@@ -65,7 +65,7 @@ function shared(story: AssetStory): Record<EnterpriseId, number> {
 }
 
 describe('a surplus', () => {
-  it('is income received less costs, without unpaid bills', () => {
+  it('is the income that was paid less costs, and leaves out unpaid bills', () => {
     const story = pays(new AssetStory(hourly), [1, 4]);
     uses(story, [2, 3]);
     spends(story, 500);
@@ -97,7 +97,7 @@ describe('a surplus', () => {
     expect(proposes(story).refusal).toMatchObject({ code: 'NO_SURPLUS', values: nothing });
   });
 
-  it('falls when a payment bounces, and what was shared already is made good first', () => {
+  it('is lowered by a payment that bounces after it was shared', () => {
     const story = uses(new AssetStory(hourly), [1, 4]);
     const paid = idIn(story.pay(first, 4000_00), 'itemId');
     expect(shared(story)).toEqual({ [first]: 4000 });
@@ -106,7 +106,7 @@ describe('a surplus', () => {
     expect(proposes(story).events[0]!.data).toMatchObject({ carried: etb(-4000 + 4000), surplus: etb(5000) });
   });
 
-  it('goes by what each has paid for use, by heads, or by shares', () => {
+  it('is shared by use, equally or by shares, as was agreed when the income came in', () => {
     const story = pays(new AssetStory({ ...hourly, shareCapital: { shares: 4, capPercent: 100 } }), [1, 1], [2, 3]);
     story.does(IssueShare, { enterpriseId: third, shares: 1 });
     expect(shared(story)).toEqual({ [first]: 1000, [second]: 3000 });
@@ -145,7 +145,7 @@ describe('a surplus', () => {
     expect(story.owes(first)).toBe(-4000_00);
   });
 
-  it('leaves what came in since it was proposed to the next one; one that its proposer takes back changes nothing', () => {
+  it('leaves income after its proposal to the next distribution, and a withdrawn proposal changes nothing', () => {
     const story = pays(new AssetStory(hourly), [1, 4]);
     proposes(story);
     pays(story, [2, 1]);
@@ -158,7 +158,7 @@ describe('a surplus', () => {
 });
 
 describe('the order in which a surplus is shared', () => {
-  it('makes good what was lost before, fills reserves, pays interest on capital, and shares the rest', () => {
+  it('covers earlier losses, fills reserves, pays interest on capital, and shares the rest', () => {
     const owner = { kind: 'INSTITUTION', name: 'Chamber of Commerce' } as const;
     const story = new AssetStory({ ...hourly, owner }).funds(10_000);
     for (const member of story.members) story.pay(member, 10_000_00);
@@ -179,7 +179,7 @@ describe('the order in which a surplus is shared', () => {
     expect([story.balance('reserve:legal'), story.balance('reserve')]).toEqual([-1_500_00, -1_000_00]);
   });
 
-  it('puts no more into reserves than there is', () => {
+  it('refuses shares for reserves that add up to more than 100 %', () => {
     const story = new AssetStory();
     const reserves = [{ share: '0.6' }, { reserve: 'legal', share: '0.5' }];
     expect(agrees(story, { reserves }).refusal?.code).toBe('TOO_MUCH_PUT_ASIDE');
@@ -195,7 +195,7 @@ describe('the order in which a surplus is shared', () => {
 });
 
 describe('a distribution that was wrong', () => {
-  it('is taken back by two people, and shared again by the same use', () => {
+  it('is reversed by two people, and the surplus can then be shared again', () => {
     const story = pays(new AssetStory(hourly), [1, 1], [2, 3]);
     agrees(story, { rest: 'EQUAL' });
     shared(story);
@@ -208,7 +208,7 @@ describe('a distribution that was wrong', () => {
   });
 });
 
-it('whatever comes in and goes out, what is shared is the surplus to the last coin', () => {
+it('for any income and costs, members and reserves get exactly the surplus', () => {
   const used = fc.array(fc.tuple(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 3 })), {
     minLength: 1,
     maxLength: 5,

@@ -63,7 +63,7 @@ describe('A loan that a consortium took', () => {
     expect(recordedFacts.at(-1)).toMatchObject({ enterprise: shoemaker, outcome: '0' });
   });
 
-  it('is not owed if the payment came back, and what was repaid of it is the member’s', () => {
+  it('is cancelled if its payout is reversed, and the member’s repayments become credit', () => {
     const story = borrows();
     const loan = idOf(lends(story, shoemaker, 300_000, { instalments: 3 }));
     story.pay(shoemaker, 100_000, { book: story.id });
@@ -72,7 +72,7 @@ describe('A loan that a consortium took', () => {
     expect(lends(story, shoemaker, 600_000_000).refusal).toBeUndefined();
   });
 
-  it('leaves the member only what it repaid if the payment came back after a part was written off', () => {
+  it('leaves only the member’s repayments as credit if its payout is reversed after a partial write-off', () => {
     const story = borrows();
     const loan = idOf(lends(story, shoemaker, 300_000, { instalments: 3 }));
     story.world.now = later(story.world.now, days(400));

@@ -122,7 +122,7 @@ describe('Dues', () => {
     expect(debts()).toEqual([100_00, 0, 100_00]);
   });
 
-  it('leave no loss behind if they are taken back after a write-off', () => {
+  it('leave no loss in the books if they are reversed after a write-off', () => {
     const { story, books } = started();
     const run = books.proposeDues({ rates });
     books.approve(run);
@@ -132,7 +132,7 @@ describe('Dues', () => {
     expect([story.owes(first), story.balance('loss'), story.balance('revenue:dues')]).toEqual([0, 0, 0]);
   });
 
-  it('of next year are written off in that year, and so is the reversal of their write-off', () => {
+  it('of next year have their write-off and its reversal dated in that year', () => {
     const { story, books } = started();
     const nextYear = { periodStartsAt: year2026.periodEndsAt, periodEndsAt: instant('2028-01-01T00:00:00Z') };
     const run = books.proposeDues({ rates, ...nextYear });

@@ -50,7 +50,7 @@ describe('An opening list', () => {
     expect(reserve()).toBe(4_350_00);
   });
 
-  it('is no income, expense or fact, and keeps its date and the due dates', () => {
+  it('posts only to the balance sheet, records no facts, and keeps its date and the due dates', () => {
     const { story, list } = opened();
     expect(new Set(story.entries.map(({ account }) => classOfAccount(account)))).toEqual(
       new Set(['ASSET', 'LIABILITY', 'EQUITY']),
@@ -76,7 +76,7 @@ describe('An opening list', () => {
     ]);
   });
 
-  it('can be disputed by a member, and the reserve bears the reduction', () => {
+  it('can be disputed by a member, and a reduction is charged to the reserve', () => {
     const { story, books, list, balances, reserve } = opened();
     const disputes = new Disputes(story);
     const action = { kind: openingKind, id: idIn(list, 'batchId') };
@@ -96,7 +96,7 @@ describe('An opening list', () => {
     expect([story.owes(first), reserve(), story.balance('opening')]).toEqual([40_00, 3_990_00, 0]);
   });
 
-  it('opens the bank only once, and its lines can’t be reversed one by one', () => {
+  it('can’t set the bank balance twice, and its lines can’t be reversed one by one', () => {
     const { story, books, list } = opened();
     expect(books.proposeOpening({ kind: 'BANK', amount: etb(1) }).refusal?.code).toBe('OPENED_ALREADY');
     expect(story.entersReversal(associationBook, itemsOfBatch(list)[1]!).refusal?.code).toBe('CORRECTED_ELSEWHERE');

@@ -47,7 +47,7 @@ function allowance(story: PurchaseStory | RoundStory): number {
 }
 
 describe('In a purchase that waives paying ahead for a good record', () => {
-  it('a punctual member pays ahead only for the cost above its second-largest month, and a new one for all', () => {
+  it('a punctual member prepays only the cost above its allowance, and a new member prepays all', () => {
     const story = punctual().award();
     const accountRevision = story.of(/^account-/).length - 1;
     expect(waiverIn(story)).toEqual({
@@ -70,7 +70,7 @@ describe('In a purchase that waives paying ahead for a good record', () => {
     expect([story.owes(first), [...story.purchase.commitments.keys()]]).toEqual([0, [first]]);
   });
 
-  it('a member that commits on paper is spared as much as one that commits by phone', () => {
+  it('a member that commits on paper gets the same waiver as one that commits by phone', () => {
     const story = punctual().award();
     const said = { enterpriseId: first, quantity: story.kg('100'), maximumLandedUnitPrice: story.price('1000') };
     const { events } = story.does(MakeCommitment, { ...said, termsVersion: 1, evidence: paper }, coordinator);
@@ -111,7 +111,7 @@ describe('In a purchase that waives paying ahead for a good record', () => {
     expect([allowance(story), story.account(first).waivers!.size]).toEqual([6_000_00, 0]);
   });
 
-  it('a bill takes the place of the waiver, and frees the allowance when it is paid', () => {
+  it('the bill replaces the waived amount in the allowance, and paying it frees the allowance', () => {
     const story = withGoodRecord(purchase(), first, [20_000_00, 20_000_00, 20_000_00]).commit();
     for (const id of story.members.slice(1)) story.pay(id, story.owes(id));
     story.charge();

@@ -40,7 +40,7 @@ describe('A payment that is entered late', () => {
     [7, '1'],
     [22, '0.5'],
     [47, '0'],
-  ])('after %d days without evidence counts %s, and keeps its date in the books', (dayCount, outcome) => {
+  ])('after %d days without evidence has the outcome %s, and keeps its date in the books', (dayCount, outcome) => {
     const { story, dueAt: paidAt } = dueSince(dayCount);
     const [posted] = story.pay(member, 100_00, { paidAt }).events;
     expect([outcomes(story), posted!.data['paidAt']]).toEqual([[outcome], paidAt]);
@@ -94,7 +94,7 @@ describe('A disputed bill', () => {
     return { story, disputes, opens };
   }
 
-  it('lapses later during its first dispute, but not during another one', () => {
+  it('gets a longer grace period during its first dispute, but not during a second one', () => {
     const once = disputed();
     once.opens();
     expect(outcomes(after(once.story, 15))).toEqual([]);
@@ -104,7 +104,7 @@ describe('A disputed bill', () => {
     expect(outcomes(after(twice.story, 15))).toEqual(['0']);
   });
 
-  it('counts by the account alone until mediators excuse it, and stays overdue', () => {
+  it('counts against the member until mediators excuse it, and stays overdue', () => {
     const { story, disputes, opens } = disputed();
     const { rules } = story.world.state<ActiveAssociation>(associationStream(testAssociation));
     const figure = () => paymentReliabilityOf(story.account(member), member, story.world.now, rules);

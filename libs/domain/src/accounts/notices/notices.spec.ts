@@ -59,7 +59,7 @@ describe('A member’s notice that it has paid', () => {
     ['has its amount', 40_00, {}, ['other']],
     ['has the sum of all notices', 140_00, {}, ['bill', 'other']],
     ['has another amount and names no bill', 70_00, {}, undefined],
-  ])('is taken up, or not, by an entry that %s', (_, minor, details, takesUp) => {
+  ])('is matched to a payment only if amount and bill fit: an entry that %s', (_, minor, details, takesUp) => {
     const { reports, entry } = owing();
     reports();
     reports(40_00, 'other');
@@ -76,7 +76,7 @@ describe('A member’s notice that it has paid', () => {
     expect(story.confirm(entry(100_00)).events[0]!.data).not.toHaveProperty('countsFrom');
   });
 
-  it('dates no payment that is higher than the reported one', () => {
+  it('does not backdate a payment that is higher than the reported amount', () => {
     const { story, reports, entry } = owing();
     reports(1_00);
     story.wait(20);

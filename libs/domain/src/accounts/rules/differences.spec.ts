@@ -37,7 +37,7 @@ describe('A small difference', () => {
   it.each([
     ['0.28 too little', 79_848_00, [79_848_00, 28, 0]],
     ['0.07 too much', 79_848_35, [79_848_35, 0, -7]],
-  ])('of %s is let go, and the bill is settled', (_, paid, expected) => {
+  ])('of %s is waived, and the bill is settled', (_, paid, expected) => {
     const { story, pays, books } = owing(79_848_28);
     pays(paid);
     expect([story.openOn(member), books()]).toEqual([{}, expected]);
@@ -69,7 +69,7 @@ describe('A small difference', () => {
     expect(new Set(outcomes.map(({ outcome }) => outcome))).toEqual(new Set(['1']));
   });
 
-  it('is let go once for each bill', () => {
+  it('is waived only once for each bill', () => {
     const { story, pays, reverses } = owing(100_00);
     const first = pays(50_00);
     pays(49_50);

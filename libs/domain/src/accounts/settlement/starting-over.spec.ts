@@ -40,8 +40,8 @@ function movedUp(story: AssetStory): AssetStory {
   return story.wait(0.25);
 }
 
-describe('Processes that start over', () => {
-  it('leave an advance alone that was paid after the asset was bought', () => {
+describe('Processes that read the log again from its start', () => {
+  it('add no event for an advance that was paid after the asset was bought', () => {
     const story = new AssetStory({ until: 'REGISTERED' });
     story.saves(900_000_00);
     story.acquire({ price: etb(600_000), salvage: etb(60_000), supplierId });
@@ -52,7 +52,7 @@ describe('Processes that start over', () => {
     expect(story.account(supplierId)).toBe(account);
   });
 
-  it('add nothing for an advance that was paid after the asset was bought, and bounced before it was retired', () => {
+  it('add no event for an advance that bounced before the asset was retired', () => {
     const story = new AssetStory({ until: 'REGISTERED' });
     story.saves(900_000_00);
     story.acquire({ price: etb(600_000), salvage: etb(60_000), supplierId }).wait(24);
@@ -71,7 +71,7 @@ describe('Processes that start over', () => {
     expect(addedBy(story)).toEqual([]);
   });
 
-  it('leave a purchase alone for which other rules would hold today', () => {
+  it('add no event to a purchase after the association’s rules have changed', () => {
     const story = new PurchaseStory().order(undefined, ['90']).deliver('600');
     story.invoice([{ kind: 'GOODS', minor: 54_600_00 }]);
     story.world.now = tomorrow(24);
@@ -79,7 +79,7 @@ describe('Processes that start over', () => {
     expect(addedBy(story)).toEqual([]);
   });
 
-  it('pass an asset that was retired after a booking moved up from the waitlist', () => {
+  it('add no event for an asset that was retired after a booking moved up from the waitlist', () => {
     const story = movedUp(new AssetStory());
     story.does(RetireAsset, { reason: 'The press broke.' }, coordinator);
     expect(addedBy(story)).toEqual([]);
@@ -98,7 +98,7 @@ describe('Processes that start over', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('let a fee be waived, whatever becomes of a dispute about it', () => {
+  it('add no event after a disputed no-show fee was waived', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));
     story.at(monday('18:00'));
@@ -116,7 +116,7 @@ describe('Processes that start over', () => {
     expect(addedBy(story)).toEqual([]);
   });
 
-  it('take nothing back of what was owed again since', () => {
+  it('add no event after a disputed bill was lowered and raised again', () => {
     const story = new AssetStory({ members: 4 });
     const part = story.uses(1, tomorrow(8), tomorrow(12));
     const [lineId] = Object.keys(story.openOn(first)) as [string];

@@ -79,7 +79,7 @@ describe('A treasurer closes a year', () => {
     ]);
   });
 
-  it('and can take the proposal back, while no second one is possible', () => {
+  it('and can withdraw the proposal, but can’t make a second one while it waits', () => {
     const story = inFebruary(2027);
     const proposed = closes(story, end2026);
     expect(closes(story, end2026).refusal?.code).toBe('YEAR_CHANGE_PENDING');

@@ -41,7 +41,7 @@ describe('The capital that founders paid', () => {
     expect([story.owes(theCompany), ownBooks(story, 'association')]).toEqual([-40_000_00, 40_000_00]);
   });
 
-  it('does not include a write-off: that share stays unpaid', () => {
+  it('does not include a share that was written off, until the founder pays after all', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED' }).registers().wait(60);
     const [obligationId] = Object.keys(story.openOn(first));
     story.writeOff(first, obligationId!);

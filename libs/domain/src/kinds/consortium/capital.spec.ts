@@ -30,7 +30,7 @@ describe('Capital', () => {
     expect(cancels.refusal?.code).toBe('CAPITAL_STAYS');
   });
 
-  it('that makes no whole share is not owed', () => {
+  it('is called only for whole shares, and the rest of a pledge is not owed', () => {
     const story = new ConsortiumStory();
     const closesAt = called(story, 50_000);
     for (const member of [first, second]) pledges(story, member, 30_000);

@@ -105,7 +105,7 @@ describe('A matter that the statutes reserve to a meeting', () => {
     expect(dissolves.refusal).toMatchObject({ code: 'RESERVED', message: expect.stringContaining('art. 7') });
   });
 
-  it('can’t be brought about by any other command', () => {
+  it('is refused by every other command, whoever sends it', () => {
     const people = [coordinator, treasurer, secondTreasurer, committee, delegateOf(memberId(1))];
     const asked = allCommands.filter(({ policies }) => !policies.includes(systemOnly));
     let company = actingCompany();

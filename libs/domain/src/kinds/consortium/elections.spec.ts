@@ -36,7 +36,7 @@ describe('An election with several candidates', () => {
     expect(elects('BOARD', [3, 5, 3], rulesWith())).toEqual([['PASSED', 'PASSED', 'PASSED'], 3]);
   });
 
-  describe('whose votes tellers count', () => {
+  describe('An election whose votes are counted by tellers', () => {
     const begun = () => {
       const story = new ConsortiumStory({ members: 5, rules: rulesWith({ BOARD_SEATS: '2' }) });
       for (const person of candidates) story.knows(person);
@@ -69,7 +69,7 @@ describe('An election with several candidates', () => {
       expect([...story.consortium.officers.keys()].sort()).toEqual([treasurer, secondTreasurer].sort());
     });
 
-    it('takes the count of a candidate for whom nobody voted after the meeting, too', () => {
+    it('waits for the count of every candidate, also of one without votes and after the meeting', () => {
       const { story, reports, outcomes } = begun();
       for (const place of [0, 1]) story.does(ConfirmVotes, reports(place, 4), secondTreasurer);
       story.wait(30);

@@ -44,7 +44,7 @@ describe('Founding a consortium', () => {
     expect([first, second, third].map((member) => story.owes(member))).toEqual([60_000_00, 20_000_00, 0]);
   });
 
-  it('counts shares in another currency at the stated rate, until a corrected one is signed', () => {
+  it('converts shares in another currency at the rate in the signed statutes', () => {
     const exchange = { currency: 'EUR', rate: '98.5', source: 'Bank of Russia' };
     const story = new ConsortiumStory({
       currency: 'RUB',
@@ -166,7 +166,7 @@ describe('Founding a consortium', () => {
     expect(story.tries(FoundConsortium, {}).refusal).toBeUndefined();
   });
 
-  it('adds up the shares of related enterprises, and of each kind of outsider, while that is on record', () => {
+  it('applies the limits on holdings to related enterprises together, and to each kind of outsider', () => {
     const story = proposed(rulesWith({ LARGEST_HOLDING: '1/2', OUTSIDERS_HOLDING: '1/4' }));
     const relates = (enterpriseId: typeof first, more: object = {}) =>
       story.tries(RecordRelation, { enterpriseId, ...more, evidence: paper }).refusal?.code;

@@ -58,7 +58,7 @@ describe('A guarantee company', () => {
     expect(story.tries(CallGuarantee, called).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('covers what is outstanding by the bank’s list alone, and puts back what the member pays later', () => {
+  it('covers only the debt that the bank last listed, and restores the fund as the member repays', () => {
     const story = medina();
     story.decides(guarantees(shoemaker, 900_000));
     const listed = (debt: number) =>
@@ -72,7 +72,7 @@ describe('A guarantee company', () => {
     expect(story.consortium.accounts).toMatchObject({ reserves: cfa(0), perShare: cfa(500_000) });
   });
 
-  it('gives back to the reserves what they bore, and takes it again if the payment bounces', () => {
+  it('restores the reserves as the member repays a default, and lowers them again if a payment bounces', () => {
     const rules = rulesWith({ SHARE_PRICE: '500000', GUARANTEES_UP_TO: '5', RESERVED_SURPLUS: '1' });
     const story = new ConsortiumStory({ members: 20, currency: 'XOF', rules }).seats();
     story.decides({ subject: 'APPROVE_ACCOUNTS', amount: cfa(10_050_000) }, guarantees(shoemaker, 900_000));
@@ -97,7 +97,7 @@ describe('A guarantee company', () => {
     expect(story.calls([{ subject: 'EXCLUDE', enterpriseId: second }]).refusal?.code).toBe('GUARANTEES_TOO_HIGH');
   });
 
-  it('lets a surplus bear a default before the others’ shares do', () => {
+  it('covers a default from its surplus before the other members’ shares', () => {
     const rules = rulesWith({ SHARE_PRICE: '10000', GUARANTEES_UP_TO: '5' });
     const story = new ConsortiumStory({ members: 11, currency: 'XOF', rules, until: 'PROPOSED' });
     for (const member of story.members) story.signs(member, member === second ? 8 : 1);

@@ -65,7 +65,7 @@ describe('The refinery of a company', () => {
     expect(buys(refinery, 900_000)).toBeUndefined();
   });
 
-  it('is not bought for a price that costs agreed to since have left no room for', () => {
+  it('is refused if its price and the costs since then exceed what members approved', () => {
     const story = new ConsortiumStory().seats();
     const refinery = owned(story);
     story.decides(invests(refinery, 900_000));
@@ -155,7 +155,7 @@ describe('A purchase that a company opens', () => {
     expect(purchase.purchase.status).toBe('CLOSED');
   });
 
-  it('costs no more than members decided on, whatever is ordered or billed later, and whoever agrees', () => {
+  it('refuses an order or an invoice above the amount that members approved', () => {
     const story = new ConsortiumStory().seats();
     const purchase = opened(story).close().baseline();
     const approves = (birr: number) => story.decides({ subject: 'AWARD', purchaseId: purchase.id, amount: etb(birr) });
@@ -176,7 +176,7 @@ describe('A purchase that a company opens', () => {
     expect([agrees(), approves(95_000), agrees()]).toEqual(['NOT_APPROVED_BY_OWNER', ['PASSED'], undefined]);
   });
 
-  it('is paid in advance once, to whomever, and also where several payments waited for a second person', () => {
+  it('confirms only one of several advances that together exceed the approved amount', () => {
     const story = new ConsortiumStory().seats();
     const purchase = opened(story);
     story.decides({ subject: 'AWARD', purchaseId: purchase.id, amount: etb(84_000) });
@@ -204,7 +204,7 @@ describe('A purchase that a company opens', () => {
   });
 });
 
-it('Rent is owed once members decided on it, and officers pay alone what the statutes leave to them', () => {
+it('Officers pay rent above their limit only after the members have approved it', () => {
   const limit = { rule: 'OFFICERS_UP_TO', subject: 'SPEND', value: '500', clause: 'art. 20' } as const;
   const story = new ConsortiumStory({ rules: rulesWith({}, limit) }).seats();
   const settles = (to: string, birr: number) => {
@@ -221,7 +221,7 @@ it('Rent is owed once members decided on it, and officers pay alone what the sta
   expect([settles(story.id, 9_000), settles(story.id, 9_000)]).toEqual([undefined, 'NOT_APPROVED_BY_OWNER']);
 });
 
-it('A loan is owed back once the lender has paid it out, and by nobody if that payment bounces', () => {
+it('A loan is owed once the lender has paid it out, and no longer if that payment bounces', () => {
   const story = new ConsortiumStory().seats();
   const dueAt = later(story.world.now, days(365));
   const borrows: Motion = { subject: 'BORROW', supplierId, amount: etb(50_000), dueAt };

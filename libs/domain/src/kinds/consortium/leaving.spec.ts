@@ -37,7 +37,7 @@ describe('Whoever leaves a consortium', () => {
     ).toBe(later(story.world.now, days(180)));
   });
 
-  it('gets no more than was paid for the share, and less what it owes', () => {
+  it('gets nothing back for an unpaid share, even after a profitable year', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED' }).registers();
     story.decides(accounts(200_000));
     leaves(story);
@@ -75,7 +75,7 @@ describe('Whoever leaves a consortium', () => {
     expect(story.wait(90).owes(first)).toBe(0);
   });
 
-  it('owes the price of shares that it sold before its payment for them bounced', () => {
+  it('still owes the price of shares that it sold, if its payment for them bounced', () => {
     const story = new ConsortiumStory({ until: 'PROPOSED' });
     for (const member of story.members) story.signs(member, member === first ? 3 : 1);
     story.does(FoundConsortium, {});
@@ -103,7 +103,7 @@ describe('Whoever leaves a consortium', () => {
     expect(left('ohada_coop_ca')).toBe(-17_000_00);
   });
 
-  it('bears its part of a loss that is only measured afterwards', () => {
+  it('bears its part of a loss that later accounts show', () => {
     const story = new ConsortiumStory();
     leaves(story);
     expect(story.wait(90).owes(first)).toBe(-20_000_00);
@@ -167,7 +167,7 @@ describe('A share of which a founder paid any part', () => {
     fc.assert(fc.property(anyPart, isWorthIt));
   });
 
-  it('does not count among the other shares that bear its own guarantee', () => {
+  it('does not lower the other shares’ value when the founder’s own guarantee is lost', () => {
     const staysAsItIs = (minor: number) => {
       const guarantee = { enterpriseId: first, debt: etb(900_000), part: '7/10' };
       expect(lossOf(paid(minor, 'NOTHING'), guarantee).perShare).toEqual(price);

@@ -41,7 +41,7 @@ describe('A meeting', () => {
     expect(story.tries(CancelMeeting, { meetingId: idIn(begun, 'meetingId') }).refusal?.code).toBe('MEETING_BEGAN');
   });
 
-  it('decides nothing without a quorum, and on second call what the first could not', () => {
+  it('decides nothing without a quorum, and a second call takes up the undecided items', () => {
     const story = new ConsortiumStory({ members: 5 });
     const first = story.calls([accounts, { subject: 'DISSOLVE' }]);
     const [item, other] = story.begins(first) as [string, string];
@@ -59,7 +59,7 @@ describe('A meeting', () => {
     expect(story.calls([]).refusal?.code).toBe('NO_AGENDA');
   });
 
-  it('is called a second time once, unless that call is cancelled', () => {
+  it('has only one second call, unless that call is cancelled', () => {
     const story = new ConsortiumStory({ members: 5 });
     const first = story.calls([accounts]);
     story.ends(story.begins(first)[0]!);
