@@ -20,7 +20,7 @@ import { FinancialYearsModule } from './features/financial-years/financial-years
 import { FindingsModule } from './features/findings/findings.module';
 import { FundingModule } from './features/funding/funding.module';
 import { SharingOutModule } from './features/sharing-out/sharing-out.module';
-import { BatchesModule } from './features/batches/batches.module';
+import { DuesAndOpeningListsModule } from './features/dues-and-opening-lists/dues-and-opening-lists.module';
 import { BulkPurchaseModule } from './features/bulk-purchase/bulk-purchase.module';
 import { TenderModule } from './features/tender/tender.module';
 import { SharedAssetModule } from './features/shared-asset/shared-asset.module';
@@ -43,9 +43,8 @@ import { ConsoleModule } from './features/console/console.module';
 import { DemoClockModule, OperationsModule } from './features/operations/operations.module';
 
 /**
- * The whole API. Each feature has a folder with its module, `*.mutations.ts`, `*.resolver.ts` and `*.queries.ts`. A
- * mutation is made from a command in libs/domain, which says who may send it. A resolver declares fields, and
- * a query answers them with what its `Viewer` may see.
+ * The whole API. Each feature has a folder with its module, `*.mutations.ts` and `*.fields.ts`. A mutation is made from
+ * a command in libs/domain, which says who may send it. A field answers with what its `Viewer` may see.
  */
 @Module({
   imports: [
@@ -67,7 +66,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     JointActionsModule,
     ProposalsModule,
     AccountsModule,
-    BatchesModule,
+    DuesAndOpeningListsModule,
     FinancialYearsModule,
     InvoicesModule,
     DisputeModule,

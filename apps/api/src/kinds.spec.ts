@@ -1,8 +1,8 @@
 import 'reflect-metadata';
 import './app.module';
-import { typeOfId } from './core/queries/register-entities';
-import { connectionOf, pageRequest } from './core/queries/paging';
-import { jointActions } from './features/joint-actions/joint-action.queries';
+import { typeOfId } from './core/entities/entity-registry';
+import { connectionOf, pageRequest } from './core/lists/paging';
+import { jointActions } from './features/joint-actions/joint-action.fields';
 import type { Listed } from './features/joint-actions/kind';
 import { kinds } from './features/joint-actions/kinds';
 

@@ -4,7 +4,7 @@ import { Query, Resolver } from '@nestjs/graphql';
 import type { FastifyRequest } from 'fastify';
 import { TokenVerifier } from '@jointly/installation';
 import { maxPaperBytes } from '@jointly/papers';
-import { WorkBudget } from './core/graphql/work-budget';
+import { WorkBudget } from './core/graphql/limits/work-budget';
 import { createLogger } from './core/http/log';
 import { bareServer } from './testing/bare-server';
 

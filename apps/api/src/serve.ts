@@ -13,7 +13,7 @@ import {
   type Page,
 } from '@jointly/installation';
 import { AppModule } from './app.module';
-import { Messenger } from './features/messages/messenger';
+import { Messenger } from './features/messages/messenger.service';
 import { verifyKey } from './core/auth/program-keys';
 import { createLogger } from './core/http/log';
 import { createServer } from './server';

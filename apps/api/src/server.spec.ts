@@ -6,10 +6,10 @@ import { Max } from 'class-validator';
 import { SignJWT } from 'jose';
 import { Overloaded } from '@jointly/event-store';
 import { healthy as ok, TokenVerifier, type Health } from '@jointly/installation';
-import { connection, connectionType, type Connection } from './core/graphql/connection.graphql';
-import { checkArguments } from './core/graphql/validate';
+import { connection, connectionType, type Connection } from './core/graphql/types/connection';
+import { checkArguments } from './core/fields/check-arguments';
 import { createLogger } from './core/http/log';
-import { WorkBudget } from './core/graphql/work-budget';
+import { WorkBudget } from './core/graphql/limits/work-budget';
 import { GraphiqlController } from './core/http/graphiql.controller';
 import { bareServer } from './testing/bare-server';
 

@@ -11,7 +11,7 @@ import type { Logger } from 'pino';
 import type { TokenVerifier } from '@jointly/installation';
 import { maxPaperBytes, paperTypes } from '@jointly/papers';
 import { requireBearer, type VerifyKey } from './core/auth/bearer';
-import { graphqlPath } from './core/graphql/options';
+import { graphqlPath } from './core/graphql/execution/options';
 import { takeInTurn } from './core/http/admission';
 import { manageConnections } from './core/http/connections';
 import { logResponses, nestLogger } from './core/http/log';

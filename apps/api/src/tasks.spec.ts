@@ -19,11 +19,11 @@ import {
 import type { PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { consortiumKind } from './features/consortium/kind';
-import { unanswered } from './features/dispute/dispute.queries';
-import { collectTasks } from './features/joint-actions/to-do';
-import { proposalsOf } from './features/proposals/proposal.queries';
+import { unanswered } from './features/dispute/dispute.fields';
+import { collectTasks } from './features/joint-actions/to-do.queries';
+import { proposalsOf } from './features/proposals/proposal.fields';
 import { findMarkTasks } from './features/quality-mark/tasks';
-import { Viewer } from './core/queries/viewer';
+import { Viewer } from './core/rights/viewer';
 import { assetKind } from './features/shared-asset/kind';
 
 const own = memberId(1);

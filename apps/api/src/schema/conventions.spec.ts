@@ -1,3 +1,4 @@
+import 'reflect-metadata';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -13,7 +14,8 @@ import {
   type GraphQLObjectType,
   type GraphQLType,
 } from 'graphql';
-import { linkOf } from '../core/graphql/links';
+import '../app.module';
+import { findLink } from '../core/graphql/types/links';
 import { descriptionsIn, onlyRepeats } from './descriptions.fixture';
 
 const schema = buildSchema(readFileSync(join(__dirname, '../../../../schema.graphql'), 'utf8'));
@@ -68,7 +70,7 @@ describe('the conventions of the API', () => {
     ]);
     const wrong = types.filter(isInputObjectType).filter((input) => {
       const needed = Object.values(input.getFields()).filter((field) => isRequiredInputField(field));
-      const named = needed.filter(({ name }) => name.endsWith('Id')).map(({ name }) => linkOf(name)?.type ?? 'part');
+      const named = needed.filter(({ name }) => name.endsWith('Id')).map(({ name }) => findLink(name)?.type ?? 'part');
       return named.some((type) => actions.includes(type)) && !named.every((type) => whole.has(type));
     });
     expect(wrong.map(({ name }) => name)).toEqual([]);

@@ -3,8 +3,9 @@ import { GraphQLSchemaBuilderModule, GraphQLSchemaFactory } from '@nestjs/graphq
 import type { Type } from '@nestjs/common';
 import { lexicographicSortSchema, printSchema } from 'graphql';
 import { AppModule } from '../app.module';
-import { payloadResolvers } from '../core/graphql/payload';
-import { queryInPayloads } from '../core/graphql/query-in-payloads';
+import { completeObjectTypes } from '../core/graphql/types/output';
+import { queryInPayloads } from '../core/graphql/execution/query-in-payloads';
+import { derivedFields } from '../core/fields/define-field';
 
 /** The classes that a module lists. Modules and providers that are made at a start have no resolvers. */
 const classesIn = (module: Type, list: 'imports' | 'providers'): Type[] =>
@@ -14,7 +15,8 @@ const classesIn = (module: Type, list: 'imports' | 'providers'): Type[] =>
 export async function schemaText(): Promise<string> {
   const providers = classesIn(AppModule, 'imports').flatMap((module) => classesIn(module, 'providers'));
   const builder = await NestFactory.createApplicationContext(GraphQLSchemaBuilderModule, { logger: ['error'] });
-  const schema = await builder.get(GraphQLSchemaFactory).create([...providers, ...payloadResolvers]);
+  completeObjectTypes();
+  const schema = await builder.get(GraphQLSchemaFactory).create([...providers, ...derivedFields]);
   await builder.close();
   return `${printSchema(lexicographicSortSchema(queryInPayloads(schema)))}\n`;
 }

@@ -4,9 +4,9 @@ import { GraphQLModule } from '@nestjs/graphql';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Health } from '@jointly/installation';
 // The options expect the type UserError, which loading this file declares.
-import '../core/graphql/mutation.graphql';
-import { graphqlOptions } from '../core/graphql/options';
-import type { WorkBudget } from '../core/graphql/work-budget';
+import '../core/graphql/types/mutation-payload';
+import { graphqlOptions } from '../core/graphql/execution/options';
+import type { WorkBudget } from '../core/graphql/limits/work-budget';
 import { HttpModule } from '../core/http/http.module';
 import { createServer, type ServerParts } from '../server';
 

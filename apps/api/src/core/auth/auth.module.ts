@@ -1,5 +1,5 @@
 import { Global, Module } from '@nestjs/common';
-import { Viewers } from './viewers';
+import { Viewers } from './viewers.service';
 
 /** Finds the person behind a token. */
 @Global()

@@ -4,7 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import { platform } from '@jointly/kernel';
 import type { RequestContext } from '../graphql/context';
 import { Fault } from '../http/fault';
-import { Viewers } from './viewers';
+import { Viewers } from './viewers.service';
 
 /**
  * Admits only operators of the installation. Rights within an association need no guard: a command's policies decide

@@ -1,8 +1,8 @@
 // Carries out the entries of a list one by one.
 import { createHash } from 'node:crypto';
 import { groupBy } from '@jointly/kernel';
-import type { Envelope } from '../graphql/mutation.graphql';
-import type { Answer } from './mutations';
+import type { Envelope } from '../graphql/types/mutation-payload';
+import type { Answer } from './mutations.service';
 
 interface List<Item> {
   /** The input field with the list. */

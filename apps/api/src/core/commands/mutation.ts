@@ -1,18 +1,15 @@
 // Makes a mutation of the API from a command.
 import type { Type } from '@nestjs/common';
-import { Args, Context, Mutation, Resolver } from '@nestjs/graphql';
 import { Type as Schema, type TObject } from '@sinclair/typebox';
 import { MalformedCommand } from '@jointly/event-store';
 import { inputRefusals, parseStreamId, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
-import { Costs } from '../graphql/cost';
-import { fieldName } from '../graphql/field-name';
-import { domainData, inputType } from '../graphql/input';
-import { occurredAtField, envelope, type Envelope } from '../graphql/mutation.graphql';
-import type { RequestContext } from '../graphql/context';
-import { payloadType, type PayloadField } from '../graphql/payload';
-import type { Ask } from '../queries/queries';
+import { domainData } from '../graphql/types/input';
+import { occurredAtField, type Envelope } from '../graphql/types/mutation-payload';
+import { payloadType, type PayloadField } from './payload';
+import type { Ask } from '../queries/query';
 import { followingFrom, partNamedIn, reportedForPart, type NamedPart, type Part } from './parts';
-import { Mutations, type Answer, type MutationHandler, type RunOptions } from './mutations';
+import { defineMutation } from './define-mutation';
+import type { Answer, MutationHandler, RunOptions } from './mutations.service';
 
 /** `founds` is the input field with the id of the association that the mutation founds. */
 interface MutationOptions extends Pick<RunOptions, 'founds'> {
@@ -27,9 +24,6 @@ interface MutationOptions extends Pick<RunOptions, 'founds'> {
   /** Changes values that people write in many ways, such as telephone numbers, to one form before they are checked. */
   readonly normalize?: (data: JsonObject, ask: Ask) => Promise<JsonObject>;
 }
-
-/** The cost of writing in the work budget. It is higher than the time suggests, since events are stored forever. */
-const writing = 500;
 
 /** The id of a created thing that has a stream of its own. */
 export const idOfStream: NonNullable<RunOptions['created']> = (_command, stream) => parseStreamId(stream).id;
@@ -47,38 +41,27 @@ export function mutation(
   command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input' | 'mayBeRecordedLater'>,
   { returns, creates, part: about, handle, founds, normalize }: MutationOptions = {},
 ): Type<object> {
-  const { type, description, input: schema } = command;
-  const name = fieldName(type);
+  const { type, input: schema } = command;
   offeredCommands.add(type);
   const part = about && partNamedIn(schema, about);
-  const { properties } = part?.asked ?? schema;
-  const fields = { ...envelope.properties, ...(command.mayBeRecordedLater && occurredAtField), ...properties };
-  const Input = inputType(class {}, `${type}Input`, Schema.Object(fields, { description }));
-  const Payload = payloadType({ name: type, returns, created: creates?.[0] });
   const handleComplete: MutationHandler = handle
     ? checkedFirst(schema, handle, normalize)
     : ({ send }, data) => send(command, data);
   const handleInput = part ? addingIds(part, handleComplete) : handleComplete;
-
-  @Resolver()
-  class CommandMutation {
-    constructor(private readonly mutations: Mutations) {}
-
-    /** The method has the mutation's name, so that stack traces show it. */
-    @Mutation(() => Payload, { name, description })
-    @Costs(writing)
-    async [name](
-      @Args('input', { type: () => Input }) input: Envelope,
-      @Context() context: RequestContext,
-    ): Promise<Answer> {
-      const answer = await this.mutations.run(context, input, domainData(schema, input), handleInput, {
-        created: creates?.[1],
-        founds,
-      });
-      return part ? { ...answer, userErrors: answer.userErrors.map((error) => reportedForPart(part, error)) } : answer;
-    }
-  }
-  return Object.defineProperty(CommandMutation, 'name', { value: type });
+  const { properties } = part?.asked ?? schema;
+  const input = Schema.Object({ ...(command.mayBeRecordedLater && occurredAtField), ...properties });
+  return defineMutation(
+    { ...command, input },
+    {
+      type: payloadType({ name: type, returns, created: creates?.[0] }),
+      async resolve(given: Envelope, { run }): Promise<Answer> {
+        const answer = await run(given, domainData(schema, given), handleInput, { created: creates?.[1], founds });
+        return part
+          ? { ...answer, userErrors: answer.userErrors.map((error) => reportedForPart(part, error)) }
+          : answer;
+      },
+    },
+  );
 }
 
 /** Adds the ids that the command needs and the input leaves out, since they follow from the part that it names. */

@@ -5,11 +5,10 @@ import { refusal } from '@jointly/domain';
 import type { JsonObject } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import type { UserError } from '../graphql/mutation.graphql';
-import { defineQuery, type Ask } from '../queries/queries';
+import type { UserError } from '../graphql/types/mutation-payload';
 import { eventAt } from '../queries/event-at';
-import { entitiesByIds } from '../queries/register-entities';
-import type { EntityType } from '../graphql/entity-types';
+import { getEntityQuery } from '../entities/entity-registry';
+import { defineQuery, type Ask } from '../queries/query';
 
 /** Something within a whole that commands name by its id, such as a delivery of a purchase. */
 export interface Part {
@@ -18,10 +17,10 @@ export interface Part {
   /** The fields of commands that follow from it. No input has to repeat them. */
   readonly follows: readonly string[];
   /**
-   * Set if the part is an entity. A person who may not see it gets the same answer as for an unknown id. The fields are
+   * The part's shape, if it is an entity. A person who may not see it gets the same answer as for an unknown id. The fields are
    * read from the entity, or else from the first event that names the part.
    */
-  readonly entity?: EntityType;
+  readonly entity?: TObject;
   /** Set if the entity does not contain the fields as commands need them. */
   readonly fieldsFromEvent?: boolean;
   /** The fields for a part that is not found, if the command is to refuse it. */
@@ -45,8 +44,9 @@ export function partNamedIn(schema: TObject, part: Part): NamedPart {
 
 /** The fields that follow from a part. @throws MalformedCommand if the person sees no such part */
 export async function followingFrom({ asked: _, ...part }: NamedPart, id: string, ask: Ask): Promise<JsonObject> {
-  const { field, entity, ifUnknown } = part;
-  const request = { ...part, id };
+  const { field, ifUnknown } = part;
+  const entity = part.entity?.title;
+  const request = { ...part, entity, id };
   const found = (await ask(fieldsOfPart, request)) ?? (await ask(latestFieldsOfPart(entity), request)) ?? ifUnknown;
   if (!found) throw new MalformedCommand([refusal('NOT_FOUND', { thing: field.slice(0, -'Id'.length), field })]);
   return found;
@@ -56,7 +56,9 @@ export async function followingFrom({ asked: _, ...part }: NamedPart, id: string
 export const reportedForPart = ({ field, follows }: NamedPart, error: UserError): UserError =>
   follows.includes(error.path?.split('.')[0] ?? '') ? { ...error, path: field } : error;
 
-interface PartRequest extends Part {
+interface PartRequest extends Omit<Part, 'entity'> {
+  /** The name of the entity's type. */
+  readonly entity: string | undefined;
   readonly id: string;
 }
 
@@ -65,7 +67,7 @@ const fieldsOfPart = defineQuery({
   waitsFor: [],
   answer: async (viewer, request: PartRequest, models): Promise<JsonObject | null> => {
     const { follows, entity, fieldsFromEvent, id } = request;
-    const [visible] = entity ? await entitiesByIds(entity).answer(viewer, [id], models) : [];
+    const [visible] = entity ? await getEntityQuery(entity).answer(viewer, [id], models) : [];
     if (entity && !visible) return null;
     const source = visible && !fieldsFromEvent ? visible : await firstEventNaming(request, models);
     return source ? Object.fromEntries(Object.entries(source).filter(([name]) => follows.includes(name))) : null;
@@ -95,9 +97,9 @@ async function firstEventNaming({ id, field, follows }: PartRequest, models: Rea
 }
 
 /** Waits until the read models are up to date. Needed for a part that was created a moment ago. */
-const latestFieldsOfPart = (entity: EntityType | undefined) =>
+const latestFieldsOfPart = (entity: string | undefined) =>
   defineQuery({
     ...fieldsOfPart,
-    waitsFor: [history.name, ...(entity ? entitiesByIds(entity).waitsFor : [])],
+    waitsFor: [history, ...(entity ? getEntityQuery(entity).waitsFor : [])],
     latest: true,
   });

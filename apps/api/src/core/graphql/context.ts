@@ -1,7 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Position } from '@jointly/event-store';
 import type { TokenHolder } from '@jointly/installation';
-import type { AssociationPerson } from '../auth/viewers';
+import type { AssociationPerson } from '../auth/viewers.service';
 import { graphqlResponse, negotiate } from '../http/respond';
 
 /** What resolvers know about a request. */

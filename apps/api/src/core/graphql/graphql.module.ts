@@ -3,12 +3,12 @@ import { GraphQLModule } from '@nestjs/graphql';
 import type { AllReadModels } from '@jointly/installation';
 import { GraphiqlController } from '../http/graphiql.controller';
 import { READ_MODELS } from '../installation/tokens';
-import { EntityLoader } from '../queries/entity-loader';
+import { EntityLoader } from '../entities/entity-loader.service';
+import { derivedFields } from '../fields/define-field';
 import type { Settings } from '../settings/settings';
-import { SchemaDriver } from './driver';
-import { graphqlOptions } from './options';
-import { payloadResolvers } from './payload';
-import { WorkBudget } from './work-budget';
+import { SchemaDriver } from './execution/driver';
+import { graphqlOptions } from './execution/options';
+import { WorkBudget } from './limits/work-budget';
 
 /** Serves the resolvers of all features at /graphql, within each person's work budget. */
 @Global()
@@ -28,7 +28,7 @@ export class GraphqlModule {
     return {
       module: GraphqlModule,
       controllers: graphiql === 'on' ? [GraphiqlController] : [],
-      providers: [{ provide: WorkBudget, useValue: new WorkBudget(workPerPerson) }, ...payloadResolvers],
+      providers: [{ provide: WorkBudget, useValue: new WorkBudget(workPerPerson) }, ...derivedFields],
       exports: [WorkBudget],
     };
   }

@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { Controller, Get, Header, Req, Res } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { graphqlPath } from '../graphql/options';
+import { graphqlPath } from '../graphql/execution/options';
 
 const firstQuery = `# Give your token as a header below, {"Authorization": "Bearer ..."},
 # or open this page as /graphiql#token=...

@@ -1,7 +1,7 @@
 import { Controller, Get, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import { Health, statusOf } from '@jointly/installation';
-import { Metrics } from './metrics';
+import { Metrics } from './metrics.service';
 
 /** For operators. It reveals nothing about any association. */
 @Controller()

@@ -1,7 +1,7 @@
 import { Global, Module, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import { HealthController } from './health.controller';
-import { Metrics } from './metrics';
+import { Metrics } from './metrics.service';
 
 /** Health and metrics. */
 @Global()

@@ -1,11 +1,11 @@
 import { Global, Module } from '@nestjs/common';
-import { nodeQuery, nodeEntity } from './entities';
-import { EntityLoader } from './entity-loader';
-import { Queries, QuestionHandler } from './queries';
-import { RegisterEntities } from './register-entities';
+import { EntityLoader } from '../entities/entity-loader.service';
+import { node, nodeEntity } from '../entities/node.fields';
+import { Queries, QuestionHandler } from './queries.service';
+import { RegisterEntities } from '../entities/register-entities';
 
-/** Answers the queries that features declare with `defineQuery()`, and finds any entity by its id. */
+/** Answers the queries of all features, and finds any entity by its id. */
 @Global()
-@Module({ providers: [Queries, QuestionHandler, EntityLoader, nodeQuery], exports: [Queries, EntityLoader] })
+@Module({ providers: [Queries, QuestionHandler, EntityLoader, node], exports: [Queries, EntityLoader] })
 @RegisterEntities(nodeEntity)
 export class QueriesModule {}

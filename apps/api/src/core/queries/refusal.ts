@@ -8,7 +8,7 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import type { Viewer } from './viewer';
+import type { Viewer } from '../rights/viewer';
 
 type Who = Pick<Viewer, 'association' | 'person'>;
 

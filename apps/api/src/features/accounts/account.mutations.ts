@@ -15,15 +15,14 @@ import {
 import { asSignedList } from '@jointly/papers';
 import { itemShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
-import { objectType } from '../../core/graphql/output';
-import type { PayloadField } from '../../core/graphql/payload';
+import type { PayloadField } from '../../core/commands/payload';
 import type { Part } from '../../core/commands/parts';
-import { changedItems } from './account.queries';
-import { EnterPayments } from './enter-payments';
+import { changedItems } from './account.fields';
+import { enterPayments } from './enter-payments.mutations';
 
 const items: PayloadField = {
   field: 'items',
-  type: () => objectType(itemShape),
+  type: itemShape,
   many: 'The new item, and all items of the account whose open amounts changed.',
   read: ({ command: changedBy }, ask) => ask(changedItems, { changedBy }),
 };
@@ -35,7 +34,7 @@ const creates = ['itemId', newItemId] as const;
 const item: Part = {
   field: 'itemId',
   follows: ['party', 'book'],
-  entity: 'AccountItem',
+  entity: itemShape,
   fieldsFromEvent: true,
   // People can work out the ids of other members' charges, and must not learn which of them exist. So a hidden and an
   // unknown charge are both looked for on the association's own account, where the command refuses them alike.
@@ -46,7 +45,7 @@ const ofNotice = { returns: [{ ...items, many: 'The bill, with its `paymentNotic
 
 /** Entries need two people: one enters them, and another decides. Notices of payment book nothing. */
 export const accountMutations = [
-  EnterPayments,
+  enterPayments,
   mutation(EnterTransfer, { returns, creates }),
   mutation(EnterIncome, { returns, creates }),
   mutation(EnterExpense, { returns, creates }),

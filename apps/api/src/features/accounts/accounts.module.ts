@@ -1,14 +1,17 @@
 import { Module } from '@nestjs/common';
-import { accounts } from '@jointly/read-models';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
-import { RegisterTasks } from '../joint-actions/to-do';
+import { accounts, itemShape } from '@jointly/read-models';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
+import { RegisterTasks } from '../joint-actions/to-do.queries';
 import { PapersModule } from '../papers/papers.module';
 import { accountMutations } from './account.mutations';
-import { itemsShownTo } from './account.queries';
-import { accountResolvers } from './account.resolver';
-import { bankComparisonResolver } from './bank-comparison.resolver';
-import { bankRowResolvers } from './bank-rows.resolver';
-import { cashBookResolvers } from './cash-book.resolver';
+import * as accountFields from './account.fields';
+import { itemsShownTo } from './account.fields';
+import * as bankComparisonFields from './bank-comparison.fields';
+import * as bankRowsFields from './bank-rows.fields';
+import * as cashBookFields from './cash-book.fields';
+import * as itemListFields from './item-list.fields';
 import { findBillsToPay, findPaymentsToCheck } from './tasks';
 import { findPaymentsToEnter } from './to-enter';
 
@@ -17,12 +20,14 @@ import { findPaymentsToEnter } from './to-enter';
   imports: [PapersModule],
   providers: [
     ...accountMutations,
-    ...accountResolvers,
-    ...bankRowResolvers,
-    ...cashBookResolvers,
-    bankComparisonResolver,
+    ...collectFields(accountFields, bankComparisonFields, bankRowsFields, cashBookFields, itemListFields),
   ],
 })
-@RegisterEntities({ type: 'AccountItem', idPrefix: 'item', query: byIds([accounts], itemsShownTo) })
-@RegisterTasks([accounts.name], findBillsToPay, findPaymentsToEnter, findPaymentsToCheck)
+@RegisterEntities({
+  shape: itemShape,
+  idPrefix: 'item',
+  linkedAs: ['item', 'charge', 'credit', 'adjustment', 'undoes', 'settles', 'difference', 'furtherBill'],
+  query: entityQuery([accounts], itemsShownTo),
+})
+@RegisterTasks([accounts], findBillsToPay, findPaymentsToEnter, findPaymentsToCheck)
 export class AccountsModule {}

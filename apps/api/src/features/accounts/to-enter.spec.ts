@@ -1,6 +1,6 @@
 import { testAssociation } from '@jointly/domain/testing';
 import type { ReadModels } from '@jointly/installation';
-import type { Viewer } from '../../core/queries/viewer';
+import type { Viewer } from '../../core/rights/viewer';
 import { findPaymentsToEnter } from './to-enter';
 
 const amount = { minor: 100_00, currency: 'ETB' };

@@ -1,20 +1,14 @@
 import { Module } from '@nestjs/common';
-import { accessResolvers } from './access';
-import { auditResolvers } from './audit.resolver';
-import { logResolvers } from './log.resolver';
-import { permitsResolver } from './permits';
-import { replayResolvers } from './replay';
-import { traceResolver } from './trace.resolver';
+import { collectFields } from '../../core/fields/define-field';
+import * as accessFields from './access.fields';
+import * as auditFields from './audit.fields';
+import * as logFields from './log.fields';
+import * as permitsFields from './permits.fields';
+import * as replayFields from './replay.fields';
+import * as traceFields from './trace.fields';
 
 /** Histories, replays and traces of savings, permits for auditors, and proofs. */
 @Module({
-  providers: [
-    ...auditResolvers,
-    ...accessResolvers,
-    ...logResolvers,
-    ...replayResolvers,
-    traceResolver,
-    permitsResolver,
-  ],
+  providers: collectFields(accessFields, auditFields, logFields, permitsFields, replayFields, traceFields),
 })
 export class AuditModule {}

@@ -49,3 +49,6 @@ export interface LogEntry extends Omit<Static<typeof logEntryShape>, 'papers'> {
   readonly since: number;
   readonly papers: readonly { readonly uri: SealedAt | null; readonly sha256: string; readonly isSignedList?: true }[];
 }
+
+export const underPermit =
+  'For coordinators, people who keep the books, and auditors with a permit. Each look by an auditor is recorded and appears in the auditor’s own history.';

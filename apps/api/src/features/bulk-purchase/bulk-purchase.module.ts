@@ -1,18 +1,28 @@
 import { Module } from '@nestjs/common';
-import { bulkPurchases } from '@jointly/read-models';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
+import { bulkPurchases, bulkPurchaseShape } from '@jointly/read-models';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
-import { cacheIdResolvers } from './cache-ids';
+import * as cacheIdsFields from './cache-ids.fields';
 import { purchaseKind } from './kind';
 import { purchaseMutations } from './purchase.mutations';
-import { purchasesShownTo } from './purchase.queries';
-import { purchaseResolvers } from './purchase.resolver';
+import * as purchaseFields from './purchase.fields';
+import { purchasesShownTo } from './purchase.fields';
+import * as quoteFields from './quote.fields';
 
 /**
  * Members buy together. Each command in libs/domain/src/kinds/bulk-purchase/commands says who may send it: `allowed`
- * for officers, `mandate` for members. purchase.queries.ts says who sees what.
+ * for officers, `mandate` for members. purchase.fields.ts says who sees what.
  */
-@Module({ providers: [...cacheIdResolvers, ...purchaseMutations, ...purchaseResolvers] })
+@Module({ providers: [...purchaseMutations, ...collectFields(cacheIdsFields, purchaseFields, quoteFields)] })
 @RegisterKind(purchaseKind)
-@RegisterEntities({ type: 'BulkPurchase', idPrefix: 'purchase', query: byIds([bulkPurchases], purchasesShownTo) })
+@RegisterEntities({
+  shape: bulkPurchaseShape,
+  is: JointAction,
+  idPrefix: 'purchase',
+  query: entityQuery([bulkPurchases], purchasesShownTo),
+  description: 'The bulk purchase with this id. Null if there is none that the viewer may see.',
+})
 export class BulkPurchaseModule {}

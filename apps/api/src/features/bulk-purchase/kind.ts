@@ -6,7 +6,7 @@ import type { ReadModels } from '@jointly/installation';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { isRecent, type Outcome } from '../joint-actions/outcomes';
 import { searchLimit } from '../joint-actions/tasks';
-import { purchaseList } from './purchase.queries';
+import { purchaseList } from './purchase.fields';
 import { findMissingAnswers, findPurchaseSteps, purchaseCommands } from './tasks';
 
 const purchaseStages: Readonly<Record<BulkPurchasePhase, ActionStage>> = {

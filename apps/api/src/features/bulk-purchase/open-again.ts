@@ -10,9 +10,9 @@ import {
   type EnterpriseState,
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import type { MutationHandler } from '../../core/commands/mutations';
+import type { MutationHandler } from '../../core/commands/mutations.service';
 import { filterAsync } from '../../core/queries/filter-async';
-import { defineQuery } from '../../core/queries/queries';
+import { defineQuery } from '../../core/queries/query';
 
 /** The enterprises that were invited to a purchase and are still members. */
 const membersOf = defineQuery({

@@ -31,13 +31,14 @@ import {
   WithdrawFromPurchase,
   WithdrawInspection,
 } from '@jointly/domain';
+import { bulkPurchaseShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
-import { changedEntity } from '../../core/queries/entities';
 import type { Part } from '../../core/commands/parts';
+import { changedEntity } from '../../core/commands/payload';
 import { openAndInvite } from './open-again';
 
-const returns = [changedEntity('BulkPurchase')];
+const returns = [changedEntity(bulkPurchaseShape)];
 
 const offer: Part = { field: 'offerId', follows: ['purchaseId'] };
 const delivery: Part = { field: 'deliveryId', follows: ['purchaseId'] };

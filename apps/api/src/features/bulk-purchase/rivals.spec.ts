@@ -8,7 +8,7 @@ import {
 } from '@jointly/domain';
 import { delegateOf, memberId, PurchaseStory, testAssociation } from '@jointly/domain/testing';
 import { actionOf, bulkPurchaseShape, type PurchaseDocument } from '@jointly/read-models';
-import { visiblePart } from '../../core/queries/visibility';
+import { visiblePart } from '../../core/rights/visibility';
 
 const [spy, rival] = [memberId(1), memberId(2)];
 const opened = { openedBy: delegateOf(spy), since: 1 } as PurchaseDocument;

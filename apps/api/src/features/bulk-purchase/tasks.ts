@@ -17,7 +17,7 @@ import { refusalNow } from '../../core/queries/refusal';
 import type { CommandTarget } from '../joint-actions/kind';
 import { findNextStep, type StepsByPhase } from '../joint-actions/next-step';
 import { searchLimit, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
-import { partsOfPurchase } from './purchase.queries';
+import { partsOfPurchase } from './purchase.fields';
 
 export const purchaseCommands: CommandTarget = { aggregate: bulkPurchase, id: 'purchaseId', parts: partsOfPurchase };
 

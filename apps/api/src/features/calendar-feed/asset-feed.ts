@@ -1,7 +1,7 @@
 import type { Secrets } from '@jointly/privacy';
 import type { CalendarEntry } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import type { Viewer } from '../../core/queries/viewer';
+import type { Viewer } from '../../core/rights/viewer';
 import { blockEntry, bookingEntry, takenEntry } from './entries';
 import type { Feed, FeedEvent } from './ics';
 import { windowAround } from './window';

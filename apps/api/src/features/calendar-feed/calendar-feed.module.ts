@@ -1,8 +1,9 @@
 import { Module } from '@nestjs/common';
+import { collectFields } from '../../core/fields/define-field';
 import { CalendarFeedController } from './feed.controller';
-import { CalendarFeedResolver } from './feed.resolver';
-import { CalendarFeeds } from './feeds';
+import * as feedFields from './feed.fields';
+import { CalendarFeeds } from './feeds.service';
 
 /** Bookings and deadlines as feeds for calendar apps. */
-@Module({ controllers: [CalendarFeedController], providers: [CalendarFeedResolver, CalendarFeeds] })
+@Module({ controllers: [CalendarFeedController], providers: [CalendarFeeds, ...collectFields(feedFields)] })
 export class CalendarFeedModule {}

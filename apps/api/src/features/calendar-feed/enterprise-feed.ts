@@ -1,7 +1,7 @@
 import type { EnterpriseId } from '@jointly/kernel';
 import type { BookingDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import type { Viewer } from '../../core/queries/viewer';
+import type { Viewer } from '../../core/rights/viewer';
 import { bookingEntry } from './entries';
 import type { Feed } from './ics';
 import { windowAround } from './window';

@@ -10,7 +10,7 @@ import {
 import { days, later, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import type { FeedGrant } from '@jointly/privacy';
 import type { ReadModels } from '@jointly/installation';
-import { Viewer } from '../../core/queries/viewer';
+import { Viewer } from '../../core/rights/viewer';
 
 /** Long enough for a season, and short enough that a forgotten address soon stops working. */
 export const lifetime = days(180);

@@ -2,7 +2,7 @@ import { Controller, Get, Param, Req, Res } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Fault } from '../../core/http/fault';
 import { sendFault } from '../../core/http/respond';
-import { CalendarFeeds, feedPath } from './feeds';
+import { CalendarFeeds, feedPath } from './feeds.service';
 
 const feedFile = /^([A-Za-z0-9_-]{1,2000})\.ics$/;
 

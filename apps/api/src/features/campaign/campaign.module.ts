@@ -1,14 +1,23 @@
 import { Module } from '@nestjs/common';
-import { campaigns, directory } from '@jointly/read-models';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
+import { campaigns, campaignShape, directory } from '@jointly/read-models';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
 import { campaignMutations } from './campaign.mutations';
-import { campaignsShownTo } from './campaign.queries';
-import { campaignResolvers } from './campaign.resolver';
+import * as campaignFields from './campaign.fields';
+import { campaignsShownTo } from './campaign.fields';
 import { campaignKind } from './kind';
 
 /** Members pay for a campaign together. */
-@Module({ providers: [...campaignMutations, ...campaignResolvers] })
+@Module({ providers: [...campaignMutations, ...collectFields(campaignFields)] })
 @RegisterKind(campaignKind)
-@RegisterEntities({ type: 'Campaign', idPrefix: 'campaign', query: byIds([campaigns, directory], campaignsShownTo) })
+@RegisterEntities({
+  shape: campaignShape,
+  is: JointAction,
+  idPrefix: 'campaign',
+  query: entityQuery([campaigns, directory], campaignsShownTo),
+  description: 'The campaign with this id. Null if there is none that the viewer may see.',
+})
 export class CampaignModule {}

@@ -8,11 +8,12 @@ import {
   ReportCampaignSales,
   VoidCampaignCost,
 } from '@jointly/domain';
+import { campaignShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
-import { changedEntity } from '../../core/queries/entities';
 import type { Part } from '../../core/commands/parts';
+import { changedEntity } from '../../core/commands/payload';
 
-const returns = [changedEntity('Campaign')];
+const returns = [changedEntity(campaignShape)];
 
 const cost: Part = { field: 'costId', follows: ['campaignId'] };
 

@@ -3,7 +3,7 @@ import type { CampaignPhase } from '@jointly/read-models';
 import { fundingCommands, type ActionStage, type Kind } from '../joint-actions/kind';
 import { outcomesOfFunding } from '../joint-actions/outcomes';
 import { searchLimit } from '../joint-actions/tasks';
-import { campaignList, campaignVisibility } from './campaign.queries';
+import { campaignList, campaignVisibility } from './campaign.fields';
 import { campaignCommands, findCampaignTasks } from './tasks';
 
 const campaignStages: Readonly<Record<CampaignPhase, ActionStage>> = {

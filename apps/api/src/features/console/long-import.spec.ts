@@ -1,8 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import fastify from 'fastify';
 import type { FieldReader, Server } from '@jointly/console-contract';
-import type { MutationContext } from '../../core/commands/mutations';
-import { inTurn } from '../parties/member-list/progress';
+import type { MutationContext } from '../../core/commands/mutations.service';
+import { inTurn } from '../parties/member-list/progress.fields';
 import { answeringEarly } from './long-import';
 
 /** Sends forms whose imports report their first row, and end when the test says so. */

@@ -1,7 +1,7 @@
 // Lets the import of a long list go on after its form was answered, so that the next page can show how far it is.
 import type { FastifyInstance } from 'fastify';
 import type { Sent, Server } from '@jointly/console-contract';
-import { onImporting } from '../parties/member-list/progress';
+import { onImporting } from '../parties/member-list/progress.fields';
 
 /**
  * Returns the function that changes a `Server` for this. A form with the field `showsProgress` is answered when its rows

@@ -7,16 +7,16 @@ import type { SessionGrant } from '@jointly/privacy';
 import { UnreadableTable, readTableInThread, readTextInThread } from '@jointly/tables';
 import { asSignedList, evidenceOf, joinedPaper, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
 import { myDayPath, type Answer, type ApiError, type BidLink, type Sent, type Server } from '@jointly/console-contract';
-import { type EvidenceFiles } from '../papers/evidence-files';
-import { costOfList } from '../../core/graphql/cost';
-import { domainData } from '../../core/graphql/input';
-import type { WorkBudget } from '../../core/graphql/work-budget';
+import { type EvidenceFiles } from '../papers/evidence-files.service';
+import { costOfList } from '../../core/graphql/limits/cost';
+import { domainData } from '../../core/graphql/types/input';
+import type { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { Fault, readKnown } from '../../core/http/fault';
-import { userError, type UserError } from '../../core/graphql/mutation.graphql';
-import type { LogExports } from '../log-export/log-exports';
-import type { MessagePages } from '../messages/message-pages';
-import type { BrowserSessions } from '../sessions/browser-sessions';
-import type { Bidding } from '../tender/bidding';
+import { userError, type UserError } from '../../core/graphql/types/mutation-payload';
+import type { LogExports } from '../log-export/log-exports.service';
+import type { MessagePages } from '../messages/message-pages.service';
+import type { BrowserSessions } from '../sessions/browser-sessions.service';
+import type { Bidding } from '../tender/bidding.service';
 import { inputOf } from './form';
 
 export interface ConsoleParts {

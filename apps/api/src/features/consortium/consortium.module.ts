@@ -1,17 +1,28 @@
 import { Module } from '@nestjs/common';
-import { consortia, directory } from '@jointly/read-models';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
+import { consortia, consortiumShape, directory, meetingShape } from '@jointly/read-models';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
 import { consortiumMutations } from './consortium.mutations';
-import { consortiaShownTo, meetingsShownTo } from './consortium.queries';
-import { consortiumResolvers } from './consortium.resolver';
+import * as consortiumFields from './consortium.fields';
+import { consortiaShownTo, meetingsShownTo } from './consortium.fields';
 import { consortiumKind } from './kind';
 
 /** Members found a company together, and govern it in meetings. */
-@Module({ providers: [...consortiumMutations, ...consortiumResolvers] })
+@Module({ providers: [...consortiumMutations, ...collectFields(consortiumFields)] })
 @RegisterKind(consortiumKind)
 @RegisterEntities(
-  { type: 'Consortium', idPrefix: 'consortium', query: byIds([consortia, directory], consortiaShownTo) },
-  { type: 'Meeting', idPrefix: 'meeting', query: byIds([consortia, directory], meetingsShownTo) },
+  {
+    shape: consortiumShape,
+    is: JointAction,
+    idPrefix: 'consortium',
+    // A book has the id of the consortium whose accounts it contains.
+    linkedAs: ['consortium', 'book'],
+    query: entityQuery([consortia, directory], consortiaShownTo),
+    description: 'The consortium with this id. Null if there is none that the viewer may see.',
+  },
+  { shape: meetingShape, idPrefix: 'meeting', query: entityQuery([consortia, directory], meetingsShownTo) },
 )
 export class ConsortiumModule {}

@@ -20,13 +20,14 @@ import {
   SignStatutes,
   WriteRulePack,
 } from '@jointly/domain';
+import { consortiumShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
-import { changedEntity } from '../../core/queries/entities';
 import type { Part } from '../../core/commands/parts';
-import { registerConsortium } from './register';
+import { changedEntity } from '../../core/commands/payload';
+import { registerConsortium } from './register.mutations';
 
-const returns = [changedEntity('Consortium')];
+const returns = [changedEntity(consortiumShape)];
 
 const guarantee: Part = { field: 'guaranteeId', follows: ['consortiumId'] };
 const meeting: Part = { field: 'meetingId', follows: ['consortiumId'] };

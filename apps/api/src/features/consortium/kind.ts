@@ -5,7 +5,7 @@ import type { ReadModels } from '@jointly/installation';
 import { fundingCommands, type ActionStage, type Kind } from '../joint-actions/kind';
 import { isRecent, outcomesOfFunding, type Outcome } from '../joint-actions/outcomes';
 import { searchLimit } from '../joint-actions/tasks';
-import { newestConsortia, consortiumVisibility } from './consortium.queries';
+import { newestConsortia, consortiumVisibility } from './consortium.fields';
 import { consortiumCommands, findFoundingTasks, findMeetingsToRecord, findVotesToCast } from './tasks';
 
 const consortiumStages: Readonly<Record<ConsortiumPhase, ActionStage>> = {

@@ -5,7 +5,7 @@ import { flatMapAsync } from 'es-toolkit';
 import type { CommandTarget } from '../joint-actions/kind';
 import { findNextStep } from '../joint-actions/next-step';
 import { askToAnswer, searchLimit, type FindTasks, type PossibleTask } from '../joint-actions/tasks';
-import { partsOfConsortium } from './consortium.queries';
+import { partsOfConsortium } from './consortium.fields';
 
 export const consortiumCommands: CommandTarget = {
   aggregate: consortium,

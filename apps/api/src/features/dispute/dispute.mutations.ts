@@ -6,13 +6,14 @@ import {
   WithdrawDispute,
 } from '@jointly/domain';
 import type { EnterpriseId } from '@jointly/kernel';
+import { disputeShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
-import { changedEntity } from '../../core/queries/entities';
 import type { Part } from '../../core/commands/parts';
-import { viewersInvolvement } from './dispute.queries';
-import { lineOf } from './line';
+import { changedEntity } from '../../core/commands/payload';
+import { viewersInvolvement } from './dispute.fields';
+import { lineOf } from './line.queries';
 
-const returns = [changedEntity('Dispute')];
+const returns = [changedEntity(disputeShape)];
 
 /**
  * The server finds these fields of the commands itself, so the mutations do not ask for them. `line` is what the log
@@ -22,7 +23,7 @@ const returns = [changedEntity('Dispute')];
 const { line: _, ...asked } = OpenDispute.input.properties;
 const { memberId: _member, recorded: _recorded, ...proposed } = ProposeDisputeOutcome.input.properties;
 
-const dispute: Part = { field: 'disputeId', follows: ['enterpriseId', 'action'], entity: 'Dispute' };
+const dispute: Part = { field: 'disputeId', follows: ['enterpriseId', 'action'], entity: disputeShape };
 
 /** Another person decides on a mediator's proposal, with the mutation `decide` that all proposals have in common. */
 export const disputeMutations = [

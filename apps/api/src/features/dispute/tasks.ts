@@ -1,5 +1,5 @@
 import type { FindTasks } from '../joint-actions/tasks';
-import { toMediate, unanswered } from './dispute.queries';
+import { toMediate, unanswered } from './dispute.fields';
 
 const taskForEach =
   (query: typeof toMediate, command: string): FindTasks =>

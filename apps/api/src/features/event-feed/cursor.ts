@@ -1,7 +1,7 @@
 // A reader's place in an association's log, and whether that place still exists.
 import type { LogRows } from '@jointly/event-store';
 import { logStream, readLeafBody, type AssociationId } from '@jointly/kernel';
-import { decodeCursor, encodeCursor } from '../../core/graphql/connection.graphql';
+import { decodeCursor, encodeCursor } from '../../core/graphql/types/connection';
 import { Fault } from '../../core/http/fault';
 
 export type FeedLog = Pick<LogRows, 'rows' | 'sizeOf' | 'inStream'>;

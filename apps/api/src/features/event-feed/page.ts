@@ -2,10 +2,10 @@
 import { directory } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { readLeafBody, type StoredEvent } from '@jointly/kernel';
-import type { Connection } from '../../core/graphql/connection.graphql';
+import type { Connection } from '../../core/graphql/types/connection';
 import { Cursors } from './cursor';
-import type { FeedArgs, FeedEvent } from './event-feed.graphql';
-import type { FeedReader } from './feed-readers';
+import type { FeedArgs, FeedEvent } from './feed-types';
+import type { FeedReader } from './feed-readers.service';
 
 /** A page with a narrow filter ends after this many events, even if it is not full. */
 const mostScanned = 1_000;

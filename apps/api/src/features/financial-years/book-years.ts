@@ -21,18 +21,15 @@ import {
   type FinancialYearDocument,
 } from '@jointly/read-models';
 import { Fault } from '../../core/http/fault';
-import type { Viewer } from '../../core/queries/viewer';
+import type { Viewer } from '../../core/rights/viewer';
+import type { WholeBookArgs } from './year.args';
 
-export const waitsFor = [accounts.name, directory.name, proposals.name];
-
-export interface BookArgs {
-  readonly book?: string | null;
-}
+export const waitsFor = [accounts, directory, proposals];
 
 export type Book = Awaited<ReturnType<typeof readBook>>;
 
 /** @throws Fault FORBIDDEN */
-export async function bookFor(viewer: Viewer, { book }: BookArgs, models: ReadModels): Promise<Book> {
+export async function bookFor(viewer: Viewer, { book }: WholeBookArgs, models: ReadModels): Promise<Book> {
   if (!(await viewer.withRightsIn(book ?? associationBook)).seesMembers)
     throw new Fault('FORBIDDEN', 'Only people who keep the books can see this.');
   return readBook(viewer, book ?? associationBook, models);

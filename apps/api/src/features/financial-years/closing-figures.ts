@@ -3,7 +3,7 @@ import { accountingDateOf, associationBook, bookOfCommand, listChanges, type Fie
 import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
 import { cutsOfYear, standingClosings } from '@jointly/read-models';
-import { balancesBetween, cashCountOf, sectionsOf } from './annual-statement';
+import { balancesBetween, cashCountOf, sectionsOf } from './annual-statement.fields';
 import { readBook } from './book-years';
 
 /** @param event one that opened a proposal that still waits */

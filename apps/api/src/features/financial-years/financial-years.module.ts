@@ -1,8 +1,16 @@
 import { Module } from '@nestjs/common';
-import { CloseYear, ReopenYear, SetAccountNumbers } from '@jointly/domain';
-import { mutation } from '../../core/commands/mutation';
-import { yearResolvers } from './year.resolver';
+import { collectFields } from '../../core/fields/define-field';
+import * as annualStatementFields from './annual-statement.fields';
+import * as closingCheckpointFields from './closing-checkpoint.fields';
+import * as unfinishedFields from './unfinished.fields';
+import { yearMutations } from './year.mutations';
+import * as yearFields from './year.fields';
 
 /** Closing and reopening a year, its statement, and the journal for an accountant. */
-@Module({ providers: [mutation(CloseYear), mutation(ReopenYear), mutation(SetAccountNumbers), ...yearResolvers] })
+@Module({
+  providers: [
+    ...yearMutations,
+    ...collectFields(annualStatementFields, closingCheckpointFields, unfinishedFields, yearFields),
+  ],
+})
 export class FinancialYearsModule {}

@@ -1,7 +1,7 @@
 import { AnswerFinding, refusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { mutation } from '../../core/commands/mutation';
-import { isUnknownFinding } from './finding.queries';
+import { isUnknownFinding } from './finding.fields';
 
 export const findingMutations = [
   mutation(AnswerFinding, {

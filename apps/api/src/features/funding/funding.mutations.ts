@@ -13,14 +13,13 @@ import {
 } from '@jointly/domain';
 import { fundingShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
-import { objectType } from '../../core/graphql/output';
-import type { PayloadField } from '../../core/graphql/payload';
+import type { PayloadField } from '../../core/commands/payload';
 import type { Part } from '../../core/commands/parts';
 import { latestFunding } from './funding.queries';
 
 const funding: PayloadField = {
   field: 'funding',
-  type: () => objectType(fundingShape),
+  type: fundingShape,
   read: ({ id }, ask) => ask(latestFunding, { id }),
 };
 

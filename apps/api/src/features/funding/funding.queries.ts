@@ -1,8 +1,8 @@
 import { fundings, fundingShape, type FundingDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { defineQuery } from '../../core/queries/queries';
-import { visiblePart } from '../../core/queries/visibility';
-import type { Viewer } from '../../core/queries/viewer';
+import { defineQuery } from '../../core/queries/query';
+import { visiblePart } from '../../core/rights/visibility';
+import type { Viewer } from '../../core/rights/viewer';
 import { fundingCommands } from '../joint-actions/kind';
 import { kindOf, readModelsOfKinds } from '../joint-actions/kinds';
 
@@ -12,7 +12,7 @@ interface OfAction {
 }
 
 /** Queries wait until these read models include what the client wrote before. */
-const waitsFor = [fundings.name, readModelsOfKinds(fundingCommands)];
+const waitsFor = [fundings, readModelsOfKinds(fundingCommands)];
 
 /** The fundings as the viewer may see them, by their rights in the joint action. */
 async function visibleTo(viewer: Viewer, { id }: OfAction, models: ReadModels): Promise<FundingDocument[]> {

@@ -1,12 +1,19 @@
 import { Module } from '@nestjs/common';
-import { actionFigures } from './action-figures.resolver';
-import { associationRecordField } from './association-record';
-import { enterpriseFigures } from './enterprise-figures.resolver';
-import { indicatorResolvers } from './indicators.resolver';
-import { resultsResolver } from './results.resolver';
+import { collectFields } from '../../core/fields/define-field';
+import * as associationRecordFields from './association-record.fields';
+import * as enterpriseFiguresFields from './enterprise-figures.fields';
+import * as forecastsFields from './forecasts.fields';
+import * as indicatorsFields from './indicators.fields';
+import * as resultsFields from './results.fields';
 
 /** Figures about participation, savings and reliability. */
 @Module({
-  providers: [...indicatorResolvers, resultsResolver, ...enterpriseFigures, ...actionFigures, associationRecordField],
+  providers: collectFields(
+    associationRecordFields,
+    enterpriseFiguresFields,
+    forecastsFields,
+    indicatorsFields,
+    resultsFields,
+  ),
 })
 export class IndicatorsModule {}

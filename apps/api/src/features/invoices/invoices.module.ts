@@ -1,15 +1,17 @@
 import { Module } from '@nestjs/common';
-import { SetBuyerDetails, SetSellerDetails } from '@jointly/domain';
-import { memberInvoices } from '@jointly/read-models';
-import { mutation } from '../../core/commands/mutation';
-import { changedEntity } from '../../core/queries/entities';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
-import { invoicesShownTo } from './invoice.queries';
-import { invoiceResolvers } from './invoice.resolver';
-
-const mutations = [mutation(SetSellerDetails), mutation(SetBuyerDetails, { returns: [changedEntity('Enterprise')] })];
+import { memberInvoices, memberInvoiceShape } from '@jointly/read-models';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
+import { invoiceMutations } from './invoice.mutations';
+import * as invoiceFields from './invoice.fields';
+import { invoicesShownTo } from './invoice.fields';
 
 /** Members' numbered invoices, and the details of seller and buyer on them. */
-@Module({ providers: [...mutations, ...invoiceResolvers] })
-@RegisterEntities({ type: 'MemberInvoice', idPrefix: 'memberInvoice', query: byIds([memberInvoices], invoicesShownTo) })
+@Module({ providers: [...invoiceMutations, ...collectFields(invoiceFields)] })
+@RegisterEntities({
+  shape: memberInvoiceShape,
+  idPrefix: 'memberInvoice',
+  query: entityQuery([memberInvoices], invoicesShownTo),
+})
 export class InvoicesModule {}

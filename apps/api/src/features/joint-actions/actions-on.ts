@@ -3,10 +3,10 @@ import { systemOnly } from '@jointly/domain';
 import { futureStates, type AnyCommandDefinition, type FutureState, type Instant, type Refusal } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { isOffered } from '../../core/commands/mutation';
-import { fieldName } from '../../core/graphql/field-name';
-import { userError, type UserError } from '../../core/graphql/mutation.graphql';
+import { fieldName } from '../../core/graphql/types/field-name';
+import { userError, type UserError } from '../../core/graphql/types/mutation-payload';
 import { commandOf, refusalOn } from '../../core/queries/refusal';
-import type { Viewer } from '../../core/queries/viewer';
+import type { Viewer } from '../../core/rights/viewer';
 import type { CommandTarget } from './kind';
 
 export interface ViewerAction {

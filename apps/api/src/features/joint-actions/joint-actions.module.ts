@@ -1,8 +1,12 @@
 import { Module } from '@nestjs/common';
-import { nodesShownTo } from '../../core/queries/entities';
-import { byIds, RegisterEntities, typeOfId } from '../../core/queries/register-entities';
-import { jointActionResolvers } from './joint-action.resolver';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { entityQuery, typeOfId } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { nodesShownTo } from '../../core/entities/node.fields';
+import { RegisterEntities } from '../../core/entities/register-entities';
+import * as jointActionFields from './joint-action.fields';
 import { readModelsOfKinds } from './kinds';
+import * as viewerActionsFields from './viewer-actions.fields';
 
 /** Items and disputes name a run of dues or an opening list in the place of a joint action. */
 const actionsShownTo: typeof nodesShownTo = (viewer, ids, models) =>
@@ -13,6 +17,10 @@ const actionsShownTo: typeof nodesShownTo = (viewer, ids, models) =>
   );
 
 /** What all kinds have in common: one list, stages, tasks and what the viewer may do. */
-@Module({ providers: [...jointActionResolvers] })
-@RegisterEntities({ type: 'JointAction', query: byIds([readModelsOfKinds()], actionsShownTo) })
+@Module({ providers: collectFields(jointActionFields, viewerActionsFields) })
+@RegisterEntities({
+  shape: JointAction,
+  linkedAs: ['action'],
+  query: entityQuery([readModelsOfKinds()], actionsShownTo),
+})
 export class JointActionsModule {}

@@ -2,12 +2,11 @@
 import { funding, sharingOut } from '@jointly/domain';
 import { enumSchema, type AnyAggregate, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import type { Connection } from '../../core/graphql/connection.graphql';
-import type { PageArgs } from '../../core/queries/arguments.graphql';
-import type { QueryDefinition } from '../../core/queries/queries';
-import type { Viewer } from '../../core/queries/viewer';
-import type { Visibility } from '../../core/queries/visibility';
-import type { EntityType } from '../../core/graphql/entity-types';
+import type { Connection } from '../../core/graphql/types/connection';
+import type { PageArgs } from '../../core/fields/general.args';
+import type { QueryDefinition } from '../../core/queries/query';
+import type { Viewer } from '../../core/rights/viewer';
+import type { Visibility } from '../../core/rights/visibility';
 import type { Outcome } from './outcomes';
 import type { FindTasks } from './tasks';
 
@@ -53,8 +52,8 @@ export interface Listed {
 
 /** What the API needs to know about a kind of joint action: its list, the stage of each phase, and its commands. */
 export interface Kind {
-  /** The entity that its module registers. */
-  readonly type: EntityType;
+  /** The name of the entity that its module registers. */
+  readonly type: string;
   readonly targets: readonly CommandTarget[];
   readonly list: QueryDefinition<PageArgs, Connection<Listed>>;
   readonly stages: Readonly<Record<string, ActionStage>>;

@@ -1,6 +1,6 @@
 // Features register here their kinds of joint action.
-import { namesIn } from '../../core/queries/queries';
-import { entitiesByIds, typeOfId } from '../../core/queries/register-entities';
+import { getEntityQuery, typeOfId } from '../../core/entities/entity-registry';
+import type { WaitsFor } from '../../core/queries/query';
 import type { ActionStage, CommandTarget, Kind, Listed } from './kind';
 
 const byType = new Map<Kind['type'], Kind>();
@@ -19,7 +19,7 @@ export const kindOf = (id: string): Kind => byType.get(typeOfId(id))!;
 export const stageOf = ({ id, phase }: Pick<Listed, 'id' | 'phase'>): ActionStage => kindOf(id).stages[phase]!;
 
 /** For `waitsFor`: the read models of all kinds, or of those that have these commands. */
-export const readModelsOfKinds = (commands?: CommandTarget) => (): readonly string[] =>
+export const readModelsOfKinds = (commands?: CommandTarget) => (): WaitsFor =>
   kinds()
     .filter(({ targets }) => !commands || targets.includes(commands))
-    .flatMap(({ type }) => namesIn(entitiesByIds(type).waitsFor));
+    .flatMap(({ type }) => getEntityQuery(type).waitsFor);

@@ -3,7 +3,7 @@ import { CloseFunding, Pledge } from '@jointly/domain';
 import type { AnyCommandDefinition, EnterpriseId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { flatMapAsync } from 'es-toolkit';
-import type { Viewer } from '../../core/queries/viewer';
+import type { Viewer } from '../../core/rights/viewer';
 
 /** Something that the viewer has to do. */
 export interface ToDo {

@@ -1,14 +1,23 @@
 import { Module } from '@nestjs/common';
-import { jointSales } from '@jointly/read-models';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
+import { jointSales, jointSaleShape } from '@jointly/read-models';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
 import { saleKind } from './kind';
 import { saleMutations } from './sale.mutations';
-import { salesShownTo } from './sale.queries';
-import { saleResolvers } from './sale.resolver';
+import * as saleFields from './sale.fields';
+import { salesShownTo } from './sale.fields';
 
 /** Members sell together. */
-@Module({ providers: [...saleMutations, ...saleResolvers] })
+@Module({ providers: [...saleMutations, ...collectFields(saleFields)] })
 @RegisterKind(saleKind)
-@RegisterEntities({ type: 'JointSale', idPrefix: 'sale', query: byIds([jointSales], salesShownTo) })
+@RegisterEntities({
+  shape: jointSaleShape,
+  is: JointAction,
+  idPrefix: 'sale',
+  query: entityQuery([jointSales], salesShownTo),
+  description: 'The joint sale with this id. Null if there is none that the viewer may see.',
+})
 export class JointSaleModule {}

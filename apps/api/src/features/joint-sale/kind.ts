@@ -6,7 +6,7 @@ import type { ReadModels } from '@jointly/installation';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { isRecent, type Outcome } from '../joint-actions/outcomes';
 import { searchLimit } from '../joint-actions/tasks';
-import { saleList } from './sale.queries';
+import { saleList } from './sale.fields';
 import { findSaleTasks, saleCommands } from './tasks';
 
 const saleStages: Readonly<Record<JointSalePhase, ActionStage>> = {

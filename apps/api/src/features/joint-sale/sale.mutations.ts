@@ -15,12 +15,13 @@ import {
   SendSaleLot,
   ShareSaleProceeds,
 } from '@jointly/domain';
+import { jointSaleShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
-import { changedEntity } from '../../core/queries/entities';
 import type { Part } from '../../core/commands/parts';
+import { changedEntity } from '../../core/commands/payload';
 
-const returns = [changedEntity('JointSale')];
+const returns = [changedEntity(jointSaleShape)];
 
 const lot: Part = { field: 'lotId', follows: ['saleId'] };
 

@@ -11,7 +11,7 @@ import { flatMapAsync } from 'es-toolkit';
 import type { CommandTarget } from '../joint-actions/kind';
 import { findNextStep, type Steps, type StepsByPhase } from '../joint-actions/next-step';
 import { askToAnswer, searchLimit, type FindTasks } from '../joint-actions/tasks';
-import { partsOfSale } from './sale.queries';
+import { partsOfSale } from './sale.fields';
 
 export const saleCommands: CommandTarget = { aggregate: jointSale, id: 'saleId', parts: partsOfSale };
 

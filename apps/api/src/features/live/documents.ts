@@ -15,8 +15,8 @@ import {
   type ValidationContext,
 } from 'graphql';
 import { LRUCache } from 'lru-cache';
-import { costRule } from '../../core/graphql/cost';
-import { limits } from '../../core/graphql/options';
+import { costRule } from '../../core/graphql/limits/cost';
+import { limits } from '../../core/graphql/execution/options';
 import { Fault } from '../../core/http/fault';
 
 const onlySubscriptions = (context: ValidationContext): ASTVisitor => ({

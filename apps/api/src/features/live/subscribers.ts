@@ -1,7 +1,7 @@
 // Knows who is connected, and tells their subscriptions when they may be outdated.
 import type { Installation, TokenHolder } from '@jointly/installation';
 import type { AssociationId } from '@jointly/kernel';
-import { limits } from '../../core/graphql/options';
+import { limits } from '../../core/graphql/execution/options';
 import { Fault } from '../../core/http/fault';
 import type { Socket } from './socket';
 import type { Watch } from './watch';

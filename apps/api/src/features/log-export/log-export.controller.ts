@@ -3,7 +3,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { NeedsToken } from '../../core/auth/bearer';
 import { requestContext } from '../../core/graphql/context';
 import { sendFault } from '../../core/http/respond';
-import { LogExports } from './log-exports';
+import { LogExports } from './log-exports.service';
 
 /** The export for programs. Browsers get it with their session, at an address of the console. */
 @Controller()

@@ -1,8 +1,13 @@
 import { Module } from '@nestjs/common';
-import { logCheckField } from './log-check';
+import { collectFields } from '../../core/fields/define-field';
+import * as logCheckFields from './log-check.fields';
 import { LogExportController } from './log-export.controller';
-import { LogExports } from './log-exports';
+import { LogExports } from './log-exports.service';
 
 /** Gives auditors the log as a file, and checks the hashes of the stored log. */
-@Module({ controllers: [LogExportController], providers: [LogExports, logCheckField], exports: [LogExports] })
+@Module({
+  controllers: [LogExportController],
+  providers: [LogExports, ...collectFields(logCheckFields)],
+  exports: [LogExports],
+})
 export class LogExportModule {}

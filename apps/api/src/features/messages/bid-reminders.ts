@@ -18,7 +18,7 @@ import type { Logger } from 'pino';
 import type { Installation, ReadModels } from '@jointly/installation';
 import { AddressRefused, type Letter } from '@jointly/messages';
 import { restoredDuring } from '../tender/restored';
-import type { Letters } from './letters';
+import type { Letters } from './letters.service';
 import { messagesOf, contactsFor } from './people';
 import { hourIn } from './tasks';
 

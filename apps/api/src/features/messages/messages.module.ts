@@ -1,13 +1,15 @@
 import { Module } from '@nestjs/common';
-import { choiceResolvers } from './choice.resolver';
-import { Letters } from './letters';
-import { MessagePages } from './message-pages';
-import { Messenger } from './messenger';
-import { messageResolvers } from './sent.resolver';
+import { collectFields } from '../../core/fields/define-field';
+import { choiceMutations } from './choice.mutations';
+import * as choiceFields from './choice.fields';
+import { Letters } from './letters.service';
+import { MessagePages } from './message-pages.service';
+import { Messenger } from './messenger.service';
+import * as sentFields from './sent.fields';
 
 /** Tells people by message what waits for them. */
 @Module({
-  providers: [...messageResolvers, ...choiceResolvers, Letters, Messenger, MessagePages],
+  providers: [...choiceMutations, Letters, Messenger, MessagePages, ...collectFields(choiceFields, sentFields)],
   exports: [MessagePages],
 })
 export class MessagesModule {}

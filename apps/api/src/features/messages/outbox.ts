@@ -20,7 +20,7 @@ import type { Installation } from '@jointly/installation';
 import { AddressRefused, type Letter } from '@jointly/messages';
 import { inParallel } from '../../core/commands/each';
 import { remindSuppliers } from './bid-reminders';
-import type { Letters } from './letters';
+import type { Letters } from './letters.service';
 import { peopleOf, recipientOf, sharedAddresses, type Recipient } from './people';
 import { hourIn, topicsFor } from './tasks';
 

@@ -1,10 +1,19 @@
 import { Module } from '@nestjs/common';
-import { networks } from '@jointly/read-models';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
-import { networksShownTo } from './network.queries';
-import { networkResolvers } from './network.resolver';
+import { networks, networkShape } from '@jointly/read-models';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
+import * as networkFields from './network.fields';
+import { networksShownTo } from './network.fields';
+import { networkMutations } from './network.mutations';
 
 /** Networks of enterprises. */
-@Module({ providers: [...networkResolvers] })
-@RegisterEntities({ type: 'Network', idPrefix: 'network', query: byIds([networks], networksShownTo) })
+@Module({ providers: [...networkMutations, ...collectFields(networkFields)] })
+@RegisterEntities({
+  shape: networkShape,
+  idPrefix: 'network',
+  linkedAs: ['network', 'parent'],
+  query: entityQuery([networks], networksShownTo),
+  description: 'The network with this id. Null if there is none that the viewer may see.',
+})
 export class NetworkModule {}

@@ -1,10 +1,11 @@
 import { Module, type DynamicModule } from '@nestjs/common';
 import { MovableClock } from '@jointly/installation';
+import { collectFields } from '../../core/fields/define-field';
 import { ClockController } from './clock.controller';
-import { OperationsResolver } from './operations.graphql';
+import * as operationsFields from './operations.fields';
 
 /** What operators of the installation can ask. */
-@Module({ providers: [OperationsResolver] })
+@Module({ providers: collectFields(operationsFields) })
 export class OperationsModule {}
 
 /** Lets operators move the clock of a demonstration. */

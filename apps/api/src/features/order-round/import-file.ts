@@ -25,11 +25,10 @@ import {
   type ListedArticle,
   type PriceListProblem,
 } from '@jointly/tables';
-import type { MutationHandler } from '../../core/commands/mutations';
-import { listChoicesSchema } from '../../core/graphql/list-choices.graphql';
-import { objectType } from '../../core/graphql/output';
-import type { PayloadField } from '../../core/graphql/payload';
-import { defineQuery } from '../../core/queries/queries';
+import type { MutationHandler } from '../../core/commands/mutations.service';
+import { listChoicesSchema } from '../../core/fields/list-choices';
+import type { PayloadField } from '../../core/commands/payload';
+import { defineQuery } from '../../core/queries/query';
 import { refusalNow } from '../../core/queries/refusal';
 
 /** 5,000 articles need about a quarter of this. */
@@ -169,7 +168,7 @@ export const hiddenShape = defineDocument('HiddenRows', 'What a workbook hides. 
 
 export const hiddenRows: PayloadField = {
   field: 'hidden',
-  type: () => objectType(hiddenShape),
+  type: hiddenShape,
   many: 'The sheets and rows that the workbook hides. They were not imported. Empty if the list was refused.',
   read: ({ refusal, state }) => (refusal ? [] : ((state as { hidden: Hidden } | undefined)?.hidden ?? [])),
 };

@@ -6,7 +6,7 @@ import type { OrderRoundDocument } from '@jointly/read-models';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { isRecent, type Outcome } from '../joint-actions/outcomes';
 import { searchLimit } from '../joint-actions/tasks';
-import { roundList } from './round.queries';
+import { roundList } from './round.fields';
 import { findBasketsToFill, findRoundSteps, roundCommands } from './tasks';
 
 const stages: Readonly<Record<RoundPhase, ActionStage>> = {

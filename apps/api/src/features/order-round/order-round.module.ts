@@ -1,20 +1,57 @@
 import { Module } from '@nestjs/common';
-import { directory, orderRounds } from '@jointly/read-models';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
+import { directory, orderRounds, orderRoundShape, priceListShape, supplyAgreementShape } from '@jointly/read-models';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
-import { agreementsShownTo, priceListsShownTo } from './agreement.queries';
+import * as agreementFields from './agreement.fields';
+import { agreementsShownTo, priceListsShownTo } from './agreement.fields';
+import * as basketFields from './basket.fields';
+import * as comparisonFields from './comparison.fields';
 import { roundKind } from './kind';
+import * as nextStepFields from './next-step.fields';
+import * as orderFields from './order.fields';
 import { roundMutations } from './round.mutations';
-import { roundsShownTo } from './round.queries';
-import { priceListColumns } from './price-list-columns';
-import { roundResolvers } from './round.resolver';
+import * as roundFields from './round.fields';
+import { roundsShownTo } from './round.fields';
+import * as priceListColumnsFields from './price-list-columns.fields';
 
 /** Members order many articles from a supplier's price list, again and again. */
-@Module({ providers: [...roundMutations, ...roundResolvers, priceListColumns] })
+@Module({
+  providers: [
+    ...roundMutations,
+    ...collectFields(
+      agreementFields,
+      basketFields,
+      comparisonFields,
+      nextStepFields,
+      orderFields,
+      priceListColumnsFields,
+      roundFields,
+    ),
+  ],
+})
 @RegisterKind(roundKind)
 @RegisterEntities(
-  { type: 'PriceList', idPrefix: 'priceList', query: byIds([orderRounds], priceListsShownTo) },
-  { type: 'SupplyAgreement', idPrefix: 'agreement', query: byIds([orderRounds], agreementsShownTo) },
-  { type: 'OrderRound', idPrefix: 'round', query: byIds([orderRounds, directory], roundsShownTo) },
+  {
+    shape: priceListShape,
+    idPrefix: 'priceList',
+    query: entityQuery([orderRounds], priceListsShownTo),
+    description: 'One price list, for officers.',
+  },
+  {
+    shape: supplyAgreementShape,
+    idPrefix: 'agreement',
+    query: entityQuery([orderRounds], agreementsShownTo),
+    description: 'One supply agreement, for officers.',
+  },
+  {
+    shape: orderRoundShape,
+    is: JointAction,
+    idPrefix: 'round',
+    query: entityQuery([orderRounds, directory], roundsShownTo),
+    description: 'The order round with this id. Null if there is none that the viewer may see.',
+  },
 )
 export class OrderRoundModule {}

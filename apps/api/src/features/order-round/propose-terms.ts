@@ -2,13 +2,13 @@
 import { ProposeSupplyTerms, roundRefusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { orderRounds } from '@jointly/read-models';
-import type { MutationHandler } from '../../core/commands/mutations';
-import { defineQuery } from '../../core/queries/queries';
+import type { MutationHandler } from '../../core/commands/mutations.service';
+import { defineQuery } from '../../core/queries/query';
 
 type Proposed = { readonly code: string; readonly supplierId: string };
 
 const isTaken = defineQuery({
-  waitsFor: [orderRounds.name],
+  waitsFor: [orderRounds],
   answer: async (viewer, { code, supplierId }: Proposed, models) => {
     // All others hear from the command that they may not send it.
     if (!viewer.holds('COORDINATOR')) return false;

@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { listChanges, listPriceOf, shareSchema, type Article, type FieldChange } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
-import { changesOf } from './comparison.queries';
+import { changesOf } from './comparison.fields';
 
 /** A list can have 5,000 articles. `PriceList.changedArticles` has all that changed. */
 const mostArticles = 20;

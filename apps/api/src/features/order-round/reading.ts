@@ -11,11 +11,12 @@ import {
   type RoundState,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { Connection } from '../../core/graphql/connection.graphql';
-import type { PageArgs } from '../../core/queries/arguments.graphql';
-import { connectionOf, pageAmong } from '../../core/queries/paging';
-import { matchesSearch } from '../../core/queries/search';
-import type { Viewer } from '../../core/queries/viewer';
+import type { Connection } from '../../core/graphql/types/connection';
+import type { PageArgs } from '../../core/fields/general.args';
+import { connectionOf, pageAmong } from '../../core/lists/paging';
+import { matchesSearch } from '../../core/lists/search';
+import type { Viewer } from '../../core/rights/viewer';
+import type { ArticlesArgs } from './round.args';
 
 export interface Loaded {
   readonly round: Round;
@@ -46,13 +47,8 @@ export function pageOfAll<Entry>(all: readonly Entry[], args: PageArgs): Connect
   return connectionOf({ ...pageAmong(numbered, args), total: all.length }, ({ entry }) => entry);
 }
 
-export interface ArticlesAsked extends PageArgs {
-  readonly search?: string | null;
-  readonly section?: string | null;
-}
-
 /** Each word of the search has to occur in the article's code, name or section, in any order. */
-export function articlePage(articles: Articles, { search, section, ...page }: ArticlesAsked): Connection<Article> {
+export function articlePage(articles: Articles, { search, section, ...page }: ArticlesArgs): Connection<Article> {
   const words = search?.split(/\s+/).slice(0, 5) ?? [];
   const fits = (article: Article): boolean =>
     (!section || article.section === section) &&

@@ -16,15 +16,16 @@ import {
   StateSupplierInterest,
   VoidRoundInvoice,
 } from '@jointly/domain';
+import { orderRoundShape, priceListShape, supplyAgreementShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
-import { changedEntity } from '../../core/queries/entities';
+import { changedEntity } from '../../core/commands/payload';
 import { hiddenRows, importFile, ImportPriceListFile } from './import-file';
 import { proposeTerms } from './propose-terms';
 import { SetBaskets, setEachBasket } from './set-baskets';
 
-const list = { returns: [changedEntity('PriceList')], creates: ['priceListId', idOfStream] } as const;
-const agreement = { returns: [changedEntity('SupplyAgreement')] };
-const returns = [changedEntity('OrderRound')];
+const list = { returns: [changedEntity(priceListShape)], creates: ['priceListId', idOfStream] } as const;
+const agreement = { returns: [changedEntity(supplyAgreementShape)] };
+const returns = [changedEntity(orderRoundShape)];
 
 export const roundMutations = [
   mutation(ImportPriceList, list),

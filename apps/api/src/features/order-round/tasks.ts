@@ -4,7 +4,7 @@ import { flatMapAsync } from 'es-toolkit';
 import { actionsOn } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
 import { askToAnswer, searchLimit, type FindTasks } from '../joint-actions/tasks';
-import { nextStep } from './next-step';
+import { nextStep } from './next-step.fields';
 import { loadRound } from './reading';
 
 export const roundCommands: CommandTarget = {

@@ -3,10 +3,10 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { requestContext } from '../../core/graphql/context';
 import { Fault } from '../../core/http/fault';
 import { sendFault } from '../../core/http/respond';
-import { Queries } from '../../core/queries/queries';
+import { Queries } from '../../core/queries/queries.service';
 import { NeedsToken } from '../../core/auth/bearer';
-import { evidenceAccess } from './evidence.resolver';
-import { evidencePath, EvidenceFiles } from './evidence-files';
+import { evidenceAccess } from './evidence.fields';
+import { evidencePath, EvidenceFiles } from './evidence-files.service';
 
 /** Receives papers that support claims, and returns them to people who got their address. */
 @Controller()

@@ -1,8 +1,13 @@
 import { Module } from '@nestjs/common';
-import { EvidenceFiles } from './evidence-files';
+import { collectFields } from '../../core/fields/define-field';
+import { EvidenceFiles } from './evidence-files.service';
 import { EvidenceController } from './evidence.controller';
-import { EvidenceResolver } from './evidence.resolver';
+import * as evidenceFields from './evidence.fields';
 
 /** Photos and PDFs that support claims. */
-@Module({ controllers: [EvidenceController], providers: [EvidenceResolver, EvidenceFiles], exports: [EvidenceFiles] })
+@Module({
+  controllers: [EvidenceController],
+  providers: [EvidenceFiles, ...collectFields(evidenceFields)],
+  exports: [EvidenceFiles],
+})
 export class PapersModule {}

@@ -19,26 +19,25 @@ import {
   RevokeRole,
 } from '@jointly/domain';
 import { optional } from '@jointly/kernel';
+import { associationShape, clusterShape, enterpriseShape, supplierShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
-import { allOrNothing, type MutationHandler } from '../../core/commands/mutations';
-import type { PayloadField } from '../../core/graphql/payload';
-import { changedEntity } from '../../core/queries/entities';
+import { allOrNothing, type MutationHandler } from '../../core/commands/mutations.service';
+import { changedEntity, type PayloadField } from '../../core/commands/payload';
 import type { Part } from '../../core/commands/parts';
-import { association } from './association.queries';
-import { Association } from './association.resolver';
+import { association } from './association.fields';
 import { withContacts } from './contacts';
 import { enterPerson, person, type PersonData } from './people';
-import { RegisterEnterprises } from './member-list/import-members';
-import { registrationMutations } from './registration';
+import { RegisterEnterprises } from './member-list/import-members.mutations';
+import { registrationMutations } from './registration.mutations';
 
 const theAssociation: PayloadField = {
   field: 'association',
-  type: () => Association,
+  type: associationShape,
   read: (_written, ask) => ask(association, {}),
 };
-const theCluster = changedEntity('Cluster');
-const theEnterprise = changedEntity('Enterprise');
-const theSupplier = changedEntity('Supplier');
+const theCluster = changedEntity(clusterShape);
+const theEnterprise = changedEntity(enterpriseShape);
+const theSupplier = changedEntity(supplierShape);
 
 /** The command requires a person's id. The mutation also accepts the details of a person who is not entered yet. */
 const { personId: _required, ...roleFields } = GrantRole.input.properties;

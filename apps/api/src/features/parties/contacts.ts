@@ -1,8 +1,8 @@
 // Brings telephone numbers and e-mail addresses into one form.
 import { countryOf, phonesIn, type CountryCode } from '@jointly/contacts';
 import type { JsonObject, JsonValue } from '@jointly/kernel';
-import { defineQuery, type Ask } from '../../core/queries/queries';
-import { association } from './association.queries';
+import { defineQuery, type Ask } from '../../core/queries/query';
+import { association } from './association.fields';
 
 /** Somebody else may have founded the association a moment ago. */
 const whereWeAre = defineQuery({ ...association, latest: true });

@@ -1,31 +1,67 @@
 // How the parties of an association are found by their ids.
-import { consortia, directory } from '@jointly/read-models';
+import { clusterShape, consortia, directory, enterpriseShape, personShape, supplierShape } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { defineQuery } from '../../core/queries/queries';
-import { byIds, entitiesByIds, typeOfId, type ByIds, type Entity } from '../../core/queries/register-entities';
-import { peopleShownTo } from './association.queries';
+import { Node, Party } from '../../core/graphql/types/interfaces';
+import {
+  entityQuery,
+  getEntityQuery,
+  typeOfId,
+  type Entity,
+  type EntityQuery,
+} from '../../core/entities/entity-registry';
+import { defineQuery } from '../../core/queries/query';
+import { peopleShownTo } from './association.fields';
 
-const inDirectory = (find: 'enterprisesById' | 'suppliersById' | 'clustersById'): ByIds =>
-  byIds([directory], (_viewer, ids, models) => models.directory[find](ids));
+const inDirectory = (find: 'enterprisesById' | 'suppliersById' | 'clustersById'): EntityQuery =>
+  entityQuery([directory], (_viewer, ids, models) => models.directory[find](ids));
 
-const people: ByIds = {
-  ...byIds([directory], peopleShownTo),
+const people: EntityQuery = {
+  ...entityQuery([directory], peopleShownTo),
   // People can look up themselves even if they have no part in the association.
   isAboutViewer: ({ person }, ids) => ids.every((id) => id === person),
 };
 
-const parties: ByIds = defineQuery({
-  waitsFor: [directory.name, consortia.name],
+const parties: EntityQuery = defineQuery({
+  waitsFor: [directory, consortia],
   answer: async (viewer, ids: readonly string[], models) =>
-    entitiesByIds('Node').answer(viewer, await partiesOf(ids, models), models),
+    getEntityQuery(Node).answer(viewer, await partiesOf(ids, models), models),
 });
 
 export const partyEntities: readonly Entity[] = [
-  { type: 'Enterprise', idPrefix: 'enterprise', query: inDirectory('enterprisesById') },
-  { type: 'Supplier', idPrefix: 'supplier', query: inDirectory('suppliersById') },
-  { type: 'Cluster', idPrefix: 'cluster', query: inDirectory('clustersById') },
-  { type: 'Person', idPrefix: 'person', query: people },
-  { type: 'Party', query: parties },
+  {
+    shape: enterpriseShape,
+    is: Party,
+    idPrefix: 'enterprise',
+    linkedAs: ['enterprise', 'electedEnterprise', 'proxy', 'seller', 'related'],
+    query: inDirectory('enterprisesById'),
+    description: 'The enterprise with this id. Null if there is none that the viewer may see.',
+  },
+  {
+    shape: supplierShape,
+    is: Party,
+    idPrefix: 'supplier',
+    // Buyers are entered among the suppliers.
+    linkedAs: ['supplier', 'buyer'],
+    query: inDirectory('suppliersById'),
+  },
+  {
+    shape: clusterShape,
+    idPrefix: 'cluster',
+    query: inDirectory('clustersById'),
+    description: 'The cluster with this id. Null if there is none that the viewer may see.',
+  },
+  {
+    shape: personShape,
+    idPrefix: 'person',
+    linkedAs: ['person', 'custodian', 'leader', 'reporter', 'guest', 'trainer'],
+    query: people,
+  },
+  {
+    shape: Party,
+    // A bridge is the party that advances a grant until it is paid.
+    linkedAs: ['party', 'bridge'],
+    query: parties,
+  },
 ];
 
 /** A consortium pays and is paid under its own record among the enterprises. */

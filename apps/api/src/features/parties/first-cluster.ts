@@ -3,11 +3,11 @@ import { Type } from '@sinclair/typebox';
 import { clusterIdSchema, CreateCluster, newClusterId } from '@jointly/domain';
 import { optional, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
-import { allOrNothing, type MutationHandler, type MutationContext } from '../../core/commands/mutations';
-import { defineQuery } from '../../core/queries/queries';
+import { allOrNothing, type MutationHandler, type MutationContext } from '../../core/commands/mutations.service';
+import { defineQuery } from '../../core/queries/query';
 
 const firstClusterAndName = defineQuery({
-  waitsFor: [directory.name],
+  waitsFor: [directory],
   latest: true,
   answer: async (_viewer, _args: object, { directory }) => ({
     cluster: (await directory.clusters({ first: 1 })).entries[0] ?? null,

@@ -1,12 +1,22 @@
 import { Module } from '@nestjs/common';
-import { RegisterEntities } from '../../core/queries/register-entities';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
 import { associationMutations } from './association.mutations';
-import { associationResolvers } from './association.resolver';
-import { duplicateMutations } from './duplicates';
+import * as associationFields from './association.fields';
+import { duplicateMutations } from './duplicates.mutations';
+import * as enterpriseListFields from './enterprise-list.fields';
 import { partyEntities } from './entities';
-import { MeResolver } from './me';
+import * as meFields from './me.fields';
+import * as changesFields from './member-list/changes.fields';
+import * as progressFields from './member-list/progress.fields';
 
 /** The association, its clusters, enterprises, suppliers and people, with their roles and mandates. */
-@Module({ providers: [...associationMutations, ...duplicateMutations, ...associationResolvers, MeResolver] })
+@Module({
+  providers: [
+    ...associationMutations,
+    ...duplicateMutations,
+    ...collectFields(associationFields, enterpriseListFields, meFields, changesFields, progressFields),
+  ],
+})
 @RegisterEntities(...partyEntities)
 export class PartiesModule {}

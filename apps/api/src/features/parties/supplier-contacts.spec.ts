@@ -1,6 +1,6 @@
 import type { ReadModels } from '@jointly/installation';
-import type { Viewer } from '../../core/queries/viewer';
-import { supplierContacts } from './association.queries';
+import type { Viewer } from '../../core/rights/viewer';
+import { supplierContacts } from './association.fields';
 
 it('Only coordinators and treasurers see how to reach a supplier', async () => {
   const phone = 'sealed';

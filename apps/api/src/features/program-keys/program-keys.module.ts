@@ -1,9 +1,8 @@
 import { Module } from '@nestjs/common';
-import { ResumeProgramKey, RevokeProgramKey } from '@jointly/domain';
-import { mutation } from '../../core/commands/mutation';
-import { CreateKeyResolver } from './create-key';
-import { programKeysField } from './keys.resolver';
+import { collectFields } from '../../core/fields/define-field';
+import { keyMutations } from './keys.mutations';
+import * as keysFields from './keys.fields';
 
 /** The keys with which programs read the event feed. */
-@Module({ providers: [CreateKeyResolver, mutation(ResumeProgramKey), mutation(RevokeProgramKey), programKeysField] })
+@Module({ providers: [...keyMutations, ...collectFields(keysFields)] })
 export class ProgramKeysModule {}

@@ -5,7 +5,7 @@ import type { ReadModels } from '@jointly/installation';
 import { Decimal, moneyToDecimal, type Instant } from '@jointly/kernel';
 import type { ClusterDocument, Scope } from '@jointly/read-models';
 import { totalsOf } from './firm-totals';
-import { trainedUntil } from './training.queries';
+import { trainedUntil } from './training.fields';
 
 /** What members did together until `asOf`, or until now. */
 export async function togetherIn(

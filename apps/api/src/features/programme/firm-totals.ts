@@ -3,7 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { practiceSchema, reportYearSchema } from '@jointly/domain';
 import { described, groupBy, money, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, type FirmReportDocument } from '@jointly/read-models';
-import { smallestGroup } from './training.queries';
+import { smallestGroup } from './training.fields';
 
 const unlessFew = 'Null if fewer than three firms have a part in it.';
 const people = (text: string) => nullable(Type.Integer(), `${text} ${unlessFew}`);

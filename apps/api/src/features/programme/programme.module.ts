@@ -1,13 +1,41 @@
 import { Module } from '@nestjs/common';
 import { directory } from '@jointly/read-models';
-import { RegisterTasks } from '../joint-actions/to-do';
-import { firmReportResolvers } from './firm-report.resolver';
-import { programmeResolvers } from './programme.resolver';
-import { selectionResolvers } from './selection.resolver';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterTasks } from '../joint-actions/to-do.queries';
+import { firmReportMutations } from './firm-report.mutations';
+import * as firmReportFields from './firm-report.fields';
+import * as monthFields from './month.fields';
+import { programmeMutations } from './programme.mutations';
+import * as programmeFields from './programme.fields';
+import * as readinessFields from './readiness.fields';
+import * as resultFields from './result.fields';
+import { selectionMutations } from './selection.mutations';
+import * as selectionFields from './selection.fields';
 import { findProgrammeTasks } from './tasks';
+import * as tieFields from './tie.fields';
+import * as totalFields from './total.fields';
 import { trainingMutations } from './training.mutations';
+import * as trainingFields from './training.fields';
 
 /** The development of clusters: their selection, plans, trainings, ties and results. */
-@Module({ providers: [...programmeResolvers, ...trainingMutations, ...firmReportResolvers, ...selectionResolvers] })
-@RegisterTasks([directory.name], findProgrammeTasks)
+@Module({
+  providers: [
+    ...programmeMutations,
+    ...trainingMutations,
+    ...firmReportMutations,
+    ...selectionMutations,
+    ...collectFields(
+      firmReportFields,
+      monthFields,
+      programmeFields,
+      readinessFields,
+      resultFields,
+      selectionFields,
+      tieFields,
+      totalFields,
+      trainingFields,
+    ),
+  ],
+})
+@RegisterTasks([directory], findProgrammeTasks)
 export class ProgrammeModule {}

@@ -10,9 +10,9 @@ import {
 import { days, earliest, later, type Instant } from '@jointly/kernel';
 import type { ClusterDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
-import type { Viewer } from '../../core/queries/viewer';
+import type { Viewer } from '../../core/rights/viewer';
 import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch, type ToDo } from '../joint-actions/tasks';
-import { programmeOf } from './selection.resolver';
+import { programmeOf } from './selection.fields';
 
 const monthsIn = { MONTH: 1, QUARTER: 3, HALF_YEAR: 6, YEAR: 12 } as const;
 const daysToReport = 30;

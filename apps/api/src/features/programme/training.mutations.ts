@@ -10,9 +10,10 @@ import {
   RegisterGuest,
 } from '@jointly/domain';
 import { named, optional, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
+import { clusterShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
-import { allOrNothing } from '../../core/commands/mutations';
-import { changedEntity } from '../../core/queries/entities';
+import { allOrNothing } from '../../core/commands/mutations.service';
+import { changedEntity } from '../../core/commands/payload';
 
 const newGuests = optional(
   Type.Array(named('TrainingGuest', 'A trainer or a worker who came to a training.', guestSchema), {
@@ -29,7 +30,7 @@ const withGuests = (command: AnyCommandDefinition, options: Parameters<typeof mu
       guestIds.push(newPersonId((await send(RegisterGuest, person, String(place))).commandId));
     return send(command, { ...training, ...(guestIds.length > 0 && { guestIds }) });
   });
-  return mutation({ ...command, input }, { returns: [changedEntity('Cluster')], handle, ...options });
+  return mutation({ ...command, input }, { returns: [changedEntity(clusterShape)], handle, ...options });
 };
 
 export const trainingMutations = [

@@ -1,19 +1,30 @@
 import { Module } from '@nestjs/common';
-import { proposals, sharedAssets } from '@jointly/read-models';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
-import { involvementModels } from '../dispute/dispute.queries';
-import { RegisterTasks } from '../joint-actions/to-do';
-import { proposalList } from './proposal-list';
-import { proposalsShownTo } from './proposal.queries';
-import { proposalResolvers } from './proposal.resolver';
+import { proposals, proposalShape, sharedAssets } from '@jointly/read-models';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
+import { involvementModels } from '../dispute/dispute.fields';
+import { RegisterTasks } from '../joint-actions/to-do.queries';
+import * as changesFields from './changes.fields';
+import { decide } from './decide.mutations';
+import * as proposalListFields from './proposal-list.fields';
+import * as proposalFields from './proposal.fields';
+import { proposalsShownTo } from './proposal.fields';
+import * as samePaperFields from './same-paper.fields';
 import { findProposalsToDecide } from './tasks';
+import * as whoMayDecideFields from './who-may-decide.fields';
 
 /** What waits for a second person’s decision. */
-@Module({ providers: [...proposalResolvers, proposalList] })
-@RegisterEntities({
-  type: 'Proposal',
-  idPrefix: 'proposal',
-  query: byIds([proposals, sharedAssets, ...involvementModels], proposalsShownTo),
+@Module({
+  providers: [
+    decide,
+    ...collectFields(changesFields, proposalListFields, proposalFields, samePaperFields, whoMayDecideFields),
+  ],
 })
-@RegisterTasks([proposals.name], findProposalsToDecide)
+@RegisterEntities({
+  shape: proposalShape,
+  idPrefix: 'proposal',
+  query: entityQuery([proposals, sharedAssets, ...involvementModels], proposalsShownTo),
+})
+@RegisterTasks([proposals], findProposalsToDecide)
 export class ProposalsModule {}

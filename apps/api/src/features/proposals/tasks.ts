@@ -1,5 +1,5 @@
 import type { FindTasks } from '../joint-actions/tasks';
-import { waitingForViewer } from './proposal.queries';
+import { waitingForViewer } from './proposal.fields';
 
 export const findProposalsToDecide: FindTasks = async ({ viewer, models }) =>
   (await waitingForViewer.answer(viewer, {}, models)).map(({ id }) => ({

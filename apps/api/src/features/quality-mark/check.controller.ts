@@ -1,10 +1,10 @@
 import { Controller, Get, Param, Query, Req, Res } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { asRequest, openConsole, sendPage } from '../../core/pages/console';
-import { WorkBudget } from '../../core/graphql/work-budget';
+import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { Fault } from '../../core/http/fault';
 import { faultHeaders, faultOf, sendFault } from '../../core/http/respond';
-import { checkPath, MarkChecks } from './checks';
+import { checkPath, MarkChecks } from './checks.service';
 
 /** Allows each address to check a few hundred licences per minute. */
 const cost = 1_000;

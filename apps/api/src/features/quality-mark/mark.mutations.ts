@@ -6,10 +6,11 @@ import {
   RecordMarkAudit,
   SetUpQualityMark,
 } from '@jointly/domain';
+import { qualityMarkShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
-import { changedEntity } from '../../core/queries/entities';
+import { changedEntity } from '../../core/commands/payload';
 
-const returns = [changedEntity('QualityMark')];
+const returns = [changedEntity(qualityMarkShape)];
 
 /**
  * An audit proposes to give, suspend, restore or revoke a licence. Another person decides on this by the mutation

@@ -1,19 +1,22 @@
 import { Module } from '@nestjs/common';
-import { qualityMarks } from '@jointly/read-models';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
-import { RegisterTasks } from '../joint-actions/to-do';
+import { qualityMarks, qualityMarkShape } from '@jointly/read-models';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
+import { RegisterTasks } from '../joint-actions/to-do.queries';
 import { MarkCheckController } from './check.controller';
-import { MarkChecks } from './checks';
+import { MarkChecks } from './checks.service';
 import { markMutations } from './mark.mutations';
-import { markResolvers } from './mark.resolver';
+import * as markFields from './mark.fields';
 import { findMarkTasks } from './tasks';
 
 /** Members use a common mark, whose licences anybody can check. */
-@Module({ controllers: [MarkCheckController], providers: [...markMutations, ...markResolvers, MarkChecks] })
+@Module({ controllers: [MarkCheckController], providers: [...markMutations, MarkChecks, ...collectFields(markFields)] })
 @RegisterEntities({
-  type: 'QualityMark',
+  shape: qualityMarkShape,
   idPrefix: 'mark',
-  query: byIds([qualityMarks], (_viewer, ids, models) => models.qualityMarks.marksById(ids)),
+  query: entityQuery([qualityMarks], (_viewer, ids, models) => models.qualityMarks.marksById(ids)),
+  description: 'The quality mark with this id. Null if there is none that the viewer may see.',
 })
-@RegisterTasks([qualityMarks.name], findMarkTasks)
+@RegisterTasks([qualityMarks], findMarkTasks)
 export class QualityMarkModule {}

@@ -1,7 +1,7 @@
 // The addresses at which apps sign people in and out.
 import type { FastifyPluginCallback, FastifyRequest } from 'fastify';
 import type { MessageServer } from '@jointly/console-contract';
-import type { AppSessions, Tokens } from './app-sessions';
+import type { AppSessions, Tokens } from './app-sessions.service';
 import { deviceOf } from './device';
 import { OAuthError, Parameters, sendOAuthError, type Rule } from './oauth-request';
 

@@ -3,21 +3,32 @@ import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance } from 'fastify';
 import type { Installation } from '@jointly/installation';
 import { INSTALLATION } from '../../core/installation/tokens';
-import { MessagePages } from '../messages/message-pages';
+import { collectFields } from '../../core/fields/define-field';
+import { MessagePages } from '../messages/message-pages.service';
 import { MessagesModule } from '../messages/messages.module';
-import { AppSessions } from './app-sessions';
-import { BrowserSessions } from './browser-sessions';
-import { Codes } from './codes';
+import { AppSessions } from './app-sessions.service';
+import { BrowserSessions } from './browser-sessions.service';
+import { Codes } from './codes.service';
 import { oauthRoutes } from './oauth';
-import { SessionFiles } from './session-files';
-import { Sessions } from './sessions';
-import { SessionsResolver } from './sessions.resolver';
-import { WrongCodes } from './wrong-codes';
+import { SessionFiles } from './session-files.service';
+import { Sessions } from './sessions.service';
+import { endSession } from './sessions.mutations';
+import * as sessionsFields from './sessions.fields';
+import { WrongCodes } from './wrong-codes.service';
 
 /** Exchanges one-time codes for sessions, and keeps people signed in to pages and apps. */
 @Module({
   imports: [MessagesModule],
-  providers: [Codes, WrongCodes, SessionFiles, Sessions, BrowserSessions, AppSessions, SessionsResolver],
+  providers: [
+    Codes,
+    WrongCodes,
+    SessionFiles,
+    Sessions,
+    BrowserSessions,
+    AppSessions,
+    endSession,
+    ...collectFields(sessionsFields),
+  ],
   exports: [BrowserSessions],
 })
 export class SessionsModule implements OnModuleInit {

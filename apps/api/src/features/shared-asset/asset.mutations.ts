@@ -51,23 +51,21 @@ import {
   type Slot,
 } from '@jointly/domain';
 import type { CommandId } from '@jointly/kernel';
-import { bookingShape } from '@jointly/read-models';
+import { assetShape, bookingShape, readingShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
-import { objectType } from '../../core/graphql/output';
-import type { PayloadField } from '../../core/graphql/payload';
+import { changedEntity, type PayloadField } from '../../core/commands/payload';
 import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
-import { changedEntity } from '../../core/queries/entities';
 import type { Part } from '../../core/commands/parts';
-import { displacedBookings } from './booking.queries';
+import { displacedBookings } from './booking.fields';
 
-const asset = changedEntity('SharedAsset');
+const asset = changedEntity(assetShape);
 
 /** The booking that the mutation created or that its input names. */
-const booking = changedEntity('Booking', ({ created, data }) => created ?? (data.bookingId as string | undefined));
+const booking = changedEntity(bookingShape, ({ created, data }) => created ?? (data.bookingId as string | undefined));
 
 const displaced: PayloadField = {
   field: 'displaced',
-  type: () => objectType(bookingShape),
+  type: bookingShape,
   many: 'The bookings that this mutation displaced, each with free slots, as far as the viewer may see them.',
   read: ({ id, command }, ask) => ask(displacedBookings, { id, command }),
 };
@@ -75,7 +73,7 @@ const displaced: PayloadField = {
 /** Read from the same state by which the time was refused, since a read model may be older. */
 const slots: PayloadField = {
   field: 'nextFreeSlots',
-  type: () => objectType(slotSchema),
+  type: slotSchema,
   many: 'If the slot is taken: the next three free slots of the same length. Empty otherwise.',
   read: ({ refusal, state, data }) => {
     const { start, end } = data as Slot;
@@ -84,7 +82,7 @@ const slots: PayloadField = {
 };
 
 const returns = [asset];
-const bookingPart: Part = { field: 'bookingId', follows: ['assetId', 'enterpriseId'], entity: 'Booking' };
+const bookingPart: Part = { field: 'bookingId', follows: ['assetId', 'enterpriseId'], entity: bookingShape };
 const bookingOptions = { returns: [asset, booking], part: bookingPart };
 const requestOptions = {
   returns: [asset, booking, slots],
@@ -92,7 +90,7 @@ const requestOptions = {
   creates: ['bookingId', (command: CommandId) => newBookingId(command)],
 } as const;
 
-const reading: Part = { field: 'readingId', follows: ['assetId'], entity: 'MeterReading' };
+const reading: Part = { field: 'readingId', follows: ['assetId'], entity: readingShape };
 const cost: Part = { field: 'costId', follows: ['assetId'] };
 const maintenance: Part = { field: 'maintenanceId', follows: ['assetId'] };
 const run: Part = { field: 'runId', follows: ['assetId'] };

@@ -3,7 +3,7 @@ import type { AssetPhase } from '@jointly/domain';
 import { fundingCommands, sharingOutCommands, type ActionStage, type Kind } from '../joint-actions/kind';
 import { outcomesOfFunding } from '../joint-actions/outcomes';
 import { searchLimit } from '../joint-actions/tasks';
-import { sharedAssetList, assetVisibility } from './asset.queries';
+import { sharedAssetList, assetVisibility } from './asset.fields';
 import { assetCommands, findAssetTasks, findBookingsToConfirm } from './tasks';
 
 const assetStages: Readonly<Record<AssetPhase, ActionStage>> = {

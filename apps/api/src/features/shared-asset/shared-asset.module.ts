@@ -1,21 +1,53 @@
 import { Module } from '@nestjs/common';
-import { directory, sharedAssets } from '@jointly/read-models';
-import { byIds, RegisterEntities } from '../../core/queries/register-entities';
+import { assetShape, bookingShape, directory, readingShape, seriesShape, sharedAssets } from '@jointly/read-models';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { collectFields } from '../../core/fields/define-field';
+import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
 import { assetMutations } from './asset.mutations';
-import { assetsShownTo, readingsShownTo } from './asset.queries';
-import { assetResolvers } from './asset.resolver';
-import { bookingsShownTo, seriesShownTo } from './booking.queries';
-import { CorrectedUseInProposal } from './corrected-use';
+import * as assetFields from './asset.fields';
+import { assetsShownTo, readingsShownTo } from './asset.fields';
+import * as bookingFields from './booking.fields';
+import { bookingsShownTo, seriesShownTo } from './booking.fields';
+import * as calendarFields from './calendar.fields';
+import * as correctedUseFields from './corrected-use.fields';
 import { assetKind } from './kind';
+import * as quoteFields from './quote.fields';
 
 /** Members own or rent equipment together, and book it. */
-@Module({ providers: [...assetMutations, ...assetResolvers, CorrectedUseInProposal] })
+@Module({
+  providers: [
+    ...assetMutations,
+    ...collectFields(assetFields, bookingFields, calendarFields, correctedUseFields, quoteFields),
+  ],
+})
 @RegisterKind(assetKind)
 @RegisterEntities(
-  { type: 'SharedAsset', idPrefix: 'asset', query: byIds([sharedAssets, directory], assetsShownTo) },
-  { type: 'Booking', idPrefix: 'booking', query: byIds([sharedAssets, directory], bookingsShownTo) },
-  { type: 'BookingSeries', idPrefix: 'series', query: byIds([sharedAssets, directory], seriesShownTo) },
-  { type: 'MeterReading', idPrefix: 'reading', query: byIds([sharedAssets, directory], readingsShownTo) },
+  {
+    shape: assetShape,
+    is: JointAction,
+    idPrefix: 'asset',
+    query: entityQuery([sharedAssets, directory], assetsShownTo),
+    description: 'The shared asset with this id. Null if there is none that the viewer may see.',
+  },
+  {
+    shape: bookingShape,
+    idPrefix: 'booking',
+    query: entityQuery([sharedAssets, directory], bookingsShownTo),
+    description: 'One booking. Only for the enterprise and for people who keep the asset or the books.',
+  },
+  {
+    shape: seriesShape,
+    idPrefix: 'series',
+    query: entityQuery([sharedAssets, directory], seriesShownTo),
+    description: 'A series of bookings. Only for the enterprise and for people who keep the asset or the books.',
+  },
+  {
+    shape: readingShape,
+    idPrefix: 'reading',
+    linkedAs: ['meterReading'],
+    query: entityQuery([sharedAssets, directory], readingsShownTo),
+  },
 )
 export class SharedAssetModule {}

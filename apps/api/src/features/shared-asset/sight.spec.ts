@@ -1,7 +1,7 @@
 import { Type } from '@sinclair/typebox';
 import { sumOf, type EnterpriseId, type PersonId } from '@jointly/kernel';
-import { visibleParts, seesTotalOf, visiblePart } from '../../core/queries/visibility';
-import type { Viewer } from '../../core/queries/viewer';
+import { visibleParts, seesTotalOf, visiblePart } from '../../core/rights/visibility';
+import type { Viewer } from '../../core/rights/viewer';
 import { visibilityOf } from './visibility';
 
 const own = 'enterprise_own' as EnterpriseId;

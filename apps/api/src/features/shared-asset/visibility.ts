@@ -2,8 +2,8 @@
 import type { EnterpriseId } from '@jointly/kernel';
 import type { AssetDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { visibleParts, type Visibility } from '../../core/queries/visibility';
-import type { Viewer } from '../../core/queries/viewer';
+import { visibleParts, type Visibility } from '../../core/rights/visibility';
+import type { Viewer } from '../../core/rights/viewer';
 
 /**
  * Everybody sees that a time is taken. Only people who manage the asset or keep the accounts, and people who act for

@@ -1,13 +1,12 @@
 import { AgreeOnSharing, newDistributionId, ProposeDistribution } from '@jointly/domain';
 import { distributionShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
-import { objectType } from '../../core/graphql/output';
-import type { PayloadField } from '../../core/graphql/payload';
+import type { PayloadField } from '../../core/commands/payload';
 import { latestDistribution } from './sharing-out.queries';
 
 const distribution: PayloadField = {
   field: 'distribution',
-  type: () => objectType(distributionShape),
+  type: distributionShape,
   // `id` is that of the joint action.
   read: ({ id }, ask) => ask(latestDistribution, { id }),
 };

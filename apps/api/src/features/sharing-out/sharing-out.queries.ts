@@ -1,8 +1,8 @@
 import { distributions, distributionShape, type DistributionDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { defineQuery } from '../../core/queries/queries';
-import { visiblePart } from '../../core/queries/visibility';
-import type { Viewer } from '../../core/queries/viewer';
+import { defineQuery } from '../../core/queries/query';
+import { visiblePart } from '../../core/rights/visibility';
+import type { Viewer } from '../../core/rights/viewer';
 import { sharingOutCommands } from '../joint-actions/kind';
 import { kindOf, readModelsOfKinds } from '../joint-actions/kinds';
 
@@ -11,7 +11,7 @@ interface OfAction {
   readonly id: string;
 }
 
-const waitsFor = [distributions.name, readModelsOfKinds(sharingOutCommands)];
+const waitsFor = [distributions, readModelsOfKinds(sharingOutCommands)];
 
 /** The distributions as the viewer may see them, by their rights in the joint action. */
 async function visibleTo(viewer: Viewer, { id }: OfAction, models: ReadModels): Promise<DistributionDocument[]> {

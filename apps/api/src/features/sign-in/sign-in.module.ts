@@ -1,8 +1,13 @@
 import { Module } from '@nestjs/common';
-import { progressResolver } from './progress.resolver';
-import { signInResolvers } from './sheet.resolver';
-import { signOutResolvers } from './sign-out.resolver';
+import { collectFields } from '../../core/fields/define-field';
+import * as lostPhoneFields from './lost-phone.fields';
+import * as progressFields from './progress.fields';
+import * as sheetFields from './sheet.fields';
+import { signInMutations } from './sheet.mutations';
+import { signOutMutations } from './sign-out.mutations';
 
 /** Sheets of codes with which people sign in, and signing out. */
-@Module({ providers: [progressResolver, ...signInResolvers, ...signOutResolvers] })
+@Module({
+  providers: [...signInMutations, ...signOutMutations, ...collectFields(lostPhoneFields, progressFields, sheetFields)],
+})
 export class SignInModule {}

@@ -1,8 +1,13 @@
 import { Module } from '@nestjs/common';
-import { Bidding } from './bidding';
-import { supplierRecordField } from './supplier-record';
-import { tenderResolvers } from './tender.resolver';
+import { collectFields } from '../../core/fields/define-field';
+import { Bidding } from './bidding.service';
+import * as supplierRecordFields from './supplier-record.fields';
+import * as tenderFields from './tender.fields';
+import { tenderMutations } from './tender.mutations';
 
 /** Suppliers send sealed bids for a purchase. */
-@Module({ providers: [...tenderResolvers, supplierRecordField, Bidding], exports: [Bidding] })
+@Module({
+  providers: [...tenderMutations, Bidding, ...collectFields(supplierRecordFields, tenderFields)],
+  exports: [Bidding],
+})
 export class TenderModule {}

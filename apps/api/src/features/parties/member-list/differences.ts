@@ -1,5 +1,5 @@
 // Finds where a row of a list differs from the register. What a row leaves empty stays as it is.
-import { isAlike, sameName } from '../../../core/queries/search';
+import { isAlike, sameName } from '../../../core/lists/search';
 import type { Listed } from './listed-member';
 import type { KnownDelegate, KnownMember } from './register';
 

@@ -2,7 +2,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { emailSchema, enterpriseIdSchema, nameSchema, personDetails, phoneSchema, textSchema } from '@jointly/domain';
 import { named, optional, type JsonObject } from '@jointly/kernel';
 import { visibleText } from '@jointly/tables';
-import type { Ask } from '../../../core/queries/queries';
+import type { Ask } from '../../../core/queries/query';
 import { withContacts } from '../contacts';
 
 /** The list has one field for all telephone numbers of a person. */

@@ -2,9 +2,9 @@
 import { legalIdentityStream, type LegalIdentityState } from '@jointly/domain';
 import type { EnterpriseDocument, MandateDocument, PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { plain } from '../../../core/queries/search';
+import { plain } from '../../../core/lists/search';
 import { hasEnded } from '../has-ended';
-import { nextMemberNumber } from '../member-numbers';
+import { nextMemberNumber } from '../member-numbers.queries';
 import { leftPeople, type TakeLeftPerson } from './left-people';
 
 /** A registered enterprise, with the details that a list may correct. */

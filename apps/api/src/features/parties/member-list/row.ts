@@ -9,12 +9,12 @@ import {
   type Evidence,
 } from '@jointly/domain';
 import type { JsonObject } from '@jointly/kernel';
-import type { MutationContext } from '../../../core/commands/mutations';
+import type { MutationContext } from '../../../core/commands/mutations.service';
 import { enterPerson, identityOf } from '../people';
-import { enterEnterprise, legalIdentityOf } from '../registration';
+import { enterEnterprise, legalIdentityOf } from '../registration.mutations';
 import { defined, personOf } from './differences';
 import type { Listed } from './listed-member';
-import { planned, type Plan } from './plan';
+import { planned, type Plan } from './plan.queries';
 
 export interface Row {
   /** Its place in the list. */

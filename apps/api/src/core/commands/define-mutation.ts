@@ -1,0 +1,53 @@
+import type { Type } from '@nestjs/common';
+import { Type as Schema } from '@sinclair/typebox';
+import type { AnyCommandDefinition, JsonObject } from '@jointly/kernel';
+import { fieldName } from '../graphql/types/field-name';
+import { inputType } from '../graphql/types/input';
+import { envelope, type Envelope } from '../graphql/types/mutation-payload';
+import { payloadType } from './payload';
+import { defineField, type Instances } from '../fields/define-field';
+import type { FieldRequest, Provided } from '../fields/resolver';
+import { Mutations, type Answer, type MutationHandler, type RunOptions } from './mutations.service';
+
+interface MutationRequest extends FieldRequest {
+  /** Carries out the commands that `handle` sends. A mutation about a list calls it once for each entry. */
+  readonly run: (
+    envelope: Envelope,
+    data: JsonObject,
+    handle: MutationHandler,
+    options?: RunOptions,
+  ) => Promise<Answer>;
+}
+
+interface MutationField<Input, Services extends readonly Provided[]> {
+  /** Its payload, if that has more than the fields of every payload. */
+  readonly type?: Type;
+  readonly cost?: number;
+  readonly inject?: Services;
+  resolve(input: Input, request: MutationRequest, ...services: Instances<Services>): Promise<Answer>;
+}
+
+/** The cost of writing in the work budget. It is higher than the time suggests, since events are stored forever. */
+const writingCost = 500;
+
+/**
+ * Declares a field of `Mutation`, with the input and the payload that all mutations have. Use `mutation()` instead,
+ * unless the mutation needs a provider or answers for a whole list.
+ */
+export function defineMutation<Input extends Envelope, const Services extends readonly Provided[] = []>(
+  { type: name, description, input }: Pick<AnyCommandDefinition, 'type' | 'description' | 'input'>,
+  { type = payloadType({ name }), cost = writingCost, inject, resolve }: MutationField<Input, Services>,
+): Type {
+  const providers: readonly [typeof Mutations, ...Provided[]] = [Mutations, ...(inject ?? [])];
+  return defineField('Mutation', fieldName(name), {
+    description,
+    input: inputType(`${name}Input`, Schema.Object({ ...envelope.properties, ...input.properties }, { description })),
+    type,
+    cost,
+    inject: providers,
+    resolve(given: Input, request, mutations, ...services) {
+      const run: MutationRequest['run'] = (...steps) => mutations.run(request.context, ...steps);
+      return resolve(given, { ...request, run }, ...(services as Instances<Services>));
+    },
+  });
+}

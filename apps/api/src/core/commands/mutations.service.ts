@@ -1,0 +1,255 @@
+// Carries out the commands of a mutation.
+import { CommandBus } from '@nestjs/cqrs';
+import { Inject, Injectable } from '@nestjs/common';
+import {
+  NamedError,
+  parseStreamId,
+  platform,
+  inputRefusals,
+  type AnyCommandDefinition,
+  type AssociationId,
+  type CommandId,
+  type JsonObject,
+  type PersonId,
+  type Refusal,
+  type StreamId,
+} from '@jointly/kernel';
+import { MalformedCommand, type CommandRequest, type Outcome, type Position } from '@jointly/event-store';
+import { isOnlyUnconfirmed } from '@jointly/domain';
+import type { Keys } from '@jointly/privacy';
+import type { TokenHolder, Installation } from '@jointly/installation';
+import { Viewers, type AssociationPerson } from '../auth/viewers.service';
+import { domainData } from '../graphql/types/input';
+import { envelope, userError, type Envelope, type UserError } from '../graphql/types/mutation-payload';
+import type { RequestContext } from '../graphql/context';
+import { Metrics } from '../http/metrics.service';
+import { Queries } from '../queries/queries.service';
+import { INSTALLATION } from '../installation/tokens';
+import type { Ask } from '../queries/query';
+import { DomainCommand } from './command';
+
+/**
+ * What a mutation's resolver returns to GraphQL. The things in the payload are read only if the client asks for them.
+ */
+export interface Answer {
+  readonly consistencyToken: string | null;
+  readonly userErrors: UserError[];
+  /** The id of the created thing; null if the mutation was refused or creates nothing. */
+  readonly createdId: string | null;
+  /** The end of the log after the mutation; absent if no command was decided. */
+  readonly position?: Position;
+  /** Where to find the thing that the command was about; absent if no command was decided. */
+  readonly subject?: ChangedEntity;
+  /** The commands whose proposals the answer can show. */
+  readonly commands?: readonly CommandId[];
+  /** For mutations about several things: the proposals that it made or decided on. */
+  readonly decidedOn?: readonly string[];
+}
+
+export interface ChangedEntity {
+  /** The id in the name of the last command's stream. */
+  readonly id: string;
+  /** The id of the last command. */
+  readonly command: CommandId;
+  /** The mutation's input as commands need it. */
+  readonly data: JsonObject;
+  /** The id of the created thing; null if the mutation was refused or creates nothing. */
+  readonly created: string | null;
+  /** The reason if it was refused. */
+  readonly refusal?: Refusal | undefined;
+  /** The state after the command, from which an answer can be computed. */
+  readonly state: unknown;
+}
+
+/** Runs one command of a mutation. `part` distinguishes several commands of the same type. */
+export type SendCommand = (definition: Named, data: JsonObject, part?: string) => Promise<Outcome>;
+
+/** A command definition; only its name is needed here. */
+type Named = Pick<AnyCommandDefinition, 'type'>;
+/** Returns the id of the created thing, derived from the command's id or from its stream. */
+type IdOf = (command: CommandId, stream: StreamId) => string;
+
+/**
+ * What a mutation does with its input. `data` is the input as commands need it, for example with amounts in minor units.
+ * Resolves to the last outcome; undefined if there was nothing to do.
+ */
+export type MutationHandler = (work: MutationContext, data: JsonObject) => Promise<Outcome | undefined>;
+
+/** What the steps of a mutation can use. */
+export interface MutationContext {
+  readonly send: SendCommand;
+  readonly ask: Ask;
+  readonly association: AssociationId;
+  readonly actor: PersonId;
+  /** The login of the actor. */
+  readonly holder: TokenHolder;
+  readonly idempotencyKey: string;
+  /** For values that the log stores hashed or sealed. */
+  readonly keys: Keys;
+  /** Returns the same with a `send` that only decides commands and records nothing. */
+  rehearsed(): MutationContext;
+}
+
+/** Runs all steps or none: if the last one is refused, the earlier ones are not recorded either. */
+export const allOrNothing =
+  (steps: MutationHandler): MutationHandler =>
+  async (work, data) => {
+    await steps(work.rehearsed(), data);
+    return steps(work, data);
+  };
+
+/** What every mutation does: check the input, find the person, send the commands, and return the result. */
+@Injectable()
+export class Mutations {
+  constructor(
+    private readonly bus: CommandBus,
+    private readonly viewers: Viewers,
+    private readonly metrics: Metrics,
+    private readonly queries: Queries,
+    @Inject(INSTALLATION) private readonly installation: Installation,
+  ) {}
+
+  /**
+   * Runs the commands of a mutation until one is refused. A command that is repeated has no further effect, so a client
+   * completes an interrupted request by sending it again.
+   */
+  async run(
+    context: RequestContext,
+    input: Envelope,
+    data: JsonObject,
+    handle: MutationHandler,
+    { created, founds, within }: RunOptions = {},
+  ): Promise<Answer> {
+    const wrong = inputRefusals(envelope, domainData(envelope, input));
+    if (wrong.length > 0) return refused(wrong);
+    const sender = await this.viewers.identify(founds ? { ...context, association: platform } : context);
+    const association = founds ? (data[founds] as AssociationId) : sender.association;
+    const commands: CommandId[] = [];
+    try {
+      const outcome = await handle(this.workOf(context, input, { ...sender, association }, commands), data);
+      // Without an outcome there was nothing to do. The answer is then empty, and has no errors.
+      const answer = outcome ? this.done(context, association, outcome, data, created) : refused([]);
+      // The operator who founds an association can't see its proposals, and there are none yet.
+      return { ...answer, commands: founds ? [] : commands };
+    } catch (error) {
+      if (error instanceof CommandRefused)
+        return this.done(context, association, error.outcome, data, undefined, within);
+      if (error instanceof MalformedCommand) return refused(error.refusals, within);
+      throw error;
+    }
+  }
+
+  /** What the steps can use. The ids of the commands that they send are added to `commands`. */
+  private workOf(
+    context: RequestContext,
+    input: Envelope,
+    sender: AssociationPerson,
+    commands: CommandId[],
+  ): MutationContext {
+    const stepBy =
+      (execute: Execute): SendCommand =>
+      async ({ type }, data, part) => {
+        const idempotencyKey = part === undefined ? input.idempotencyKey : `${input.idempotencyKey} ${part}`;
+        const outcome = await execute(requestOf(context, { ...input, idempotencyKey }, sender, type, data));
+        if (outcome.refusal) throw new CommandRefused(outcome);
+        return outcome;
+      };
+    const work: MutationContext = {
+      ask: (question, args) => this.queries.ask(context, question, args),
+      association: sender.association,
+      actor: sender.person,
+      holder: context.holder,
+      idempotencyKey: input.idempotencyKey,
+      keys: this.installation.keys,
+      send: stepBy(async (request) => {
+        const outcome = await this.carryOut(request);
+        commands.push(outcome.commandId);
+        noteWrite(context, outcome);
+        if (!outcome.refusal)
+          context.tokenOfRecorded ??= () => this.installation.tokens.encode(sender.association, context.written!);
+        return outcome;
+      }),
+      rehearsed: () => ({ ...work, send: stepBy(this.installation.executor.rehearsal().execute) }),
+    };
+    return work;
+  }
+
+  private async carryOut(request: CommandRequest): Promise<Outcome> {
+    const outcome = await this.bus.execute<DomainCommand, Outcome>(new DomainCommand(request));
+    this.metrics.countCommand(request.type, outcome.refusal?.code ?? 'accepted');
+    return outcome;
+  }
+
+  private done(
+    context: RequestContext,
+    association: AssociationId,
+    outcome: Outcome,
+    data: JsonObject,
+    idOf?: IdOf,
+    within?: string,
+  ): Answer {
+    const { commandId: command, stream, refusal, state } = outcome;
+    // The outcome need not be that of the last command, and the token has to cover all of them.
+    const position = noteWrite(context, outcome);
+    // Answers that this request has read before may be outdated.
+    this.queries.renew(context);
+    // A command that waits for another person's confirmation has created nothing yet.
+    const created = refusal || !idOf || isOnlyUnconfirmed(state, command) ? null : idOf(command, stream);
+    return {
+      createdId: created,
+      position,
+      consistencyToken: this.installation.tokens.encode(association, position),
+      userErrors: refusal ? [userError(refusal, within)] : [],
+      subject: { id: parseStreamId(stream).id, command, data, created, refusal, state },
+    };
+  }
+}
+
+/** Returns how far the request has written. Its commands may be done at the same time, and end in any order. */
+function noteWrite(context: RequestContext, { position }: Outcome): Position {
+  if (context.written === undefined || position > context.written) context.written = position;
+  return context.written;
+}
+
+type Execute = (request: CommandRequest) => Promise<Outcome>;
+
+const requestOf = (
+  { correlationId, written = 0n }: RequestContext,
+  { idempotencyKey, occurredAt }: Envelope,
+  { association, person: actor, signInBy, asOf }: AssociationPerson,
+  type: string,
+  data: JsonObject,
+): CommandRequest => ({
+  type,
+  association,
+  actor,
+  signInBy,
+  idempotencyKey,
+  data,
+  correlationId,
+  // The command is decided on a state that includes what this request wrote before.
+  asOf: asOf && (asOf > written ? asOf : written),
+  ...(occurredAt && { occurredAt }),
+});
+
+export interface RunOptions {
+  /** The id of the thing that the last command created. */
+  readonly created?: IdOf | undefined;
+  /** For operators: the input field with the id of the association that the mutation founds. */
+  readonly founds?: string | undefined;
+  /** The path of this part in a larger input. */
+  readonly within?: string | undefined;
+}
+
+/** Thrown by a refused step, so that later steps do not run. */
+export class CommandRefused extends NamedError {
+  constructor(readonly outcome: Outcome) {
+    super(outcome.refusal!.message);
+  }
+}
+
+const refused = (refusals: readonly Refusal[], within?: string): Answer => ({
+  consistencyToken: null,
+  createdId: null,
+  userErrors: refusals.map((refusal) => userError(refusal, within)),
+});

@@ -1,0 +1,21 @@
+import { Injectable } from '@nestjs/common';
+import DataLoader from 'dataloader';
+import type { RequestContext } from '../graphql/context';
+import { getEntityQuery } from './entity-registry';
+import { Queries } from '../queries/queries.service';
+
+/** Loads the entities that documents refer to by id: together, once for each request, with the viewer's rights. */
+@Injectable()
+export class EntityLoader {
+  private readonly loaders = new WeakMap<RequestContext, Map<string, DataLoader<string, object | null>>>();
+
+  constructor(private readonly queries: Queries) {}
+
+  load(context: RequestContext, type: string, id: string): Promise<object | null> {
+    const loaders = this.loaders.get(context) ?? new Map<string, DataLoader<string, object | null>>();
+    this.loaders.set(context, loaders);
+    const loader = loaders.get(type) ?? new DataLoader((ids) => this.queries.ask(context, getEntityQuery(type), ids));
+    loaders.set(type, loader);
+    return loader.load(id);
+  }
+}

@@ -1,0 +1,42 @@
+// Finds things of any type by their ids, for viewers who may see them.
+import { groupBy } from '@jointly/kernel';
+import { readModels } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { Node } from '../graphql/types/interfaces';
+import { notFound } from '../http/fault';
+import { IdArgs } from '../fields/general.args';
+import { entityQuery, getEntityQuery, typeOfId, type Entity, type Identified } from './entity-registry';
+import { defineField } from '../fields/define-field';
+import type { Viewer } from '../rights/viewer';
+
+/** Things of any type, each with the name of its type. */
+export async function nodesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Identified[]> {
+  const load = async (__typename: string, idsOfType: readonly string[]): Promise<Identified[]> => {
+    const loaded = await getEntityQuery(__typename).answer(viewer, idsOfType, models);
+    return loaded.flatMap((entity) => (entity ? [{ __typename, ...entity }] : []));
+  };
+  const idsByType = [...groupBy(ids, typeOfId)];
+  const found = (await Promise.all(idsByType.map(([type, idsOfType]) => load(type, idsOfType)))).flat();
+  // The id of an account item can begin with that of its cause, as in `consortium_…_held`.
+  const foundIds = new Set(found.map(({ id }) => id));
+  const itemIds = ids.filter((id) => !foundIds.has(id) && typeOfId(id) !== 'AccountItem' && /_.*_/.test(id));
+  return itemIds.length > 0 ? [...found, ...(await load('AccountItem', itemIds))] : found;
+}
+
+export const nodeEntity: Entity = {
+  shape: Node,
+  linkedAs: ['subject', 'original', 'duplicate'],
+  query: entityQuery(readModels, nodesShownTo),
+};
+
+export const node = defineField('Query', 'node', {
+  description: 'A thing by its id. Null if it does not exist or the viewer may not see it.',
+  type: Node,
+  args: IdArgs,
+  waitsFor: readModels,
+  async answer(viewer, { id }, models): Promise<Identified> {
+    const [found] = await nodesShownTo(viewer, [id], models);
+    if (!found) throw notFound('thing');
+    return found;
+  },
+});

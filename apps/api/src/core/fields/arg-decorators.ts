@@ -1,0 +1,36 @@
+// Decorators for the properties of a class of arguments.
+import { applyDecorators } from '@nestjs/common';
+import { Field, ID, Int } from '@nestjs/graphql';
+import { IsInt, IsOptional, Matches, Max, MaxLength, Min } from 'class-validator';
+import { toOutputType, type FieldType } from '../graphql/types/output';
+
+/** An argument that clients have to give. An `ID` is checked; for other checks, add class-validator's decorators. */
+export const Arg = (type: FieldType, description: string): PropertyDecorator => declareArg(type, description, false);
+
+/** An argument that may be null or absent. */
+export const OptionalArg = (type: FieldType, description: string): PropertyDecorator =>
+  applyDecorators(declareArg(type, description, true), IsOptional());
+
+function declareArg(type: FieldType, description: string, nullable: boolean): PropertyDecorator {
+  // Scalars and enums are the same in input and output.
+  const apiType = toOutputType(type);
+  const checks =
+    type === ID ? [Matches(/^[A-Za-z0-9_-]{1,80}$/, { message: 'must be an id as this API gave it' })] : [];
+  return applyDecorators(
+    Field(() => apiType, { description, nullable }),
+    ...checks,
+  );
+}
+
+/** A whole number within limits. */
+export const IntArg = (description: string, least: number, most: number): PropertyDecorator =>
+  applyDecorators(
+    Arg(Int, description),
+    IsInt({ message: 'must be a whole number' }),
+    Min(least, { message: `must be ${least} or more` }),
+    Max(most, { message: `must be ${most} or less` }),
+  );
+
+/** An optional text to search for. */
+export const SearchArg = (description: string): PropertyDecorator =>
+  applyDecorators(OptionalArg(String, description), MaxLength(100, { message: 'must have 100 characters at most' }));

@@ -1,0 +1,67 @@
+import { applyDecorators } from '@nestjs/common';
+import { ArgsType, ID, Int } from '@nestjs/graphql';
+import { Matches, Max, Min } from 'class-validator';
+import type { Instant } from '@jointly/kernel';
+import { Arg, OptionalArg } from './arg-decorators';
+import { DateTime } from '../graphql/types/scalars';
+
+const SizeArg = (description: string): PropertyDecorator =>
+  applyDecorators(
+    OptionalArg(Int, description),
+    Min(1, { message: 'must be 1 to 100' }),
+    Max(100, { message: 'must be 1 to 100' }),
+  );
+
+const CursorArg = (description: string): PropertyDecorator =>
+  applyDecorators(
+    OptionalArg(String, description),
+    Matches(/^[A-Za-z0-9_-]{1,600}$/, { message: 'must be a cursor of this list' }),
+  );
+
+/**
+ * A page of a list. A query reads only `first`, `after` and `backward`: `relayPage` translates `last` and `before` to
+ * these.
+ */
+@ArgsType()
+export class PageArgs {
+  @SizeArg('The number of entries from the start, from 1 to 100. Give this or `last`.')
+  first!: number;
+
+  @CursorArg('The cursor after which to continue. Absent for the first page.')
+  after?: string | null;
+
+  @SizeArg('The number of entries from the end, from 1 to 100.')
+  last?: number | null;
+
+  @CursorArg('The cursor before which to end. Absent for the last page.')
+  before?: string | null;
+
+  /** Whether the list is read from its end, as in `PageRequest`. */
+  backward?: boolean;
+}
+
+/** A page of a list that has an argument `orderBy`. */
+@ArgsType()
+export class SortedPageArgs extends PageArgs {
+  @OptionalArg(
+    Boolean,
+    'Whether `orderBy` begins with the largest or the latest. Entries without a value stay at the end.',
+  )
+  descending?: boolean | null;
+}
+
+/** The arguments of a query for one thing. */
+@ArgsType()
+export class IdArgs {
+  @Arg(ID, 'An opaque id that never changes.')
+  id!: string;
+}
+
+@ArgsType()
+export class SpanArgs {
+  @Arg(DateTime, 'From then on.')
+  start!: Instant;
+
+  @Arg(DateTime, 'Until then.')
+  end!: Instant;
+}

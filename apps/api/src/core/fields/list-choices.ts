@@ -1,0 +1,73 @@
+// What a person says about a list that was not understood, and the columns that they decide by.
+import { Type } from '@sinclair/typebox';
+import { Value } from '@sinclair/typebox/value';
+import { described, named, optional } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+import { cellPattern, type ListChoices } from '@jointly/tables';
+import { Fault } from '../http/fault';
+import { OptionalArg } from './arg-decorators';
+import { domainData, inputPartOf } from '../graphql/types/input';
+
+const column = described(
+  Type.String({ pattern: '^[A-Z]{1,2}$', must: 'be the letters of a column, such as "C"' }),
+  'Its letters in a spreadsheet, such as "C".',
+);
+
+const columnChoice = named(
+  'ColumnChoice',
+  'What a column of a list contains.',
+  Type.Object({
+    column,
+    meaning: described(
+      Type.String({ maxLength: 30 }),
+      'One of the words for this kind of list, or "none" to leave it out.',
+    ),
+  }),
+);
+
+const cellCorrection = named(
+  'CellCorrection',
+  'A new content for a cell of a list.',
+  Type.Object({
+    cell: described(
+      Type.String({ pattern: cellPattern, must: 'name a cell, such as "C6"' }),
+      'Its name in a spreadsheet, such as "C6".',
+    ),
+    text: described(Type.String({ maxLength: 500 }), 'What it should contain.'),
+  }),
+);
+
+export const listChoicesSchema = named(
+  'ListChoices',
+  'What a person says about a list that was not understood. It applies to the first table of the list.',
+  Type.Object({
+    columns: optional(
+      Type.Array(columnChoice, { maxItems: 60 }),
+      'Columns that contain something else than they were taken for.',
+    ),
+    cells: optional(Type.Array(cellCorrection, { maxItems: 500 }), 'Corrected cells, 500 at most.'),
+  }),
+);
+
+export const ChoicesArg = (): PropertyDecorator =>
+  OptionalArg(inputPartOf(listChoicesSchema, 'choices'), 'What the person says about the list.');
+
+/** The choices in the arguments of a query. @throws Fault BAD_USER_INPUT */
+export function checkedChoices(given: object | null | undefined, meanings: readonly string[]): ListChoices {
+  const choices: ListChoices = domainData(listChoicesSchema, given ?? {});
+  const words = [...meanings, 'none'];
+  if (
+    Value.Check(listChoicesSchema, choices) &&
+    (choices.columns ?? []).every(({ meaning }) => words.includes(meaning))
+  )
+    return choices;
+  const message = `choices must name columns as "C" and cells as "C6", 500 at most. A meaning is one of: ${words.join(', ')}.`;
+  throw new Fault('BAD_USER_INPUT', message, 200, { field: 'choices' });
+}
+
+export const listColumnShape = defineDocument('ListColumn', 'A column of a list, with what it is taken for.', {
+  column,
+  heading: described(Type.String(), 'Its heading. Empty if it has none.'),
+  examples: described(Type.Array(Type.String()), 'Its first three different values.'),
+  meaning: described(Type.String(), 'What it is taken for, or "none" if it is left out.'),
+});

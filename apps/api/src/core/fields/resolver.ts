@@ -1,0 +1,95 @@
+// Makes the class that Nest needs for a field. Features use `defineField`.
+import { Dependencies, UseGuards, type CanActivate, type Type } from '@nestjs/common';
+import * as nest from '@nestjs/graphql';
+import type { TObject } from '@sinclair/typebox';
+import type { AllReadModels } from '@jointly/installation';
+import type { RequestContext } from '../graphql/context';
+import type { Interface } from '../graphql/types/interfaces';
+import { toOutputType, type FieldType } from '../graphql/types/output';
+import { checkArguments } from './check-arguments';
+import { READ_MODELS } from '../installation/tokens';
+import { Queries } from '../queries/queries.service';
+import type { Ask } from '../queries/query';
+
+/** What has the field: a root type, or another type by its shape or its class. */
+export type Parent = 'Query' | 'Mutation' | 'Subscription' | TObject | Interface;
+
+/** What a field is, apart from its value. */
+export interface Signature<Args> {
+  readonly description: string;
+  readonly type: FieldType;
+  /** Fields of `Query` are always nullable: null stands for what the viewer may not see. */
+  readonly nullable?: boolean;
+  /** A class whose decorators describe and check the arguments. */
+  readonly args?: Type<Args>;
+  /** For a mutation: the type of its one argument, `input`. */
+  readonly input?: Type;
+  /** The cost, if it is more than reading a few documents; 100 is about one millisecond of one core. */
+  readonly cost?: number;
+  /** Set if the value is sealed. Clients get its plain text. */
+  readonly sealed?: true | undefined;
+  readonly guard?: Type<CanActivate>;
+}
+
+/** The request in which a field is resolved. */
+export interface FieldRequest {
+  readonly context: RequestContext;
+  readonly ask: Ask;
+  /** Of all associations, without anybody’s rights. `ask` gives what the viewer may see. */
+  readonly models: AllReadModels;
+}
+
+/** The class by which a provider is injected. */
+export type Provided<Instance = unknown> = abstract new (...dependencies: never[]) => Instance;
+
+export type Resolve = (parent: object, args: object, request: FieldRequest, services: readonly unknown[]) => unknown;
+
+const resolvers = new Set<unknown>();
+
+export const isResolver = (value: unknown): value is Type => resolvers.has(value);
+
+export function createResolver(
+  parent: Parent,
+  name: string,
+  field: Signature<object> & { readonly inject?: readonly Provided[] },
+  resolve: Resolve,
+): Type {
+  const { args: Args, cost, sealed, guard, inject = [] } = field;
+  const parentType = typeof parent === 'string' ? undefined : (toOutputType(parent) as Type);
+
+  @(parentType ? nest.Resolver(() => parentType) : nest.Resolver())
+  @Dependencies(Queries, READ_MODELS, ...inject)
+  class FieldResolver {
+    readonly #resolve: (document: object, args: object, context: RequestContext) => unknown;
+
+    constructor(queries: Queries, models: AllReadModels, ...services: unknown[]) {
+      this.#resolve = (document, args, context) =>
+        resolve(document, args, { context, models, ask: (query, args) => queries.ask(context, query, args) }, services);
+    }
+
+    /** The method has the field's name, so that stack traces show it. */
+    @fieldDecorator(parent, name, field)
+    @nest.Extensions({ cost, sealed })
+    [name](document: object, args: object, context: RequestContext): unknown {
+      if (Args) checkArguments(Args, args);
+      return this.#resolve(document, args, context);
+    }
+  }
+  if (guard) UseGuards(guard)(FieldResolver);
+  declareArguments(FieldResolver.prototype, name, field);
+  resolvers.add(FieldResolver);
+  return FieldResolver;
+}
+
+function fieldDecorator(parent: Parent, name: string, field: Signature<object>): MethodDecorator {
+  const type = toOutputType(field.type);
+  const options = { name, description: field.description, nullable: parent === 'Query' || field.nullable === true };
+  return typeof parent === 'string' ? nest[parent](() => type, options) : nest.ResolveField(() => type, options);
+}
+
+/** A method without decorated parameters gets those of GraphQL, and Nest calls it without a wrapper. */
+function declareArguments(prototype: object, method: string, { args, input }: Signature<object>): void {
+  if (!args && !input) return;
+  const argsDecorator = input ? nest.Args('input', { type: () => input }) : nest.Args({ type: () => args! });
+  [nest.Parent(), argsDecorator, nest.Context()].forEach((decorate, index) => decorate(prototype, method, index));
+}

@@ -1,0 +1,55 @@
+// Makes GraphQL read documents as the read models store them.
+import { isObjectType, type GraphQLFieldResolver, type GraphQLSchema } from 'graphql';
+import { formatMoney, type Money, type SealedAt } from '@jointly/kernel';
+import type { Link, LoadLinked } from '../types/links';
+import type { RequestContext } from '../context';
+
+/** The plain text of a sealed value; null once it was erased. */
+export type Open = (sealed: SealedAt) => string | null;
+
+type Ids = Readonly<Record<string, string | readonly string[] | null | undefined>>;
+
+/** Finds the things whose ids the document has in its field `from`. */
+const linkResolver =
+  ({ from, type, many }: Link, linked: LoadLinked) =>
+  async ({ [from]: ids }: Ids, _args: unknown, context: RequestContext): Promise<unknown> => {
+    if (!many) return ids ? linked(context, type, ids as string) : null;
+    const loaded = await Promise.all(((ids ?? []) as readonly string[]).map((id) => linked(context, type, id)));
+    return loaded.filter((entity) => entity !== null);
+  };
+
+type Parent = Readonly<Record<string, SealedAt | string | null | undefined>>;
+
+type Resolver = GraphQLFieldResolver<Parent, RequestContext>;
+
+/** If the text is not in the document itself, the field's own resolver finds it. */
+function sealedResolver({ name, resolve: find }: { name: string; resolve?: Resolver }, open: Open): Resolver {
+  // A field can also hold the name of an association, which is not sealed.
+  const plainText = (text: Parent[string]) => (typeof text === 'string' ? text : text ? open(text) : null);
+  return find
+    ? async (...args) => plainText((await find(...args)) as SealedAt | null)
+    : (parent) => plainText(parent[name]);
+}
+
+/** What the API needs to show a document. */
+export interface DocumentReader {
+  readonly open: Open;
+  readonly linked: LoadLinked;
+}
+
+/**
+ * GraphQL gets documents as the read models store them. Amounts are formatted, sealed values opened and linked things
+ * looked up only if a client asks for these fields.
+ */
+export function documentFields(schema: GraphQLSchema, { open, linked }: DocumentReader): GraphQLSchema {
+  for (const type of Object.values(schema.getTypeMap())) {
+    if (!isObjectType(type)) continue;
+    for (const field of Object.values(type.getFields())) {
+      const { sealed, link } = field.extensions as { readonly sealed?: true; readonly link?: Link };
+      if (sealed) field.resolve = sealedResolver(field, open);
+      if (link) field.resolve = linkResolver(link, linked);
+    }
+    if (type.name === 'Money') type.getFields()['amount']!.resolve = (money: Money) => formatMoney(money);
+  }
+  return schema;
+}

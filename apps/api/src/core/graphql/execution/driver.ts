@@ -1,0 +1,36 @@
+import { Inject } from '@nestjs/common';
+import { GraphQLSchemaFactory, type GqlModuleOptions } from '@nestjs/graphql';
+import { ResolversExplorerService } from '@nestjs/graphql/dist/services/resolvers-explorer.service.js';
+import { MercuriusDriver } from '@nestjs/mercurius';
+import { isObjectType, lexicographicSortSchema, type GraphQLFieldResolver, type GraphQLSchema } from 'graphql';
+import { completeObjectTypes } from '../types/output';
+
+type Resolver = GraphQLFieldResolver<unknown, unknown>;
+type Found = Resolver | { readonly subscribe: Resolver };
+type Resolvers = Readonly<Record<string, Readonly<Record<string, Found>> | undefined>>;
+
+/** The method of a subscription returns its present value, like that of a query. */
+const resolverIn = (found: Found): Resolver => ('subscribe' in found ? found.subscribe : found);
+
+/**
+ * Builds the schema and adds the resolvers to its fields. Nest's own driver prints the schema, parses it and builds it
+ * again to add them, which takes a sixth of a server's start.
+ */
+export class SchemaDriver extends MercuriusDriver {
+  @Inject(GraphQLSchemaFactory) private readonly schemas!: GraphQLSchemaFactory;
+  @Inject(ResolversExplorerService) private readonly explorer!: ResolversExplorerService;
+
+  override async generateSchema({ transformSchema }: GqlModuleOptions): Promise<GraphQLSchema> {
+    completeObjectTypes();
+    // Mercurius checks the schema, and one check is enough.
+    const schema = await this.schemas.create(this.explorer.getAllCtors(), { skipCheck: true });
+    const resolvers = this.explorer.explore() as Resolvers;
+    for (const type of Object.values(schema.getTypeMap()).filter(isObjectType)) {
+      const inherited = type.getInterfaces().map(({ name }) => resolvers[name]);
+      const own = Object.assign({}, ...inherited, resolvers[type.name]) as NonNullable<Resolvers[string]>;
+      for (const [name, field] of Object.entries(type.getFields()))
+        if (own[name]) field.resolve = resolverIn(own[name]);
+    }
+    return lexicographicSortSchema(await transformSchema!(schema));
+  }
+}

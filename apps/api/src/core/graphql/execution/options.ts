@@ -1,0 +1,110 @@
+import type { MercuriusDriverConfig } from '@nestjs/mercurius';
+import { GraphQLError, Location, type DocumentNode, type GraphQLSchema } from 'graphql';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { preValidationHookHandler } from 'mercurius';
+import { Fault } from '../../http/fault';
+import { errorBody, graphqlResponse, negotiate, sendFault } from '../../http/respond';
+import { requestContext, type RequestContext } from '../context';
+import { costOf, costOfList, costOfParsing, costRule } from '../limits/cost';
+import { limitKeptDocuments } from '../limits/kept-documents';
+import { documentFields, type DocumentReader } from './document-fields';
+import { SchemaDriver } from './driver';
+import { leanFields } from './lean-fields';
+import { queryInPayloads } from './query-in-payloads';
+import { noSubscription } from '../limits/no-subscription';
+import { formatErrors, keepPayload, located } from './format-errors';
+import { recordedMutations, type MutationRequest } from './recorded-mutations';
+import { translatedRefusals } from './refusal-language';
+import { oneMutation } from '../limits/one-mutation';
+import type { WorkBudget } from '../limits/work-budget';
+
+export const graphqlPath = '/graphql';
+
+export const limits = { depth: 16, cost: 20_000, tokens: 4_000 };
+
+/** Options for the query compiler, which are missing in Mercurius's types. */
+interface Compiler {
+  readonly compilerOptions: { readonly disableLeafSerialization: boolean };
+}
+
+/**
+ * The options of the GraphQL driver. Each document is parsed, checked and compiled once, and the result is kept.
+ * @param reading opens sealed values and looks up linked things
+ */
+export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): MercuriusDriverConfig & Compiler => ({
+  driver: SchemaDriver,
+  transformSchema: (schema) =>
+    translatedRefusals(documentFields(recordedMutations(leanFields(queryInPayloads(schema))), reading)),
+  path: graphqlPath,
+  graphiql: false,
+  // Documents are compiled after ten uses, and interpreted until then.
+  jit: 10,
+  // Resolvers already return values of the right types. Checking each value again would take a tenth of the time.
+  compilerOptions: { disableLeafSerialization: true },
+  allowBatchedQueries: false,
+  queryDepth: limits.depth,
+  validationRules: [costRule(limits.cost), oneMutation, noSubscription],
+  graphql: { parseOptions: { maxTokens: limits.tokens } },
+  hooks: {
+    // Only new documents are validated. They also pay for being parsed and checked (`costOfParsing`).
+    preValidation: [onlyText, payingForParsing(budget), limitKeptDocuments()],
+    async preExecution(_schema, document, context, variables) {
+      const request = context as unknown as MutationRequest;
+      request.sent = { document, variables: variables ?? {} };
+      budget.spend(request.holder, costOf(document) + costOfList(lengthOf(request.sent.variables)));
+    },
+    onResolution: keepPayload,
+  },
+  context: requestContext,
+  errorFormatter: formatErrors,
+  async errorHandler(error, request, reply) {
+    sendInvalid(error, request, reply);
+    // A long answer is compressed first. Returning before that would send an empty one.
+    await reply;
+  },
+});
+
+/** The cost is charged before the work is done. */
+const payingForParsing =
+  (budget: WorkBudget) =>
+  async (_schema: GraphQLSchema, document: DocumentNode, context: object): Promise<void> =>
+    budget.spend((context as RequestContext).holder, costOfParsing(document));
+
+/** The length of all texts that are variables themselves, such as a bank statement. */
+const lengthOf = (variables: object): number =>
+  Object.values(variables).reduce((sum: number, value) => sum + (typeof value === 'string' ? value.length : 0), 0);
+
+/** Mercurius also accepts a syntax tree as JSON. Nobody needs it, and the validation can't handle a broken one. */
+const onlyText: preValidationHookHandler = async (_schema, document) => {
+  if (document.loc instanceof Location) return;
+  const notText = new GraphQLError('Syntax Error: The query must be GraphQL text.');
+  throw Object.assign(new Error('not text'), { code: 'MER_ERR_GQL_VALIDATION', errors: [notText] });
+};
+
+/** Answers a request that was not executed: it is unreadable, or its document or variables do not fit the schema. */
+function sendInvalid(error: MercuriusError, request: FastifyRequest, reply: FastifyReply): void {
+  const reasons = (error.errors ?? []).flatMap(reasonIn);
+  if (error.code !== 'MER_ERR_GQL_VALIDATION' || reasons.length === 0) return sendFault(request, reply, error);
+  const mediaType = negotiate(request.headers.accept) ?? graphqlResponse;
+  const errors = reasons.map((reason) => {
+    const code = reason.message.startsWith('Syntax Error') ? 'GRAPHQL_PARSE_FAILED' : 'GRAPHQL_VALIDATION_FAILED';
+    return located(reason, errorBody(new Fault(code, reason.message, 400), request));
+  });
+  // To a client that only knows application/json, a status other than 200 would mean that this is no GraphQL answer.
+  void reply
+    .code(mediaType === graphqlResponse ? 400 : 200)
+    .type(`${mediaType}; charset=utf-8`)
+    .send({ errors });
+}
+
+interface MercuriusError extends Error {
+  readonly code?: string;
+  readonly errors?: readonly unknown[];
+}
+
+/** The errors that a client can correct in its document or variables; none for a body of the wrong form. */
+function reasonIn(error: unknown): GraphQLError[] {
+  if (error instanceof GraphQLError) return [error];
+  if ((error as { code?: string }).code !== 'MER_ERR_GQL_QUERY_DEPTH') return [];
+  return [new GraphQLError(`This query is nested too deeply. The maximum is ${limits.depth} levels.`)];
+}

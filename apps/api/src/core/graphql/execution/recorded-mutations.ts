@@ -1,0 +1,96 @@
+// Keeps the answer of a mutation that was carried out, whatever becomes of the things that it shows.
+import {
+  execute,
+  getNamedType,
+  GraphQLError,
+  isListType,
+  isNonNullType,
+  isObjectType,
+  responsePathAsArray,
+  type DocumentNode,
+  type ExecutionResult,
+  type GraphQLField,
+  type GraphQLResolveInfo,
+  type GraphQLSchema,
+} from 'graphql';
+import { Fault } from '../../http/fault';
+import type { RequestContext } from '../context';
+
+/** What is noted about a request, in case its answer has to be made again. */
+export interface MutationRequest extends RequestContext {
+  sent?: { readonly document: DocumentNode; readonly variables: Readonly<Record<string, unknown>> };
+  /** Set once the mutation was carried out or refused. */
+  decided?: { readonly answer: unknown; readonly info: GraphQLResolveInfo };
+  /** Set while the answer is made again. Called for each list that is left empty. */
+  onLeftOut?: (info: GraphQLResolveInfo) => void;
+}
+
+type Field = GraphQLField<unknown, MutationRequest>;
+
+/** A mutation runs once in a request, and the lists of its payload can be left out. */
+export function recordedMutations(schema: GraphQLSchema): GraphQLSchema {
+  for (const mutation of Object.values<Field>(schema.getMutationType()?.getFields() ?? {})) {
+    runOnce(mutation);
+    const payload = getNamedType(mutation.type);
+    if (isObjectType(payload)) Object.values<Field>(payload.getFields()).filter(readsList).forEach(allowLeavingOut);
+  }
+  return schema;
+}
+
+/** The only fields of a payload whose failure would make the whole answer null. `userErrors` reads nothing. */
+const readsList = ({ name, type, resolve }: Field): boolean =>
+  name !== 'userErrors' && resolve !== undefined && isNonNullType(type) && isListType(type.ofType);
+
+function runOnce(field: Field): void {
+  const resolve = field.resolve!;
+  field.resolve = async (root, args, context, info) => {
+    if (context.onLeftOut) return context.decided!.answer;
+    context.decided = { answer: await resolve(root, args, context, info), info };
+    return context.decided.answer;
+  };
+}
+
+function allowLeavingOut(field: Field): void {
+  const resolve = field.resolve!;
+  field.resolve = (payload, args, context, info) => {
+    if (!context.onLeftOut) return resolve(payload, args, context, info);
+    context.onLeftOut(info);
+    return [];
+  };
+}
+
+/**
+ * The answer to a decided mutation with empty lists, each with `cause` as its error. A list can't be null, so GraphQL
+ * drops the whole payload if something in it fails. Other fields are not read twice, since a request keeps its answers.
+ */
+export async function answerWithoutLists(context: MutationRequest, cause: Fault): Promise<ExecutionResult> {
+  const { schema, operation } = context.decided!.info;
+  const leftOut: GraphQLError[] = [];
+  context.onLeftOut = ({ fieldNodes: nodes, path }) =>
+    void leftOut.push(
+      new GraphQLError(cause.message, { nodes, path: responsePathAsArray(path), originalError: cause }),
+    );
+  const { document, variables: variableValues } = context.sent!;
+  const operationName = operation.name?.value;
+  const { data, errors = [] } = await execute({
+    schema,
+    document,
+    variableValues,
+    operationName,
+    contextValue: context,
+  });
+  return { data: data ?? null, errors: [...leftOut, ...errors] };
+}
+
+const recordedWhole =
+  'The mutation is recorded, except what userErrors names. This part of its answer can’t be read now. Ask for it later, with the consistencyToken.';
+const recordedInPart =
+  'A part of this was recorded, and the rest has to wait. Send it again with the same idempotencyKey: nothing is recorded twice.';
+
+/** A fault that comes after something was recorded says so, so that nobody enters it a second time. */
+export function afterRecording(fault: Fault, { tokenOfRecorded, decided }: MutationRequest): Fault {
+  if (!tokenOfRecorded) return fault;
+  const { code, status, extensions } = fault;
+  const message = status !== 503 ? fault.message : decided ? recordedWhole : recordedInPart;
+  return new Fault(code, message, status, { ...extensions, consistencyToken: tokenOfRecorded() });
+}

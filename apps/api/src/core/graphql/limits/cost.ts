@@ -1,0 +1,110 @@
+// Limits the cost of a GraphQL request.
+import {
+  getNamedType,
+  GraphQLError,
+  isCompositeType,
+  isInterfaceType,
+  isObjectType,
+  Kind,
+  type ASTVisitor,
+  type DocumentNode,
+  type FieldNode,
+  type GraphQLNamedType,
+  type SelectionSetNode,
+  type ValidationContext,
+} from 'graphql';
+
+/** The cost of one millisecond of one core. A plain field costs 1, without its selection. */
+export const costOfMillisecond = 100;
+
+/**
+ * The cost of reading a text or a file that somebody sends, by its length. The longest list costs half of the largest
+ * work budget that a person can save up.
+ */
+export const costOfList = (length: number): number => length / 80;
+
+const longestPage = 100;
+const costs = new WeakMap<DocumentNode, number>();
+
+/** The cost of running a valid document. */
+export const costOf = (document: DocumentNode): number => costs.get(document) ?? 1;
+
+/** A new document must be parsed and checked first. At worst, each character takes as long as a plain field. */
+export const costOfParsing = ({ loc }: DocumentNode): number => loc!.source.body.length;
+
+/**
+ * Refuses a document that could cost more than `limit`. The cost of a page is multiplied by its size, or by 100 if
+ * that is a variable. So the cost depends on the document alone and can be stored with it.
+ */
+export const costRule =
+  (limit: number) =>
+  (context: ValidationContext): ASTVisitor => ({
+    OperationDefinition(operation) {
+      const root = context.getSchema().getRootType(operation.operation);
+      const cost = new Counting(context).costOf(operation.selectionSet, root);
+      const document = context.getDocument();
+      costs.set(document, Math.max(cost, costs.get(document) ?? 0));
+      if (cost <= limit) return;
+      const message = `This request could cost ${cost}, and the maximum is ${limit}. Ask for fewer fields or smaller pages.`;
+      context.reportError(new GraphQLError(message, { nodes: operation }));
+    },
+  });
+
+type Type = GraphQLNamedType | null | undefined;
+
+/** Computes the cost of a document. */
+class Counting {
+  private readonly fragments = new Map<string, number>();
+
+  constructor(private readonly context: ValidationContext) {}
+
+  costOf(set: SelectionSetNode, type: Type): number {
+    let cost = 0;
+    for (const selection of set.selections) {
+      if (selection.kind === Kind.FIELD) cost += this.costOfField(selection, type);
+      else if (selection.kind === Kind.FRAGMENT_SPREAD) cost += this.costOfFragment(selection.name.value);
+      else cost += this.costOf(selection.selectionSet, this.named(selection.typeCondition?.name.value) ?? type);
+    }
+    return cost;
+  }
+
+  private costOfField(field: FieldNode, type: Type): number {
+    const known = isObjectType(type) || isInterfaceType(type) ? type.getFields()[field.name.value] : undefined;
+    const own = (known?.extensions['cost'] as number | undefined) ?? 1;
+    if (!field.selectionSet) return own;
+    return (
+      own + costOfSorting(field) + pageOf(field) * this.costOf(field.selectionSet, known && getNamedType(known.type))
+    );
+  }
+
+  /**
+   * The cost of a fragment is added at each use, but computed only once, so that nested fragments do not make the
+   * counting expensive.
+   */
+  private costOfFragment(name: string): number {
+    const known = this.fragments.get(name);
+    const fragment = this.context.getFragment(name);
+    if (known !== undefined || !fragment) return known ?? 0;
+    this.fragments.set(name, 0); // stops at a cycle, which another rule refuses
+    const cost = this.costOf(fragment.selectionSet, this.named(fragment.typeCondition.name.value));
+    this.fragments.set(name, cost);
+    return cost;
+  }
+
+  private named(name: string | undefined): Type {
+    const type = name === undefined ? undefined : this.context.getSchema().getType(name);
+    return isCompositeType(type) ? type : undefined;
+  }
+}
+
+/** The most entries that a field returns: its argument `first` or `last`, or 1 if it has neither. */
+function pageOf({ arguments: given = [] }: FieldNode): number {
+  const sizes = given
+    .filter(({ name }) => name.value === 'first' || name.value === 'last')
+    .map(({ value }) => (value.kind === Kind.INT ? Math.min(longestPage, Number(value.value)) : longestPage));
+  return Math.max(1, ...sizes);
+}
+
+/** A list that is sorted on request is read whole. */
+const costOfSorting = ({ arguments: given = [] }: FieldNode): number =>
+  given.some(({ name }) => name.value === 'orderBy') ? 1_000 : 0;

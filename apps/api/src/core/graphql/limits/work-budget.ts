@@ -1,0 +1,45 @@
+import { LRUCache } from 'lru-cache';
+import type { TokenHolder } from '@jointly/installation';
+import { Fault } from '../../http/fault';
+import { costOfMillisecond } from './cost';
+
+/**
+ * People who are not signed in share the work budget of one person, so that guessing codes can't slow the server down.
+ */
+export const anonymousHolder: TokenHolder = { issuer: 'urn:jointly:code', subject: 'nobody' };
+
+/** Unused budget is saved for this long, so that a person can open many pages at once or send a long list. */
+const savedFor = 60_000;
+
+/**
+ * Limits what each person can ask of the server: a budget that refills steadily and that every request is charged to.
+ */
+export class WorkBudget {
+  /** When the budget of each person will be full again. */
+  private readonly fullAt = new LRUCache<string, number>({ max: 100_000 });
+
+  /** @param share milliseconds of one core in each second */
+  constructor(
+    private readonly share: number,
+    private readonly now: () => number = () => performance.now(),
+  ) {}
+
+  /** @throws Fault RATE_LIMITED if the budget is too small; nothing is charged then */
+  spend({ issuer, subject }: TokenHolder, cost: number): void {
+    const person = JSON.stringify([issuer, subject]);
+    const now = this.now();
+    // The higher the cost, the longer the budget needs to refill.
+    const fullAt = Math.max(now, this.fullAt.get(person) ?? 0) + (cost / costOfMillisecond / this.share) * 1_000;
+    const wait = Math.ceil((fullAt - now - savedFor) / 1_000);
+    if (wait > 0) throw tooMuch(wait);
+    this.fullAt.set(person, fullAt);
+  }
+}
+
+const tooMuch = (retryAfter: number): Fault =>
+  new Fault(
+    'RATE_LIMITED',
+    `You have used up your share of this server’s time. Nothing was done. Continue in ${retryAfter} s, and send fewer requests.`,
+    429,
+    { retryAfter },
+  );

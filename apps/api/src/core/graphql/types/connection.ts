@@ -1,0 +1,97 @@
+import type { Type } from '@nestjs/common';
+import { Field, Int, ObjectType } from '@nestjs/graphql';
+import { typeName, type EntityShape } from '../../entities/entity-registry';
+import { toOutputType } from './output';
+
+@ObjectType({ description: 'The position of a page in its list.' })
+export class PageInfo {
+  @Field(() => Boolean, { description: 'Whether there is more after `endCursor`.' })
+  hasNextPage!: boolean;
+
+  @Field(() => String, {
+    nullable: true,
+    description: 'The value of `after` for the next page. Null on an empty page.',
+  })
+  endCursor!: string | null;
+
+  @Field(() => Boolean, { description: 'Whether there is more before `startCursor`.' })
+  hasPreviousPage!: boolean;
+
+  @Field(() => String, {
+    nullable: true,
+    description: 'The value of `before` for the previous page. Null on an empty page.',
+  })
+  startCursor!: string | null;
+}
+
+export interface Connection<Node> {
+  readonly edges: readonly { readonly cursor: string; readonly node: Node }[];
+  readonly nodes: readonly Node[];
+  readonly pageInfo: PageInfo;
+  readonly totalCount?: number | null;
+}
+
+/** The connection type of a node type, by Relay's convention. */
+export function connectionType(shape: EntityShape, name = typeName(shape)): Type {
+  const node = toOutputType(shape);
+
+  @ObjectType(`${name}Edge`, { description: `A ${name} in a list.` })
+  class Edge {
+    @Field(() => String, { description: 'Opaque place of this edge in the list.' })
+    cursor!: string;
+
+    @Field(() => node, { description: 'The entry at this place of the list.' })
+    node!: object;
+  }
+
+  @ObjectType(`${name}Connection`, { description: `A page of ${name}s.` })
+  class Page {
+    @Field(() => [Edge], { description: 'The page with a cursor for each.' })
+    edges!: Edge[];
+
+    @Field(() => [node], { description: 'The page without cursors.' })
+    nodes!: object[];
+
+    @Field(() => PageInfo, { description: 'Whether there are pages before and after it, and how to get them.' })
+    pageInfo!: PageInfo;
+
+    @Field(() => Int, { nullable: true, description: 'The number on all pages. Null if counting takes too long.' })
+    totalCount!: number | null;
+  }
+  return Page;
+}
+
+/** Cursors contain the key by which a list is sorted, so that paging never skips or repeats an entry. */
+export const encodeCursor = (key: readonly (string | number)[]): string =>
+  Buffer.from(JSON.stringify(key)).toString('base64url');
+
+/** The key in a cursor; undefined if the text is no cursor. */
+export function decodeCursor(cursor: string): readonly (string | number)[] | undefined {
+  try {
+    const key: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString());
+    const isKey = Array.isArray(key) && key.every((part) => typeof part === 'string' || Number.isSafeInteger(part));
+    return isKey ? (key as (string | number)[]) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A page as clients see it. The caller adds `totalCount` if it is known. */
+export function connection<Row, Node>(
+  rows: readonly Row[],
+  hasNextPage: boolean,
+  cursorOf: (row: Row) => string,
+  nodeOf: (row: Row) => Node,
+): Connection<Node> {
+  const edges = rows.map((row) => ({ cursor: cursorOf(row), node: nodeOf(row) }));
+  return {
+    edges,
+    nodes: edges.map(({ node }) => node),
+    pageInfo: {
+      hasNextPage,
+      hasPreviousPage: false,
+      startCursor: edges[0]?.cursor ?? null,
+      endCursor: edges.at(-1)?.cursor ?? null,
+    },
+  };
+}

@@ -1,0 +1,34 @@
+// Makes the enums of the API.
+import { registerEnumType } from '@nestjs/graphql';
+import type { WordList } from '@jointly/kernel';
+
+/** Makes an enum of the API from words of the domain. */
+export function enumType<const Word extends string>(
+  name: string,
+  description: string,
+  words: Readonly<Record<Word, string>>,
+): { readonly [W in Word]: W } {
+  const values = Object.fromEntries(Object.keys(words).map((word) => [word, word])) as { [W in Word]: W };
+  const valuesMap = Object.fromEntries(
+    Object.entries<string>(words).map(([word, text]) => [word, { description: text }]),
+  );
+  registerEnumType(values, {
+    name,
+    description,
+    valuesMap: valuesMap as Partial<Record<Word, { description: string }>>,
+  });
+  return values;
+}
+
+const enums = new Map<object, object>();
+
+/** The enum for a word list of the domain. The same enum is used everywhere. */
+export function toEnum<Word extends string>({
+  title,
+  description,
+  words,
+}: WordList<Word>): { readonly [W in Word]: W } {
+  const values = (enums.get(words) as { readonly [W in Word]: W } | undefined) ?? enumType(title, description, words);
+  enums.set(words, values);
+  return values;
+}

@@ -1,0 +1,25 @@
+// Turns ids in documents into fields with the things themselves.
+import { typeOfLink } from '../../entities/entity-registry';
+import type { RequestContext } from '../context';
+
+/** Finds the thing with an id, as the viewer may see it; null if they may not. */
+export type LoadLinked = (context: RequestContext, type: string, id: string) => Promise<object | null>;
+
+/** A field of the API that shows the thing whose id a document contains. */
+export interface Link {
+  /** The field of the document. */
+  readonly from: string;
+  readonly name: string;
+  /** The name of the thing's type. */
+  readonly type: string;
+  readonly many: boolean;
+}
+
+/** `supplierId` is shown as `supplier`, and `approvedByIds` as `approvedBy`, so that clients get more than an id. */
+export function findLink(field: string): Link | undefined {
+  const [, singular = '', plural] = /^(\w+)Id(s?)$/.exec(field) ?? [];
+  const isPerson = singular.endsWith('By');
+  const type = isPerson ? 'Person' : typeOfLink(singular);
+  if (!type) return undefined;
+  return { from: field, name: plural && !isPerson ? `${singular}s` : singular, type, many: plural === 's' };
+}

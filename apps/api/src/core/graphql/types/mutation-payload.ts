@@ -1,0 +1,106 @@
+import { Field, InterfaceType, ObjectType } from '@nestjs/graphql';
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  instantSchema,
+  formatFigure,
+  optional,
+  remedySchema,
+  described,
+  type Instant,
+  type Money,
+  type Quantity,
+  type Refusal,
+  type Remedy,
+} from '@jointly/kernel';
+import { toEnum } from './enums';
+import { MoneyObject } from './money';
+import { QuantityObject } from './quantity';
+import { ConsistencyToken } from './scalars';
+import { UserErrorCode } from './user-error-code';
+
+/** The input fields that every mutation has beside its command's data. */
+export const envelope = Type.Object({
+  idempotencyKey: described(
+    Type.String({ minLength: 1, maxLength: 200 }),
+    'Chosen by the client, a new one for each intended action. The same input with the same key is carried out once and gets the same answer.',
+  ),
+});
+export type Envelope = Static<typeof envelope> & { readonly occurredAt?: Instant };
+
+/** An additional field of mutations that can be recorded afterwards. */
+export const occurredAtField = {
+  occurredAt: optional(
+    instantSchema,
+    'When it happened, if it is recorded later. If this is absent, it happens now. Deadlines are checked against the time of recording.',
+  ),
+};
+
+@ObjectType({ description: 'A figure in the message of a refusal.' })
+export class NamedFigure {
+  @Field(() => String, { description: 'Its name, such as "limit", "most" or "version".' })
+  name!: string;
+
+  @Field(() => String, { description: 'The text in the message, such as "12.50 ETB", "300 kg" or "3".' })
+  text!: string;
+
+  @Field(() => MoneyObject, { nullable: true, description: 'Set if it is an amount.' })
+  money!: Money | null;
+
+  @Field(() => QuantityObject, { nullable: true, description: 'Set if it is a quantity.' })
+  quantity!: Quantity | null;
+}
+
+const RemedyEnum = toEnum(remedySchema);
+
+@ObjectType({ description: 'Why an action was refused, or would be.' })
+export class UserError {
+  @Field(() => UserErrorCode, { description: 'The error code, for programs.' })
+  code!: string;
+
+  @Field(() => String, {
+    description:
+      'What happened and what to do, for people, in the language of the header Accept-Language. Programs should use `code`.',
+  })
+  message!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description: 'The input field that it is about, such as "quantity.value" or "lines.1.amount".',
+  })
+  path!: string | null;
+
+  @Field(() => [NamedFigure], { description: 'The figures in the message, for programs.' })
+  values!: NamedFigure[];
+
+  @Field(() => RemedyEnum, { description: 'What to do.' })
+  remedy!: Remedy;
+}
+
+/** A refusal in the form of the API. @param within the path of the refused part in the input */
+export const userError = ({ code, message, field, values = {}, remedy }: Refusal, within = ''): UserError => ({
+  code,
+  message,
+  remedy,
+  path: [within, field ?? ''].filter(Boolean).join('.') || null,
+  values: Object.entries(values).map(([name, value]) => ({
+    name,
+    text: formatFigure(value),
+    money: typeof value === 'object' && 'minor' in value ? value : null,
+    quantity: typeof value === 'object' && 'unit' in value ? value : null,
+  })),
+});
+
+@InterfaceType({ description: 'The fields that every mutation returns.' })
+export abstract class MutationPayload {
+  @Field(() => ConsistencyToken, {
+    nullable: true,
+    description:
+      'Send it with the next request in the header Jointly-At-Least, and the answer includes what was written. Null if the input was invalid.',
+  })
+  consistencyToken!: string | null;
+
+  @Field(() => [UserError], {
+    description: 'Empty if the action was carried out. Otherwise nothing was done, and this says why.',
+  })
+  userErrors!: UserError[];
+}

@@ -1,0 +1,51 @@
+// Gives every list the four arguments of Relay's connections. Queries only have to read forward or backward.
+import type { Connection } from '../graphql/types/connection';
+import { Fault } from '../http/fault';
+import type { PageArgs } from '../fields/general.args';
+
+type Page = Connection<unknown>;
+
+/**
+ * The page that a client asked for. `read` returns null if the viewer may not see the list.
+ * @throws Fault if neither `first` nor `last` is given
+ */
+export async function relayPage<Args extends PageArgs>(
+  { last, before, ...args }: Args,
+  read: (args: Args) => Promise<Page | null>,
+): Promise<Page | null> {
+  const { first, after } = args;
+  if (first) {
+    const found = await read(args as Args);
+    const page = found && between(found, after, before);
+    return page && last && page.edges.length > last ? lastOf(page, last) : page;
+  }
+  if (!last) throw new Fault('BAD_USER_INPUT', 'Give first or last, from 1 to 100.', 200, { field: 'first' });
+  const found = await read({ ...args, first: last, after: before, backward: true } as Args);
+  return found && reversed(between(found, before, after));
+}
+
+/** A page that was read behind the cursor `from`, ended at the cursor `until`. */
+function between(page: Page, from?: string | null, until?: string | null): Page {
+  const end = until ? page.edges.findIndex(({ cursor }) => cursor === until) : -1;
+  const { pageInfo, ...cut } = end < 0 ? page : withEdges(page, page.edges.slice(0, end), { hasNextPage: false });
+  return { ...cut, pageInfo: { ...pageInfo, hasPreviousPage: Boolean(from) } };
+}
+
+const lastOf = (page: Page, count: number): Page =>
+  withEdges(page, page.edges.slice(-count), { hasPreviousPage: true });
+
+function reversed(page: Page): Page {
+  const { hasNextPage, hasPreviousPage, startCursor, endCursor } = page.pageInfo;
+  return withEdges(page, page.edges.toReversed(), {
+    hasNextPage: hasPreviousPage,
+    hasPreviousPage: hasNextPage,
+    startCursor: endCursor,
+    endCursor: startCursor,
+  });
+}
+
+function withEdges(page: Page, edges: Page['edges'], pageInfo: Partial<Page['pageInfo']>): Page {
+  const cursors = { startCursor: edges[0]?.cursor ?? null, endCursor: edges.at(-1)?.cursor ?? null };
+  const nodes = edges.map(({ node }) => node);
+  return { ...page, edges, nodes, pageInfo: { ...page.pageInfo, ...cursors, ...pageInfo } };
+}

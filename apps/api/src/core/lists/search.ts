@@ -1,0 +1,94 @@
+// Searches names as people type them.
+import type { Connection } from '../graphql/types/connection';
+import type { PageArgs } from '../fields/general.args';
+import { connectionOf } from './paging';
+
+/** Letters whose accents can't be removed, and what people type instead. */
+const letters: Readonly<Record<string, string>> = {
+  ł: 'l',
+  ø: 'o',
+  æ: 'ae',
+  œ: 'oe',
+  ß: 'ss',
+  đ: 'd',
+  ð: 'd',
+  þ: 'th',
+  ı: 'i',
+};
+
+/**
+ * Ethiopic has several rows of letters for the same sound, and people write a name with any of them. This maps each row
+ * to the one that is used for comparison.
+ */
+const ethiopicRows = new Map([
+  [0x1210, 0x1200],
+  [0x1280, 0x1200],
+  [0x12b8, 0x1200],
+  [0x1220, 0x1230],
+  [0x12d0, 0x12a0],
+  [0x1340, 0x1338],
+]);
+/** In these rows, the fourth letter sounds like the first. */
+const sameFourth = new Set([0x1200, 0x12a0]);
+
+function ethiopic(letter: string): string {
+  const code = letter.codePointAt(0)!;
+  const vowel = code % 8;
+  const row = ethiopicRows.get(code - vowel) ?? code - vowel;
+  return String.fromCodePoint(row + (vowel === 3 && sameFourth.has(row) ? 0 : vowel));
+}
+
+/** A name without what people leave out when they search: case, accents, apostrophes, hyphens and blanks. */
+export const plain = (text: string): string =>
+  text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[łøæœßđðþı]/g, (letter) => letters[letter]!)
+    .replace(/[\u1200-\u1357]/g, ethiopic)
+    .replace(/[^\p{L}\p{N}]/gu, '');
+
+/** Whether the name contains the searched text. */
+export const matchesSearch = (search: string | null | undefined, name: string | null): boolean =>
+  !search || (name !== null && plain(name).includes(plain(search)));
+
+/** Whether two names are the same apart from such details. */
+export const sameName = (one: string, other: string): boolean => plain(one) === plain(other);
+
+/** Whether two names differ by no more than a slip, as Yusuf and Yussuf do. Names with other digits are not alike. */
+export function isAlike(one: string, other: string): boolean {
+  const [a, b] = [plain(one), plain(other)];
+  if (a.replace(/\D/g, '') !== b.replace(/\D/g, '')) return false;
+  let [start, end] = [0, 0];
+  const shorter = Math.min(a.length, b.length);
+  while (start < shorter && a[start] === b[start]) start++;
+  while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end++;
+  return Math.max(a.length, b.length) - start - end <= (shorter > 7 ? 2 : shorter > 3 ? 1 : 0);
+}
+
+/** The number of entries that are read at once. */
+const entriesAtOnce = 100;
+
+/**
+ * A page of the entries that match. Names are sealed and have no index, so pages are read one after another. If few
+ * entries match, the page may be short or empty although more follow after `endCursor`; the next request continues
+ * there.
+ */
+export async function matchingPage<Node extends { readonly since: number }>(
+  list: (page: PageArgs) => Promise<Connection<Node>>,
+  { first, after, backward = false }: PageArgs,
+  fits: (node: Node) => boolean | Promise<boolean>,
+  /** The most entries that are read for one answer. */
+  most = 1_000,
+): Promise<Connection<Node>> {
+  const found: Node[] = [];
+  let from = after ?? null;
+  for (let seen = 0; seen < most; seen += entriesAtOnce) {
+    const { nodes, pageInfo } = await list({ first: entriesAtOnce, after: from, backward });
+    for (const node of nodes) if (found.length <= first && (await fits(node))) found.push(node);
+    if (found.length > first || !pageInfo.hasNextPage)
+      return connectionOf({ entries: found.slice(0, first), hasNextPage: found.length > first });
+    from = pageInfo.endCursor;
+  }
+  const page = connectionOf({ entries: found, hasNextPage: true });
+  return { ...page, pageInfo: { ...page.pageInfo, endCursor: from } };
+}

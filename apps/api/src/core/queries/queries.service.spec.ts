@@ -1,0 +1,41 @@
+import { ProjectionStatus } from '@jointly/projections';
+import type { AllReadModels } from '@jointly/installation';
+import { QuestionHandler } from './queries.service';
+import { defineQuery } from './query';
+import type { Viewer } from '../rights/viewer';
+
+describe('a query', () => {
+  const status = new ProjectionStatus([{ name: 'proposals', foldVersion: 1 }]);
+  const reach = (position: bigint) => {
+    const reached = { projection: 'proposals', version: 1, position, state: 'running' as const };
+    status.report({ head: 7n, projections: [reached], heapBytes: 0 });
+  };
+  const models = { status, head: async () => 7n, of: () => ({}) } as unknown as AllReadModels;
+  const answer = async () => status.position('proposals');
+  const asks = (latest: boolean, recorded?: bigint) =>
+    new QuestionHandler(models).execute({
+      definition: defineQuery({ waitsFor: [{ name: 'proposals', foldVersion: 1 }], latest, answer }),
+      viewer: {} as Viewer,
+      args: {},
+      atLeast: undefined,
+      ...(recorded !== undefined && { recorded: { position: recorded, until: Date.now() + 100 } }),
+    });
+
+  it('waits for the whole log if a decision depends on it, and otherwise does not wait', async () => {
+    reach(6n);
+    const answers = [asks(false), asks(true)];
+    setTimeout(() => reach(7n), 20);
+    expect(await Promise.all(answers)).toEqual([6n, 7n]);
+  });
+
+  it('from a page waits until the read model has every event from before the page was opened', async () => {
+    reach(7n);
+    const page = asks(false, 8n);
+    setTimeout(() => reach(8n), 20);
+    expect(await page).toBe(8n);
+  });
+
+  it('of a page is answered from older data while the read model is stopped', async () => {
+    expect(await asks(false, 9n)).toBe(8n);
+  });
+});

@@ -1,0 +1,145 @@
+// Answers queries with the rights of the person who asks.
+import { QueryBus, QueryHandler, type IQueryHandler } from '@nestjs/cqrs';
+import { Inject, Injectable } from '@nestjs/common';
+import { isDamage, type Position } from '@jointly/event-store';
+import type { AssociationId } from '@jointly/kernel';
+import { directory } from '@jointly/read-models';
+import type { Installation, AllReadModels } from '@jointly/installation';
+import { associationUnknown, Viewers, type AssociationPerson } from '../auth/viewers.service';
+import type { RequestContext } from '../graphql/context';
+import { Fault } from '../http/fault';
+import { INSTALLATION, READ_MODELS } from '../installation/tokens';
+import { limitedToPermit } from '../rights/permit';
+import { readModelNames, type QueryDefinition } from './query';
+import { readerOf, type Reader } from '../rights/taking-part';
+import type { Viewer } from '../rights/viewer';
+
+/** A query on Nest's query bus, with the viewer and the position that the answer must include. */
+class Question<Args = unknown> {
+  constructor(
+    readonly definition: QueryDefinition<Args, unknown>,
+    readonly viewer: Viewer,
+    readonly args: Args,
+    readonly atLeast: Position | undefined,
+    readonly recorded?: Recorded,
+  ) {}
+}
+
+const maxWaitMs = 2_000;
+const maxWaitForOthersMs = 1_000;
+
+/** What anybody had recorded when a page was opened, and until when the whole page waits for it. */
+interface Recorded {
+  readonly position: Position;
+  readonly until: number;
+}
+
+/** An answer without what others have just recorded is better than none. */
+const waitForOthers = async (
+  { status }: AllReadModels,
+  projections: readonly string[],
+  recorded: Recorded | undefined,
+) => recorded && status.waitFor(projections, recorded.position, recorded.until - Date.now()).catch(() => undefined);
+
+/** Handles all queries: waits for the read models, then answers. */
+@QueryHandler(Question)
+export class QuestionHandler implements IQueryHandler<Question> {
+  constructor(@Inject(READ_MODELS) private readonly models: AllReadModels) {}
+
+  async execute(question: Question): Promise<unknown> {
+    try {
+      return await this.answer(question);
+    } catch (error) {
+      // The file of a read model is damaged and is being made again. The second attempt waits for it.
+      if (isDamage(error)) return this.answer(question);
+      throw error;
+    }
+  }
+
+  private async answer({ definition, viewer, args, atLeast, recorded }: Question): Promise<unknown> {
+    const projections = readModelNames(definition.waitsFor);
+    await waitForOthers(this.models, projections, recorded);
+    const position = definition.latest ? await this.models.head() : atLeast;
+    await this.models.status.waitFor(projections, position ?? 0n, maxWaitMs);
+    return definition.answer(viewer, args, this.models.of(viewer.association));
+  }
+}
+
+/** The person who asks, and what the answer must include. */
+interface Asking extends Reader {
+  readonly atLeast: Position | undefined;
+  readonly recorded: Recorded | undefined;
+}
+
+/**
+ * What every query does: find the person, check that they take part in the association, wait until their own writes are
+ * visible, and answer with their rights.
+ */
+@Injectable()
+export class Queries {
+  private readonly asking = new WeakMap<RequestContext, Promise<Asking>>();
+
+  constructor(
+    private readonly bus: QueryBus,
+    private readonly viewers: Viewers,
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    @Inject(READ_MODELS) private readonly models: AllReadModels,
+  ) {}
+
+  /**
+   * A question that several parts of a request ask is answered once.
+   * @throws Fault: ASSOCIATION_UNKNOWN, BAD_USER_INPUT, and the errors of the query itself
+   */
+  async ask<Args, Answer>(
+    context: RequestContext,
+    definition: QueryDefinition<NoInfer<Args>, Answer>,
+    args: Args,
+  ): Promise<Answer> {
+    const asking = this.asking.get(context) ?? this.askingIn(context);
+    this.asking.set(context, asking);
+    const { viewer, takesPart, isOnlyAuditor, atLeast, recorded } = await asking;
+    if (!takesPart && !definition.isAboutViewer?.(viewer, args)) throw associationUnknown();
+    const question = new Question(definition, viewer, args, context.written ?? atLeast, recorded);
+    const answer = viewer.once(definition, JSON.stringify(args), () =>
+      this.bus.execute<Question<Args>, Answer>(question),
+    );
+    return isOnlyAuditor ? (limitedToPermit(viewer, await answer, Array.isArray(args)) as Promise<Answer>) : answer;
+  }
+
+  /**
+   * Whether a person takes part in an association now. For example, the address of a download was made for one person,
+   * who may have left since then.
+   */
+  async takesPart(who: Pick<AssociationPerson, 'association' | 'person'>): Promise<boolean> {
+    return (await readerOf(who, this.models.of(who.association))).takesPart;
+  }
+
+  /** After a mutation: earlier answers in the same request may be outdated. */
+  renew(context: RequestContext): void {
+    this.asking.delete(context);
+  }
+
+  private async askingIn(context: RequestContext): Promise<Asking> {
+    // `reader` is the receiver of a message that the server is writing. Everybody else is known by their token.
+    const sender = context.reader ?? (await this.viewers.identify(context));
+    const who = context.live ? { ...sender, ignoresPermit: true } : sender;
+    const atLeast = this.positionOf(who.association, context.atLeast);
+    const recorded =
+      context.isPage && who.asOf ? { position: who.asOf, until: Date.now() + maxWaitForOthersMs } : undefined;
+    // The directory says for which enterprises the person acts.
+    await waitForOthers(this.models, [directory.name], recorded);
+    await this.models.status.waitFor([directory.name], atLeast ?? 0n, maxWaitMs);
+    // Another server may have written after this one found the person. Their rights must include that too.
+    const isBehind = atLeast !== undefined && who.asOf !== undefined && who.asOf < atLeast;
+    const reader = await readerOf(isBehind ? { ...who, asOf: atLeast } : who, this.models.of(who.association));
+    return { ...reader, atLeast, recorded };
+  }
+
+  private positionOf(association: AssociationId, token: string | undefined): Position | undefined {
+    if (!token) return undefined;
+    const read = this.installation.tokens.decode(association, token);
+    if ('position' in read) return read.position;
+    const { code, message } = read.refusal;
+    throw new Fault('BAD_USER_INPUT', `Jointly-At-Least: ${message}`, 200, { reason: code });
+  }
+}

@@ -1,0 +1,37 @@
+// What a query is: the read models that it waits for, and its answer.
+import type { ReadModels } from '@jointly/installation';
+import type { Viewer } from '../rights/viewer';
+
+/** A read model, by its projection. */
+export interface ReadModel {
+  readonly name: string;
+  readonly foldVersion: number;
+}
+
+/** Read models. A function stands for those that depend on what features register. */
+export type WaitsFor = readonly (ReadModel | (() => WaitsFor))[];
+
+export const readModelNames = (waitsFor: WaitsFor): string[] => [
+  ...new Set(waitsFor.flatMap((one) => (typeof one === 'function' ? readModelNames(one()) : one.name))),
+];
+
+/** A query: the read models that it needs, and how it is answered for a viewer. */
+export interface QueryDefinition<Args, Answer> {
+  /** The projections that must contain what the client asked to be included. */
+  readonly waitsFor: WaitsFor;
+  /** Set if the answer must include everything in the log by now, because a decision is based on it. */
+  readonly latest?: boolean;
+  /** Whether the question is only about the viewer. Then they can ask it without a part in the association. */
+  readonly isAboutViewer?: (viewer: Viewer, args: Args) => boolean;
+  answer(viewer: Viewer, args: Args, models: ReadModels): Promise<Answer>;
+}
+
+/** Declares a query that is no field of the API, such as one that a mutation asks. */
+export const defineQuery = <Args, Answer>(definition: QueryDefinition<Args, Answer>): QueryDefinition<Args, Answer> =>
+  definition;
+
+/**
+ * Runs a query with the rights of the person who sent the request. The answer includes everything that the request
+ * wrote.
+ */
+export type Ask = <Args, Answer>(definition: QueryDefinition<NoInfer<Args>, Answer>, args: Args) => Promise<Answer>;

@@ -1,0 +1,63 @@
+// Checks an auditor's permit, and records the look before anything is shown.
+import { randomUUID } from 'node:crypto';
+import type { VisibleScope } from '@jointly/audit';
+import { InspectLog, type auditViewSchema } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import type { Static } from '@sinclair/typebox';
+import { Fault } from '../http/fault';
+import type { Viewer } from './viewer';
+
+/** What somebody looks at, in the words in which the association will read it. */
+export interface Look {
+  readonly at: 'HISTORY' | 'FIGURES' | 'RECORDS' | 'CHECKPOINT';
+  readonly about?: string | null | undefined;
+  readonly view?: Static<typeof auditViewSchema> | undefined;
+}
+
+/** Whether a scope covers all joint actions and all times. */
+export const isFull = ({ actions, start, end }: VisibleScope): boolean => !actions && !start && !end;
+
+/** What the viewer may read of the log. Nothing is recorded. Undefined if they may read nothing. */
+export const scopeOf = (viewer: Viewer): VisibleScope | undefined =>
+  viewer.holds('COORDINATOR', 'TREASURER') ? {} : viewer.permit?.scope;
+
+/**
+ * Coordinators and people who keep the accounts may read the log. An auditor needs a permit, and the access is recorded
+ * before anything is shown. @throws Fault FORBIDDEN
+ */
+export const inspect = (viewer: Viewer, look: Look, models: ReadModels): Promise<VisibleScope> =>
+  recordLook(viewer, look, randomUUID(), models);
+
+/**
+ * Like `inspect`, for what a page asks several times. Equal looks within one minute are one event.
+ * @throws Fault FORBIDDEN
+ */
+export function inspectOnce(viewer: Viewer, look: Look, models: ReadModels): Promise<VisibleScope> {
+  const { actions } = scopeOf(viewer) ?? { actions: [] };
+  // The answer to a repeated command would outlast a permit that was revoked or narrowed within the minute.
+  if (actions && !actions.includes(look.about ?? '')) return inspect(viewer, look, models);
+  const key = [look.at, look.view, look.about, models.clock.now().slice(0, 16)].join(' ');
+  return recordLook(viewer, look, key, models);
+}
+
+/** Like `inspectOnce`, for what follows from all joint actions at all times. @throws Fault FORBIDDEN */
+export async function inspectAll(viewer: Viewer, look: Look, models: ReadModels): Promise<void> {
+  if (!isFull(scopeOf(viewer) ?? {}))
+    throw new Fault('FORBIDDEN', 'This needs an audit permit for all joint actions and all times.');
+  await inspectOnce(viewer, look, models);
+}
+
+async function recordLook(viewer: Viewer, { at, about, view }: Look, idempotencyKey: string, { execute }: ReadModels) {
+  if (viewer.holds('COORDINATOR', 'TREASURER')) return {};
+  const { association, person: actor, signInBy } = viewer;
+  const { refusal } = await execute({
+    type: InspectLog.type,
+    association,
+    actor,
+    ...(signInBy && { signInBy }),
+    idempotencyKey,
+    data: { at, ...(about && { about }), ...(view && { view }) },
+  });
+  if (refusal) throw new Fault('FORBIDDEN', refusal.message);
+  return viewer.permit?.scope ?? {};
+}

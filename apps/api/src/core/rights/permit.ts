@@ -1,0 +1,91 @@
+// What an auditor's permit opens, and what it keeps closed.
+import { associationBook, bookOf, InspectLog, isWithin, qualityMarkStream, titledStream } from '@jointly/domain';
+import { parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import type { Connection } from '../graphql/types/connection';
+import { Fault } from '../http/fault';
+import { filterAsync } from '../queries/filter-async';
+import type { OpensUnderPermit, Viewer } from './viewer';
+
+/** The stream of a joint action or a quality mark; undefined for every other id. */
+function actionStream(association: AssociationId, id: string): StreamId | undefined {
+  if (!/^[\w-]{1,80}$/.test(id)) return undefined;
+  if (id.startsWith('mark_')) return qualityMarkStream(association, id);
+  const stream = titledStream({ association, data: { id } });
+  return stream && !['association', 'cluster', 'network'].includes(parseStreamId(stream).category) ? stream : undefined;
+}
+
+/**
+ * The present state of something shows all of its events, so all must be in the permit's period. Otherwise the auditor
+ * reads its `history`. A book never ends, so only a permit without a period opens one.
+ */
+function isCovered({ association, permit }: Viewer, id: string, { log }: ReadModels): boolean {
+  if (!permit || permit.scope.actions?.includes(id) === false) return false;
+  const { scope } = permit;
+  if (id === associationBook || id === bookOf(id)) return scope.start === undefined && scope.end === undefined;
+  const stream = actionStream(association, id);
+  const ends = stream && log.endsOf(stream);
+  return ends?.every((body) => isWithin(scope, readLeafBody(body).recordedAt)) === true;
+}
+
+/** Opens what the permit covers, after the look is recorded. Each request asks once for each id. */
+export function openingUnderPermit(models: ReadModels): OpensUnderPermit {
+  const asked = new Map<string, Promise<boolean>>();
+  return (viewer, id) => {
+    if (!asked.has(id)) asked.set(id, open(viewer, id, models));
+    return asked.get(id)!;
+  };
+}
+
+async function open(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
+  if (!isCovered(viewer, id, models)) return false;
+  const { association, person: actor, signInBy } = viewer;
+  const { refusal } = await models.execute({
+    type: InspectLog.type,
+    association,
+    actor,
+    ...(signInBy && { signInBy }),
+    // A page asks several times. Looks at the same thing within one minute are one event.
+    idempotencyKey: `${id} ${models.clock.now().slice(0, 16)}`,
+    data: { at: 'RECORDS', ...(id !== associationBook && { about: id }) },
+  });
+  return !refusal;
+}
+
+/** The joint action that a document is, or belongs to. */
+function actionOf({ association }: Viewer, document: unknown): string | undefined {
+  if (typeof document !== 'object' || document === null || !('id' in document)) return undefined;
+  return Object.entries(document)
+    .flatMap(([field, id]) => (/^id$|Id$/.test(field) && typeof id === 'string' ? [id] : []))
+    .find((id) => actionStream(association, id));
+}
+
+/**
+ * An answer for somebody who is only an auditor: without the joint actions that the permit does not open, and without
+ * their parts. Every query passes through here, so a new kind of joint action is closed by itself.
+ * @param isByIds whether the answer has one entry for each id that was asked for
+ * @throws Fault FORBIDDEN
+ */
+export async function limitedToPermit(viewer: Viewer, answer: unknown, isByIds: boolean): Promise<unknown> {
+  const isOpen = async (document: unknown): Promise<boolean> => {
+    const id = actionOf(viewer, document);
+    return id === undefined || (await viewer.within(id)).isAuditing;
+  };
+  if (Array.isArray(answer))
+    return isByIds
+      ? Promise.all(answer.map(async (one: unknown) => ((await isOpen(one)) ? one : null)))
+      : filterAsync(answer, isOpen);
+  if (isConnection(answer)) {
+    const edges = await filterAsync(answer.edges, ({ node }) => isOpen(node));
+    const isWhole = edges.length === answer.edges.length;
+    return isWhole ? answer : { edges, nodes: edges.map(({ node }) => node), pageInfo: answer.pageInfo };
+  }
+  if (await isOpen(answer)) return answer;
+  throw new Fault(
+    'FORBIDDEN',
+    'Your audit permit does not cover all of this. `history` shows the part that it covers.',
+  );
+}
+
+const isConnection = (answer: unknown): answer is Connection<unknown> =>
+  typeof answer === 'object' && answer !== null && 'edges' in answer && 'pageInfo' in answer;

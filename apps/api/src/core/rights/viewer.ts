@@ -1,0 +1,226 @@
+import type { AssociationId, Clock, EnterpriseId, Instant, StreamState, PersonId } from '@jointly/kernel';
+import {
+  actsFor,
+  associationStream,
+  bookOf,
+  consortiumStream,
+  doesWorkOf,
+  enterpriseStream,
+  hasRoleOrOffice,
+  isInForce,
+  isLimited,
+  associationBook,
+  permitOf,
+  placeOf,
+  covers,
+  titledStream,
+  type AssociationRules,
+  type AssociationState,
+  type ConsortiumState,
+  type EnterpriseState,
+  type Permit,
+  type Place,
+  type Role,
+  type RoleGrant,
+} from '@jointly/domain';
+import type { Load } from '@jointly/installation';
+import type { DirectoryQueries } from '@jointly/read-models';
+import { filterAsync } from '../queries/filter-async';
+import { Fault } from '../http/fault';
+
+/** Whether the viewer's permit opens this joint action or book. If so, the look has been recorded. */
+export type OpensUnderPermit = (viewer: Viewer, id: string) => Promise<boolean>;
+
+/** How a person came to send a request. All of it is absent where the server reads in their name. */
+interface Access {
+  readonly signInBy?: PersonId | undefined;
+  readonly sessionId?: string | undefined;
+  readonly opens?: OpensUnderPermit;
+  /** For subscriptions. A look under a permit is an event, which would make the subscription look again. */
+  readonly ignoresPermit?: boolean | undefined;
+}
+
+/** Roles that only allow reading. */
+const readingRoles: readonly Role[] = ['PROGRAMME', 'AUDITOR'];
+
+/**
+ * A person who reads, in one association. Their rights to see something follow from the log alone, like their rights to
+ * do something.
+ */
+export class Viewer {
+  private readonly answers = new Map<object, Map<string, Promise<unknown>>>();
+
+  private constructor(
+    readonly association: AssociationId,
+    readonly person: PersonId,
+    private readonly state: Extract<AssociationState, { status: 'ACTIVE' }>,
+    private readonly load: Load,
+    private readonly now: Instant,
+    private readonly access: Access,
+    /** The consortium whose book they read. */
+    private readonly owner?: StreamState<ConsortiumState>,
+    /** What they look at. Roles that are limited to something else give no rights there. */
+    private readonly place?: Place,
+    /** Whether their permit opens what they look at. */
+    readonly isAuditing = false,
+  ) {}
+
+  /** @throws Fault ASSOCIATION_UNKNOWN for the installation itself, whose operators belong to no association */
+  static async of(
+    association: AssociationId,
+    person: PersonId,
+    load: Load,
+    clock: Clock,
+    access: Access = {},
+  ): Promise<Viewer> {
+    const { state } = await load<AssociationState>(associationStream(association));
+    if (state.status === 'ABSENT')
+      throw new Fault(
+        'ASSOCIATION_UNKNOWN',
+        `${association} is no association. Name one that you act in, in the header Jointly-Association.`,
+      );
+    return new Viewer(association, person, state, load, clock.now(), access);
+  }
+
+  /** The person who recorded how they sign in, and who could therefore have signed in as them. */
+  get signInBy(): PersonId | undefined {
+    return this.access.signInBy;
+  }
+
+  /** Their session, if they signed in by a code. */
+  get sessionId(): string | undefined {
+    return this.access.sessionId;
+  }
+
+  /** Reads something once, for all parts of a request that need it. `reader` and `about` together identify it. */
+  once<Answer>(reader: object, about: string, read: () => Promise<Answer>): Promise<Answer> {
+    const known = this.answers.get(reader) ?? new Map<string, Promise<unknown>>();
+    this.answers.set(reader, known);
+    const answer = known.get(about) ?? read();
+    known.set(about, answer);
+    return answer as Promise<Answer>;
+  }
+
+  /**
+   * The same person with their rights in a joint action or a book. Officers of a consortium have the rights there that
+   * others have in the association's book.
+   */
+  async withRightsIn(id: string): Promise<Viewer> {
+    const viewer = await this.within(id);
+    const book = bookOf(id);
+    if (book === associationBook) return viewer;
+    const owner = await this.load<ConsortiumState>(consortiumStream(this.association, book));
+    return viewer.with(owner, viewer.place, viewer.isAuditing);
+  }
+
+  /** The same person with the roles and the permit that reach a cluster, a joint action or a book. */
+  async within(id: string): Promise<Viewer> {
+    const viewer = await this.withRolesIn(id);
+    if (!this.permit || viewer.holds('COORDINATOR', 'TREASURER')) return viewer;
+    return viewer.with(viewer.owner, viewer.place, await this.access.opens?.(this, id));
+  }
+
+  /** Most roles are not limited. */
+  private async withRolesIn(id: string): Promise<Viewer> {
+    if (!this.isLimited) return this;
+    const stream = titledStream({ association: this.association, data: { id } });
+    return this.with(this.owner, stream && placeOf((await this.load(stream)).state, {}));
+  }
+
+  private with(owner: StreamState<ConsortiumState> | undefined, place: Place | undefined, isAuditing = false): Viewer {
+    const { association, person, state, load, now, access } = this;
+    return new Viewer(association, person, state, load, now, access, owner, place, isAuditing);
+  }
+
+  private get grants(): readonly RoleGrant[] {
+    return this.state.grants.filter((grant) => grant.personId === this.person && isInForce(grant, this.now));
+  }
+
+  /** Whether they have a role that is limited to clusters or joint actions. */
+  get isLimited(): boolean {
+    return this.grants.some(isLimited);
+  }
+
+  /** Whether they have a role, even if only in one cluster, that allows more than reading. */
+  get hasOfficeAnywhere(): boolean {
+    return this.grants.some(({ role }) => !readingRoles.includes(role));
+  }
+
+  /** The association's rules now. */
+  get rules(): AssociationRules {
+    return this.state.rules;
+  }
+
+  get roles(): readonly Role[] {
+    return this.grants.map(({ role }) => role);
+  }
+
+  /** Like `hasOfficeAnywhere`, but only roles that reach what they look at count. */
+  get hasOffice(): boolean {
+    return this.grants.some((grant) => !readingRoles.includes(grant.role) && covers(grant, this.place ?? []));
+  }
+
+  /** Everybody who has a role in the association now, or an office in this consortium. */
+  get officers(): PersonId[] {
+    const own = this.owner && 'officers' in this.owner.state ? this.owner.state.officers.keys() : [];
+    return [...this.state.grants.filter((grant) => isInForce(grant, this.now)).map(({ personId }) => personId), ...own];
+  }
+
+  /** Whether they may do the work of one of these roles here now, by a role or by an office in the consortium. */
+  holds(...roles: readonly Role[]): boolean {
+    const { state, owner, person: actor, now, place } = this;
+    const isOfficer = owner && hasRoleOrOffice({ association: { state }, owner }, { actor, now }, roles, place);
+    return isOfficer || doesWorkOf(state.grants, actor, roles, now, place);
+  }
+
+  /** What an auditor may see now. */
+  get permit(): Permit | undefined {
+    return this.access.ignoresPermit ? undefined : permitOf(this.state.grants, this.person, this.now);
+  }
+
+  /**
+   * Whether they may see every member's quantities, prices and accounts: for coordinators, people who keep the
+   * accounts, and auditors within what their permit opens.
+   */
+  get seesMembers(): boolean {
+    return this.isAuditing || this.holds('COORDINATOR', 'TREASURER');
+  }
+
+  /** Whether they may see totals over all members. */
+  get seesTotals(): boolean {
+    return this.seesMembers || this.holds('COMMISSION', 'CDA', 'VERIFIER', 'INSPECTOR', 'AWARD_COMMITTEE');
+  }
+
+  /** Whether they have a valid mandate of the enterprise, of any scope. */
+  async actsFor(enterprise: string): Promise<boolean> {
+    const { state } = await this.load<EnterpriseState>(enterpriseStream(this.association, enterprise));
+    return actsFor(state, this.person, this.now);
+  }
+
+  /** Whether they act for the enterprise only because they were elected, such as the leader of its network. */
+  async isOnlyElectedFor(enterprise: string): Promise<boolean> {
+    const { state } = await this.load<EnterpriseState>(enterpriseStream(this.association, enterprise));
+    if (state.status === 'ABSENT') return false;
+    return !actsFor(
+      { ...state, mandates: state.mandates.filter(({ isElected }) => !isElected) },
+      this.person,
+      this.now,
+    );
+  }
+
+  /** The viewer's enterprises. They are found in a read model and then confirmed by the log. */
+  ownEnterprises(directory: DirectoryQueries): Promise<EnterpriseId[]> {
+    return this.once(directory, 'own', () => this.findOwn(directory));
+  }
+
+  private async findOwn(directory: DirectoryQueries): Promise<EnterpriseId[]> {
+    const mandates = await directory.mandatesOfPerson(this.person);
+    const candidates = [...new Set(mandates.map(({ enterpriseId }) => enterpriseId))];
+    return filterAsync(candidates, (enterprise) => this.actsFor(enterprise));
+  }
+
+  /** Whether they may see the figures of this enterprise. */
+  async sees(enterprise: string): Promise<boolean> {
+    return this.seesMembers || (await this.actsFor(enterprise));
+  }
+}

@@ -1,0 +1,130 @@
+// The API’s query that compares a bank statement with the cash book.
+import { ArgsType } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { idSchema } from '@jointly/domain';
+import { described, InvalidMoney, money, moneySchema, nullable, parseMoney } from '@jointly/kernel';
+import { accounts, defineDocument, directory, moneyAccountSchema, type MoneyAccount } from '@jointly/read-models';
+import { compare, referenceOf, withoutPairs, type BankList } from '@jointly/bank-statements';
+import { OptionalArg } from '../../core/fields/arg-decorators';
+import { DecimalText } from '../../core/graphql/types/scalars';
+import { Fault } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+import { inBook } from './account.fields';
+import { BankRowsArgs, currencyFor, listIn } from './bank-rows.fields';
+import { bookedUntil } from './booked-movements';
+
+const day = (says: string) => described(Type.String(), `${says}, such as "2027-01-18".`);
+const amount = described(moneySchema, 'Above zero if money came in, below zero if it went out.');
+
+const rowShape = defineDocument('UnbookedBankRow', 'A row of a bank statement that the cash book lacks.', {
+  day: day('The day of booking'),
+  amount,
+  text: described(Type.String(), 'What the statement says about the payer and the purpose.'),
+  isWaiting: described(Type.Boolean(), 'Whether a payment of this amount was entered, and waits for a second person.'),
+});
+
+const lineShape = defineDocument('UnlistedCashBookLine', 'A line of the cash book that a bank statement lacks.', {
+  day: day('The accounting day'),
+  amount,
+  itemId: described(idSchema, 'The debt, payment or correction that was posted here.'),
+});
+
+/** The most rows or lines that are returned. */
+const most = 200;
+
+const comparisonShape = defineDocument(
+  'BankComparison',
+  'A bank statement beside the cash book. `difference` is `onlyInListTotal`, less `onlyInBookTotal`, plus `earlier`.',
+  {
+    account: described(moneyAccountSchema, 'The account that the statement was compared with.'),
+    firstDay: day('The first day of the statement'),
+    lastDay: day('Its last day'),
+    listBalance: nullable(moneySchema, 'The closing balance. Null if the statement has none, and none was given.'),
+    bookBalance: described(moneySchema, 'The balance of the cash book at the end of the last day.'),
+    difference: nullable(moneySchema, '`listBalance` less `bookBalance`. Null without `listBalance`.'),
+    onlyInList: described(Type.Array(rowShape), `The rows that the cash book lacks, ${most} at most.`),
+    onlyInListTotal: described(moneySchema, 'The sum of all such rows.'),
+    onlyInBook: described(Type.Array(lineShape), `The lines of these days that the statement lacks, ${most} at most.`),
+    onlyInBookTotal: described(moneySchema, 'The sum of all such lines.'),
+    earlier: nullable(
+      moneySchema,
+      'What no row explains: it is from before the first day, or from rows that were not read. Null without `listBalance`.',
+    ),
+  },
+);
+
+@ArgsType()
+class ComparisonArgs extends BankRowsArgs {
+  @OptionalArg(
+    moneyAccountSchema,
+    'The account that the statement is of. Absent for the bank or, for text messages, mobile money.',
+  )
+  account?: MoneyAccount | null;
+
+  @OptionalArg(
+    DecimalText,
+    'The balance after the last row, in the book’s currency. Absent for the one in the statement.',
+  )
+  closingBalance?: string | null;
+}
+
+/** @throws Fault BAD_USER_INPUT */
+function balanceIn(text: string | undefined, currency: string): number | undefined {
+  try {
+    return text === undefined ? undefined : parseMoney(text, currency).minor;
+  } catch (error) {
+    if (!(error instanceof InvalidMoney)) throw error;
+    throw new Fault('BAD_USER_INPUT', error.message, 200, { field: 'closingBalance' });
+  }
+}
+
+const movementsOf = ({ rows }: BankList, currency: string) =>
+  rows.map((row) => {
+    const { minor } = parseMoney(row.amount, currency);
+    return {
+      day: row.day,
+      text: row.text,
+      reference: referenceOf(row),
+      minor: row.direction === 'IN' ? minor : -minor,
+    };
+  });
+
+export const bankComparison = defineField('Query', 'bankComparison', {
+  description:
+    'Compares a bank statement with the cash book, and names the rows that explain a difference. Null if it has no rows, or some in another currency.',
+  type: comparisonShape,
+  args: ComparisonArgs,
+  cost: 2_000,
+  waitsFor: [accounts, directory],
+  answer: async (viewer, args, models) => {
+    const currency = await currencyFor(viewer, args.book, models);
+    const list = await listIn(args, currency);
+    if (list.rows.length === 0 || list.rows.some((row) => row.currency)) return null;
+    const rows = movementsOf(list, currency);
+    const days = rows.map((row) => row.day).sort();
+    // A balance from before the last row is not the closing one.
+    const stated = !args.closingBalance && list.closing && list.closing.day >= days.at(-1)! ? list.closing : undefined;
+    const account = args.account ?? (list.isOfMessages ? 'MOBILE' : 'BANK');
+    const period = { account, firstDay: days[0]!, lastDay: stated?.day ?? days.at(-1)! };
+    const booked = await bookedUntil(models, { ...inBook(args), ...period });
+    const listBalance = balanceIn(args.closingBalance ?? stated?.amount, currency);
+    const difference = listBalance === undefined ? undefined : listBalance - booked.balance;
+    const { onlyInList, onlyInBook, earlier } = compare(rows, booked.lines, period.firstDay, difference);
+    const notEntered = new Set(withoutPairs(onlyInList, booked.waiting).rows);
+    const shown = (minor: number | undefined) => (minor === undefined ? null : money(minor, currency));
+    const total = (all: readonly { minor: number }[]) => shown(all.reduce((sum, { minor }) => sum + minor, 0));
+    return {
+      ...period,
+      listBalance: shown(listBalance),
+      bookBalance: shown(booked.balance),
+      difference: shown(difference),
+      onlyInList: onlyInList
+        .slice(0, most)
+        .map((row) => ({ ...row, amount: shown(row.minor), isWaiting: !notEntered.has(row) })),
+      onlyInListTotal: total(onlyInList),
+      onlyInBook: onlyInBook.slice(0, most).map((line) => ({ ...line, amount: shown(line.minor) })),
+      onlyInBookTotal: total(onlyInBook),
+      earlier: shown(earlier),
+    };
+  },
+});

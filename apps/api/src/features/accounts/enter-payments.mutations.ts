@@ -1,0 +1,134 @@
+import { Type } from '@sinclair/typebox';
+import { Value } from '@sinclair/typebox/value';
+import { MalformedCommand } from '@jointly/event-store';
+import {
+  EnterExpense,
+  EnterIncome,
+  EnterPayment,
+  evidenceSchema,
+  expenseCategorySchema,
+  idSchema,
+  incomeCategorySchema,
+  newItemId,
+  objectSchema,
+  type Evidence,
+} from '@jointly/domain';
+import { named, described, inputRefusal, optional, type JsonObject } from '@jointly/kernel';
+import { asSignedList } from '@jointly/papers';
+import { proposalOn } from '@jointly/read-models';
+import { defineMutation } from '../../core/commands/define-mutation';
+import { carryOutEach } from '../../core/commands/each';
+import type { Answer, MutationHandler } from '../../core/commands/mutations.service';
+import { domainData } from '../../core/graphql/types/input';
+import type { Envelope } from '../../core/graphql/types/mutation-payload';
+import type { FieldRequest } from '../../core/fields/resolver';
+import { EvidenceFiles } from '../papers/evidence-files.service';
+import { evidenceAccess } from '../papers/evidence.fields';
+import { partyOfBill, type PaymentOfBill } from './party-of-bill.queries';
+
+const payment = named(
+  'Payment',
+  'A payment, such as a row of the bank’s statement.',
+  objectSchema({
+    ...EnterPayment.input.properties,
+    incomeCategory: optional(
+      incomeCategorySchema,
+      'Enters money that came in as `enterIncome` does. The party must be BOOK.',
+    ),
+    expenseCategory: optional(
+      expenseCategorySchema,
+      'Enters money that went out as `enterExpense` does. The party must be BOOK.',
+    ),
+  }),
+);
+
+const enterPayment: MutationHandler = async ({ send, ask }, data) => {
+  const paid = data as JsonObject & PaymentOfBill;
+  // The command refuses what is no id of a book, and names the field.
+  if (paid.party.kind !== 'BOOK' || !Value.Check(idSchema, paid.book)) return send(EnterPayment, data);
+  return send(EnterPayment, { ...data, party: await ask(partyOfBill, paid) });
+};
+
+/** A row with a category is the book's own income or expense. The bank's text says what it was for. */
+const enterRow: MutationHandler = (work, { incomeCategory, expenseCategory, ...data }) => {
+  if (!incomeCategory && !expenseCategory) return enterPayment(work, data);
+  const { party, direction, ...entry } = data;
+  const [command, category, other] =
+    direction === 'IN'
+      ? [EnterIncome, incomeCategory, expenseCategory]
+      : [EnterExpense, expenseCategory, incomeCategory];
+  if (other) throw new MalformedCommand([inputRefusal('direction', 'must be IN for income, and OUT for an expense')]);
+  if ((party as JsonObject)['kind'] !== 'BOOK')
+    throw new MalformedCommand([inputRefusal('party', 'must be BOOK for income or an expense')]);
+  return work.send(command, { ...entry, category: category!, reason: entry['reference']! });
+};
+
+/** One payment of the input, as far as this mutation reads it. */
+interface PaymentInput {
+  readonly party: { readonly id: string };
+  readonly evidence?: Evidence | null;
+}
+
+interface Input {
+  readonly idempotencyKey: string;
+  readonly payments: readonly PaymentInput[];
+  readonly evidence?: Evidence | null;
+  readonly bankList?: string | null;
+}
+
+const description =
+  'A treasurer or coordinator enters payments that were received, such as those of a bank statement, or orders payments. Each counts once another person confirms it. Payments that `userErrors` does not name were entered.';
+
+const input = Type.Object({
+  payments: described(Type.Array(payment, { minItems: 1, maxItems: 50 }), 'The payments, 50 at most.'),
+  evidence: optional(
+    evidenceSchema,
+    'The evidence of all payments that name none, such as the photo of a cash sheet. Members can’t open it.',
+  ),
+  bankList: optional(
+    Type.String({ minLength: 1 }),
+    'The text of the bank’s list that the payments are from, as `bankRows` read it. Without `evidence`, it is stored and takes its place.',
+  ),
+});
+
+export const enterPayments = defineMutation(
+  { type: 'EnterPayments', description, input },
+  {
+    cost: 2_000,
+    inject: [EvidenceFiles],
+    async resolve({ idempotencyKey, payments, ...ofAll }: Input, request, papers): Promise<Answer> {
+      const evidence = await storeCommonEvidence(ofAll, request, papers);
+      const items = payments.map((one) => (evidence && !one.evidence ? { ...one, evidence } : one));
+      // Payments of one party are entered in their order, the others at the same time.
+      const list = {
+        field: 'payments',
+        items,
+        idempotencyKey,
+        // The index is part of each payment's idempotency key, so a retry must keep the order.
+        nameOf: (_payment: object, index: number) => `${index}`,
+        groupOf: ({ party }: PaymentInput) => party.id,
+      };
+      // `path` is the payment's place in the input, such as "payments.3", which errors name.
+      const enterOne = (item: PaymentInput, itemEnvelope: Envelope, path: string): Promise<Answer> =>
+        request.run(itemEnvelope, domainData(payment, item), enterRow, {
+          created: newItemId,
+          within: path,
+        });
+      const { answer, created } = await carryOutEach(list, enterOne);
+      // Each entered payment is a proposal until another person confirms it. The answer shows these proposals.
+      return { ...answer, decidedOn: created.map(proposalOn) };
+    },
+  },
+);
+
+/** It shows what many members paid, so it is marked as a list. Whoever may upload a paper may store one. */
+async function storeCommonEvidence(
+  { evidence, bankList }: Pick<Input, 'evidence' | 'bankList'>,
+  { ask, context }: FieldRequest,
+  papers: EvidenceFiles,
+) {
+  if (evidence) return asSignedList(evidence);
+  if (!bankList) return undefined;
+  const { reader } = await ask(evidenceAccess, {});
+  return papers.keepList(context.holder, reader.association, bankList);
+}

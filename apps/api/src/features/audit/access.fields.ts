@@ -1,0 +1,31 @@
+// Tells viewers how much of the log they may read.
+import { Type } from '@sinclair/typebox';
+import { instantSchema } from '@jointly/domain';
+import { described, nullable } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { isFull, scopeOf } from '../../core/rights/inspect';
+
+const accessShape = defineDocument('AuditAccess', 'How much of the log the viewer may read.', {
+  isFull: described(Type.Boolean(), 'Whether it covers all joint actions and all times, and so the books too.'),
+  isRecorded: described(Type.Boolean(), 'Whether they read under a permit, so that each look is recorded.'),
+  start: nullable(instantSchema, 'It covers records from this time on. Null for all since the founding.'),
+  end: nullable(instantSchema, 'It covers records before this time. Null for all until now.'),
+  actionCount: nullable(Type.Integer(), 'The number of joint actions that it names. Null if it covers all.'),
+  expiresAt: nullable(instantSchema, 'When the permit ends. Null for coordinators and treasurers.'),
+});
+
+export const access = defineField('Query', 'auditAccess', {
+  description:
+    'How much of the log the viewer may read. Null unless they are a coordinator, a treasurer or an auditor.',
+  type: accessShape,
+  waitsFor: [],
+  answer: (viewer) => {
+    const scope = scopeOf(viewer);
+    if (!scope) return Promise.resolve(null);
+    const isRecorded = !viewer.holds('COORDINATOR', 'TREASURER');
+    const { start, end, actions } = scope;
+    const expiresAt = isRecorded ? viewer.permit?.end : null;
+    return Promise.resolve({ isFull: isFull(scope), isRecorded, start, end, actionCount: actions?.length, expiresAt });
+  },
+});

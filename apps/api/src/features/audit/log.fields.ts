@@ -1,0 +1,172 @@
+// The history of the association, of a joint action or of a member, inside the viewer's permit.
+import { ArgsType, ID } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { actionsOf, type VisibleScope } from '@jointly/audit';
+import type { ReadModels } from '@jointly/installation';
+import { described, earliest, latest, type Instant } from '@jointly/kernel';
+import {
+  defineDocument,
+  directory,
+  eventTopicSchema,
+  history,
+  type EventFilter,
+  type EventTopic,
+} from '@jointly/read-models';
+import { IntArg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
+import { connectionType } from '../../core/graphql/types/connection';
+import { DateTime } from '../../core/graphql/types/scalars';
+import { Fault, notFound } from '../../core/http/fault';
+import { PageArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { matchesSearch } from '../../core/lists/search';
+import type { Viewer } from '../../core/rights/viewer';
+import { inspectOnce, scopeOf } from '../../core/rights/inspect';
+import { eventNumbered, isCovered, logEntriesAt } from './log-entries';
+import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
+import { isJointAction, isNamedBy, namesIn } from './names';
+
+export const waitsFor = [history, directory];
+
+@ArgsType()
+class EntriesArgs extends PageArgs implements EntriesArgs {
+  @OptionalArg(ID, 'A joint action, a member or anything else that events name. Absent for the whole association.')
+  aboutId?: string | null;
+
+  @OptionalArg(ID, 'Only what this person recorded or decided.')
+  personId?: string | null;
+
+  @OptionalArg([eventTopicSchema], 'Only these kinds of event. Absent for all.')
+  topics?: EventTopic[] | null;
+
+  @SearchArg('Only events of this type, such as "InvoiceRecorded".')
+  type?: string | null;
+
+  @OptionalArg(DateTime, 'Only what was recorded from this time on.')
+  start?: Instant | null;
+
+  @OptionalArg(DateTime, 'Only what was recorded before this time.')
+  end?: Instant | null;
+
+  @OptionalArg(Boolean, 'Whether the list begins with the latest event.')
+  latestFirst?: boolean | null;
+}
+
+/** The period is cut to that of the permit, so that no filter tells anything about events outside it. */
+function filterOf({ aboutId, personId, topics, type, start, end }: EntriesArgs, scope: VisibleScope): EventFilter {
+  return {
+    about: aboutId ?? undefined,
+    actor: personId ?? undefined,
+    topic: topics ?? undefined,
+    type: type ? [type] : undefined,
+    start: start && scope.start ? latest(start, scope.start) : (start ?? scope.start),
+    end: end && scope.end ? earliest(end, scope.end) : (end ?? scope.end),
+  };
+}
+
+/** @throws Fault FORBIDDEN */
+export const logEntries = defineField('Query', 'logEntries', {
+  description: `Events with their figures, approvers and papers, the oldest first. Only the first page has a \`totalCount\`. Events outside a permit are left out. A permit that names joint actions needs one of them as \`aboutId\`. ${underPermit}`,
+  type: connectionType(logEntryShape),
+  args: EntriesArgs,
+  cost: 3_000,
+  waitsFor,
+  answer: async (viewer, args, models) => {
+    const { association } = viewer;
+    const scope = await inspectOnce(viewer, { at: 'HISTORY', about: args.aboutId }, models);
+    const filter = filterOf(args, scope);
+    const request = { ...pageRequest(args), backward: Boolean(args.latestFirst) !== Boolean(args.backward) };
+    const { entries: sequences, hasNextPage } = await models.history.events.find(filter, request);
+    const entries = await logEntriesAt(sequences, { association, scope, models });
+    const total = args.after ? null : await models.history.events.count(filter);
+    return connectionOf({ entries, hasNextPage, total });
+  },
+});
+
+@ArgsType()
+class EntryArgs {
+  @IntArg('The number of the event in the association’s log.', 1, 2 ** 31 - 1)
+  sequence!: number;
+}
+
+/** @throws Fault FORBIDDEN, NOT_FOUND */
+export const logEntry = defineField('Query', 'logEntry', {
+  description: `One event by its number. Null if there is none, or if it is outside the permit. ${underPermit}`,
+  type: logEntryShape,
+  args: EntryArgs,
+  cost: 600,
+  waitsFor,
+  answer: async (viewer, { sequence }, models) => {
+    const log = { association: viewer.association, scope: permittedScope(viewer), models };
+    const event = eventNumbered(sequence, log);
+    if (!event || !isCovered(event, log.scope)) throw notFound('event');
+    const [entry] = await logEntriesAt([sequence], log);
+    const about = log.scope.actions?.find((id) => JSON.stringify([actionsOf(event), event.data]).includes(id));
+    await inspectOnce(viewer, { at: 'HISTORY', about: about ?? entry!.within?.id }, models);
+    return entry!;
+  },
+});
+
+/** @throws Fault FORBIDDEN */
+export function permittedScope(viewer: Viewer): VisibleScope {
+  const scope = scopeOf(viewer);
+  if (!scope) throw new Fault('FORBIDDEN', 'Only coordinators, treasurers and auditors with a permit read the log.');
+  return scope;
+}
+
+const mostSubjects = 200;
+const allMembers = { first: 100_000 };
+
+const subjects = (description: string) => described(Type.Array(subjectShape), description);
+
+const subjectsShape = defineDocument(
+  'AuditSubjects',
+  `What a history can be filtered by; ${mostSubjects} of each at most.`,
+  {
+    actions: subjects('The joint actions that the viewer may audit, the newest first.'),
+    members: subjects('Enterprises by name. Empty under a permit that names joint actions.'),
+    people: subjects('People who recorded something that the viewer may read, by name.'),
+    isComplete: described(Type.Boolean(), 'False if a list was cut short. Then search for a name.'),
+  },
+);
+
+@ArgsType()
+class SubjectsArgs {
+  @SearchArg('Only names that contain these words.')
+  search?: string | null;
+
+  @OptionalArg(ID, 'An id that is listed whatever the search is.')
+  chosenId?: string | null;
+}
+
+/** What a history can be about, by name. @throws Fault FORBIDDEN */
+export const auditSubjects = defineField('Query', 'auditSubjects', {
+  description: 'The names of joint actions, members and people. Null for viewers who may not read the log.',
+  type: subjectsShape,
+  args: SubjectsArgs,
+  cost: 3_000,
+  waitsFor,
+  answer: async (viewer, { search, chosenId }, models) => {
+    const lists = await subjectsOf(permittedScope(viewer), models);
+    const found = lists.map((all) => all.filter(({ name }) => matchesSearch(search, name)));
+    const [actions, members, people] = lists.map((all, place) => [
+      ...new Set([...all.filter(({ id }) => id === chosenId), ...found[place]!.slice(0, mostSubjects)]),
+    ]);
+    return { actions, members, people, isComplete: found.every(({ length }) => length <= mostSubjects) };
+  },
+});
+
+async function subjectsOf(scope: VisibleScope, models: ReadModels) {
+  const { events } = models.history;
+  const actions = (await events.titled()).filter((one) => isJointAction(one) && isNamedBy(scope, one));
+  const members = scope.actions ? [] : (await models.directory.enterprises(allMembers)).entries;
+  const { start, end } = scope;
+  const actors = await Promise.all((scope.actions ?? [undefined]).map((about) => events.actors({ about, start, end })));
+  const byName = (all: { id: string; name: string | null }[]) =>
+    all.sort((one, other) => (one.name ?? '').localeCompare(other.name ?? ''));
+  return [
+    actions.map(({ id, title }) => ({ id, name: title })),
+    byName(members.map(({ id, name }) => ({ id, name: models.name(name) }))),
+    byName([...(await namesIn(actors, scope, models))].map(([id, name]) => ({ id, name }))),
+  ];
+}

@@ -1,0 +1,51 @@
+// The permits of auditors, for the officers who give them and the people who confirm them.
+import { Type } from '@sinclair/typebox';
+import { associationStream, idSchema, instantSchema, type ActiveAssociation, type Permit } from '@jointly/domain';
+import { described, nullable, sealedAt, type SealedField } from '@jointly/kernel';
+import { defineDocument, sealedText } from '@jointly/read-models';
+import { Fault } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+import { eventNumbered, type VisibleLog } from './log-entries';
+import { waitsFor } from './log.fields';
+
+const permitShape = defineDocument('AuditPermit', 'What an auditor may read, and until when.', {
+  personId: described(idSchema, 'The auditor.'),
+  purpose: nullable(sealedText, 'What the audit is for. Null if it was erased.'),
+  start: nullable(instantSchema, 'It covers records from this time on. Null for all since the founding.'),
+  end: nullable(instantSchema, 'It covers records before this time. Null for all until now.'),
+  actionIds: described(Type.Array(idSchema), 'The joint actions that it is limited to. Empty if it covers all.'),
+  expiresAt: described(instantSchema, 'When the auditor’s access ends or ended.'),
+  awaitsConfirmation: described(Type.Boolean(), 'Whether another person still has to confirm it.'),
+});
+
+/** A sealed text opens only with the event that contains it, which the state does not name. */
+async function purposeOf({ personId, scope: { purpose } }: Permit, log: Omit<VisibleLog, 'scope'>) {
+  const filter = { about: personId, type: ['RoleGranted'] };
+  const { entries } = await log.models.history.events.find(filter, { first: 100, backward: true });
+  const granted = entries
+    .map((sequence) => eventNumbered(sequence, log)!)
+    .find(({ data }) => JSON.stringify(data).includes((purpose as SealedField).ciphertext));
+  return granted && sealedAt(purpose, granted);
+}
+
+export const permits = defineField('Query', 'auditPermits', {
+  description: 'The permits of auditors, also those that wait or have expired. Only for coordinators and treasurers.',
+  type: [permitShape],
+  cost: 500,
+  waitsFor,
+  answer: async (viewer, _args, models) => {
+    if (!viewer.holds('COORDINATOR', 'TREASURER'))
+      throw new Fault('FORBIDDEN', 'Only coordinators and treasurers see the permits of auditors.');
+    const { association } = viewer;
+    const { state } = await models.load<ActiveAssociation>(associationStream(association));
+    const all = state.grants.filter((grant): grant is Permit => grant.scope !== undefined);
+    return Promise.all(
+      all.toReversed().map(async (permit) => {
+        const { personId, scope, end: expiresAt, awaits } = permit;
+        const limits = { start: scope.start, end: scope.end, actionIds: scope.actions ?? [] };
+        const purpose = await purposeOf(permit, { association, models });
+        return { personId, purpose, ...limits, expiresAt, awaitsConfirmation: awaits !== undefined };
+      }),
+    );
+  },
+});

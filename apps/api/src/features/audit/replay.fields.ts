@@ -1,0 +1,141 @@
+// Shows a joint action, the books or the indicators as they were at a moment, and what the last event changed.
+import { ArgsType, ID, Int } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { Min } from 'class-validator';
+import { instantSchema, isWithin } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { described, earliest, instant, nullable, type Instant } from '@jointly/kernel';
+import { accounts, defineDocument, facts } from '@jointly/read-models';
+import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
+import { DateTime } from '../../core/graphql/types/scalars';
+import { Fault, notFound } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+import { defineQuery, type ReadModel } from '../../core/queries/query';
+import type { Viewer } from '../../core/rights/viewer';
+import { inspectAll, inspectOnce } from '../../core/rights/inspect';
+import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
+import { logEntryShape, underPermit } from './log-entry-shapes';
+import { waitsFor } from './log.fields';
+import { isJointAction, namesIn } from './names';
+import { books, indicators, jointAction, mostFolded, type Replayed } from './past-states';
+import { recordedFieldShape, shownFields } from './recorded-fields';
+import { compareStates, listState, mostRows } from './state-rows';
+
+const cutShape = defineDocument('CutList', 'A list of which only the last rows are shown.', {
+  field: described(Type.String(), 'The field whose rows they are.'),
+  count: described(Type.Integer(), 'The number of all its rows.'),
+});
+
+const replayShape = defineDocument('Replay', 'Something as it was at a moment in the past.', {
+  asOf: described(instantSchema, 'The moment. It is never after now, or after the period of a permit.'),
+  state: described(Type.Array(recordedFieldShape), `What was known then, with ${mostRows} rows of each list at most.`),
+  cut: described(Type.Array(cutShape), 'The lists that have more rows.'),
+  lastEntry: nullable(logEntryShape, 'The last event that counts. Null if nothing had happened yet.'),
+  changes: described(Type.Array(recordedFieldShape), `What that event changed; ${mostRows} rows at most.`),
+  previous: nullable(Type.Integer(), 'The `sequence` to ask for to go one event back. Null at the first.'),
+  next: nullable(Type.Integer(), 'The `sequence` to ask for to go one event on. Null at the last that may be seen.'),
+});
+
+@ArgsType()
+class MomentArgs {
+  @OptionalArg(DateTime, 'What was recorded until then counts. Absent for now.')
+  asOf?: Instant | null;
+
+  @OptionalArg(Int, 'The number of the last event that counts, in place of `asOf`.')
+  @Min(1, { message: 'must be 1 or more' })
+  sequence?: number | null;
+}
+
+@ArgsType()
+class ActionArgs extends MomentArgs {
+  @Arg(ID, 'The joint action.')
+  actionId!: string;
+}
+
+@ArgsType()
+class IndicatorArgs extends MomentArgs {
+  @OptionalArg(ID, 'Only those of this member. Absent for all members.')
+  enterpriseId?: string | null;
+}
+
+const shifted = (at: Instant, milliseconds: number): Instant => instant(Date.parse(at) + milliseconds);
+
+/** The moment as a time and as the number of the last event until then, both inside the permit. */
+async function momentOf({ asOf, sequence }: MomentArgs, log: VisibleLog) {
+  const { scope, models } = log;
+  const asked = (sequence ? eventNumbered(sequence, log)?.recordedAt : asOf) ?? models.clock.now();
+  const at = [models.clock.now(), scope.end && shifted(scope.end, -1)].reduce<Instant>(
+    (one, limit) => (limit ? earliest(one, limit) : one),
+    asked,
+  );
+  const page = { first: 1, backward: true, ...(sequence && { after: sequence + 1 }) };
+  const [last = 0] = (await models.history.events.find({ end: shifted(at, 1) }, page)).entries;
+  return { asOf: at, last };
+}
+
+async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
+  const { asOf, last } = await momentOf(args, log);
+  const [sequence, previous] = (await subject.events({ first: 2, after: last + 1, backward: true })).entries;
+  const [next] = (await subject.events({ first: 1, after: last })).entries;
+  const [before, after] = sequence ? await subject.around(sequence, asOf) : [{}, {}];
+  const [{ fields, cut }, changes] = [listState(after), compareStates(before, after)];
+  const names = await namesIn([fields, changes], log.scope, log.models);
+  return {
+    asOf,
+    state: shownFields(fields, names),
+    cut,
+    lastEntry: sequence ? (await logEntriesAt([sequence], log))[0] : null,
+    changes: shownFields(changes, names),
+    previous,
+    next: next && isWithin(log.scope, eventNumbered(next, log)!.recordedAt) ? next : null,
+  };
+}
+
+/** A state shows all events before it, so a permit has to cover the first. @throws Fault FORBIDDEN, NOT_FOUND */
+export const replayAction = defineField('Query', 'replayAction', {
+  description: `A joint action as it was, folded from its events; from ${mostFolded} at most. ${underPermit}`,
+  type: replayShape,
+  args: ActionArgs,
+  cost: 5_000,
+  waitsFor,
+  answer: async (viewer, args, models) => {
+    const { association } = viewer;
+    const scope = await inspectOnce(viewer, { at: 'RECORDS', view: 'REPLAY', about: args.actionId }, models);
+    const [action] = (await models.history.events.titledById([args.actionId])).filter(isJointAction);
+    if (!action) throw notFound('joint action');
+    if (!isWithin(scope, action.openedAt))
+      throw new Fault('FORBIDDEN', 'This joint action began outside the period of your permit. Read its history.');
+    const log = { association, scope, models };
+    return replay(jointAction(action.stream, log), args, log);
+  },
+});
+
+const replayOfAll = (
+  at: 'RECORDS' | 'FIGURES',
+  subjectOf: (log: VisibleLog, enterpriseId?: string | null) => Replayed,
+  readModel: ReadModel,
+) =>
+  defineQuery({
+    waitsFor: [...waitsFor, readModel],
+    answer: async (viewer: Viewer, args: IndicatorArgs, models: ReadModels) => {
+      await inspectAll(viewer, { at, view: 'REPLAY', about: args.enterpriseId }, models);
+      const log = { association: viewer.association, scope: {}, models };
+      return replay(subjectOf(log, args.enterpriseId), args, log);
+    },
+  });
+
+export const replayBooks = defineField('Query', 'replayBooks', {
+  description: `The association’s balance sheet and accounts as they were. It needs a full permit. ${underPermit}`,
+  type: replayShape,
+  args: MomentArgs,
+  cost: 5_000,
+  ...replayOfAll('RECORDS', books, accounts),
+});
+
+export const replayIndicators = defineField('Query', 'replayIndicators', {
+  description: `Participation, savings and reliability as they were, from ${mostFolded} facts at most. It needs a full permit. ${underPermit}`,
+  type: replayShape,
+  args: IndicatorArgs,
+  cost: 18_000,
+  ...replayOfAll('FIGURES', indicators, facts),
+});

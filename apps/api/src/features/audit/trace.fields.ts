@@ -1,0 +1,174 @@
+// Leads from the association's saving to joint actions, to members, and to the events and papers behind it.
+import { ArgsType, ID } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { allEvents, isWithin } from '@jointly/domain';
+import { savingOf, type SavingLine } from '@jointly/indicators';
+import { addMoney, described, enumSchema, groupBy, moneySchema, nullable } from '@jointly/kernel';
+import { defineDocument, facts, type EventFilter, type TitledDocument } from '@jointly/read-models';
+import { OptionalArg } from '../../core/fields/arg-decorators';
+import { Fault, notFound } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+import { inspectAll, inspectOnce } from '../../core/rights/inspect';
+import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
+import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
+import { waitsFor } from './log.fields';
+import { isJointAction, namesIn } from './names';
+
+/** Savings on different bases, of different classes or in different currencies are never added up. */
+const comparisonOf = ({ basis, class: proof, baselineCost }: SavingLine) =>
+  `${proof} ${basis} ${baselineCost.currency}`;
+
+const sumsOf = (lines: readonly SavingLine[]) => ({
+  baselineCost: lines.map((line) => line.baselineCost).reduce(addMoney),
+  jointCost: lines.map((line) => line.jointCost).reduce(addMoney),
+  saving: lines.map(savingOf).reduce(addMoney),
+});
+
+/** One total for each comparison, with the joint actions or members that it consists of, the largest first. */
+async function totalsOf(lines: readonly SavingLine[], idOf: (line: SavingLine) => string, log: VisibleLog) {
+  const names = await namesIn([...new Set(lines.map(idOf))], log.scope, log.models);
+  const comparisons = [...groupBy(lines, comparisonOf)].sort(([one], [other]) => one.localeCompare(other));
+  return comparisons.map(([, own]) => ({
+    basis: own[0]!.basis,
+    isHard: own[0]!.class === 'HARD',
+    ...sumsOf(own),
+    parts: [...groupBy(own, idOf)]
+      .map(([id, part]) => ({ of: { id, name: names.get(id) ?? null }, ...sumsOf(part) }))
+      .sort((one, other) => other.saving.minor - one.saving.minor),
+  }));
+}
+
+@ArgsType()
+class TraceArgs {
+  @OptionalArg(ID, 'A joint action. Absent for all of them, which needs a full permit.')
+  actionId?: string | null;
+
+  @OptionalArg(ID, 'Only the part of this member.')
+  enterpriseId?: string | null;
+}
+
+const mostSources = 30;
+
+const sourceShape = defineDocument('SavingSource', 'The events behind one step of a saving.', {
+  step: described(
+    enumSchema('SavingStep', 'A step from the price alone to what a member paid.', {
+      BASELINE: 'What it would have cost alone.',
+      OFFER: 'The offers, and the choice among them.',
+      DELIVERY: 'What arrived, and what was accepted.',
+      INVOICE: 'Invoices and other costs.',
+      SHARE: 'The part of the member that was asked for.',
+      OTHER: 'Other events that cite a paper.',
+    }),
+    'The part of the calculation that this source supports.',
+  ),
+  entries: described(Type.Array(logEntryShape), `Its last ${mostSources} events, also rejected and voided ones.`),
+  hasMore: described(Type.Boolean(), 'Whether there are earlier ones, which `logEntries` lists.'),
+});
+
+const amounts = {
+  baselineCost: described(moneySchema, 'What it would have cost alone or, of a sale, brought.'),
+  jointCost: described(moneySchema, 'What it cost together or, of a sale, brought.'),
+  saving: described(moneySchema, 'The realised saving or gain. It can be negative.'),
+};
+
+const partShape = defineDocument('SavingPart', 'What one joint action, or one member in it, adds to a saving.', {
+  of: described(subjectShape, 'The joint action or the member.'),
+  ...amounts,
+});
+
+const totalShape = defineDocument(
+  'SavingTotal',
+  'The realised saving on one basis, of one class and in one currency.',
+  {
+    basis: described(Type.String(), 'What it is compared with, as in `Savings.basis`.'),
+    isHard: described(Type.Boolean(), 'Whether that price was quoted or paid independently of the offers.'),
+    ...amounts,
+    parts: described(Type.Array(partShape), 'What adds up to it, the largest first: joint actions, or members in one.'),
+  },
+);
+
+const traceShape = defineDocument('SavingTrace', 'A saving, and what it follows from.', {
+  within: nullable(subjectShape, 'The joint action that was asked for. Null for the whole association.'),
+  totals: described(Type.Array(totalShape), 'Savings that are never added up. Empty until something is realised.'),
+  sources: described(Type.Array(sourceShape), 'The events and papers of the joint action. Empty without one.'),
+});
+
+/** @throws Fault FORBIDDEN, NOT_FOUND */
+export const savingTrace = defineField('Query', 'savingTrace', {
+  description: `The association’s saving by joint action, or that of one joint action by member and with its papers. ${underPermit}`,
+  type: traceShape,
+  args: TraceArgs,
+  cost: 8_000,
+  waitsFor: [...waitsFor, facts],
+  answer: async (viewer, { actionId, enterpriseId }, models) => {
+    const { association } = viewer;
+    const look = { at: 'FIGURES', view: 'TRACE', about: actionId } as const;
+    const scope = actionId
+      ? await inspectOnce(viewer, look, models)
+      : await inspectAll(viewer, look, models).then(() => ({}));
+    const log = { association, scope, models };
+    const action = actionId ? await coveredAction(actionId, log) : undefined;
+    const state = await models.indicators.state('savings', action ? { action: action.id } : {});
+    const lines = Object.values(state).filter(
+      ({ stage, enterprise }) => stage === 'REALISED' && (!enterpriseId || enterprise === enterpriseId),
+    );
+    return {
+      within: action && { id: action.id, name: action.title },
+      totals: await totalsOf(lines, (line) => (action ? line.enterprise : line.action.id), log),
+      sources: action ? await sourcesOf(action, enterpriseId ?? null, log) : [],
+    };
+  },
+});
+
+/** A saving follows from all events of its joint action, so a permit has to cover the first and the last. */
+async function coveredAction(id: string, log: VisibleLog): Promise<TitledDocument> {
+  const { events } = log.models.history;
+  const [action] = (await events.titledById([id])).filter(isJointAction);
+  if (!action) throw notFound('joint action');
+  const [last] = (await events.find({ owner: id }, { first: 1, backward: true })).entries;
+  if ([action.openedAt, eventNumbered(last!, log)!.recordedAt].every((at) => isWithin(log.scope, at))) return action;
+  throw new Fault('FORBIDDEN', 'A part of this joint action is outside the period of your permit. Read its history.');
+}
+
+const typesLike = (pattern: RegExp): string[] => allEvents.map(({ type }) => type).filter((type) => pattern.test(type));
+
+/** The types of event at each step, by the words that all kinds of joint action use for them. */
+const typesOfStep = {
+  BASELINE: typesLike(/BaselineDeclared$/),
+  OFFER: typesLike(/OfferRecorded$|PaperBidEntered|(Award|Contract|SupplyTerms)Proposed|TariffSet|RoundOrderPlaced/),
+  DELIVERY: typesLike(/Delivery(Recorded|Inspected)$|HandOutRecorded|ReceiptRecorded|SaleDelivered|LotJudged/),
+  INVOICE: typesLike(/(Invoice|Cost)(Recorded|Voided)$/),
+  SHARE: typesLike(/Member\w*(Allocated|Shared|Billed)$|UsageBilled|SalesReported/),
+};
+
+async function sourcesOf(action: TitledDocument, forMember: string | null, log: VisibleLog) {
+  const { events } = log.models.history;
+  const terms = await termsOfRound(action, log);
+  const find = (filter: EventFilter) =>
+    events.find({ owner: action.id, forMember, ...filter }, { first: mostSources, backward: true });
+  const named = Object.values(typesOfStep).flat();
+  const others = { type: allEvents.map(({ type }) => type).filter((type) => !named.includes(type)), hasPaper: true };
+  const filters = {
+    ...Object.fromEntries(Object.entries(typesOfStep).map(([step, type]) => [step, { type }])),
+    OTHER: others,
+  };
+  const sources = await Promise.all(
+    Object.entries<EventFilter>(filters).map(async ([step, filter]) => {
+      const { entries, hasNextPage: hasMore } = await find(filter);
+      // The approved terms of a round have both the prices alone and the supplier's prices.
+      const agreed = step === 'BASELINE' || step === 'OFFER' ? terms : [];
+      return { step, hasMore, entries: await logEntriesAt([...agreed, ...entries.toReversed()], log) };
+    }),
+  );
+  return sources.filter(({ entries }) => entries.length > 0);
+}
+
+/** The event with the version of the supply agreement that a round orders from. Empty for other joint actions. */
+async function termsOfRound({ since }: TitledDocument, log: VisibleLog): Promise<number[]> {
+  const { agreementId, version } = eventNumbered(since, log)!.data;
+  if (typeof agreementId !== 'string') return [];
+  const filter = { owner: agreementId, type: ['SupplyTermsProposed'] };
+  const page = { first: mostSources, after: since, backward: true };
+  const { entries } = await log.models.history.events.find(filter, page);
+  return entries.filter((sequence) => eventNumbered(sequence, log)!.data['version'] === version).slice(0, 1);
+}

@@ -1,0 +1,211 @@
+import { ArgsType, ID } from '@nestjs/graphql';
+import type { EnterpriseId } from '@jointly/kernel';
+import {
+  bulkPurchasePhase,
+  bulkPurchaseStream,
+  compareOffers,
+  offerComparisonShape,
+  orderPrices as orderPricesOf,
+  orderPriceShape,
+  type BulkPurchasePhase,
+  type BulkPurchaseState,
+  type OfferComparison,
+  type OrderPrice,
+} from '@jointly/domain';
+import {
+  bulkPurchases,
+  bulkPurchaseShape,
+  directory,
+  participantShape,
+  purchaseDetailsShape,
+  type ActionDocument,
+  type ParticipantDocument,
+  type PurchaseDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { OptionalArg } from '../../core/fields/arg-decorators';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { notFound } from '../../core/http/fault';
+import { PageArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { defineFields } from '../../core/fields/define-fields';
+import { connectionOf, pageAmong, pageRequest } from '../../core/lists/paging';
+import { visiblePart } from '../../core/rights/visibility';
+import type { Viewer } from '../../core/rights/viewer';
+
+const waitsFor = [bulkPurchases];
+
+/** A purchase with the rule about what its members see of each other. "OPEN" shows them everything. */
+interface Disclosed {
+  readonly disclosure: ActionDocument['disclosure'];
+}
+
+export const seesTotals = (viewer: Viewer, { disclosure }: Disclosed): boolean =>
+  viewer.seesTotals || disclosure === 'OPEN';
+
+/** The purchase without the totals that the viewer may not see. */
+const visibleTo = (viewer: Viewer, action: ActionDocument): ActionDocument =>
+  visiblePart({ totals: seesTotals(viewer, action) }, bulkPurchaseShape, action);
+
+/** Whether members see each other's quantities in this purchase. Looked up once in a request. */
+async function isDisclosed(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
+  const action = await viewer.once(isDisclosed, id, () => models.bulkPurchases.action(id));
+  return action?.disclosure === 'OPEN';
+}
+
+@ArgsType()
+class BulkPurchasesArgs extends PageArgs {
+  @OptionalArg(ID, 'Only those of this cluster.')
+  clusterId?: string | null;
+
+  @OptionalArg([bulkPurchasePhase], 'Only those in one of these phases.')
+  phases?: BulkPurchasePhase[] | null;
+}
+
+/**
+ * Returns the newest first. Viewers with the same rights share one answer until the read model changes. Rights in the
+ * purchases of a consortium depend on its offices, so these are checked for each viewer.
+ */
+export const purchaseList = defineField('Query', 'bulkPurchases', {
+  description: 'The bulk purchases of an association, the newest first.',
+  type: connectionType(bulkPurchaseShape),
+  args: BulkPurchasesArgs,
+  waitsFor,
+  answer: async (viewer, args, models): Promise<Connection<ActionDocument>> => {
+    const cacheKey = `view  ${viewer.seesTotals} ${args.first} ${args.backward} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
+    const page = await models.cache.answer(bulkPurchases.name, cacheKey, async () => {
+      const { clusterId, phases } = args;
+      const only = { ...(clusterId && { clusterId }), ...(phases?.length && { phases }) };
+      const page = await models.bulkPurchases.actions(pageRequest(args), only);
+      return connectionOf(page, (action) => visibleTo(viewer, action));
+    });
+    // Offices in a consortium, limited roles and permits give rights in single purchases.
+    const belongsToConsortium = ({ bookId }: ActionDocument): boolean => bookId !== null;
+    const toCheck = page.nodes
+      .filter((action) => viewer.isLimited || viewer.permit !== undefined || belongsToConsortium(action))
+      .map(({ id }) => id);
+    if (toCheck.length === 0) return page;
+    const checked = new Map((await purchasesShownTo(viewer, toCheck, models)).map((action) => [action.id, action]));
+    const asVisible = (action: ActionDocument): ActionDocument => checked.get(action.id) ?? action;
+    const edges = page.edges.map((edge) => ({ ...edge, node: asVisible(edge.node) }));
+    return { ...page, edges, nodes: page.nodes.map(asVisible) };
+  },
+});
+
+/** Returns the purchases with these ids, without those that do not exist. */
+export async function purchasesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
+  const found = await models.bulkPurchases.actionsById(ids);
+  return Promise.all(found.map(async (action) => visibleTo(await viewer.withRightsIn(action.id), action)));
+}
+
+/** The details of a purchase without the members' parts. @throws Fault NOT_FOUND */
+export const purchaseDetails = defineFields(bulkPurchaseShape, purchaseDetailsShape, {
+  waitsFor,
+  answer: async (viewer, { id }, models): Promise<PurchaseDocument> => {
+    const purchase = await models.bulkPurchases.purchase(id);
+    if (!purchase) throw notFound('bulk purchase');
+    return visiblePart({ totals: seesTotals(await viewer.withRightsIn(id), purchase) }, purchaseDetailsShape, purchase);
+  },
+});
+
+/** All members' parts for viewers who may see them. Others see the parts of their own enterprises. */
+export const participants = defineField(bulkPurchaseShape, 'participants', {
+  description:
+    'The members’ parts that the viewer may see. A delegate sees those of the enterprises that they act for.',
+  type: connectionType(participantShape),
+  args: PageArgs,
+  waitsFor: [bulkPurchases, directory],
+  answer: async (person, args, models): Promise<Connection<ParticipantDocument>> => {
+    // A purchase may belong to a consortium, whose officers have rights there.
+    const viewer = await person.withRightsIn(args.id);
+    const isOpenToMembers = await isDisclosed(viewer, args.id, models);
+    const maySeeAllParts = viewer.seesMembers || isOpenToMembers;
+    const page = maySeeAllParts
+      ? await models.bulkPurchases.participants(args.id, pageRequest(args))
+      : pageAmong(await ownParts(viewer, args.id, models), args);
+    return connectionOf(page, (part) =>
+      visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part),
+    );
+  },
+});
+
+@ArgsType()
+class PartArgs {
+  @OptionalArg(ID, 'The member. Absent for the one that the viewer acts for.')
+  enterpriseId?: string | null;
+}
+
+/** The part of one member, or the viewer's own if none is named. Null if there is none or the viewer may not see it. */
+export const participant = defineField(bulkPurchaseShape, 'part', {
+  description: 'One member’s part; by default the viewer’s own. Null if it has none, or the viewer may not see it.',
+  type: participantShape,
+  nullable: true,
+  args: PartArgs,
+  waitsFor: [bulkPurchases, directory],
+  answer: async (person, { id, enterpriseId }, models): Promise<ParticipantDocument | null> => {
+    const viewer = await person.withRightsIn(id);
+    const isOpenToMembers = await isDisclosed(viewer, id, models);
+    if (enterpriseId && !isOpenToMembers && !(await viewer.sees(enterpriseId))) return null;
+    const part = enterpriseId
+      ? await models.bulkPurchases.participant(id, enterpriseId as EnterpriseId)
+      : (await ownParts(viewer, id, models))[0];
+    return part ? visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part) : null;
+  },
+});
+
+async function ownParts(viewer: Viewer, purchase: string, models: ReadModels): Promise<ParticipantDocument[]> {
+  const own = await viewer.ownEnterprises(models.directory);
+  const parts = await Promise.all(own.map((enterprise) => models.bulkPurchases.participant(purchase, enterprise)));
+  return parts.filter((part) => part !== undefined);
+}
+
+/** Null for viewers who may not see what all members demand, since each total would reveal it. */
+export const offerComparison = defineField(bulkPurchaseShape, 'offerComparison', {
+  description:
+    'What each valid offer costs in total, the cheapest first, beside buying alone. Null while nobody demands anything, or if the viewer may not see totals.',
+  type: offerComparisonShape,
+  nullable: true,
+  cost: 300,
+  waitsFor,
+  answer: async (viewer, { id }, models): Promise<OfferComparison | null> => {
+    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, id));
+    if (state.status === 'ABSENT' || !seesTotals(await viewer.withRightsIn(id), state)) return null;
+    return compareOffers(state) ?? null;
+  },
+});
+
+/** Null for viewers who may not see all members' parts, since a price depends on what its member takes. */
+export const orderPrices = defineField(bulkPurchaseShape, 'orderPrices', {
+  description:
+    'The price that each invited member has to agree to, so that its order counts as soon as the threshold is reached. Empty before an offer is awarded. Null if the viewer may not see all members’ parts.',
+  type: [orderPriceShape],
+  nullable: true,
+  cost: 300,
+  waitsFor,
+  answer: async (viewer, { id }, models): Promise<OrderPrice[] | null> => {
+    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, id));
+    if (state.status === 'ABSENT') return null;
+    const { seesMembers } = await viewer.withRightsIn(id);
+    return seesMembers || state.disclosure === 'OPEN' ? orderPricesOf(state) : null;
+  },
+});
+
+const maxSuppliers = 100;
+
+/** The ids that commands on a purchase can name, by the field for them. */
+export async function partsOfPurchase({ association }: Viewer, id: string, models: ReadModels) {
+  const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(association, id));
+  const suppliers = await models.directory.suppliers({ first: maxSuppliers });
+  const supplierId = suppliers.entries.filter(({ status }) => status === 'ACTIVE').map(({ id }) => id);
+  if (state.status === 'ABSENT') return { supplierId };
+  const { baselines, offers, deliveries, invoices, conflicts } = state;
+  return {
+    supplierId,
+    baselineId: [...baselines.keys()],
+    offerId: [...offers.keys()],
+    deliveryId: [...deliveries.keys()],
+    invoiceId: [...invoices.keys()],
+    // The officers whose conflict of interest can be ended.
+    personId: conflicts,
+  };
+}

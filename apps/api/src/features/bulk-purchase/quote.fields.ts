@@ -1,0 +1,134 @@
+// What a member will pay in a bulk purchase.
+import { ArgsType, ID } from '@nestjs/graphql';
+import { Matches } from 'class-validator';
+import {
+  accountStream,
+  bookOf,
+  bulkPurchaseStream,
+  commitmentCounts,
+  prepaymentFor,
+  quote,
+  quoteRefusal,
+  quoteShape,
+  waiverOf,
+  type AccountState,
+  type BulkPurchaseState,
+  type Purchase,
+  type Quote,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { money, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
+import { bulkPurchases, commitmentShape } from '@jointly/read-models';
+import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
+import { DecimalText } from '../../core/graphql/types/scalars';
+import { Fault, notFound } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+import { defineQuery } from '../../core/queries/query';
+import type { Viewer } from '../../core/rights/viewer';
+import { visiblePart } from '../../core/rights/visibility';
+import { seesTotals } from './purchase.fields';
+
+@ArgsType()
+class QuoteArgs {
+  @Arg(ID, 'The purchase, as `bulkPurchases` lists it.')
+  purchaseId!: string;
+
+  @Arg(ID, 'The member that would pay.')
+  enterpriseId!: string;
+
+  @OptionalArg(DecimalText, 'The quantity in the item’s unit. Absent for the member’s commitment or demand.')
+  @Matches(/^\d{1,12}(\.\d{1,6})?$/, { message: 'must be a decimal that is not negative, such as "1200.5"' })
+  quantity?: string | null;
+}
+
+/**
+ * What a member would pay for a quantity, or for the quantity that it stated. Computed from the same state of the
+ * purchase as decisions, and not from a read model.
+ */
+export const whatWillIPay = defineField('Query', 'whatWillIPay', {
+  description:
+    'What a member would pay for a quantity, with all costs. Null while there is no valid offer or no quantity.',
+  type: quoteShape,
+  args: QuoteArgs,
+  cost: 1_000,
+  waitsFor: [bulkPurchases],
+  answer: async (viewer, { purchaseId, enterpriseId, quantity }, models) => {
+    if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
+    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, purchaseId));
+    if (state.status === 'ABSENT') throw notFound('bulk purchase');
+    if (state.status !== 'UNDERWAY') return null;
+    const { commitments, demands, item } = state;
+    const member = enterpriseId as EnterpriseId;
+    const declared = (commitments.get(member) ?? demands.get(member))?.quantity;
+    const wanted = quantity ? { value: quantity, unit: item.unit } : declared;
+    if (!wanted) return null;
+    const maySeeTotals = seesTotals(await viewer.withRightsIn(purchaseId), state);
+    const compute = () => visibleQuote(state, member, wanted, maySeeTotals);
+    const found = quantity ? compute() : keptQuote(state, `${member} ${maySeeTotals}`, compute);
+    return found && { ...found, prepayment: await prepaymentOf(state, member, found.present.total, viewer, models) };
+  },
+});
+
+/** What the member would be asked to pay ahead if it committed now, by the functions that decide on it then. */
+async function prepaymentOf(
+  purchase: Purchase,
+  member: EnterpriseId,
+  estimatedCost: Money,
+  viewer: Viewer,
+  { load, clock }: ReadModels,
+) {
+  const { terms, thresholdMet, purchaseId } = purchase;
+  if (!terms.prepayment || thresholdMet !== undefined) return null;
+  const account =
+    terms.prepayment.waivedForGoodRecord &&
+    (await load<AccountState>(accountStream(viewer.association, member, bookOf(purchaseId))));
+  const waiver = account ? waiverOf(account, estimatedCost, purchaseId, clock.now(), viewer.rules) : undefined;
+  const minor = prepaymentFor(purchase, { estimatedCost, ...(waiver && { waiver }) });
+  return {
+    amount: money(minor, purchase.currency),
+    dueAt: terms.prepayment.dueAt,
+    allowance: waiver?.allowance ?? null,
+  };
+}
+
+/** Whether a commitment counts, at the price that the viewer would be told. */
+export const isCounted = defineQuery({
+  waitsFor: [bulkPurchases],
+  answer: async (viewer, { purchaseId, enterpriseId }: QuoteArgs, models): Promise<boolean> => {
+    const { state } = await models.load<Purchase>(bulkPurchaseStream(viewer.association, purchaseId));
+    const banded = !seesTotals(await viewer.withRightsIn(purchaseId), state);
+    return commitmentCounts(state, enterpriseId as EnterpriseId, { banded });
+  },
+});
+
+/** @throws Fault BAD_USER_INPUT for a quantity that is not possible */
+function visibleQuote(purchase: Purchase, member: EnterpriseId, wanted: Quantity, maySeeTotals: boolean): Quote | null {
+  const refusal = quoteRefusal(purchase, wanted, member);
+  if (refusal) throw new Fault('BAD_USER_INPUT', refusal.message, 200, { field: refusal.field, reason: refusal.code });
+  // `banded` computes the price from a coarse step of the total, so that it does not reveal others' quantities.
+  const found = quote(purchase, member, wanted, { banded: !maySeeTotals });
+  return found ? visiblePart({ totals: maySeeTotals }, quoteShape, found) : null;
+}
+
+/**
+ * What members pay for the quantities that they stated. This follows from the purchase's state alone. Every event
+ * replaces the state, and its quotes go with it.
+ */
+const quotes = new WeakMap<Purchase, Map<string, Quote | null>>();
+
+function keptQuote(purchase: Purchase, question: string, compute: () => Quote | null): Quote | null {
+  const known = quotes.get(purchase) ?? new Map<string, Quote | null>();
+  quotes.set(purchase, known);
+  const answer = known.get(question) ?? compute();
+  known.set(question, answer);
+  return answer;
+}
+
+export const counts = defineField(commitmentShape, 'counts', {
+  description:
+    'Whether it counts: it is binding, and its maximum is not below the `present` price of `whatWillIPay`. If the price is still higher when the goods are ordered, the member is released.',
+  type: Boolean,
+  cost: 300,
+  resolve: ({ purchaseId, enterpriseId }: QuoteArgs, { ask }): Promise<boolean> =>
+    ask(isCounted, { purchaseId, enterpriseId }),
+});

@@ -1,0 +1,191 @@
+import { ArgsType } from '@nestjs/graphql';
+import {
+  consortia,
+  consortiumShape,
+  directory,
+  fundingShape,
+  holdingShape,
+  meetingShape,
+  personShape,
+  rulePackShape,
+  type ConsortiumDocument,
+  type HoldingDocument,
+  type MeetingDocument,
+  type RulePackDocument,
+} from '@jointly/read-models';
+import { consortiumStream, type ConsortiumState } from '@jointly/domain';
+import type { Instant } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { OptionalArg } from '../../core/fields/arg-decorators';
+import { peopleShownTo } from '../parties/association.fields';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { DateTime } from '../../core/graphql/types/scalars';
+import { notFound } from '../../core/http/fault';
+import { PageArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { defineQuery } from '../../core/queries/query';
+import { visibleParts, visiblePart, type Visibility } from '../../core/rights/visibility';
+import type { Viewer } from '../../core/rights/viewer';
+import { fundingsOf } from '../funding/funding.queries';
+import { hasEnded } from '../parties/has-ended';
+
+/** Queries wait until these read models include what the client wrote before. */
+const waitsFor = [consortia, directory];
+
+/**
+ * Owners, officers and people who keep the association's accounts see everything about a consortium. Others see its
+ * description.
+ */
+async function visibilityOf(
+  viewer: Viewer,
+  { id, officers }: ConsortiumDocument,
+  models: ReadModels,
+): Promise<Visibility> {
+  const own = await viewer.ownEnterprises(models.directory);
+  const isOfficer = officers.some(({ personId }) => personId === viewer.person);
+  const holdings = await models.consortia.capTable(id);
+  // A role that is limited to other joint actions does not count here.
+  const { seesMembers } = await viewer.within(id);
+  return { own, all: seesMembers || isOfficer || visibleParts(holdings, { own }).length > 0 };
+}
+
+/** Returns the consortia with these ids, without those that do not exist. */
+export const consortiaShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) => {
+  const found = await models.consortia.consortiaById(ids);
+  return Promise.all(found.map((one) => visibleTo(viewer, one, models)));
+};
+
+/** A consortium without the fields that the viewer may not see. */
+const visibleTo = async (viewer: Viewer, one: ConsortiumDocument, models: ReadModels): Promise<ConsortiumDocument> =>
+  visiblePart(await visibilityOf(viewer, one, models), consortiumShape, one);
+
+/** `consortia` returns the oldest first. */
+const listInOrder = (order: 'consortia' | 'newest') =>
+  defineQuery({
+    waitsFor,
+    answer: async (viewer, args: PageArgs, models): Promise<Connection<ConsortiumDocument>> => {
+      const page = await models.consortia[order](pageRequest(args));
+      const entries = await Promise.all(page.entries.map((one) => visibleTo(viewer, one, models)));
+      return connectionOf({ ...page, entries });
+    },
+  });
+
+export const consortiumList = defineField('Query', 'consortia', {
+  description: 'The consortia of an association, in the order in which they were proposed.',
+  type: connectionType(consortiumShape),
+  args: PageArgs,
+  ...listInOrder('consortia'),
+});
+export const newestConsortia = listInOrder('newest');
+
+/** What the viewer may see of a consortium. Found out once in a request. @throws Fault NOT_FOUND */
+export const consortiumVisibility = (viewer: Viewer, id: string, models: ReadModels): Promise<Visibility> =>
+  viewer.once(consortiumVisibility, id, async () => {
+    const [found] = await models.consortia.consortiaById([id]);
+    if (!found) throw notFound('consortium');
+    return visibilityOf(viewer, found, models);
+  });
+
+/**
+ * Motions and minutes say what a member owes. So viewers who may not see everything get only the items on which their
+ * enterprises can vote.
+ */
+function meetingFor(visibility: Visibility, document: MeetingDocument): MeetingDocument {
+  const meeting = { ...document, items: document.items.map((item) => withoutOpenVotes(visibility, item)) };
+  if (visibility.all) return meeting;
+  const visible = visiblePart(visibility, meetingShape, meeting);
+  return { ...visible, minutes: null, items: visible.items.filter(({ ballots }) => ballots.length > 0) };
+}
+
+/** Until the votes are counted, each member sees only its own vote. */
+function withoutOpenVotes({ own = [] }: Visibility, item: MeetingDocument['items'][number]) {
+  if (item.result) return item;
+  const ballots = item.ballots.map((one) => (own.includes(one.enterpriseId) ? one : { ...one, choice: null }));
+  return { ...item, ballots };
+}
+
+export const meetingsOf = defineField(consortiumShape, 'meetings', {
+  description: 'Its meetings, those called last first.',
+  type: connectionType(meetingShape),
+  args: PageArgs,
+  waitsFor,
+  answer: async (viewer, { id, ...args }, models): Promise<Connection<MeetingDocument>> => {
+    const visibility = await consortiumVisibility(viewer, id, models);
+    const page = await models.consortia.meetings(id, pageRequest(args));
+    return connectionOf(page, (meeting) => meetingFor(visibility, meeting));
+  },
+});
+
+/** Returns the meetings with these ids, without those that do not exist. */
+export async function meetingsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
+  const found = await models.consortia.meetingsById(ids);
+  return Promise.all(
+    found.map(async (one) => meetingFor(await consortiumVisibility(viewer, one.consortiumId, models), one)),
+  );
+}
+
+/** The meetings and agenda items that commands can name. They are used to find out what the viewer can do now. */
+export async function partsOfConsortium({ association }: Viewer, id: string, models: ReadModels) {
+  const { state } = await models.load<ConsortiumState>(consortiumStream(association, id));
+  const all = state.status === 'ABSENT' ? [] : [...state.meetings.sortBy(({ endsAt }) => endsAt)];
+  const begun = all.filter(([, { opened }]) => opened);
+  const coming = all.filter(([, { opened }]) => !opened);
+  const meetings = [...begun.slice(-meetingsChecked), ...coming.slice(0, meetingsChecked)];
+  return {
+    meetingId: meetings.map(([meetingId]) => meetingId),
+    itemId: meetings.flatMap(([, { items }]) => [...items].flatMap(([itemId, { result }]) => (result ? [] : itemId))),
+  };
+}
+
+/**
+ * The number of meetings that are returned of those that have begun, and of those that have not. It is more than one,
+ * since a current meeting may be sorted before some that have ended.
+ */
+const meetingsChecked = 3;
+
+@ArgsType()
+class CapTableArgs {
+  @OptionalArg(DateTime, 'At this time. Absent for now.')
+  at?: Instant | null;
+}
+
+export const capTableOf = defineField(consortiumShape, 'capTable', {
+  description:
+    'The shareholders at any time. Owners, officers and people who keep the books see all; others see their own.',
+  type: [holdingShape],
+  args: CapTableArgs,
+  waitsFor,
+  answer: async (viewer, { id, at }, models): Promise<HoldingDocument[]> => {
+    const visibility = await consortiumVisibility(viewer, id, models);
+    return visibleParts(await models.consortia.capTable(id, at ?? undefined), visibility);
+  },
+});
+
+/** The delegates of its members, for viewers who may see the members. */
+export const delegatesOf = defineField(consortiumShape, 'delegates', {
+  description: 'The members’ delegates, who can be elected. Only for viewers who may see the shareholders.',
+  type: [personShape],
+  waitsFor,
+  answer: async (viewer, { id }, models) => {
+    const holdings = await capTableOf.answer(viewer, { id }, models);
+    const mandates = await Promise.all(
+      holdings.map(({ enterpriseId }) => models.directory.mandatesOfEnterprise(enterpriseId)),
+    );
+    const people = mandates.flat().flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : one.personId));
+    return peopleShownTo(viewer, [...new Set(people)], models);
+  },
+});
+
+export const rulePackList = defineField('Query', 'rulePacks', {
+  description: 'The known laws with their rules for statutes, including the association’s own.',
+  type: [rulePackShape],
+  waitsFor,
+  answer: (_viewer, _args, models): Promise<RulePackDocument[]> => models.consortia.rulePacks(),
+});
+
+export const consortiumFundings = defineField(consortiumShape, 'fundings', {
+  description: 'The attempts to raise more capital, the latest last.',
+  type: [fundingShape],
+  ...fundingsOf,
+});

@@ -1,0 +1,151 @@
+import {
+  AddDisputeStatement,
+  ApproveDisputeOutcome,
+  enterpriseStream,
+  everMandated,
+  ProposeDisputeOutcome,
+  type EnterpriseState,
+} from '@jointly/domain';
+import {
+  directory,
+  disputes,
+  disputeShape,
+  history,
+  personShape,
+  type DisputeDocument,
+  type PersonDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { defineField } from '../../core/fields/define-field';
+import { filterAsync } from '../../core/queries/filter-async';
+import { defineQuery } from '../../core/queries/query';
+import { peopleShownTo } from '../parties/association.fields';
+import { refusalNow } from '../../core/queries/refusal';
+import type { Viewer } from '../../core/rights/viewer';
+
+type Who = Pick<Viewer, 'association' | 'person'>;
+
+/**
+ * Why somebody can't decide in a dispute: a member for which they act or acted, or something that they recorded about
+ * the disputed item.
+ */
+export async function involvementIn(disputeId: string, { person }: Who, models: ReadModels) {
+  const [mandate] = await models.directory.mandatesOfPerson(person);
+  if (mandate) return { memberId: mandate.enterpriseId };
+  const [one] = await models.disputes.byIds([disputeId]);
+  // Events of the dispute itself do not count, since mediating is no involvement.
+  const recorded = one && (await models.history.hasEventAbout([one.subjectId, person], disputeId));
+  return recorded ? { recorded } : {};
+}
+
+/** The fields that a command on the dispute needs. */
+export const commandFieldsOf = async (
+  { id: disputeId, enterpriseId, action }: DisputeDocument,
+  who: Who,
+  models: ReadModels,
+) => ({ disputeId, enterpriseId, action, ...(await involvementIn(disputeId, who, models)) });
+
+/** The read models from which `involvementIn` finds out who is involved. */
+export const involvementModels = [directory, disputes, history];
+const waitsFor = involvementModels;
+
+/** The viewer's own involvement in a dispute. The command for a mediator's proposal needs it. */
+export const viewersInvolvement = defineQuery({
+  waitsFor,
+  latest: true,
+  answer: (viewer, disputeId: string, models) => involvementIn(disputeId, viewer, models),
+});
+
+/** Both sides see a dispute, and so do people who could decide on it. A mediator who acts for a competitor does not. */
+async function maySee(viewer: Viewer, one: DisputeDocument, models: ReadModels): Promise<boolean> {
+  // The joint action may belong to a consortium, whose officers have rights there.
+  if (await (await viewer.withRightsIn(one.actionId)).sees(one.enterpriseId)) return true;
+  const refusal = await refusalNow(ApproveDisputeOutcome, await commandFieldsOf(one, viewer, models), viewer, models);
+  return refusal?.code !== 'NOT_PERMITTED' && refusal?.code !== 'TAKES_PART';
+}
+
+const seenBy = (viewer: Viewer, found: readonly DisputeDocument[], models: ReadModels) =>
+  filterAsync(found, (one) => maySee(viewer, one, models));
+
+/** The disputes with these ids that the viewer may see. */
+export const disputesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  seenBy(viewer, await models.disputes.byIds(ids), models);
+
+/** The disputes about a joint action, the oldest first. */
+export const disputesOf = defineField(JointAction, 'disputes', {
+  description: 'The disputes that the viewer may see.',
+  type: [disputeShape],
+  cost: 100,
+  waitsFor,
+  answer: async (viewer, { id: action }, models): Promise<DisputeDocument[]> =>
+    seenBy(viewer, await models.disputes.disputes({ action }), models),
+});
+
+export const disputesOfBatches = defineField('Query', 'batchDisputes', {
+  description:
+    'The disputes about dues and opening items that the viewer may see, the latest first. They belong to no joint action.',
+  type: [disputeShape],
+  cost: 100,
+  waitsFor,
+  answer: async (viewer, _args, models): Promise<DisputeDocument[]> =>
+    seenBy(viewer, await models.disputes.ofBatches(), models),
+});
+
+const mayMediate = async (who: Who, one: DisputeDocument, models: ReadModels) =>
+  !(await refusalNow(ProposeDisputeOutcome, await commandFieldsOf(one, who, models), who, models));
+
+/** Everybody who could propose an outcome. */
+export const mediatorsOf = defineField(disputeShape, 'mediators', {
+  description:
+    'The mediators who can propose an outcome now, which are those without a part in the matter. Empty while an outcome is proposed. If there is nobody otherwise, a coordinator can give the role to somebody from outside.',
+  type: [personShape],
+  cost: 100,
+  waitsFor,
+  answer: async (viewer, { id }, models): Promise<PersonDocument[]> => {
+    const { association, officers } = viewer;
+    const [one] = await models.disputes.byIds([id]);
+    const able = await filterAsync([...new Set(officers)], (person) =>
+      mayMediate({ association, person }, one!, models),
+    );
+    return peopleShownTo(viewer, able, models);
+  },
+});
+
+/** Whether the side that did not open the dispute has made a statement. */
+async function isAnswered(
+  { side, enterpriseId, statements, openedAt }: DisputeDocument,
+  { association, load }: ReadModels,
+): Promise<boolean> {
+  // The first statement opened the dispute. A dispute that was opened again still has its earlier statements.
+  const [, ...later] = statements.filter(({ saidAt }) => saidAt >= openedAt);
+  if (later.length === 0) return false;
+  const { state: member } = await load<EnterpriseState>(enterpriseStream(association, enterpriseId));
+  return later.some(({ saidById }) => everMandated(member, saidById) !== (side === 'MEMBER'));
+}
+
+/** Disputes in which only one side has made a statement, and the viewer could do so for the other. */
+export const unanswered = defineQuery({
+  waitsFor: [disputes, directory],
+  answer: async (viewer, _args: object, models): Promise<DisputeDocument[]> => {
+    const openDisputes = await models.disputes.disputes({ status: 'OPENED' });
+    const isMine = async (one: DisputeDocument) => {
+      const { id: disputeId, side, enterpriseId } = one;
+      if (await isAnswered(one, models)) return false;
+      // `side` is the side that opened the dispute: the member or the association.
+      const isOnOpeningSide = (await viewer.actsFor(enterpriseId)) === (side === 'MEMBER');
+      return !isOnOpeningSide && !(await refusalNow(AddDisputeStatement, { disputeId, enterpriseId }, viewer, models));
+    };
+    return filterAsync(openDisputes, isMine);
+  },
+});
+
+/** Disputes that wait for a mediator, where the viewer could be the mediator. */
+export const toMediate = defineQuery({
+  waitsFor,
+  answer: async (viewer, _args: object, models): Promise<DisputeDocument[]> => {
+    if (!viewer.holds('MEDIATOR')) return [];
+    const openDisputes = await models.disputes.disputes({ status: 'OPENED' });
+    return filterAsync(openDisputes, (one) => mayMediate(viewer, one, models));
+  },
+});

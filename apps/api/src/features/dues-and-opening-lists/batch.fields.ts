@@ -1,0 +1,71 @@
+// Runs of dues and opening lists, for people who keep the book.
+import { associationBook } from '@jointly/domain';
+import { money } from '@jointly/kernel';
+import { accounts, batches, batchLineShape, batchShape, type BatchDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { MoneyObject } from '../../core/graphql/types/money';
+import { defineField } from '../../core/fields/define-field';
+import { filterAsync } from '../../core/queries/filter-async';
+import { defineQuery } from '../../core/queries/query';
+import type { Viewer } from '../../core/rights/viewer';
+import { atBook, forbiddenBooks } from '../accounts/account.fields';
+import { BatchBookArgs } from './batch.args';
+
+/** The book as read models name it: null for the association's own. @throws Fault FORBIDDEN */
+export async function bookKeptBy(viewer: Viewer, book: string | null = null): Promise<string | null> {
+  if (!(await atBook(viewer, book)).seesMembers) throw forbiddenBooks();
+  return book === associationBook ? null : book;
+}
+
+export const batchesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  filterAsync(await models.batches.byIds(ids), async ({ bookId }) => (await atBook(viewer, bookId)).seesMembers);
+
+const batchesOfKind = (kind: BatchDocument['kind']) =>
+  defineQuery({
+    waitsFor: [batches],
+    answer: async (viewer, { book }: { readonly book?: string | null }, models): Promise<BatchDocument[]> =>
+      models.batches.inBook(await bookKeptBy(viewer, book), kind),
+  });
+
+export const linesOfBatch = defineField(batchShape, 'lines', {
+  description: 'Its lines as they were entered, 3,000 at most.',
+  type: [batchLineShape],
+  cost: 500,
+  waitsFor: [batches, accounts],
+  answer: (_viewer, { id }, models) => models.batches.lines(id),
+});
+
+/** In minor units. A list of runs reads the open items once. */
+async function owedByBatch(book: string | null, models: ReadModels) {
+  const only = { book, open: true, inFavourOf: 'ASSOCIATION', kinds: ['DUES', 'JOINING_FEE', 'OPENING'] } as const;
+  const owed = new Map<string | undefined, number>();
+  for (const { batchId, open } of (await models.accounts.items({ first: 100_000 }, only)).entries)
+    owed.set(batchId, (owed.get(batchId) ?? 0) + open.minor);
+  return owed;
+}
+
+export const openOfBatch = defineField(batchShape, 'open', {
+  description: 'What members and suppliers still owe of its lines.',
+  type: MoneyObject,
+  waitsFor: [batches, accounts],
+  answer: async (viewer, { id }, models) => {
+    const [batch] = await models.batches.byIds([id]);
+    const { bookId, total } = batch!;
+    const owed = await viewer.once(batches, `${bookId}`, () => owedByBatch(bookId, models));
+    return money(owed.get(id) ?? 0, total.currency);
+  },
+});
+
+export const duesRuns = defineField('Query', 'duesRuns', {
+  description: 'The runs of dues in a book, the latest first, 500 at most.',
+  type: [batchShape],
+  args: BatchBookArgs,
+  ...batchesOfKind('DUES'),
+});
+
+export const openingLists = defineField('Query', 'openingLists', {
+  description: 'The opening lists of a book, the latest first, 500 at most.',
+  type: [batchShape],
+  args: BatchBookArgs,
+  ...batchesOfKind('OPENING_LIST'),
+});

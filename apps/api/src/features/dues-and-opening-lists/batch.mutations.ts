@@ -1,0 +1,88 @@
+import { MalformedCommand } from '@jointly/event-store';
+import {
+  associationBook,
+  bookOf,
+  newBatchId,
+  objectSchema,
+  ProposeDues,
+  ProposeOpeningList,
+  refusal,
+  ReverseBatch,
+  type DuesTerms,
+  type Party,
+} from '@jointly/domain';
+import { parseStreamId } from '@jointly/kernel';
+import { directory } from '@jointly/read-models';
+import { mutation } from '../../core/commands/mutation';
+import type { RunOptions } from '../../core/commands/mutations.service';
+import { defineQuery } from '../../core/queries/query';
+import { atBook } from '../accounts/account.fields';
+import { duesOfMembers } from './dues-preview.fields';
+
+/** The stream of a book's batches has the id of the book. */
+const createdId: NonNullable<RunOptions['created']> = (command, stream) =>
+  newBatchId(command, parseStreamId(stream).id);
+const creates = ['batchId', createdId] as const;
+
+/** The server finds out what each member owes. */
+const { charges: _, ...terms } = ProposeDues.input.properties;
+
+interface List {
+  readonly book?: string;
+  readonly lines: readonly { readonly party?: Party }[];
+}
+
+/** The place of the first line whose party is not in the register, or else -1. Others than officers learn nothing. */
+const lineOfUnknownParty = defineQuery({
+  waitsFor: [directory],
+  latest: true,
+  answer: async (viewer, { book, lines }: List, models) => {
+    if (!(await atBook(viewer, book)).seesMembers) return { place: -1 };
+    const ids = lines.flatMap(({ party }) => party?.id ?? []);
+    const known = {
+      MEMBER: await models.directory.enterprisesById(ids),
+      SUPPLIER: await models.directory.suppliersById(ids),
+    };
+    const named = Object.entries(known).flatMap(([kind, all]) =>
+      all.flatMap(({ id, name }) => (models.name(name) === null ? [] : `${kind} ${id}`)),
+    );
+    const present = new Set(named);
+    return { place: lines.findIndex(({ party }) => party && !present.has(`${party.kind} ${party.id}`)) };
+  },
+});
+
+/** The book follows from the id of the batch. */
+const { book: __, ...reversal } = ReverseBatch.input.properties;
+
+/** Another person decides on each of these, with the mutation `decide`. */
+export const batchMutations = [
+  mutation(
+    { ...ProposeDues, input: objectSchema(terms) },
+    {
+      creates,
+      handle: async ({ send, ask }, data) => {
+        const found = await ask(duesOfMembers, data as unknown as DuesTerms);
+        return send(ProposeDues, { ...data, charges: found.flatMap(({ charges }) => charges) });
+      },
+    },
+  ),
+  mutation(ProposeOpeningList, {
+    creates,
+    handle: async ({ send, ask }, data) => {
+      const { place } = await ask(lineOfUnknownParty, data as unknown as List);
+      if (place < 0) return send(ProposeOpeningList, data);
+      throw new MalformedCommand([
+        refusal('NOT_FOUND', { thing: 'member or supplier', field: `lines.${place}.party` }),
+      ]);
+    },
+  }),
+  mutation(
+    { ...ReverseBatch, input: objectSchema(reversal) },
+    {
+      handle: ({ send }, data) => {
+        const book = bookOf(data['batchId'] as string);
+        return send(ReverseBatch, { ...data, ...(book !== associationBook && { book }) });
+      },
+    },
+  ),
+];

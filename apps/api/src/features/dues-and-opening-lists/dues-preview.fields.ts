@@ -1,0 +1,114 @@
+// Finds out what a run of dues would charge each member. The preview and the proposal both come from here.
+import { ArgsType } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { Allow } from 'class-validator';
+import {
+  batchStream,
+  duesFor,
+  duesTermsSchema,
+  enterpriseIdSchema,
+  type Batches,
+  type DuesPayer,
+  type DuesTerms,
+} from '@jointly/domain';
+import {
+  described,
+  enumSchema,
+  inputRefusals,
+  money,
+  moneySchema,
+  named,
+  nullable,
+  type Instant,
+} from '@jointly/kernel';
+import { consortia, defineDocument, directory } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { Arg } from '../../core/fields/arg-decorators';
+import { domainData, inputPartOf } from '../../core/graphql/types/input';
+import { Fault } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+import { defineQuery } from '../../core/queries/query';
+import { atBook } from '../accounts/account.fields';
+import { bookKeptBy } from './batch.fields';
+import { BatchBookArgs } from './batch.args';
+
+const memberShape = defineDocument('DuesOfMember', 'What a run of dues would charge one member.', {
+  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  dues: nullable(moneySchema, 'Its dues for the period. Null if it pays none in this run.'),
+  joiningFee: nullable(moneySchema, 'Its joining fee. Null if it pays none in this run.'),
+  withoutDues: nullable(
+    enumSchema('WithoutDues', 'Why a member pays no dues in a run.', {
+      CHARGED_ALREADY: 'Another run, approved or waiting, charges it for the period or a part of it.',
+      JOINED_LATER: 'It was admitted after the period.',
+      EXEMPT: 'No rate fits it, or its rate is zero.',
+    }),
+    'Why it pays no dues. Null if it does.',
+  ),
+});
+
+const duesPreviewShape = defineDocument('DuesPreview', 'What a run of dues would charge.', {
+  total: described(moneySchema, 'All dues and joining fees together.'),
+  members: described(Type.Array(memberShape), 'All present members, in the order of their registration.'),
+});
+
+/** The present members of the association or, in a consortium's book, the holders of its shares. */
+async function payersIn(book: string | null, models: ReadModels): Promise<DuesPayer[]> {
+  const holders = book === null ? undefined : await models.consortia.holdersSince(book);
+  const enterprises = holders
+    ? await models.directory.enterprisesById([...holders.keys()])
+    : (await models.directory.enterprises({ first: 100_000 }, { membership: 'MEMBER' })).entries;
+  return enterprises
+    .toSorted((one, other) => one.since - other.since)
+    .map(({ id, size, kind, clusterId, memberships }) => {
+      return { id, size, kind, clusterId, joinedAt: (holders?.get(id) ?? memberships[0]!.start) as Instant };
+    });
+}
+
+/** Empty for people who do not keep the book. */
+export const duesOfMembers = defineQuery({
+  waitsFor: [directory, consortia],
+  latest: true,
+  answer: async (viewer, { book, ...terms }: DuesTerms & { readonly book?: string | undefined }, models) => {
+    if (!(await atBook(viewer, book)).seesMembers) return [];
+    const { state } = await models.load<Batches>(batchStream(viewer.association, book));
+    return duesFor(terms, await payersIn(book ?? null, models), state);
+  },
+});
+
+function previewOf(found: ReturnType<typeof duesFor>, currency: string) {
+  const total = found.flatMap(({ charges }) => charges).reduce((sum, { amount }) => sum + amount.minor, 0);
+  const members = found.map(({ memberId: enterpriseId, charges, withoutDues = null }) => {
+    const amountOf = (wanted: string) => charges.find(({ kind }) => kind === wanted)?.amount ?? null;
+    return { enterpriseId, dues: amountOf('DUES'), joiningFee: amountOf('JOINING_FEE'), withoutDues };
+  });
+  return { total: money(total, currency), members };
+}
+
+const termsSchema = named('DuesTerms', 'The period and the amounts of a run of dues.', duesTermsSchema);
+
+const TermsInput = inputPartOf(termsSchema, 'terms');
+
+@ArgsType()
+class PreviewArgs extends BatchBookArgs {
+  @Arg(TermsInput, 'The run, as `proposeDues` takes it.')
+  @Allow()
+  terms!: object;
+}
+
+export const duesPreview = defineField('Query', 'duesPreview', {
+  description: 'What `proposeDues` would charge each member now. This query enters nothing.',
+  type: duesPreviewShape,
+  args: PreviewArgs,
+  cost: 1_000,
+  waitsFor: duesOfMembers.waitsFor,
+  answer: async (viewer, args, models) => {
+    const book = (await bookKeptBy(viewer, args.book)) ?? undefined;
+    const terms = domainData(termsSchema, args.terms) as unknown as DuesTerms;
+    const { currency } = (await models.directory.association())!;
+    const amounts = [...terms.rates.map(({ amount }) => amount), terms.joiningFee];
+    const [malformed] = inputRefusals(termsSchema, terms);
+    if (malformed || amounts.some((amount) => amount && amount.currency !== currency))
+      throw new Fault('BAD_USER_INPUT', malformed?.message ?? `All amounts must be in ${currency}.`);
+    return previewOf(await duesOfMembers.answer(viewer, { ...terms, book }, models), currency);
+  },
+});

@@ -1,0 +1,16 @@
+import type { StoredEvent } from '@jointly/kernel';
+import { isInScopes } from './feed-readers.service';
+
+const scopes = ['MONEY', 'JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE'] as const;
+const scopesOf = (category: string, type: string) =>
+  scopes.filter((scope) => isInScopes([scope], { type, stream: `${category}-village.one` } as StoredEvent));
+
+it('A key gets the result of a vote, and no ballot', () => {
+  expect(scopesOf('consortium', 'VotesCounted')).toEqual(['JOINT_ACTIONS']);
+  expect(scopesOf('consortium', 'BallotCast')).toEqual([]);
+});
+
+it.each(['account', 'batch', 'financialYears', 'paymentRecord', 'invoiceNumbers', 'billingDetails'])(
+  'Only a key for money gets the events of %s',
+  (category) => expect(scopesOf(category, 'SomethingHappened')).toEqual(['MONEY']),
+);

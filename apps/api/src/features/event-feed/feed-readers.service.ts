@@ -1,0 +1,99 @@
+// Decides who reads the feed and which events they get, and records their look.
+import { randomUUID } from 'node:crypto';
+import { Inject, Injectable } from '@nestjs/common';
+import { isOfNamedActions, isOfParties } from '@jointly/audit';
+import {
+  associationStream,
+  feedReaderStream,
+  hasLookedToday,
+  holdsRole,
+  isWithin,
+  permitOf,
+  ReadFeed,
+  type ActiveAssociation,
+  type FeedReaderState,
+  type KeyScope,
+} from '@jointly/domain';
+import type { AllReadModels } from '@jointly/installation';
+import { systemActor, type AssociationId, type PersonId, type StoredEvent } from '@jointly/kernel';
+import { topicOf, type EventTopic } from '@jointly/read-models';
+import { activeKeyOf, keyIssuer } from '../../core/auth/program-keys';
+import { associationUnknown, Viewers } from '../../core/auth/viewers.service';
+import type { RequestContext } from '../../core/graphql/context';
+import { Fault } from '../../core/http/fault';
+import { READ_MODELS } from '../../core/installation/tokens';
+
+export interface FeedReader {
+  readonly association: AssociationId;
+  /** The auditor or the key. */
+  readonly readerId: string;
+  readonly recordedAs: { readonly actor: PersonId; readonly signInBy?: PersonId };
+  readonly mayRead: (event: StoredEvent) => boolean;
+}
+
+const scopesByTopic: Readonly<Partial<Record<EventTopic, KeyScope>>> = {
+  MONEY: 'MONEY',
+  BUYING: 'JOINT_ACTIONS',
+  EQUIPMENT: 'JOINT_ACTIONS',
+  SELLING: 'JOINT_ACTIONS',
+  CONSORTIA: 'JOINT_ACTIONS',
+  PEOPLE: 'MEMBERS',
+};
+
+/** Every reader needs the currency, and has to know of a restore. */
+const forEveryKey = ['AssociationFounded', 'LogRestored'];
+
+/** No program is told how a member voted, or of codes, logins and messages. */
+export function isInScopes(scopes: readonly KeyScope[], { type, stream }: StoredEvent): boolean {
+  const topic = topicOf(stream);
+  if (topic === 'ACCESS' || type === 'BallotCast') return false;
+  return forEveryKey.includes(type) || scopes.includes(scopesByTopic[topic] ?? 'GOVERNANCE');
+}
+
+@Injectable()
+export class FeedReaders {
+  constructor(
+    private readonly viewers: Viewers,
+    @Inject(READ_MODELS) private readonly models: AllReadModels,
+  ) {}
+
+  /** The look is recorded before anything is shown. @throws BadToken; Fault FORBIDDEN, ASSOCIATION_UNKNOWN */
+  async admit(context: RequestContext): Promise<FeedReader> {
+    const reader = await (context.holder.issuer === keyIssuer ? this.program(context) : this.auditor(context));
+    await this.recordLook(reader);
+    return reader;
+  }
+
+  private async program({ holder, association: named }: RequestContext): Promise<FeedReader> {
+    const { association, programKeyId: readerId, scopes } = await activeKeyOf(holder, this.models);
+    if (named !== undefined && named !== association) throw associationUnknown();
+    return { association, readerId, recordedAs: { actor: systemActor }, mayRead: (event) => isInScopes(scopes, event) };
+  }
+
+  /** An auditor gets the events that an export under their permit shows. */
+  private async auditor(context: RequestContext): Promise<FeedReader> {
+    const { association, person, signInBy, asOf } = await this.viewers.identify(context);
+    const { state } = await this.models.load<Partial<ActiveAssociation>>(associationStream(association), asOf);
+    const [grants, now] = [state.grants ?? [], this.models.clock.now()];
+    const scope = permitOf(grants, person, now)?.scope;
+    if (!scope) throw new Fault('FORBIDDEN', 'Only auditors, and programs with an approved key, can read the feed.');
+    if (holdsRole(grants, person, ['COORDINATOR', 'TREASURER'], now))
+      throw new Fault(
+        'FORBIDDEN',
+        'The feed shows how each member voted, so coordinators and treasurers don’t get it. Use a key.',
+      );
+    const mayRead = (event: StoredEvent): boolean =>
+      isOfParties(event.stream) || (isOfNamedActions(event, scope) && isWithin(scope, event.recordedAt));
+    return { association, readerId: person, recordedAs: { actor: person, signInBy }, mayRead };
+  }
+
+  private async recordLook({ association, readerId, recordedAs }: FeedReader): Promise<void> {
+    const { load, clock, execute } = this.models;
+    const { timeZone } = (await load<ActiveAssociation>(associationStream(association))).state;
+    const { state } = await load<FeedReaderState>(feedReaderStream(association, readerId));
+    if (hasLookedToday(state, clock.now(), timeZone)) return;
+    const look = { type: ReadFeed.type, association, idempotencyKey: randomUUID(), data: { readerId } };
+    const { refusal } = await execute({ ...look, ...recordedAs });
+    if (refusal) throw new Fault('FORBIDDEN', refusal.message);
+  }
+}

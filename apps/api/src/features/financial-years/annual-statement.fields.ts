@@ -1,0 +1,105 @@
+// The annual statement of a book, and the figures by which a second person judges a closing.
+import { associationBook, type AccountClass, type FinancialYear } from '@jointly/domain';
+import type { SavingsFigure } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
+import { earliest, instant, money, type Instant } from '@jointly/kernel';
+import {
+  annualStatementShape,
+  balancesOfYear,
+  cutsBefore,
+  cutsOfClosing,
+  cutsOfYear,
+  facts,
+  sectionOf,
+  type AnnualStatement,
+  type Balances,
+  type CashCount,
+  type Closing,
+  type ProposedClosing,
+  type YearCuts,
+} from '@jointly/read-models';
+import { Temporal } from 'temporal-polyfill';
+import { notFound } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+import { bookFor, describeAccount, describeYear, waitsFor, yearEndingAt, type Book } from './book-years';
+import { AnnualStatementArgs } from './year.args';
+
+export const balancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
+  balancesOfYear(await queries.balances(opening), await queries.balances(closing));
+
+export function sectionsOf({ currency }: Book, balances: Balances, before: Balances = new Map()) {
+  const section = (accountClass: AccountClass) => sectionOf(accountClass, balances, before, currency);
+  const [income, expenses] = [section('INCOME'), section('EXPENSE')];
+  const surplusIn = (year: 'total' | 'previousTotal') => money(income[year].minor - expenses[year].minor, currency);
+  const sheet = { assets: section('ASSET'), liabilities: section('LIABILITY'), funds: section('EQUITY') };
+  return { income, expenses, surplus: surplusIn('total'), previousSurplus: surplusIn('previousTotal'), ...sheet };
+}
+
+/** Compares a count with the books. Those of a closed year are the books at its closing. */
+export async function cashCountOf(book: Book, closing: ProposedClosing & Partial<Closing>): Promise<CashCount> {
+  const { countedAt, cashCounted: counted, proposedById: countedById, note, evidence, sequence = null } = closing;
+  const nextDay = Temporal.Instant.from(countedAt).toZonedDateTimeISO(book.rule.timeZone).add({ days: 1 }).startOfDay();
+  const until = instant(nextDay.epochMilliseconds);
+  const inBooks = money((await book.queries.posted({ until, sequence })).get('cash') ?? 0, book.currency);
+  const difference = money(counted.minor - inBooks.minor, book.currency);
+  return { countedAt, counted, inBooks, difference, countedById, note, evidence };
+}
+
+/** @param moments the start of the year before, and the start and the end of the year */
+async function savedBetween(book: Book, moments: readonly Instant[], { indicators }: ReadModels) {
+  const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
+  const figures = await indicators.overTime(
+    scope,
+    moments.map((at) => earliest(at, book.now)),
+  );
+  const counts = ({ basis, currency }: SavingsFigure) => basis !== 'CAMPAIGN_SALES' && currency === book.currency;
+  return ['HARD', 'SOFT'].flatMap((savingClass) => {
+    const [earlier = 0, start = 0, end = 0] = figures.map(({ savings }) =>
+      savings
+        .filter((one) => one.class === savingClass && counts(one))
+        .reduce((sum, { realised }) => sum + (realised?.saving.minor ?? 0), 0),
+    );
+    const [amount, previous] = [money(end - start, book.currency), money(start - earlier, book.currency)];
+    return end === start && start === earlier ? [] : [{ isHard: savingClass === 'HARD', amount, previous }];
+  });
+}
+
+/** The closing with this number, or else the one that holds. @throws Fault NOT_FOUND */
+export function closingOf(
+  { years, closed }: Book,
+  { startsAt }: FinancialYear,
+  number?: number | null,
+): Closing | null {
+  if (typeof number !== 'number') return closed.find((one) => one.startsAt === startsAt) ?? null;
+  const found = years.closings.find((one) => one.startsAt === startsAt && one.number === number);
+  if (!found) throw notFound('statement');
+  return found;
+}
+
+/** @throws Fault FORBIDDEN, BAD_USER_INPUT, NOT_FOUND */
+export const annualStatement = defineField('Query', 'annualStatement', {
+  description: 'The statement of a financial year, with the year before beside it.',
+  type: annualStatementShape,
+  args: AnnualStatementArgs,
+  cost: 2_000,
+  waitsFor: [...waitsFor, facts],
+  answer: async (viewer, args, models): Promise<AnnualStatement> => {
+    const book = await bookFor(viewer, args, models);
+    const asked = yearEndingAt(book, args.yearEndsAt);
+    const closing = closingOf(book, asked, args.number);
+    const year = closing ?? asked;
+    const cuts = closing ? cutsOfClosing(closing) : cutsOfYear(year, book.years);
+    const earlier = cutsBefore(cuts, book.rule, book.years);
+    const balances = await balancesBetween(book, cuts);
+    const counted = closing ?? (book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null);
+    return {
+      year: describeYear(book, year),
+      closing,
+      cashCount: counted && (await cashCountOf(book, counted)),
+      ...sectionsOf(book, balances, await balancesBetween(book, earlier)),
+      membersSaved: await savedBetween(book, [earlier.opening.until, year.startsAt, year.endsAt], models),
+      lateEntryCount: await book.queries.countLate(cuts),
+      accounts: [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency))),
+    };
+  },
+});

@@ -1,0 +1,61 @@
+// The checkpoint of the log at a closing. Each print of a statement has the same one, and it tells the officers of a
+// consortium nothing about what the association did later.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { Type } from '@sinclair/typebox';
+import { shortCheckpoint, signCheckpoint } from '@jointly/audit';
+import type { ReadModels } from '@jointly/installation';
+import { described } from '@jointly/kernel';
+import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
+import { defineDocument } from '@jointly/read-models';
+import { LRUCache } from 'lru-cache';
+import { defineField } from '../../core/fields/define-field';
+import { closingOf } from './annual-statement.fields';
+import { bookFor, waitsFor, yearEndingAt } from './book-years';
+import { AnnualStatementArgs } from './year.args';
+
+const closingCheckpointShape = defineDocument(
+  'ClosingCheckpoint',
+  'A signed statement of what the log contained when a year was closed.',
+  {
+    note: described(Type.String(), 'The signed checkpoint, against which `jointly audit verify` checks a log.'),
+    onPaper: described(Type.String(), 'A short form: the number of events and 32 characters.'),
+  },
+);
+
+/** The log stores only its latest root, so an earlier one is computed from all leaves. Other requests run meanwhile. */
+async function rootAt(size: number, { association, log }: ReadModels): Promise<Uint8Array> {
+  let tree = emptyFrontier;
+  for (const { leaf, sequence } of log.rows(association, 1, size)) {
+    tree = withLeaf(tree, leaf);
+    if (sequence % 500 === 0) await nextTurn();
+  }
+  return rootOf(tree);
+}
+
+/** Each root is computed once. */
+const roots = new LRUCache<string, Uint8Array, () => Promise<Uint8Array>>({
+  max: 1000,
+  fetchMethod: (_key, _stale, { context: compute }) => compute(),
+});
+
+/** Null if the year has no closing of its own. @throws Fault FORBIDDEN, BAD_USER_INPUT, NOT_FOUND */
+export const closingCheckpoint = defineField('Query', 'closingCheckpoint', {
+  description: 'The checkpoint to print on the statement of a closed year. Null if the year has no closing of its own.',
+  type: closingCheckpointShape,
+  args: AnnualStatementArgs,
+  cost: 500,
+  waitsFor,
+  answer: async (viewer, args, models) => {
+    const book = await bookFor(viewer, args, models);
+    const closing = closingOf(book, yearEndingAt(book, args.yearEndsAt), args.number);
+    if (!closing) return null;
+    const [{ association }, { sequence: size }] = [viewer, closing];
+    const { logId, restoreEpoch: epoch } = models.log.identity;
+    const key = [logId, epoch, association, size].join(' ');
+    const tree = { size, root: await roots.forceFetch(key, { context: () => rootAt(size, models) }) };
+    return {
+      note: signCheckpoint({ ...tree, association, logId, epoch }, models.signingKey),
+      onPaper: shortCheckpoint(tree),
+    };
+  },
+});

@@ -1,0 +1,73 @@
+// What a treasurer should look at before a year is closed. None of it prevents the closing.
+import { bookOf, isMoneyAccount } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { money, type Instant } from '@jointly/kernel';
+import { bulkPurchases, cutsOfYear, orderRounds, unfinishedShape, type UnfinishedWork } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { bookFor, waitsFor, yearEndingAt, type Book } from './book-years';
+import { FinancialYearArgs } from './year.args';
+
+/** The most proposals, purchases or rounds that are read. */
+const page = { first: 2000 };
+
+/** The amounts of the invoices that wait for a second person. They may be dated in the year, whenever they came. */
+async function waitingInvoices({ id }: Book, models: ReadModels): Promise<number[]> {
+  const { entries } = await models.proposals.open(page);
+  return entries
+    .filter(({ kind, subjectId, roundId }) => kind === 'INVOICE' && bookOf(roundId ?? subjectId) === id)
+    .map(({ amount }) => amount?.minor ?? 0);
+}
+
+/** The purchases and rounds of the year that were ordered, and whose costs are not in the books yet. */
+async function countUnbilled({ id, queries }: Book, endsAt: Instant, models: ReadModels): Promise<number> {
+  const phases = ['ORDERED', 'DELIVERING', 'SETTLING'] as const;
+  const purchases = await models.bulkPurchases.actions(page, { phases });
+  const rounds = await models.orderRounds.rounds(page, { phase: ['ORDERED', 'RECEIVED'] });
+  const ordered = [
+    ...purchases.entries.filter(({ openedAt }) => openedAt < endsAt),
+    ...rounds.entries.filter(({ orderedAt }) => orderedAt! < endsAt),
+  ];
+  const invoiced = new Set(await queries.actionIds('INVOICE'));
+  return ordered.filter((action) => bookOf(action.id) === id && !invoiced.has(action.id)).length;
+}
+
+const kinds = Object.keys(unfinishedShape.properties.kind.words);
+
+/** @throws Fault FORBIDDEN, BAD_USER_INPUT */
+export const unfinishedWork = defineField('Query', 'unfinishedWork', {
+  description: 'What to look at before a year is closed. None of it prevents the closing.',
+  type: [unfinishedShape],
+  args: FinancialYearArgs,
+  cost: 500,
+  waitsFor: [...waitsFor, bulkPurchases, orderRounds],
+  answer: async (viewer, args, models): Promise<UnfinishedWork[]> => {
+    const book = await bookFor(viewer, args, models);
+    const year = yearEndingAt(book, args.yearEndsAt);
+    const balances = [...(await book.queries.posted(cutsOfYear(year, book.years).closing))];
+    const balancesThat = (isListed: (account: string, minor: number) => boolean): number[] =>
+      balances.flatMap(([account, minor]) => (isListed(account, minor) ? Math.abs(minor) : []));
+    const summed = (kind: UnfinishedWork['kind'], all: readonly number[]) => {
+      return { kind, count: all.length, minor: all.reduce((sum, minor) => sum + minor, 0) };
+    };
+    const found = [
+      ...(await book.queries.unfinishedItems(year.endsAt)),
+      summed('UNAPPROVED_INVOICES', await waitingInvoices(book, models)),
+      summed(
+        'UNSHARED_COSTS',
+        balancesThat((account) => account.startsWith('action:')),
+      ),
+      summed(
+        'NEGATIVE_MONEY',
+        balancesThat((account, minor) => isMoneyAccount(account) && minor < 0),
+      ),
+    ].map(({ kind, count, minor }): UnfinishedWork => ({ kind, count, amount: money(minor, book.currency) }));
+    const unbilled = {
+      kind: 'UNINVOICED_ORDERS',
+      count: await countUnbilled(book, year.endsAt, models),
+      amount: null,
+    } as const;
+    return [...found, unbilled]
+      .filter(({ count }) => count > 0)
+      .sort((one, other) => kinds.indexOf(one.kind) - kinds.indexOf(other.kind));
+  },
+});

@@ -1,0 +1,111 @@
+// The years of a book, its journal and its account numbers.
+import { ArgsType, ID } from '@nestjs/graphql';
+import { accountGroups, momentBefore } from '@jointly/domain';
+import { earliest, money, type Instant } from '@jointly/kernel';
+import {
+  accountAmountShape,
+  accountNumberShape,
+  balancesOfYear,
+  financialYearShape,
+  journalEntryShape,
+  type AccountAmount,
+  type FinancialYearDocument,
+} from '@jointly/read-models';
+import { OptionalArg } from '../../core/fields/arg-decorators';
+import { connectionType } from '../../core/graphql/types/connection';
+import { DateTime } from '../../core/graphql/types/scalars';
+import { PageArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { bookFor, describeAccount, describeYear, numberOf, waitsFor } from './book-years';
+import { theBook, WholeBookArgs } from './year.args';
+
+/** A mistyped date must not make a list of centuries. */
+const maxYears = 50;
+
+/** From the present year back to the earliest that has an entry or a closing. @throws Fault FORBIDDEN */
+export const financialYears = defineField('Query', 'financialYears', {
+  description: 'The financial years of a book, from the present one back to its first entry, 50 at most.',
+  type: [financialYearShape],
+  args: WholeBookArgs,
+  cost: 100,
+  waitsFor,
+  answer: async (viewer, args, models): Promise<FinancialYearDocument[]> => {
+    const book = await bookFor(viewer, args, models);
+    const { closings, waiting } = book.years;
+    const proposed = [...closings, ...(waiting ? [waiting] : [])].map(({ endsAt }) => momentBefore(endsAt));
+    const first = proposed.reduce(earliest, (await book.queries.firstDate()) ?? book.now);
+    const years = [book.yearOf(book.now)];
+    while (years.at(-1)!.startsAt > first && years.length < maxYears)
+      years.push(book.yearOf(momentBefore(years.at(-1)!.startsAt)));
+    return years.map((year) => describeYear(book, year));
+  },
+});
+
+@ArgsType()
+class JournalArgs extends PageArgs {
+  @OptionalArg(ID, theBook)
+  book?: string | null;
+
+  @OptionalArg(DateTime, 'Only entries with this accounting date or a later one.')
+  periodStartsAt?: Instant | null;
+
+  @OptionalArg(DateTime, 'Only entries with an earlier accounting date.')
+  periodEndsAt?: Instant | null;
+}
+
+/** @throws Fault FORBIDDEN */
+export const journal = defineField('Query', 'journal', {
+  description: 'The double entries of a period with their account numbers, in the order in which they were recorded.',
+  type: connectionType(journalEntryShape),
+  args: JournalArgs,
+  cost: 200,
+  waitsFor,
+  answer: async (viewer, { periodStartsAt = null, periodEndsAt = null, ...args }, models) => {
+    const book = await bookFor(viewer, args, models);
+    const page = await book.queries.journal(periodStartsAt, periodEndsAt, pageRequest(args));
+    // Counting reads the whole period, so only the first page does it.
+    const total = args.after ? null : await book.queries.journalLength(periodStartsAt, periodEndsAt);
+    return connectionOf({ ...page, total }, ({ since: sequence, at: recordedAt, lines, ...entry }) => ({
+      ...entry,
+      sequence,
+      recordedAt,
+      lines: lines.map(({ account, amount }) => describeAccount(book, account, amount)),
+    }));
+  },
+});
+
+@ArgsType()
+class OpeningBalancesArgs extends WholeBookArgs {
+  @OptionalArg(DateTime, 'The start of the period. Absent for that of the present year.')
+  periodStartsAt?: Instant | null;
+}
+
+/** The balances with which the journal of a period begins. @throws Fault FORBIDDEN */
+export const openingBalances = defineField('Query', 'openingBalances', {
+  description:
+    'The balances with which the journal of a period begins. Income and expenses begin each financial year at zero.',
+  type: [accountAmountShape],
+  args: OpeningBalancesArgs,
+  cost: 500,
+  waitsFor,
+  answer: async (viewer, args, models): Promise<AccountAmount[]> => {
+    const book = await bookFor(viewer, args, models);
+    const until = args.periodStartsAt ?? book.yearOf(book.now).startsAt;
+    const beforeYear = await book.queries.balancesCounting(book.yearOf(until).startsAt);
+    const balances = balancesOfYear(beforeYear, await book.queries.balancesCounting(until));
+    return [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency)));
+  },
+});
+
+/** @throws Fault FORBIDDEN */
+export const accountNumbers = defineField('Query', 'accountNumbers', {
+  description: 'The number of each group of accounts in a book’s journal.',
+  type: [accountNumberShape],
+  args: WholeBookArgs,
+  waitsFor,
+  answer: async (viewer, args, models) => {
+    const book = await bookFor(viewer, args, models);
+    return accountGroups.map((group) => ({ group, number: numberOf(book, group) }));
+  },
+});

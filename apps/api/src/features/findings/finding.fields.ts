@@ -1,0 +1,147 @@
+import { ArgsType, ID } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import type { ReadModels } from '@jointly/installation';
+import { described, groupBy } from '@jointly/kernel';
+import { translatorFor } from '@jointly/languages';
+import {
+  defineDocument,
+  findingRuleSchema,
+  findings,
+  findingShape,
+  proposalShape,
+  warningShape,
+  type Finding,
+  type FindingRule,
+  type ProposalDocument,
+} from '@jointly/read-models';
+import { Arg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import { filterAsync } from '../../core/queries/filter-async';
+import { defineQuery } from '../../core/queries/query';
+import type { Viewer } from '../../core/rights/viewer';
+import { inspectOnce, isFull } from '../../core/rights/inspect';
+import { logEntriesAt } from '../audit/log-entries';
+import { logEntryShape } from '../audit/log-entry-shapes';
+import { logEntry, permittedScope } from '../audit/log.fields';
+
+const mostInGroup = 200;
+
+/** The findings within the viewer's permit, after the look is recorded. @throws Fault FORBIDDEN */
+async function visibleTo(viewer: Viewer, models: ReadModels) {
+  const scope = await inspectOnce(viewer, { at: 'HISTORY', view: 'FINDINGS' }, models);
+  return { isAcrossActions: isFull(scope), all: await models.findings.all(scope) };
+}
+
+/** Pages have the same texts in the reader's language. */
+const inWords = (rule: FindingRule) => {
+  const t = translatorFor('en');
+  return { definition: t(`findings.rule.${rule}`), innocentExplanation: t(`findings.innocent.${rule}`) };
+};
+
+const underPermit =
+  'For coordinators, treasurers, and auditors within their permit. Each look by an auditor is recorded.';
+
+const groupShape = defineDocument('FindingGroup', 'The findings of one rule.', {
+  rule: described(findingRuleSchema, 'The rule that found them.'),
+  definition: described(Type.String(), 'What the rule looks for, with its thresholds, in English.'),
+  innocentExplanation: described(Type.String(), 'How the pattern can come about without any fault, in English.'),
+  count: described(Type.Integer(), 'The number of all its findings.'),
+  findings: described(Type.Array(findingShape), `Its findings, the latest first, ${mostInGroup} at most.`),
+});
+
+const findingsShape = defineDocument('Findings', 'The unusual patterns in what the viewer may read of the log.', {
+  isAcrossActions: described(
+    Type.Boolean(),
+    'False under a permit for some joint actions or a period. Only patterns within one joint action are then looked for.',
+  ),
+  count: described(Type.Integer(), 'The number of all findings. It is no score.'),
+  groups: described(Type.Array(groupShape), 'One group for each rule that found something.'),
+});
+
+/** @throws Fault FORBIDDEN */
+export const findingsByRule = defineField('Query', 'findings', {
+  description: `Things to look at, grouped by rule. None is an accusation. ${underPermit}`,
+  type: findingsShape,
+  cost: 5_000,
+  waitsFor: [findings],
+  answer: async (viewer, _args, models) => {
+    const { all, isAcrossActions } = await visibleTo(viewer, models);
+    const groups = [...groupBy(all, ({ rule }) => rule).values()].map((found) => {
+      const { rule } = found[0]!;
+      return { rule, ...inWords(rule), count: found.length, findings: found.slice(0, mostInGroup) };
+    });
+    return { isAcrossActions, count: all.length, groups };
+  },
+});
+
+@ArgsType()
+class FindingArgs {
+  @Arg(ID, 'The finding, as `findings` lists it.')
+  id!: string;
+}
+
+/** @throws Fault FORBIDDEN */
+export const findingById = defineField('Query', 'finding', {
+  description: `One thing to look at. Null if the rules do not find it any more. ${underPermit}`,
+  type: findingShape,
+  args: FindingArgs,
+  cost: 2_000,
+  waitsFor: [findings],
+  answer: async (viewer, { id }, models) => (await visibleTo(viewer, models)).all.find((one) => one.id === id) ?? null,
+});
+
+/** False for people who can't answer findings, so that the command tells them that, and nothing else. */
+export const isUnknownFinding = defineQuery({
+  waitsFor: [findings],
+  latest: true,
+  answer: async (viewer, id: string, models) =>
+    viewer.holds('COORDINATOR', 'TREASURER') && !(await models.findings.all()).some((one) => one.id === id),
+});
+
+/** The look was recorded when the finding was read. */
+const eventsOfFinding = defineQuery({
+  waitsFor: logEntry.waitsFor,
+  answer: (viewer, { sequences }: Pick<Finding, 'sequences'>, models) =>
+    logEntriesAt(sequences, { association: viewer.association, scope: permittedScope(viewer), models }),
+});
+
+export type Waiting = Pick<ProposalDocument, 'kind' | 'since'> & { readonly purchaseId: string };
+
+function isAbout({ kind, since, purchaseId }: Waiting, { rule, parts, sequences }: Finding): boolean {
+  if (rule === 'SPLIT_PURCHASES') return sequences.includes(since);
+  // The first part has the high baseline, and the second the price that it is compared with.
+  return parts[0]!.actionId === purchaseId && (kind === 'AWARD' || sequences.includes(since));
+}
+
+/** A warning names other purchases, so it is only for people who see the totals of them all. */
+const warningsOn = defineQuery({
+  waitsFor: [findings],
+  answer: async (viewer, proposal: Waiting, models) => {
+    if (viewer.permit && !viewer.hasOfficeAnywhere) return [];
+    const seesTotals = async (id: string) => (await viewer.withRightsIn(id)).seesTotals;
+    if (!(await seesTotals(proposal.purchaseId))) return [];
+    const all = await viewer.once(findings, 'warnings', () => models.findings.beforeApproval());
+    return filterAsync(
+      all.filter((one) => isAbout(proposal, one)),
+      async ({ parts }) => (await filterAsync(parts, ({ actionId }) => seesTotals(actionId))).length === parts.length,
+    );
+  },
+});
+
+export const findingEvents = defineField(findingShape, 'events', {
+  description: 'The events that it follows from, the oldest first, 51 at most.',
+  type: [logEntryShape],
+  cost: 5_000,
+  resolve: ({ sequences }: Finding, { ask }): Promise<object[]> => ask(eventsOfFinding, { sequences }),
+});
+
+export const proposalWarnings = defineField(proposalShape, 'warnings', {
+  description:
+    'For a waiting award or baseline: purchases that together pass a limit, and a baseline far above earlier prices. Show them to the person who decides. Empty unless the viewer sees the totals of all purchases concerned.',
+  type: [warningShape],
+  cost: 100,
+  async resolve({ kind, since, status, purchaseId }: ProposalDocument, { ask }): Promise<object[]> {
+    if (status !== 'OPEN' || !purchaseId || (kind !== 'AWARD' && kind !== 'BASELINE')) return [];
+    return ask(warningsOn, { kind, since, purchaseId });
+  },
+});

@@ -1,0 +1,54 @@
+import { memberParticipationShape, recordShape, reliabilityShape, savingsShape } from '@jointly/indicators';
+import { enterpriseShape } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { defineQuery, type QueryDefinition } from '../../core/queries/query';
+import { participation, record, reliability, savings } from './indicators.fields';
+
+/**
+ * Makes a field of an enterprise from the query for a figure. If the viewer may not see the enterprise's figures, the
+ * query answers NOT_FOUND, but the field is null.
+ */
+const ofEnterprise = <Figure, Shown>(
+  { waitsFor, answer }: QueryDefinition<{ readonly enterpriseId: string }, Figure>,
+  shown: (figure: Figure) => Shown | undefined,
+) =>
+  defineQuery({
+    waitsFor,
+    answer: async (viewer, { id: enterpriseId }: { readonly id: string }, models): Promise<Shown | null> => {
+      if (!(await viewer.sees(enterpriseId))) return null;
+      return shown(await answer(viewer, { enterpriseId }, models)) ?? null;
+    },
+  });
+
+const ownOnly = 'Null for a viewer who may not see this enterprise’s figures.';
+
+/** Low enough that a page of 100 enterprises can show all figures. */
+const commonOptions = { nullable: true, cost: 50 };
+
+export const enterpriseParticipation = defineField(enterpriseShape, 'participation', {
+  ...commonOptions,
+  description: `Its participation in joint actions, step by step. Null before the first. ${ownOnly}`,
+  type: memberParticipationShape,
+  ...ofEnterprise(participation, ({ members }) => members[0]),
+});
+
+export const enterpriseSavings = defineField(enterpriseShape, 'savings', {
+  ...commonOptions,
+  description: `What acting together saved it, by basis. ${ownOnly}`,
+  type: [savingsShape],
+  ...ofEnterprise(savings, (figure) => figure),
+});
+
+export const enterpriseReliability = defineField(enterpriseShape, 'reliability', {
+  ...commonOptions,
+  description: `How well it keeps its commitments. ${ownOnly}`,
+  type: reliabilityShape,
+  ...ofEnterprise(reliability, (figure) => figure),
+});
+
+export const enterpriseRecord = defineField(enterpriseShape, 'record', {
+  ...commonOptions,
+  description: `What it kept, what was late or broken, and what would raise its reliability. ${ownOnly}`,
+  type: recordShape,
+  ...ofEnterprise(record, (figure) => figure),
+});

@@ -1,0 +1,55 @@
+// The results of any period, for the people who may see each member's figures.
+import { ArgsType, ID } from '@nestjs/graphql';
+import { periodResultsShape, type PeriodResults } from '@jointly/indicators';
+import type { Instant } from '@jointly/kernel';
+import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
+import { DateTime } from '../../core/graphql/types/scalars';
+import { Fault } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+import { monthEndsIn, periodIn } from '../../core/lists/period';
+import { association } from '../parties/association.fields';
+import { clusterOf, scopeOf } from '../programme/programme.fields';
+import { allEnterprises } from '../programme/tie.fields';
+import { participation } from './indicators.fields';
+
+const maxYears = 20;
+
+@ArgsType()
+class ResultsArgs {
+  @Arg(DateTime, 'The beginning of the period.')
+  start!: Instant;
+
+  @Arg(DateTime, `The end of the period, exclusive. At most ${maxYears} years after its beginning.`)
+  end!: Instant;
+
+  @OptionalArg(ID, 'The cluster whose joint actions and members count. Absent for all clusters.')
+  clusterId?: string | null;
+}
+
+/** @throws Fault */
+export const results = defineField('Query', 'results', {
+  description:
+    'What was saved, who took part and which commitments were kept in a period, with its months. Only for coordinators and treasurers.',
+  type: periodResultsShape,
+  args: ResultsArgs,
+  cost: 2_000,
+  waitsFor: participation.waitsFor,
+  answer: async (person, { clusterId, start, end }, models): Promise<PeriodResults> => {
+    // Roles that are limited to other clusters do not count. Without a cluster, no limited role counts.
+    const viewer = await person.within(clusterId ?? '');
+    if (!viewer.holds('COORDINATOR', 'TREASURER'))
+      throw new Fault('FORBIDDEN', 'Only coordinators and treasurers can see the results of a period.');
+    const period = periodIn({ start, end }, maxYears * 366);
+    if (clusterId) await clusterOf(clusterId, models);
+    const { timeZone, currency } = await association.answer(viewer, {}, models);
+    const { entries } = await models.directory.enterprises(allEnterprises, clusterId ? { clusterId } : {});
+    const members = entries
+      .filter(({ memberships }) =>
+        memberships.some((span) => span.start < end && (span.end === null || span.end >= end)),
+      )
+      .map(({ id }) => id);
+    const scope = clusterId ? await scopeOf(viewer, clusterId, models) : {};
+    const monthEnds = [...monthEndsIn(start, end, timeZone)];
+    return models.periods.results(scope, period, { monthEnds, currency, members });
+  },
+});

@@ -1,0 +1,144 @@
+import { ArgsType, ID } from '@nestjs/graphql';
+import type { Instant } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { enumType } from '../../core/graphql/types/enums';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { DateTime } from '../../core/graphql/types/scalars';
+import { Fault } from '../../core/http/fault';
+import { type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
+import { eventAt } from '../../core/queries/event-at';
+import { defineField } from '../../core/fields/define-field';
+import { connectionOf } from '../../core/lists/paging';
+import { limitedToPermit } from '../../core/rights/permit';
+import { matchesSearch, matchingPage } from '../../core/lists/search';
+import { languageOf, maxSorted, sortedPage, tooLongToSort, type Order } from '../../core/lists/sorting';
+import type { Viewer } from '../../core/rights/viewer';
+import { actionStageSchema, type ActionStage, type Kind, type Listed } from './kind';
+import { kindOf, kinds, stageOf, readModelsOfKinds } from './kinds';
+
+const actionOrders = {
+  OPENED: 'By when they were opened.',
+  TITLE: 'By title.',
+  DUE: 'By when their stage ends.',
+};
+
+const ActionOrder = enumType('JointActionOrder', 'An order of joint actions.', actionOrders);
+
+@ArgsType()
+class JointActionsArgs extends SortedPageArgs {
+  @OptionalArg([actionStageSchema], 'Only those at one of these stages.')
+  stages?: ActionStage[] | null;
+
+  @OptionalArg(ID, 'Only those of this cluster.')
+  clusterId?: string | null;
+
+  @OptionalArg(ID, 'Only the purchases and order rounds whose chosen supplier this is. Only officers can use it.')
+  supplierId?: string | null;
+
+  @OptionalArg(DateTime, 'Only those that were opened at this time or later.')
+  start?: Instant | null;
+
+  @OptionalArg(DateTime, 'Only those that were opened before this time.')
+  end?: Instant | null;
+
+  @SearchArg('Only those with this in their title, whatever the case and the accents.')
+  search?: string | null;
+
+  @OptionalArg([String], 'Only those of these types, such as "BulkPurchase".')
+  types?: string[] | null;
+
+  @OptionalArg(ActionOrder, 'The order. Absent for the newest first.')
+  orderBy?: keyof typeof actionOrders | null;
+}
+
+/** Joint actions of all kinds, the newest first unless another order is asked for. @throws Fault */
+export const jointActions = defineField('Query', 'jointActions', {
+  description: 'The association’s joint actions of all kinds, the newest first.',
+  type: connectionType(JointAction),
+  args: JointActionsArgs,
+  cost: 100,
+  waitsFor: [readModelsOfKinds()],
+  answer: async (viewer, args, models): Promise<Connection<Listed>> => {
+    const { orderBy, descending, backward } = args;
+    if (!orderBy) return newestFirst(viewer, args, args, models);
+    if (orderBy === 'OPENED')
+      return newestFirst(viewer, args, { ...args, backward: !backward !== !!descending }, models);
+    const { nodes, pageInfo } = await newestFirst(viewer, args, { first: maxSorted }, models);
+    if (pageInfo.hasNextPage) throw tooLongToSort();
+    const order: Order<Listed> =
+      orderBy === 'DUE'
+        ? { keyOf: (action) => kindOf(action.id).dueAt?.(action as never) ?? null }
+        : {
+            keyOf: ({ title }) => title.slice(0, 100),
+            nameOf: String,
+            language: await languageOf(models),
+          };
+    return sortedPage(await withinPermit(viewer, nodes, models), order, args);
+  },
+});
+
+/** Cursors contain titles and deadlines, so what an auditor's permit keeps closed is left out before sorting. */
+async function withinPermit(viewer: Viewer, actions: readonly Listed[], models: ReadModels) {
+  const isAuditor = viewer.roles.length > 0 && viewer.roles.every((role) => role === 'AUDITOR');
+  if (!isAuditor || (await viewer.ownEnterprises(models.directory)).length > 0) return actions;
+  return (await limitedToPermit(viewer, actions, false)) as Listed[];
+}
+
+type Supplied = Listed & { readonly suppliedBy?: string | undefined };
+
+async function withSuppliers(page: Connection<Listed>, kind: Kind, viewer: Viewer, models: ReadModels) {
+  if (!viewer.seesTotals || viewer.permit) throw new Fault('FORBIDDEN', 'Only officers can filter by supplier.');
+  const edges = await Promise.all(
+    page.edges.map(async ({ node, ...edge }) => {
+      const suppliedBy = await kind.supplierOf!(node as never, models);
+      return { ...edge, node: { ...node, suppliedBy } };
+    }),
+  );
+  return { ...page, edges, nodes: edges.map(({ node }) => node) };
+}
+
+async function newestFirst(viewer: Viewer, only: JointActionsArgs, page: PageArgs, models: ReadModels) {
+  const { stages, types, clusterId, supplierId, start, end, search } = only;
+  const openedAt = (action: Listed) => Date.parse(action.openedAt ?? eventAt(action.since, models).event.recordedAt);
+  const fits = (action: Supplied): boolean =>
+    (!stages?.length || stages.includes(stageOf(action))) &&
+    (!clusterId || action.clusterId === clusterId) &&
+    (!supplierId || action.suppliedBy === supplierId) &&
+    (!start || openedAt(action) >= Date.parse(start)) &&
+    (!end || openedAt(action) < Date.parse(end)) &&
+    matchesSearch(search, action.title);
+  const wanted = kinds().filter(
+    ({ type, supplierOf }) => (!types?.length || types.includes(type)) && (!supplierId || supplierOf),
+  );
+  const lists = await Promise.all(
+    wanted.map(async (kind) => {
+      const list = async (pageArgs: PageArgs) => {
+        const listed = await kind.list.answer(viewer, pageArgs, models);
+        return supplierId ? withSuppliers(listed, kind, viewer, models) : listed;
+      };
+      // `Infinity` removes the limit on entries read, so that each list fills the page if it can. The next page
+      // begins after the last entry shown, whichever list it is from, and would skip entries that were not read.
+      const found = await matchingPage(list, page, fits, Infinity);
+      return { ...found, nodes: found.nodes.map((action) => ({ __typename: kind.type, ...action })) };
+    }),
+  );
+  const found = lists.flatMap(({ nodes }) => nodes).sort((one, other) => other.since - one.since);
+  if (page.backward) found.reverse();
+  const hasNextPage = found.length > page.first || lists.some(({ pageInfo }) => pageInfo.hasNextPage);
+  return connectionOf<Listed>({ entries: found.slice(0, page.first), hasNextPage });
+}
+
+export const stage = defineField(JointAction, 'stage', {
+  description: 'Its stage, which is common to all kinds.',
+  type: actionStageSchema,
+  resolve: (action: Listed): ActionStage => stageOf(action),
+});
+
+export const dueAt = defineField(JointAction, 'dueAt', {
+  description: 'When its stage ends by itself. Null if it has no deadline.',
+  type: DateTime,
+  nullable: true,
+  resolve: (action: Listed): Instant | null => kindOf(action.id).dueAt?.(action as never) ?? null,
+});

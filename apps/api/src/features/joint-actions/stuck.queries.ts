@@ -1,0 +1,61 @@
+// What waits for other people with a role.
+import { groupBy } from '@jointly/kernel';
+import { history } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { filterAsync } from '../../core/queries/filter-async';
+import { Viewer } from '../../core/rights/viewer';
+import { eventAt } from '../../core/queries/event-at';
+import { defineQuery } from '../../core/queries/query';
+import { toDo } from './to-do.queries';
+import type { ToDo } from './tasks';
+
+interface Stuck extends ToDo {
+  readonly beganAt: string;
+  readonly personIds: readonly string[];
+}
+
+/** Each list of tasks takes many queries. */
+const maxPeople = 50;
+
+/**
+ * The tasks of other people with a role that have no deadline or a past one, the longest wait first. What enterprises
+ * have to do is left out, since not everybody with a role may see it. Covers the people who have had their roles longest.
+ */
+export const stuck = defineQuery({
+  waitsFor: [...toDo.waitsFor, history],
+  answer: async (viewer, _args: object, models): Promise<Stuck[]> => {
+    if (!viewer.seesTotals && !viewer.isLimited) return [];
+    const others = [...new Set(viewer.officers)].filter((person) => person !== viewer.person);
+    // Roles are in the order in which they took effect.
+    const tasks = await Promise.all(others.slice(0, maxPeople).map((person) => waitingFor(person, models)));
+    const visibleTasks = await filterAsync(tasks.flat(), ({ subjectId }) => isSeen(viewer, subjectId, models));
+    const shared = groupBy(visibleTasks, ({ subjectId, command }) => `${subjectId} ${command}`);
+    const found = [...shared.values()].map(async (all) => ({
+      ...all[0]!,
+      beganAt: all[0]!.dueAt ?? (await lastChangeOf(all[0]!.subjectId, models)),
+      personIds: all.map(({ personId }) => personId),
+    }));
+    return (await Promise.all(found)).sort((one, other) => (one.beganAt < other.beganAt ? -1 : 1));
+  },
+});
+
+/** A viewer whose role is limited sees only tasks in the clusters and joint actions that the role covers. */
+async function isSeen(viewer: Viewer, subject: string, models: ReadModels): Promise<boolean> {
+  if (viewer.seesTotals) return true;
+  const [proposal] = await models.proposals.byIds([subject]);
+  return (await viewer.within(proposal?.subjectId ?? subject)).seesTotals;
+}
+
+async function waitingFor(personId: string, models: ReadModels) {
+  const viewer = await Viewer.of(models.association, personId as Viewer['person'], models.load, models.clock);
+  const now = models.clock.now();
+  return (await toDo.answer(viewer, {}, models))
+    .filter(({ enterpriseId, dueAt }) => !enterpriseId && (dueAt ?? '') < now)
+    .map((task) => ({ ...task, personId }));
+}
+
+async function lastChangeOf(subject: string, models: ReadModels): Promise<string> {
+  const [proposal] = await models.proposals.byIds([subject]);
+  const last = await models.history.lastAbout(subject);
+  return proposal?.proposedAt ?? (last ? eventAt(last, models).event.recordedAt : models.clock.now());
+}

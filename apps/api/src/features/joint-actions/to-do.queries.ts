@@ -1,0 +1,59 @@
+import { Type } from '@sinclair/typebox';
+import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema } from '@jointly/domain';
+import { optional, nullable, described } from '@jointly/kernel';
+import { directory, fundings, defineDocument } from '@jointly/read-models';
+import { flatMapAsync, sortBy } from 'es-toolkit';
+import { fieldName } from '../../core/graphql/types/field-name';
+import { defineQuery, type WaitsFor } from '../../core/queries/query';
+import { refusalNow } from '../../core/queries/refusal';
+import { kinds, readModelsOfKinds } from './kinds';
+import { isNoObstacle, type FindTasks, type FoundTask, type TaskSearch, type ToDo } from './tasks';
+
+const shape = {
+  command: nullable(Type.String(), 'The mutation that does it: "makeCommitment". Null for what has to be paid.'),
+  dueAt: nullable(instantSchema, 'The deadline. Null if there is none.'),
+  subjectId: described(idSchema, 'What it is about: a joint action, a booking, a proposal or a debt.'),
+  enterpriseId: optional(enterpriseIdSchema, 'The enterprise that the viewer would act for.'),
+  beganAt: optional(instantSchema, 'When it began to wait. Only for what waits for others.'),
+  personIds: optional(Type.Array(personIdSchema), 'The others who can do it. Empty for the viewer’s own tasks.'),
+};
+export const toDoShape = defineDocument('ToDo', 'A task of the viewer or of others.', shape);
+
+const registered: { readonly waitsFor: WaitsFor; readonly finders: readonly FindTasks[] }[] = [];
+
+/**
+ * Puts the tasks of a feature's module on people's home pages and into their messages. A kind of joint action lists
+ * its own in `Kind.tasks`.
+ */
+export const RegisterTasks =
+  (waitsFor: WaitsFor, ...finders: readonly FindTasks[]): ClassDecorator =>
+  () =>
+    void registered.push({ waitsFor, finders });
+
+/** Empty for a possible task whose command would be refused. */
+async function keepIfAllowed(task: FoundTask, { viewer, models }: TaskSearch): Promise<ToDo[]> {
+  if ('command' in task) return [task];
+  const { definition, input, ...about } = task;
+  const refusal = await refusalNow(definition, input, viewer, models);
+  return isNoObstacle(refusal) ? [{ command: fieldName(definition.type), dueAt: null, ...about }] : [];
+}
+
+/** The tasks that the finders give and that the viewer may do, in the order of the finders. */
+export async function collectTasks(finders: readonly FindTasks[], search: TaskSearch): Promise<ToDo[]> {
+  const found = await flatMapAsync(finders, (find) => find(search));
+  return flatMapAsync(found, (task) => keepIfAllowed(task, search));
+}
+
+const afterEveryDate = '~';
+
+/** Sorted by due date. Entries without one come last. */
+export const toDo = defineQuery({
+  waitsFor: [directory, fundings, readModelsOfKinds(), () => registered.flatMap(({ waitsFor }) => waitsFor)],
+  // People can ask this even if they have no part in the association, since it is only about themselves.
+  isAboutViewer: () => true,
+  answer: async (viewer, _args: object, models): Promise<ToDo[]> => {
+    const own = await viewer.ownEnterprises(models.directory);
+    const finders = [...registered.flatMap((one) => one.finders), ...kinds().flatMap(({ tasks }) => tasks)];
+    return sortBy(await collectTasks(finders, { viewer, own, models }), [({ dueAt }) => dueAt ?? afterEveryDate]);
+  },
+});

@@ -1,0 +1,112 @@
+import { ArgsType, ID } from '@nestjs/graphql';
+import { jointSaleStream, type JointSaleState } from '@jointly/domain';
+import {
+  directory,
+  jointSales,
+  jointSaleShape,
+  saleDetailsShape,
+  salePartShape,
+  type JointSaleDocument,
+  type SaleDetails,
+  type SalePartDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { OptionalArg } from '../../core/fields/arg-decorators';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { notFound } from '../../core/http/fault';
+import { PageArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { defineFields } from '../../core/fields/define-fields';
+import { connectionOf, pageAmong, pageRequest } from '../../core/lists/paging';
+import { visiblePart } from '../../core/rights/visibility';
+import type { Viewer } from '../../core/rights/viewer';
+
+/** Queries wait until these read models include what the client wrote before. */
+const waitsFor = [jointSales, directory];
+
+/**
+ * The sales without the totals that the viewer may not see. A role that is limited to other joint actions does not
+ * count.
+ */
+const visibleTo = (viewer: Viewer, sales: readonly JointSaleDocument[]): Promise<JointSaleDocument[]> =>
+  Promise.all(
+    sales.map(async (sale) => visiblePart({ totals: (await viewer.within(sale.id)).seesTotals }, jointSaleShape, sale)),
+  );
+
+/** Returns the sales with these ids, without those that do not exist. */
+export const salesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  visibleTo(viewer, await models.jointSales.salesById(ids));
+
+/** Returns the newest first. */
+export const saleList = defineField('Query', 'jointSales', {
+  description: 'The joint sales of an association, the newest first.',
+  type: connectionType(jointSaleShape),
+  args: PageArgs,
+  waitsFor,
+  answer: async (viewer, args, models): Promise<Connection<JointSaleDocument>> => {
+    const page = await models.jointSales.sales(pageRequest(args));
+    return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries) });
+  },
+});
+
+/** @throws Fault NOT_FOUND */
+export const saleDetails = defineFields(jointSaleShape, saleDetailsShape, {
+  waitsFor,
+  answer: async (viewer, { id }, models): Promise<SaleDetails> => {
+    const details = await models.jointSales.details(id);
+    if (!details) throw notFound('joint sale');
+    const own = await viewer.ownEnterprises(models.directory);
+    return visiblePart({ own, all: viewer.seesMembers, totals: viewer.seesTotals }, saleDetailsShape, details);
+  },
+});
+
+/** All members' parts for viewers who may see them. Others see the parts of their own enterprises. */
+export const saleParts = defineField(jointSaleShape, 'parts', {
+  description:
+    'The members’ parts that the viewer may see. A delegate sees those of the enterprises that they act for.',
+  type: connectionType(salePartShape),
+  args: PageArgs,
+  waitsFor,
+  answer: async (viewer, { id, ...args }, models): Promise<Connection<SalePartDocument>> => {
+    if (viewer.seesMembers) return connectionOf(await models.jointSales.parts(id, pageRequest(args)));
+    const own = await viewer.ownEnterprises(models.directory);
+    return connectionOf(pageAmong(await models.jointSales.memberParts(id, own), args));
+  },
+});
+
+@ArgsType()
+class SalePartArgs {
+  @OptionalArg(ID, 'The member. Absent for the one that the viewer acts for.')
+  enterpriseId?: string | null;
+}
+
+/** The part of one member, or the viewer's own if none is named. Null if there is none or the viewer may not see it. */
+export const salePart = defineField(jointSaleShape, 'part', {
+  description: 'One member’s part; by default the viewer’s own. Null if it has none, or the viewer may not see it.',
+  type: salePartShape,
+  nullable: true,
+  args: SalePartArgs,
+  waitsFor,
+  answer: async (viewer, { id, enterpriseId }, models): Promise<SalePartDocument | null> => {
+    if (enterpriseId && !(await viewer.sees(enterpriseId))) return null;
+    const enterpriseIds = enterpriseId ? [enterpriseId] : await viewer.ownEnterprises(models.directory);
+    return (await models.jointSales.memberParts(id, enterpriseIds))[0] ?? null;
+  },
+});
+
+/**
+ * The ids that commands on a sale can name, to find out which commands are possible. One supplier is enough to find out
+ * whether an offer can be recorded. For deliveries there are two members, since an officer can't weigh the goods of a
+ * member that they act for.
+ */
+export async function partsOfSale({ association, hasOffice }: Viewer, id: string, models: ReadModels) {
+  const { state } = await models.load<JointSaleState>(jointSaleStream(association, id));
+  const suppliers = await models.directory.suppliers({ first: 1 });
+  const anySupplier = suppliers.entries.map((supplier) => supplier.id);
+  if (state.status === 'ABSENT') return { buyerId: anySupplier };
+  return {
+    buyerId: [...anySupplier, ...state.offers.keys()],
+    lotId: [...state.lots.keys()],
+    enterpriseId: hasOffice ? [...state.promises.keys()].slice(0, 2) : [],
+  };
+}

@@ -1,0 +1,130 @@
+// A member's latest record for a lender, and its file with the proof.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { ArgsType, ID } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { EventProver, signCheckpoint } from '@jointly/audit';
+import {
+  consortiumStream,
+  idSchema,
+  instantSchema,
+  lenderRecordStream,
+  nameSchema,
+  paymentFiguresSchema,
+  type ConsortiumState,
+  type IssuedRecord,
+  type LenderRecordState,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { canonicalJson, described, nullable, sealedAt, type Instant } from '@jointly/kernel';
+import { defineDocument, directory } from '@jointly/read-models';
+import { Arg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import type { Viewer } from '../../core/rights/viewer';
+
+/** Who a record is about. The salt keeps anybody from guessing it by its hash after an erasure. */
+export interface Identity {
+  readonly association: string;
+  readonly member: string;
+  readonly registrationNumber: string | null;
+  readonly memberNumber: string | null;
+  readonly memberships: readonly { readonly startsAt: Instant; readonly endsAt: Instant | null }[];
+  readonly salt: string;
+}
+
+/** Whether the viewer is an officer of the consortium, or acts for one of its members. */
+async function belongsTo(viewer: Viewer, consortiumId: string, models: ReadModels): Promise<boolean> {
+  const { state } = await models.load<ConsortiumState>(consortiumStream(viewer.association, consortiumId));
+  if (state.status === 'ABSENT') return false;
+  const own = await viewer.ownEnterprises(models.directory);
+  return state.officers.has(viewer.person) || own.some((enterprise) => state.shares.has(enterprise));
+}
+
+async function latestOf(viewer: Viewer, enterpriseId: string, models: ReadModels) {
+  const { state } = await models.load<LenderRecordState>(lenderRecordStream(viewer.association, enterpriseId));
+  if (state.status === 'ABSENT') return undefined;
+  const maySee =
+    (await viewer.sees(enterpriseId)) || (state.shownTo && (await belongsTo(viewer, state.shownTo, models)));
+  const text = maySee && models.name(sealedAt(state.issued.data.identity, state.issued));
+  return text ? { ...state, identity: JSON.parse(text) as Identity } : undefined;
+}
+
+const forWhom =
+  'For its delegates, people who keep the books, and the consortium that it is shown to. Null for others, and if there is none.';
+
+@ArgsType()
+class RecordArgs {
+  @Arg(ID, 'The enterprise that issued it.')
+  enterpriseId!: string;
+}
+
+const membershipShape = defineDocument('RecordedMembership', 'A time in which an enterprise was a member.', {
+  startsAt: described(instantSchema, 'When it was admitted.'),
+  endsAt: nullable(instantSchema, 'When it left. Null if it was still a member when the record was made.'),
+});
+
+const recordShape = defineDocument('PaymentRecord', 'A member’s record of payments for a lender, as it was issued.', {
+  association: described(nameSchema, 'The association’s name at that time.'),
+  member: described(nameSchema, 'The enterprise’s name at that time.'),
+  registrationNumber: nullable(
+    nameSchema,
+    'Its registration number, checked against the register. Null if it gave none.',
+  ),
+  memberNumber: nullable(nameSchema, 'The number that the association gave it. Null if it has a registration number.'),
+  memberships: described(Type.Array(membershipShape), 'When it was a member, the earliest first.'),
+  figures: described(paymentFiguresSchema, 'Its bills and their totals.'),
+  sequence: nullable(
+    Type.Integer(),
+    'The number of the record’s event in the association’s log. Null until this server has the event.',
+  ),
+  consortiumId: nullable(idSchema, 'The consortium whose members may read it. Null for none.'),
+});
+
+/** Null if there is none, the viewer may not see it, or the enterprise was erased. */
+export const paymentRecord = defineField('Query', 'paymentRecord', {
+  description: `The latest record that an enterprise issued for a lender. ${forWhom}`,
+  type: recordShape,
+  args: RecordArgs,
+  cost: 300,
+  waitsFor: [directory],
+  answer: async (viewer, { enterpriseId }, models) => {
+    const record = await latestOf(viewer, enterpriseId, models);
+    if (!record) return null;
+    const { identity, issued, shownTo } = record;
+    const sequence = models.log.sequenceOf(issued);
+    return { ...identity, figures: issued.data.figures, sequence, consortiumId: shownTo ?? null };
+  },
+});
+
+/** It reads every leaf of the association's tree. Other requests are answered meanwhile. */
+async function proofOf(issued: IssuedRecord, { log, signingKey }: ReadModels): Promise<string> {
+  const tree = log.trees().find(({ association }) => association === issued.association)!;
+  const { logId, restoreEpoch: epoch } = log.identity;
+  const sequence = log.sequenceOf(issued)!;
+  const prover = new EventProver(sequence, signCheckpoint({ ...tree, logId, epoch }, signingKey));
+  for (const row of log.rows(issued.association, 1, tree.size)) {
+    prover.add(row);
+    if (row.sequence % 1000 === 0) await nextTurn();
+  }
+  return prover.proof();
+}
+
+const fileShape = defineDocument('PaymentRecordFile', 'A record for a lender, with its proof.', {
+  text: described(Type.String(), 'The file, as JSON. docs/check-proof.mjs checks it with the public key of the log.'),
+});
+
+export const paymentRecordFile = defineField('Query', 'paymentRecordFile', {
+  description: `The same record as a file that a lender can check. ${forWhom}`,
+  type: fileShape,
+  args: RecordArgs,
+  cost: 10_000,
+  waitsFor: [directory],
+  latest: true,
+  answer: async (viewer, { enterpriseId }, models) => {
+    const record = await latestOf(viewer, enterpriseId, models);
+    if (!record) return null;
+    const { identity, issued } = record;
+    // The keys are in the order in which they were hashed.
+    const signed = JSON.parse(canonicalJson({ identity, figures: issued.data.figures })) as object;
+    return { text: JSON.stringify({ ...signed, proof: await proofOf(issued, models) }, null, 2) };
+  },
+});

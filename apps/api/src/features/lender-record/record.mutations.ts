@@ -1,0 +1,54 @@
+import { hash } from 'node:crypto';
+import { enterpriseIdSchema, IssuePaymentRecord, nameSchema, objectSchema, ShowPaymentRecord } from '@jointly/domain';
+import { canonicalJson, optional } from '@jointly/kernel';
+import { directory } from '@jointly/read-models';
+import { mutation } from '../../core/commands/mutation';
+import type { MutationHandler } from '../../core/commands/mutations.service';
+import { defineQuery } from '../../core/queries/query';
+import { association } from '../parties/association.fields';
+import type { Identity } from './record.fields';
+
+const input = objectSchema({
+  enterpriseId: enterpriseIdSchema,
+  registrationNumber: optional(
+    nameSchema,
+    'The number that the record states. The association keeps only its hash, and checks it against that.',
+  ),
+});
+
+/** The command refuses people who don't act for the enterprise, so nothing of this reaches them. */
+const registerEntry = defineQuery({
+  waitsFor: [directory],
+  answer: async (viewer, enterpriseId: string, models) => {
+    const [entry] = await models.directory.enterprisesById([enterpriseId]);
+    return {
+      association: (await association.answer(viewer, {}, models)).name,
+      member: (entry && models.name(entry.name)) ?? '',
+      memberNumber: entry?.memberNumber ?? null,
+      memberships: (entry?.memberships ?? []).map(({ start, end }) => ({ startsAt: start, endsAt: end })),
+    };
+  },
+});
+
+const issue: MutationHandler = async ({ ask, send, keys, association: id, actor, idempotencyKey }, data) => {
+  const { enterpriseId, registrationNumber = null } = data as { enterpriseId: string; registrationNumber?: string };
+  // A request that is sent again gets the same salt.
+  const salt = keys.secrets.fingerprint(canonicalJson(['payment record', id, actor, idempotencyKey]));
+  const identity = canonicalJson({
+    ...(await ask(registerEntry, enterpriseId)),
+    registrationNumber,
+    salt,
+  } satisfies Identity);
+  const legalIdentity = registrationNumber && keys.secrets.legalIdentityKey(id, registrationNumber);
+  return send(IssuePaymentRecord, {
+    enterpriseId,
+    identity,
+    identityHash: hash('sha256', identity),
+    ...(legalIdentity && { legalIdentity }),
+  });
+};
+
+export const recordMutations = [
+  mutation({ ...IssuePaymentRecord, input }, { handle: issue }),
+  mutation(ShowPaymentRecord),
+];

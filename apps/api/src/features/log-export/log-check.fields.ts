@@ -1,0 +1,68 @@
+// The server's own check that its stored events have their hashes and make up the tree that it signs.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { Type } from '@sinclair/typebox';
+import { instantSchema } from '@jointly/domain';
+import { faultIn, type LogRows, type LogTree } from '@jointly/event-store';
+import { days, described, later, optional, type AssociationId, type Instant } from '@jointly/kernel';
+import { emptyFrontier, rootOf, withLeaf, type Frontier } from '@jointly/merkle';
+import { defineDocument } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { inspectOnce } from '../../core/rights/inspect';
+
+/** One request checks this many events at most, and lets other requests go first after each step. */
+const [mostEvents, eventsInStep] = [25_000, 500];
+
+interface Progress {
+  readonly startedAt: Instant;
+  /** The tree of the events that were found to be right. */
+  readonly tree: Frontier;
+  readonly faultAt?: number;
+}
+
+/** Goes on from where the last check ended. */
+export async function continueCheck(log: Pick<LogRows, 'rows'>, stored: LogTree, from: Progress): Promise<Progress> {
+  const { association, size, root } = stored;
+  const last = Math.min(size, from.tree.size + mostEvents);
+  let { tree } = from;
+  for (const row of log.rows(association, tree.size + 1, last)) {
+    if (row.sequence !== tree.size + 1 || faultIn(association, row)) break;
+    tree = withLeaf(tree, row.leaf);
+    if (tree.size % eventsInStep === 0) await nextTurn();
+  }
+  if (tree.size < last) return { ...from, tree, faultAt: tree.size + 1 };
+  const hasOtherRoot = tree.size === size && !Buffer.from(rootOf(tree)).equals(root);
+  return { ...from, tree, ...(hasOtherRoot && { faultAt: size }) };
+}
+
+const progressIn = new WeakMap<LogRows, Map<AssociationId, Progress>>();
+
+const shape = defineDocument('LogCheck', 'How far the server has checked its own log. An export proves more.', {
+  size: described(Type.Integer(), 'The number of events in the association’s log.'),
+  checked: described(
+    Type.Integer(),
+    'The number of events, from the first on, that are in order and have their hashes.',
+  ),
+  faultAt: optional(Type.Integer(), 'The number of the event at which a fault showed. Null if none was found.'),
+  startedAt: described(instantSchema, 'When the check began with the first event. It begins again after a day.'),
+});
+
+export const logCheck = defineField('Query', 'logCheck', {
+  description:
+    'Checks the order and the hashes of up to 25,000 more events, and their tree once all are checked. Ask again until `checked` is `size`. For coordinators, treasurers and auditors. Each look by an auditor is recorded.',
+  type: shape,
+  cost: 5_000,
+  waitsFor: [],
+  answer: async (viewer, _args, models) => {
+    await inspectOnce(viewer, { at: 'CHECKPOINT', view: 'REPORT' }, models);
+    const { association } = viewer;
+    const { log, clock } = models;
+    const all = progressIn.get(log) ?? new Map<AssociationId, Progress>();
+    progressIn.set(log, all);
+    const [known, now] = [all.get(association), clock.now()];
+    const from = known && now < later(known.startedAt, days(1)) ? known : { startedAt: now, tree: emptyFrontier };
+    const stored = log.trees().find((tree) => tree.association === association)!;
+    const progress = from.faultAt ? from : await continueCheck(log, stored, from);
+    all.set(association, progress);
+    return { size: stored.size, checked: progress.tree.size, faultAt: progress.faultAt, startedAt: progress.startedAt };
+  },
+});

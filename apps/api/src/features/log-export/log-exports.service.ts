@@ -1,0 +1,115 @@
+import { Readable } from 'node:stream';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { Inject, Injectable } from '@nestjs/common';
+import type { FastifyReply } from 'fastify';
+import {
+  asExported,
+  eventsIn,
+  evidenceInTree,
+  exportedTrees,
+  exportLine,
+  shownFigures,
+  type ShownFigure,
+  type VisibleScope,
+} from '@jointly/audit';
+import type { LogTree } from '@jointly/event-store';
+import type { AllReadModels } from '@jointly/installation';
+import { accounts, facts } from '@jointly/read-models';
+import type { RequestContext } from '../../core/graphql/context';
+import { WorkBudget } from '../../core/graphql/limits/work-budget';
+import { Fault } from '../../core/http/fault';
+import { READ_MODELS } from '../../core/installation/tokens';
+import { Queries } from '../../core/queries/queries.service';
+import { defineQuery } from '../../core/queries/query';
+import { inspect, isFull } from '../../core/rights/inspect';
+
+/** Other requests are answered after this many characters were written. */
+const stepLength = 200_000;
+
+/** An event takes some 30 µs. The longest log costs half of the budget that a person can save up. */
+const costOf = (events: number): number => Math.min(2_000 + 3 * events, 250_000);
+
+interface Contents {
+  readonly trees: readonly LogTree[];
+  readonly scope: VisibleScope;
+  readonly figures: readonly ShownFigure[];
+}
+
+/** Records the look, and fixes what the export has. @throws Fault FORBIDDEN */
+const contentsOfExport = defineQuery({
+  waitsFor: [facts, accounts],
+  answer: async (viewer, _args: object, models): Promise<Contents> => {
+    const { association } = viewer;
+    if (viewer.holds('COORDINATOR', 'TREASURER'))
+      throw new Fault(
+        'FORBIDDEN',
+        'An export shows how each member voted, so coordinators and treasurers don’t get it. Invite an auditor.',
+      );
+    const scope = await inspect(viewer, { at: 'HISTORY', view: 'EXPORT' }, models);
+    // Figures are computed from all events, so they can't be checked with a part of the log. They are read before the
+    // trees, so that the export has all events that they follow from.
+    const figures = isFull(scope) ? await shownFigures(models) : [];
+    return { scope, figures, trees: exportedTrees(models.log.trees(), association) };
+  },
+});
+
+/** In GraphQL, a withheld answer has the status 200. Here the whole request is refused. */
+function withStatus(error: unknown): never {
+  throw error instanceof Fault && error.code === 'FORBIDDEN' ? new Fault(error.code, error.message, 403) : error;
+}
+
+/** Sends the log as `jointly audit export` writes it, without keys to names. */
+@Injectable()
+export class LogExports {
+  constructor(
+    private readonly queries: Queries,
+    private readonly budget: WorkBudget,
+    @Inject(READ_MODELS) private readonly models: AllReadModels,
+  ) {}
+
+  /** The header `jointly-events` has the number of events, for a progress bar. @throws Fault FORBIDDEN, RATE_LIMITED */
+  async send(context: RequestContext, reply: FastifyReply): Promise<FastifyReply> {
+    this.budget.spend(context.holder, costOf(0));
+    const contents = await this.queries.ask(context, contentsOfExport, {}).catch(withStatus);
+    const events = eventsIn(contents.trees);
+    this.budget.spend(context.holder, costOf(events));
+    const { association, size } = contents.trees.at(-1)!;
+    return reply
+      .headers({
+        // As plain text it is compressed on its way.
+        'content-type': 'text/plain; charset=utf-8',
+        'content-disposition': `attachment; filename="${association}-${size}.ndjson"`,
+        'cache-control': 'private, no-store',
+        'x-content-type-options': 'nosniff',
+        'jointly-events': String(events),
+      })
+      .send(Readable.from(inSteps(linesOf(contents, this.models)), { objectMode: false }));
+  }
+}
+
+function* linesOf({ trees, scope, figures }: Contents, { log, signingKey }: AllReadModels): Generator<string> {
+  const origin = { logId: log.identity.logId, epoch: log.identity.restoreEpoch };
+  for (const tree of trees)
+    for (const found of evidenceInTree(log, tree, () => {}, { signingKey })) {
+      // The download breaks off. The log of the server says why.
+      if (found.is === 'unreadable') throw new Error(`Event ${found.sequence} of ${found.association}: ${found.says}.`);
+      yield exportLine(origin, found.is === 'event' ? { ...found, entry: asExported(found.entry, scope) } : found);
+      if (found.is !== 'event') continue;
+      for (const figure of figures)
+        if (figure.association === tree.association && figure.sequence === found.entry.sequence)
+          yield exportLine(origin, figure);
+    }
+}
+
+/** Lines are made only as fast as the client takes them. */
+async function* inSteps(lines: Iterable<string>): AsyncGenerator<string> {
+  let text = '';
+  for (const line of lines) {
+    text += `${line}\n`;
+    if (text.length < stepLength) continue;
+    yield text;
+    text = '';
+    await nextTurn();
+  }
+  yield text;
+}

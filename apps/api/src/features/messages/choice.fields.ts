@@ -1,0 +1,30 @@
+// What people say about their own contacts, language and messages.
+import { Type, type Static } from '@sinclair/typebox';
+import { contactSchema } from '@jointly/domain';
+import { described, nullable } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { messagesOf, refusedContacts } from './people';
+
+const contacts = Type.Array(contactSchema);
+
+const choiceShape = defineDocument('MessageChoice', 'How a person wants to get messages.', {
+  offered: described(contacts, 'The ways on which this installation can send messages.'),
+  stopped: described(contacts, 'The ways on which they want no messages.'),
+  refused: described(contacts, 'Their contacts that do not exist. Nothing is sent there until they are entered again.'),
+  hour: described(Type.Integer(), 'The hour of the daily message, by the association’s clocks.'),
+  language: nullable(Type.String(), 'The language that they chose, such as "fr". Null for that of the association.'),
+});
+
+export const myMessages = defineField('Query', 'myMessages', {
+  description: 'On which ways, at which hour and in which language the viewer gets messages.',
+  type: choiceShape,
+  waitsFor: [],
+  isAboutViewer: () => true,
+  answer: async ({ person }, _args, models): Promise<Static<typeof choiceShape>> => {
+    const state = await messagesOf(person, models);
+    const { stopped, hour = 8, language = null } = state.choice;
+    const refused = await refusedContacts(person, state, models);
+    return { offered: [...models.contacts], stopped, refused, hour, language };
+  },
+});

@@ -1,0 +1,153 @@
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Inject, Injectable } from '@nestjs/common';
+import {
+  ChooseMessages,
+  isContactConfirmed,
+  personStream,
+  SendSignInCode,
+  type MessagesState,
+  type PersonState,
+} from '@jointly/domain';
+import { systemActor, type AssociationId, type JsonObject, type PersonId } from '@jointly/kernel';
+import { directory, type AssociationDocument, type PersonDocument } from '@jointly/read-models';
+import type { Logger } from 'pino';
+import type { Installation } from '@jointly/installation';
+import type { MessageChoice, MessageServer } from '@jointly/console-contract';
+import { AddressRefused } from '@jointly/messages';
+import { costOfMillisecond } from '../../core/graphql/limits/cost';
+import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budget';
+import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
+import { withContacts } from '../parties/contacts';
+import { personInLink, shortId, Letters } from './letters.service';
+import { messagesOf, contactsFor, peopleOf } from './people';
+
+/** Everybody's contacts are opened to find whom a request names. */
+const costOfCode = 20 * costOfMillisecond;
+
+/** The seconds between the tries to send a code. Somebody waits for it, so they are short. */
+const pausesOfCode = [2, 10, 60, 240];
+
+/** What people can do without signing in: have a code sent to them, and choose how messages reach them. */
+@Injectable()
+export class MessagePages implements MessageServer {
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    @Inject(LOGGER) private readonly log: Logger,
+    private readonly budget: WorkBudget,
+    private readonly letters: Letters,
+  ) {}
+
+  /**
+   * Sends a code to everybody whom `to` names: a telephone number, an e-mail address, or the end of the id in a link.
+   * Each code is for one person, since several may share a telephone. The caller does not learn who is known here.
+   * @param then the path of the page that the person wanted to see. It begins with the association's id, or is "/" for
+   * the first page, which belongs to none.
+   */
+  sendCodes(to: string, then: string): void {
+    this.budget.spend(anonymousHolder, costOfCode);
+    const association = then.split('/')[1] as AssociationId;
+    const sending = then === '/' ? this.sendEverywhere(to) : this.sendTo(association, to, then);
+    sending.catch(this.logFailure);
+  }
+
+  private readonly logFailure = ({ code, name }: Error & { readonly code?: string }): void =>
+    this.log.warn({ error: code ?? name }, 'a code to sign in could not be sent');
+
+  async behindShortLink(id: string, token: string) {
+    const association = id as AssociationId;
+    const models = this.installation.models.of(association);
+    this.budget.spend(anonymousHolder, 2 * costOfMillisecond);
+    const [end, code] = [token.slice(0, personInLink), token.slice(personInLink)];
+    const people = (await models.directory.people()).filter((one) => one.id.slice(-personInLink) === end);
+    for (const { id: person } of people) {
+      const hash = this.letters.linkHash(association, person, code);
+      const link = (await messagesOf(person, models)).links?.find((one) => one.code === hash);
+      if (link) return { path: link.path, choicePage: this.letters.choicePage(association, person) };
+    }
+    return undefined;
+  }
+
+  /** Each further association costs as much as a request of its own. */
+  private async sendEverywhere(to: string): Promise<void> {
+    for (const [place, association] of (await this.installation.models.acrossAssociations.associationIds()).entries()) {
+      if (place > 0) this.budget.spend(anonymousHolder, costOfCode);
+      await this.sendTo(association, to, `/${association}`);
+    }
+  }
+
+  private async sendTo(association: AssociationId, to: string, then: string): Promise<void> {
+    const models = this.installation.models.of(association);
+    // While the directory is behind the log, it may still have a number that was replaced.
+    await models.status.waitFor([directory.name], await models.head(), 60_000);
+    const associationDocument = await models.directory.association();
+    if (!associationDocument) return;
+    // Brings a telephone number or an e-mail address into the form in which contacts are stored. A number
+    // without a country code gets that of the association's country.
+    const typed = await withContacts({ phone: to, email: to }, () => Promise.resolve(associationDocument as never));
+    // `models.name` opens any sealed text, here a number or an address.
+    const isNamed = ({ id, phone, email }: PersonDocument): boolean =>
+      to === shortId(id) || models.name(phone) === typed['phone'] || models.name(email) === typed['email'];
+    const named = (await peopleOf(models)).filter(isNamed);
+    await Promise.all(named.map((person) => this.sendCode(associationDocument, person, then, Object.values(typed))));
+  }
+
+  /**
+   * How messages reach a person, after a change if there is one.
+   * @param pageId the end of the address of the person's page about messages
+   * @returns undefined if this server did not issue the address
+   */
+  async choiceAt(pageId: string, change?: MessageChoice): Promise<MessagesState['choice'] | undefined> {
+    // A link may arrive cut off.
+    const [association, person = '' as PersonId, proof] = pageId.split('.') as [AssociationId, PersonId?, string?];
+    if (proof !== this.installation.keys.secrets.messagesPage(association, person)) return undefined;
+    if (change) await this.execute(ChooseMessages.type, association, person, { ...change });
+    return (await messagesOf(person, this.installation.models.of(association))).choice;
+  }
+
+  private execute(type: string, association: AssociationId, actor: PersonId, data: JsonObject) {
+    return this.installation.executor.execute({ type, association, actor, idempotencyKey: randomUUID(), data });
+  }
+
+  private async sendCode(
+    associationDocument: AssociationDocument,
+    person: PersonDocument,
+    then: string,
+    typed: readonly unknown[],
+  ): Promise<void> {
+    const { keys, channels } = this.installation;
+    const { id: association, name, locale } = associationDocument;
+    const models = this.installation.models.of(association);
+    const { id: personId } = person;
+    const { state } = await models.load<PersonState>(personStream(association, personId));
+    // A person who asks for a code gets it, even if they stopped other messages.
+    const all = contactsFor(person, [], models).filter(({ contact }) => isContactConfirmed(state, contact));
+    // Somebody who lost their telephone types their e-mail address.
+    const reach = all.find(({ address }) => typed.includes(address)) ?? all[0];
+    if (!reach) return;
+    const { contact, address } = reach;
+    const [codeEvent] = (await this.execute(SendSignInCode.type, association, systemActor, { personId, contact }))
+      .events;
+    if (!codeEvent) return;
+    // Each code belongs to a sheet, even if it is the only one and is not printed.
+    const sheetId = codeEvent.data['sheetId'] as string;
+    const code = keys.secrets.signInCode(association, sheetId, personId).join('');
+    const { language = locale ?? 'en' } = (await messagesOf(personId, models)).choice;
+    const parts = { person: models.name(person.name) ?? '', association: name, code };
+    const letter = this.letters.code(language, then, parts);
+    // The codes of other associations do not wait for this one.
+    withRetries(() => channels[contact]!(address, sheetId, letter)).catch(this.logFailure);
+  }
+}
+
+async function withRetries(send: () => Promise<unknown>): Promise<unknown> {
+  for (const seconds of pausesOfCode) {
+    try {
+      return await send();
+    } catch (error) {
+      if (error instanceof AddressRefused) throw error;
+      await sleep(seconds * 1_000, undefined, { ref: false });
+    }
+  }
+  return send();
+}

@@ -1,0 +1,17 @@
+import { setImmediate as turn } from 'node:timers/promises';
+import { ProjectionStatus } from '@jointly/projections';
+import { readModels } from '@jointly/read-models';
+import { Messenger } from './messenger.service';
+
+it('A server stops at once while its messages wait for read models that are being prepared', async () => {
+  const status = new ProjectionStatus(readModels, undefined, undefined, { endAtStart: 9n, count: () => 9 });
+  const clock = { now: () => '2026-01-12T09:00:00.000Z' };
+  const models = { status, clock, contacts: ['EMAIL'], head: () => Promise.resolve(9n) };
+  const log = { error: jest.fn() };
+  const messenger = new Messenger({ models, health: { others: [] } } as never, log as never, {} as never);
+  messenger.start();
+  await turn();
+  const stopped = messenger.onModuleDestroy().then(() => 'stopped');
+  expect(await Promise.race([stopped, turn('waits')])).toBe('stopped');
+  expect(log.error).not.toHaveBeenCalled();
+});

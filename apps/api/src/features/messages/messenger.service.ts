@@ -1,0 +1,101 @@
+// Looks for messages to send, in one loop for each channel, so that a silent mail server holds up no text message.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
+import type { Logger } from 'pino';
+import { BeginMessages, messagesStream, type MessagesState } from '@jointly/domain';
+import { platform, systemActor } from '@jointly/kernel';
+import { memberInvoices } from '@jointly/read-models';
+import { healthy, type Installation, type NamedHealth } from '@jointly/installation';
+import { isBehind } from '../../core/http/fault';
+import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
+import { readModelNames } from '../../core/queries/query';
+import { toDo } from '../joint-actions/to-do.queries';
+import { Letters } from './letters.service';
+import { never, Outbox } from './outbox';
+
+/**
+ * The time between two checks, in milliseconds: the shortest, what each person adds whose tasks were searched, and the
+ * longest. To search a person's tasks takes about one millisecond of processor time, so this stays a small part of it.
+ */
+const pause = 2_000;
+const pausePerPerson = 30;
+const maxPause = 60_000;
+
+@Injectable()
+export class Messenger implements OnModuleDestroy {
+  private readonly stopping = new AbortController();
+  private running: Promise<unknown> = Promise.resolve();
+  private outboxes: readonly Outbox[] = [];
+  private beginning: Promise<void> | undefined;
+
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    @Inject(LOGGER) private readonly log: Logger,
+    private readonly letters: Letters,
+  ) {}
+
+  get health(): NamedHealth {
+    const error = this.outboxes.flatMap(({ fault, retryAt }) => (fault && retryAt !== never ? [fault] : [])).join(' ');
+    return { name: 'messages', ...healthy, ...(error && { state: 'retrying', error }) };
+  }
+
+  /** Does nothing if the installation has no way to send messages, such as e-mail. */
+  start(): void {
+    const { installation, log, letters, stopping } = this;
+    if (installation.models.contacts.length === 0) return;
+    installation.health.others.push(this);
+    const parts = { installation, log, letters, signal: stopping.signal };
+    this.outboxes = installation.models.contacts.map((channel) => new Outbox(channel, parts));
+    this.running = Promise.all(this.outboxes.map((outbox) => this.run(outbox)));
+  }
+
+  async onModuleDestroy(): Promise<void> {
+    this.stopping.abort();
+    await this.running;
+  }
+
+  private async run(outbox: Outbox): Promise<void> {
+    const { signal } = this.stopping;
+    for (let seen = ''; !signal.aborted;) {
+      outbox.searched = 0;
+      try {
+        seen = await this.check(outbox, seen);
+      } catch (err) {
+        // Messages wait for read models that are late.
+        if (!isBehind(err)) this.log.error({ err }, 'messages could not be sent');
+      }
+      const rest = Math.min(pause + pausePerPerson * outbox.searched, maxPause);
+      await sleep(rest, undefined, { signal }).catch(() => undefined);
+    }
+  }
+
+  /** Returns the end of the log and the time. Nothing new waits as long as both are the same as `before`. */
+  private async check(outbox: Outbox, before: string): Promise<string> {
+    const { models } = this.installation;
+    const head = await models.head();
+    const now = models.clock.now();
+    // The first 15 characters of the time change every ten minutes.
+    const seen = `${head} ${now.slice(0, 15)}`;
+    if (seen === before && now < outbox.retryAt) return seen;
+    await models.status.waitFor(
+      [...readModelNames(toDo.waitsFor), memberInvoices.name],
+      head,
+      60_000,
+      this.stopping.signal,
+    );
+    await (this.beginning ??= this.begin().finally(() => (this.beginning = undefined)));
+    await outbox.sendAll();
+    return seen;
+  }
+
+  /** The first check of a log notes the tasks that wait already, and sends nothing about them. */
+  private async begin(): Promise<void> {
+    const { models, identity, executor } = this.installation;
+    const log = `${identity.logId}_${identity.restoreEpoch}`;
+    const { state } = await models.load<MessagesState>(messagesStream(platform, 'main'));
+    if (state.begun === log) return;
+    for (const outbox of this.outboxes) await outbox.noteAll();
+    const command = { type: BeginMessages.type, association: platform, actor: systemActor };
+    if (!this.stopping.signal.aborted) await executor.execute({ ...command, idempotencyKey: log, data: { log } });
+  }
+}

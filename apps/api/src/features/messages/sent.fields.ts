@@ -1,0 +1,85 @@
+// The API’s query for the newest message to each person, and why messages do not reach somebody.
+import { Type, type Static } from '@sinclair/typebox';
+import { idSchema, instantSchema, personIdSchema, type Contact, type Message } from '@jointly/domain';
+import { nullable, described, enumSchema } from '@jointly/kernel';
+import { directory, defineDocument, type PersonDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { Fault } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+import { messagesOf, contactsFor, refusedContacts, peopleOf } from './people';
+
+const obstacles = enumSchema('MessageObstacle', 'Why messages do not reach a person.', {
+  NO_SERVICE: 'This installation sends no messages.',
+  UNCONFIRMED: 'Nobody has confirmed the person’s telephone number or e-mail address yet.',
+  NO_GATEWAY: 'The person has a telephone number, but this installation has no gateway for text messages.',
+  NO_MAIL_SERVER: 'The person has an e-mail address, but this installation has no mail server.',
+  NO_ADDRESS: 'The person has no telephone number or e-mail address to which it can send.',
+  STOPPED: 'The person wants no more messages.',
+  REFUSED: 'The person’s telephone number or e-mail address does not exist.',
+  NOT_DELIVERED: 'The newest message could not be delivered yet.',
+});
+type Obstacle = keyof (typeof obstacles)['words'];
+
+const sentShape = defineDocument('MessagesToPerson', 'How messages reach a person, and the newest one.', {
+  personId: described(personIdSchema, 'The receiver of the messages.'),
+  isReached: described(
+    Type.Boolean(),
+    'Whether messages reach them: there is a way to send one, and the newest one was delivered.',
+  ),
+  obstacle: nullable(obstacles, 'Why messages do not reach them. Null if they do.'),
+  writtenAt: nullable(instantSchema, 'When the newest message was first sent. Null if there was none.'),
+  subjectIds: described(Type.Array(idSchema), 'What it is about.'),
+});
+
+/** What keeps messages from a person, the most lasting obstacle first. */
+function obstacleTo(
+  person: PersonDocument,
+  { stopped, refused }: Readonly<Record<'stopped' | 'refused', readonly Contact[]>>,
+  last: Message | undefined,
+  models: ReadModels,
+) {
+  const hasNoAddress = contactsFor(person, [], models).length === 0;
+  const found: Partial<Record<Obstacle, boolean>> = {
+    NO_SERVICE: models.contacts.length === 0,
+    NO_GATEWAY: hasNoAddress && !person.newEmail && Boolean(person.phone),
+    NO_MAIL_SERVER: hasNoAddress && !person.newPhone && Boolean(person.email),
+    UNCONFIRMED: hasNoAddress && Boolean(person.newPhone ?? person.newEmail),
+    NO_ADDRESS: hasNoAddress,
+    STOPPED: contactsFor(person, stopped, models).length === 0,
+    REFUSED: contactsFor(person, [...stopped, ...refused], models).length === 0,
+    NOT_DELIVERED: last?.isDone === false,
+  };
+  return (Object.keys(found) as Obstacle[]).find((obstacle) => found[obstacle]) ?? null;
+}
+
+/** For coordinators. @throws Fault FORBIDDEN */
+export const messages = defineField('Query', 'messages', {
+  description: 'The newest message to each person. Those whom messages do not reach come first. Only for coordinators.',
+  type: [sentShape],
+  // About 50 ms of work, since the newest message of every person is read.
+  cost: 5_000,
+  waitsFor: [directory],
+  answer: async (viewer, _args, models): Promise<Static<typeof sentShape>[]> => {
+    if (!viewer.holds('COORDINATOR')) throw new Fault('FORBIDDEN', 'Only coordinators can see whom messages reach.');
+    const people = (await peopleOf(models)).filter(({ erasedAt }) => !erasedAt);
+    const found = await Promise.all(
+      people.map(async (person) => {
+        const state = await messagesOf(person.id, models);
+        const { last, choice } = state;
+        const refused = await refusedContacts(person.id, state, models);
+        // A message that `isOld` was only noted and never sent.
+        const written = last?.isOld ? undefined : last;
+        const obstacle = obstacleTo(person, { stopped: choice.stopped, refused }, written, models);
+        return {
+          personId: person.id,
+          isReached: obstacle === null,
+          obstacle,
+          writtenAt: written?.since ?? null,
+          // The key of a task begins with the id of what it is about.
+          subjectIds: [...new Set(written?.about.map((task) => task.split(' ')[0]!))],
+        };
+      }),
+    );
+    return found.sort((one, other) => Number(one.isReached) - Number(other.isReached));
+  },
+});

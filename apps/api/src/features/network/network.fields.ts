@@ -1,0 +1,20 @@
+import { networks, networkShape, type NetworkDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { PageArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { connectionOf, pageAmong } from '../../core/lists/paging';
+import type { Viewer } from '../../core/rights/viewer';
+
+/** Everybody in an association may know the leaders of its networks. */
+export const networksShownTo = async (_viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  (await models.networks.networks()).filter(({ id }) => ids.includes(id));
+
+export const networkList = defineField('Query', 'networks', {
+  description: 'The networks of an association, in the order in which they were formed.',
+  type: connectionType(networkShape),
+  args: PageArgs,
+  waitsFor: [networks],
+  answer: async (_viewer, args, models): Promise<Connection<NetworkDocument>> =>
+    connectionOf(pageAmong(await models.networks.networks(), args)),
+});

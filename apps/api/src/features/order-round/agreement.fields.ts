@@ -1,0 +1,160 @@
+// Finds supply agreements and price lists, for officers.
+import { Type } from '@sinclair/typebox';
+import {
+  idSchema,
+  instantSchema,
+  nameSchema,
+  OpenOrderRound,
+  orderedInLastYear,
+  requireExisting,
+  supplyAgreement,
+  supplyAgreementStream,
+  type AgreementState,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { days, described, later, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
+import {
+  defineDocument,
+  orderRounds,
+  priceListShape,
+  supplyAgreementShape,
+  type OrderRoundDocument,
+  type SupplyAgreementDocument,
+} from '@jointly/read-models';
+import { connectionType } from '../../core/graphql/types/connection';
+import { userError } from '../../core/graphql/types/mutation-payload';
+import { PageArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { refusalNow } from '../../core/queries/refusal';
+import type { Viewer } from '../../core/rights/viewer';
+import { actionsOn } from '../joint-actions/actions-on';
+import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
+import { PriceListsArgs } from './round.args';
+import { userErrorShape } from './basket-shapes';
+import { articlePage, articlesIn, sectionsIn, seesAgreements } from './reading';
+import { articlesField, sectionsField } from './article-list';
+
+const waitsFor = [orderRounds];
+const nothing = connectionOf({ entries: [], hasNextPage: false });
+
+export const agreementsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  seesAgreements(viewer) ? models.orderRounds.agreementsById(ids) : [];
+
+export const priceListsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  seesAgreements(viewer) ? models.orderRounds.priceListsById(ids) : [];
+
+export const agreementList = defineField('Query', 'supplyAgreements', {
+  description: 'The supply agreements, the newest first. Empty for members.',
+  type: connectionType(supplyAgreementShape),
+  args: PageArgs,
+  waitsFor,
+  answer: async (viewer, args, models) =>
+    seesAgreements(viewer) ? connectionOf(await models.orderRounds.agreements(pageRequest(args))) : nothing,
+});
+
+export const priceListList = defineField('Query', 'priceLists', {
+  description: 'The imported price lists, the newest first. Empty for members.',
+  type: connectionType(priceListShape),
+  args: PriceListsArgs,
+  waitsFor,
+  answer: async (viewer, args, models) => {
+    if (!seesAgreements(viewer)) return nothing;
+    const only = { supplier: args.supplierId ?? undefined };
+    return connectionOf(await models.orderRounds.priceLists(pageRequest(args), only));
+  },
+});
+
+export const listedArticles = defineField(priceListShape, 'articles', {
+  ...articlesField,
+  waitsFor: [],
+  answer: async (_viewer, args, models) => articlePage(await articlesIn(args.id, models), args),
+});
+
+export const listedSections = defineField(priceListShape, 'sections', {
+  ...sectionsField,
+  waitsFor: [],
+  answer: async (_viewer, { id }, models) => sectionsIn(await articlesIn(id, models)),
+});
+
+const agreementState = async (id: string, { association, load }: ReadModels) =>
+  requireExisting((await load<AgreementState>(supplyAgreementStream(association, id))).state);
+
+export const ceilingShape = defineDocument('SupplyCeiling', 'How much of an agreement’s ceiling is used.', {
+  ceiling: described(moneySchema, 'The ceiling of the newest approved version.'),
+  ordered: described(moneySchema, 'Goods and freight of the orders of the last 365 days, without cancelled ones.'),
+});
+
+export const ceiling = defineField(supplyAgreementShape, 'ceiling', {
+  description: 'How much of its ceiling is used. Null without approved terms, or if the viewer may not see totals.',
+  type: ceilingShape,
+  nullable: true,
+  waitsFor: [],
+  answer: async (viewer, { id }, models) => {
+    const agreement = await agreementState(id, models);
+    const { ceiling } = agreement.approved?.terms ?? {};
+    if (!ceiling || !viewer.seesTotals) return null;
+    return { ceiling, ordered: money(orderedInLastYear(agreement, models.clock.now()), ceiling.currency) };
+  },
+});
+
+export const agreementActions = defineField(supplyAgreementShape, 'viewerActions', {
+  description: 'What the viewer can do with it now, and why other actions are refused.',
+  type: [viewerActionShape],
+  cost: 100,
+  waitsFor: [],
+  answer: async (viewer, { id }, models) => {
+    const { supplierId, conflicts } = await agreementState(id, models);
+    const target = {
+      aggregate: supplyAgreement,
+      id: 'agreementId',
+      parts: () => Promise.resolve({ personId: conflicts }),
+    };
+    // The list is unknown until the form is filled in. Any complete list of the supplier stands for it.
+    const [{ versions }] = (await models.orderRounds.agreementsById([id])) as [SupplyAgreementDocument];
+    return actionsOn(target, { agreementId: id, supplierId, priceListId: versions[0]!.priceListId }, viewer, models);
+  },
+});
+
+export const nextRoundShape = defineDocument('NextRound', 'The input of `openOrderRound`, filled in as last time.', {
+  number: described(Type.Integer(), 'The number that `openOrderRound` expects next.'),
+  clusterId: nullable(idSchema, 'The cluster of the last round, or else the first cluster.'),
+  closesAt: described(
+    instantSchema,
+    'The same weekday and time as last time, at least a day from now. At first: in a week.',
+  ),
+  deliveryAt: nullable(instantSchema, 'As long after the deadline as last time.'),
+  pickUp: nullable(nameSchema, 'As last time.'),
+  refusal: nullable(userErrorShape, 'Why the viewer can’t open it like this. Null if they can.'),
+});
+
+function datesAfter(last: OrderRoundDocument | undefined, now: Instant) {
+  if (!last) return { closesAt: later(now, days(7)), deliveryAt: null };
+  const weeks = Math.max(1, Math.ceil((Date.parse(now) + days(1) - Date.parse(last.closesAt)) / days(7)));
+  const moved = (at: Instant): Instant => later(at, days(7 * weeks));
+  return { closesAt: moved(last.closesAt), deliveryAt: last.deliveryAt ? moved(last.deliveryAt) : null };
+}
+
+export const nextRound = defineField(supplyAgreementShape, 'nextRound', {
+  description: 'The next round, filled in as last time.',
+  type: nextRoundShape,
+  cost: 50,
+  waitsFor,
+  answer: async (viewer, { id: agreementId }, models) => {
+    const [last] = (await models.orderRounds.rounds({ first: 1 }, { agreement: agreementId })).entries;
+    const round = { number: (last?.number ?? 0) + 1, ...datesAfter(last, models.clock.now()) };
+    const clusterId = last?.clusterId ?? (await models.directory.clusters({ first: 1 })).entries[0]?.id;
+    const refusal = await refusalNow(
+      OpenOrderRound,
+      { agreementId, ...round, ...(clusterId && { clusterId }) },
+      viewer,
+      models,
+    );
+    return {
+      ...round,
+      clusterId: clusterId ?? null,
+      pickUp: last?.pickUp ?? null,
+      refusal: refusal ? userError(refusal) : null,
+    };
+  },
+});

@@ -1,0 +1,98 @@
+// Computes what is shown of a basket from the state of its round.
+import {
+  allottedTo,
+  basketValue,
+  isInOrder,
+  limitWithTax,
+  listPriceOf,
+  membersPrices,
+  minorAt,
+  plannedFor,
+  sumOfMinor,
+  takenBy,
+  type Basket,
+  type BasketLine,
+  type Sums,
+} from '@jointly/domain';
+import { Decimal, money, type Currency } from '@jointly/kernel';
+import type { BasketStatus } from './basket-shapes';
+import type { Loaded } from './reading';
+
+export function shownSums({ goods, freight, fee, tax, total, covered, alone, saving }: Sums, currency: Currency) {
+  const amounts = Object.entries({ goods, freight, fee, tax, total, covered }).map(([name, minor]) => [
+    name,
+    money(minor, currency),
+  ]);
+  const ifCovered = (minor: number) => (covered > 0 ? money(minor, currency) : null);
+  const coverage = goods > 0 ? new Decimal(covered).div(goods).toDecimalPlaces(6).toFixed() : null;
+  return { ...(Object.fromEntries(amounts) as object), alone: ifCovered(alone), saving: ifCovered(saving), coverage };
+}
+
+export function statusOf(basket: Basket | undefined): BasketStatus {
+  if (!basket) return 'NO_ANSWER';
+  return basket.leftOut ? 'LEFT_OUT' : basket.lines.length > 0 ? 'FILLED' : 'EMPTY';
+}
+
+const beforeOrder = { allotted: null, planned: null, taken: null };
+
+function wantedLines({ articles }: Loaded, lines: readonly BasketLine[]) {
+  return lines.map(({ article: code, quantity, most = quantity }) => {
+    const article = articles.get(code)!;
+    return { article, quantity, most, ...beforeOrder, unitPrice: listPriceOf(article) };
+  });
+}
+
+function orderedLines({ round, articles }: Loaded, basket: Basket, priceOf: ReturnType<typeof membersPrices>) {
+  const wanted = new Map(basket.lines.map((line) => [line.article, line]));
+  return [...takenBy(round, basket)].map(([code, taken]) => {
+    const { quantity, most = quantity } = wanted.get(code) ?? { quantity: '0' };
+    const [article, member] = [articles.get(code)!, basket.enterpriseId];
+    // The tier that others reached is shown only to a member that pays it.
+    const unitPrice = taken === '0' ? listPriceOf(article) : priceOf(article).unitPrice;
+    const [allotted, planned] = [allottedTo(round, member, code), plannedFor(round, member, code)];
+    return { article, quantity, most, allotted, planned, taken, unitPrice };
+  });
+}
+
+const limitsOf = ({ round, articles }: Loaded, lines: readonly BasketLine[]) => ({
+  limit: money(basketValue(round, articles, lines).limit, round.currency),
+  limitWithTax: limitWithTax(round, articles, lines),
+});
+
+type Priced = ReturnType<typeof wantedLines | typeof orderedLines>[number];
+
+function contentWith(loaded: Loaded, wanted: readonly BasketLine[], priced: readonly Priced[]) {
+  const { currency } = loaded.round;
+  const lines = priced.map((line) => ({
+    ...line,
+    amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency),
+  }));
+  const compared = lines.filter(({ article }) => article.priceAlone);
+  const saved = sumOfMinor(
+    compared,
+    (line) => minorAt(line.article.priceAlone!, line.taken ?? line.quantity) - line.amount.minor,
+  );
+  const goods = money(
+    sumOfMinor(lines, ({ amount }) => amount.minor),
+    currency,
+  );
+  return {
+    lines,
+    goods,
+    ...limitsOf(loaded, wanted),
+    savingOnGoods: compared.length > 0 ? money(saved, currency) : null,
+  };
+}
+
+/** The lines and sums of a basket before the order. */
+export const draftOf = (loaded: Loaded, lines: readonly BasketLine[]) =>
+  contentWith(loaded, lines, wantedLines(loaded, lines));
+
+/** Makes the function that gives the lines and sums of any basket of the round. */
+export function contentsIn(loaded: Loaded) {
+  const priceOf = membersPrices(loaded.round, loaded.articles);
+  return (basket: Basket | undefined) =>
+    loaded.round.order && isInOrder(basket)
+      ? contentWith(loaded, basket.lines, orderedLines(loaded, basket, priceOf))
+      : draftOf(loaded, basket?.lines ?? []);
+}

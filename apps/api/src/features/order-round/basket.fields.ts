@@ -1,0 +1,180 @@
+// Baskets, as far as the viewer may see them.
+import {
+  accountStream,
+  basketLinesSchema,
+  basketRefusal,
+  coverFor,
+  creditFor,
+  type AccountState,
+  type Basket,
+  type BasketLine,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { Type } from '@sinclair/typebox';
+import { inputRefusals, money, type EnterpriseId, type Money } from '@jointly/kernel';
+import { directory, orderRounds, orderRoundShape } from '@jointly/read-models';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { domainData } from '../../core/graphql/types/input';
+import { userError } from '../../core/graphql/types/mutation-payload';
+import type { IdArgs, PageArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { matchingPage } from '../../core/lists/search';
+import type { Viewer } from '../../core/rights/viewer';
+import { BasketsArgs, LinesArgs, MemberArgs } from './round.args';
+import { basketDraftShape, basketShape } from './basket-shapes';
+import { contentsIn, draftOf, shownSums, statusOf } from './basket-view';
+import { loadRound, pageOfAll, seesBaskets, type Loaded } from './reading';
+
+const waitsFor = [orderRounds, directory];
+
+const nothingAhead = { credit: null, waived: null, isPaidAhead: null };
+
+/** What the member has paid ahead, and need not pay ahead, while that matters. */
+async function paidAhead({ round }: Loaded, member: EnterpriseId, limit: Money, { association, load }: ReadModels) {
+  if (!round.terms.paidAhead || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return nothingAhead;
+  const { state } = await load<AccountState>(accountStream(association, member));
+  const [action, waived] = [{ kind: 'orderRound', id: round.roundId }, round.waivers?.get(member) ?? 0];
+  return {
+    credit: money(creditFor(state, action), round.currency),
+    waived: waived > 0 ? money(waived, round.currency) : null,
+    isPaidAhead: coverFor(state, action, waived) >= limit.minor,
+  };
+}
+
+/** Who may see what a member takes need not be allowed to see its account. */
+async function shownBaskets(loaded: Loaded, members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels) {
+  const [{ round }, contentOf] = [loaded, contentsIn(loaded)];
+  const own = await viewer.ownEnterprises(models.directory);
+  const answers = await models.orderRounds.roundAnswers(round.roundId, members);
+  const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
+  const shown = members.map(async (enterpriseId) => {
+    const [basket, seesAccount] = [round.baskets.get(enterpriseId), viewer.seesMembers || own.includes(enterpriseId)];
+    const [content, bill] = [contentOf(basket), seesAccount && round.bills.get(enterpriseId)];
+    const ahead = seesAccount ? await paidAhead(loaded, enterpriseId, content.limitWithTax, models) : nothingAhead;
+    return {
+      ...{ enterpriseId, status: statusOf(basket), ...content, paperWaits: withPaper.has(enterpriseId), ...ahead },
+      number: (viewer.seesTotals && basket?.number) || null,
+      leftOutReason: (seesAccount && answers.find((one) => one.enterpriseId === enterpriseId)?.leftOutReason) || null,
+      bill: bill ? shownSums(bill.sums, round.currency) : null,
+    };
+  });
+  return Promise.all(shown);
+}
+
+type OfMember = IdArgs & MemberArgs;
+
+/** The named member if the viewer may see its basket, or else the viewer's own. */
+async function memberAsked({ enterpriseId }: OfMember, seesAll: boolean, viewer: Viewer, models: ReadModels) {
+  const own = await viewer.ownEnterprises(models.directory);
+  if (!enterpriseId) return own[0];
+  return seesAll || own.includes(enterpriseId as EnterpriseId) ? (enterpriseId as EnterpriseId) : undefined;
+}
+
+export const basket = defineField(orderRoundShape, 'basket', {
+  description: 'One member’s basket; by default the viewer’s own. Null if the viewer may not see it.',
+  type: basketShape,
+  nullable: true,
+  args: MemberArgs,
+  cost: 100,
+  waitsFor,
+  answer: async (viewer, args, models) => {
+    const loaded = await loadRound(args.id, models);
+    const member = await memberAsked(args, seesBaskets(viewer, loaded.round), viewer, models);
+    return member ? (await shownBaskets(loaded, [member], viewer, models))[0]! : null;
+  },
+});
+
+/** The members that have answered, in the order of their baskets, or those of the cluster that have not. */
+async function membersIn(
+  { round }: Loaded,
+  args: BasketsArgs,
+  viewer: Viewer,
+  models: ReadModels,
+): Promise<Connection<EnterpriseId>> {
+  const own = await viewer.ownEnterprises(models.directory);
+  const isSeen = (member: EnterpriseId): boolean => seesBaskets(viewer, round) || own.includes(member);
+  if (args.status === 'NO_ANSWER') {
+    const only = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
+    const members = async (page: PageArgs) => connectionOf(await models.directory.enterprises(pageRequest(page), only));
+    const isSilent = ({ id }: { id: string }) => isSeen(id as EnterpriseId) && !round.baskets.has(id as EnterpriseId);
+    const { nodes, pageInfo } = await matchingPage(members, args, isSilent);
+    return { ...connectionOf({ entries: nodes, hasNextPage: false }, ({ id }) => id), pageInfo };
+  }
+  const fits = (one: Basket): boolean =>
+    isSeen(one.enterpriseId) &&
+    (!args.status || statusOf(one) === args.status) &&
+    (!args.withHandOut || round.handOuts.has(one.enterpriseId));
+  const sorted = round.baskets
+    .filter(fits)
+    .sortBy((one) => one.enterpriseId)
+    .sortBy((one) => one.number || Infinity);
+  return pageOfAll([...sorted.keys()], args);
+}
+
+export const baskets = defineField(orderRoundShape, 'baskets', {
+  description: 'The baskets that the viewer may see, in the order of their numbers.',
+  type: connectionType(basketShape),
+  args: BasketsArgs,
+  cost: 3_000,
+  waitsFor,
+  answer: async (viewer, args, models): Promise<Connection<object>> => {
+    const loaded = await loadRound(args.id, models);
+    const page = await membersIn(loaded, args, viewer, models);
+    const nodes = await shownBaskets(loaded, page.nodes, viewer, models);
+    return { ...page, nodes, edges: page.edges.map(({ cursor }, index) => ({ cursor, node: nodes[index]! })) };
+  },
+});
+
+/** The member's last basket with this supplier, as far as it fits today's price list. */
+export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
+  description: 'The member’s last basket with this supplier, at today’s prices. Null if it had none.',
+  type: basketDraftShape,
+  nullable: true,
+  args: MemberArgs,
+  cost: 200,
+  waitsFor,
+  answer: async (viewer, args, models) => {
+    const member = await memberAsked(args, viewer.seesMembers, viewer, models);
+    const [round] = await models.orderRounds.roundsById([args.id]);
+    if (!member || !round) return null;
+    const only = { agreement: round.agreementId, status: ['FILLED', 'LEFT_OUT'] };
+    const [last] = (await models.orderRounds.memberAnswers(member, { first: 1, after: round.since }, only)).entries;
+    // A role may reach this round and not the earlier one.
+    if (!last || !(await (await viewer.within(last.roundId)).sees(member))) return null;
+    const [now, then] = await Promise.all([loadRound(args.id, models), loadRound(last.roundId, models)]);
+    const fits = (line: BasketLine): boolean =>
+      now.articles.get(line.article)?.unit === then.articles.get(line.article)!.unit &&
+      !basketRefusal(now.round, now.articles, [line]);
+    const { lines } = then.round.baskets.get(member)!;
+    const missingArticles = lines.filter((line) => !fits(line)).map(({ article }) => article);
+    return { roundId: last.roundId, ...draftOf(now, lines.filter(fits)), missingArticles, refusal: null };
+  },
+});
+
+const linesArgument = Type.Object({ lines: basketLinesSchema });
+
+/** Lines that a query got as an argument, in the form of the domain, and why they are malformed. */
+export function linesIn(args: { readonly lines?: readonly object[] | null }) {
+  const data = domainData(linesArgument, args);
+  return { lines: data['lines'] as unknown as BasketLine[], malformed: inputRefusals(linesArgument, data)[0] };
+}
+
+export const basketQuote = defineField(orderRoundShape, 'basketQuote', {
+  description: 'What a basket with these lines would cost.',
+  type: basketDraftShape,
+  args: LinesArgs,
+  cost: 200,
+  waitsFor: [],
+  answer: async (_viewer, args, models) => {
+    const loaded = await loadRound(args.id, models);
+    const { lines, malformed } = linesIn(args);
+    const refusal = malformed ?? basketRefusal(loaded.round, loaded.articles, lines);
+    return {
+      roundId: null,
+      ...draftOf(loaded, refusal ? [] : lines),
+      missingArticles: [],
+      refusal: refusal ? userError(refusal) : null,
+    };
+  },
+});

@@ -1,0 +1,43 @@
+// The next step of a round, whoever has to take it.
+import { Type } from '@sinclair/typebox';
+import { agreedInvoice, instantSchema, isBusy, isCalledOff, orderDueAt } from '@jointly/domain';
+import { described, nullable, type Instant } from '@jointly/kernel';
+import { defineDocument, orderRoundShape } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { loadRound, type Loaded } from './reading';
+
+const nextStepShape = defineDocument('RoundStep', 'What has to happen next in a round, whoever does it.', {
+  command: nullable(
+    Type.String(),
+    'The mutation: setBasket, decide, placeRoundOrder, recordRoundReceipt, recordRoundInvoice or billRound. Null for the few seconds in which members’ parts are still being recorded.',
+  ),
+  dueAt: nullable(instantSchema, 'Its deadline, or when the goods are expected.'),
+  isCorrection: described(Type.Boolean(), 'Whether members were billed before.'),
+});
+
+function commandFor({
+  round,
+  articles,
+}: Loaded): readonly [command: string | null, dueAt?: Instant | undefined] | undefined {
+  if (isCalledOff(round)) return undefined;
+  if (isBusy(round)) return [null];
+  if (round.status === 'OPEN') return ['setBasket', round.closesAt];
+  if (round.status === 'CLOSED') return [round.words.isEmpty() ? 'placeRoundOrder' : 'decide', orderDueAt(round)];
+  if (round.status === 'ORDERED') return ['recordRoundReceipt', round.deliveryAt];
+  if (!round.isUnbilled) return undefined;
+  if (round.invoices.at(-1)?.approval === 'AWAITED') return ['decide'];
+  const needsInvoice = round.invoices.length === 0 && agreedInvoice(round, articles).lines.length > 0;
+  return [needsInvoice ? 'recordRoundInvoice' : 'billRound'];
+}
+
+export const nextStep = defineField(orderRoundShape, 'nextStep', {
+  description: 'What has to happen next. Null if the round is over.',
+  type: nextStepShape,
+  nullable: true,
+  waitsFor: [],
+  answer: async (_viewer, { id }, models) => {
+    const loaded = await loadRound(id, models);
+    const [command, dueAt = null] = commandFor(loaded) ?? [];
+    return command === undefined ? null : { command, dueAt, isCorrection: loaded.round.billing !== undefined };
+  },
+});

@@ -1,0 +1,192 @@
+// The order of a round beside what arrived and was invoiced, and the figures of its billing.
+import { Type } from '@sinclair/typebox';
+import {
+  agreedInvoice,
+  articleSchema,
+  basketsIn,
+  billsIn,
+  borneIn,
+  demandsIn,
+  listPriceOf,
+  minorAt,
+  netAmountOf,
+  orderOf,
+  orderRefusal,
+  receivedOf,
+  requireExisting,
+  standingInvoice,
+  sumOfMinor,
+  supplyAgreementStream,
+  takenInAll,
+  unitPriceSchema,
+  withLeftOut,
+  type AgreementState,
+  type ArticleDemand,
+  type OrderFigures,
+} from '@jointly/domain';
+import {
+  Decimal,
+  described,
+  money,
+  moneySchema,
+  nullable,
+  quantityValueSchema,
+  type EnterpriseId,
+} from '@jointly/kernel';
+import { defineDocument, orderRoundShape } from '@jointly/read-models';
+import { userError } from '../../core/graphql/types/mutation-payload';
+import { defineField } from '../../core/fields/define-field';
+import { OrderArgs } from './round.args';
+import { sumFields, userErrorShape } from './basket-shapes';
+import { shownSums } from './basket-view';
+import { loadRound, seesOrder, type Loaded } from './reading';
+
+const invoicedShape = defineDocument('InvoicedArticle', 'A line of the supplier’s invoice, after all credit notes.', {
+  quantity: described(quantityValueSchema, 'How much, in the unit of the goods.'),
+  unitPrice: described(unitPriceSchema, 'The price without tax.'),
+  taxRate: described(quantityValueSchema, 'The tax as a fraction of the net price: "0.15" is 15 %.'),
+});
+
+const lineShape = defineDocument('OrderedArticle', 'One article of a round, from the baskets to the invoice.', {
+  article: described(articleSchema, 'The article, as the supplier’s price list has it.'),
+  wanted: described(quantityValueSchema, 'What the baskets want.'),
+  accepted: described(quantityValueSchema, 'The most that they accept.'),
+  cases: described(quantityValueSchema, 'The cases that are ordered. Zero if the baskets fill none.'),
+  quantity: described(quantityValueSchema, 'What is ordered from the supplier: whole cases, in the article’s unit.'),
+  toFillCase: described(
+    quantityValueSchema,
+    'How much more members have to accept for one more case. Zero if all is ordered.',
+  ),
+  rest: described(quantityValueSchema, 'The part of the order that no member accepts.'),
+  unitPrice: described(unitPriceSchema, 'The agreed price: the tier that the order reaches.'),
+  amount: described(moneySchema, 'The ordered quantity at that price.'),
+  received: nullable(quantityValueSchema, 'What arrived. Null before the receipt.'),
+  taken: nullable(quantityValueSchema, 'What members take. Null before the receipt.'),
+  invoiced: nullable(invoicedShape, 'What is invoiced. Null before the invoice, and if it has no such line.'),
+});
+
+const orderShape = defineDocument('RoundOrder', 'The order of a round. Until it is placed: as the baskets stand.', {
+  lines: described(
+    Type.Array(lineShape),
+    'The articles that are wanted, received or invoiced, in the order of the list.',
+  ),
+  basketCount: described(Type.Integer(), 'The number of baskets in it.'),
+  goods: described(moneySchema, 'The sum of the lines.'),
+  freight: described(moneySchema, 'The part of the total that pays for transport.'),
+  tax: described(moneySchema, 'The part of the total that is tax, as a sum of money.'),
+  total: described(moneySchema, 'The sum of these three.'),
+  savingOnGoods: nullable(moneySchema, 'What the goods cost less than alone. Null if none has a price alone.'),
+  refusal: nullable(userErrorShape, 'Why these figures can’t be ordered. Null if they can, or are.'),
+});
+
+const noDemand: ArticleDemand = { wanted: new Decimal(0), accepted: new Decimal(0) };
+
+function linesOf({ round, articles }: Loaded, demands: ReadonlyMap<string, ArticleDemand>, order: OrderFigures) {
+  const byArticle = <Line extends { article: string }>(lines: readonly Line[] = []) =>
+    new Map(lines.map((line) => [line.article, line]));
+  const [ordered, invoiced] = [byArticle(order.lines), byArticle(round.invoices.at(-1)?.lines)];
+  const taken = round.receipt && takenInAll(round);
+  const isShown = (code: string) =>
+    demands.has(code) || invoiced.has(code) || taken?.has(code) || round.receipt?.differences.has(code);
+  return [...articles.values()]
+    .filter(({ code }) => isShown(code))
+    .map((article) => {
+      const { code, caseSize } = article;
+      const { wanted, accepted } = demands.get(code) ?? noDemand;
+      const { quantity, rest, unitPrice } = ordered.get(code) ?? {
+        quantity: '0',
+        rest: '0',
+        unitPrice: listPriceOf(article),
+      };
+      const missing = wanted.gt(quantity)
+        ? new Decimal(caseSize).times(round.terms.fillFrom).plus(quantity).minus(accepted)
+        : 0;
+      return {
+        ...{ article, quantity, rest, unitPrice, wanted: wanted.toFixed(), accepted: accepted.toFixed() },
+        cases: new Decimal(quantity).div(caseSize).toFixed(),
+        toFillCase: Decimal.max(0, missing).toNearest(article.step, Decimal.ROUND_UP).toFixed(),
+        amount: money(minorAt(unitPrice, quantity), round.currency),
+        received: taken ? receivedOf(round, code) : null,
+        taken: taken ? (taken.get(code)?.toFixed() ?? '0') : null,
+        invoiced: invoiced.get(code) ?? null,
+      };
+    });
+}
+
+export const order = defineField(orderRoundShape, 'order', {
+  description: 'The order, with what arrived and was invoiced. Null if the viewer may not see totals.',
+  type: orderShape,
+  nullable: true,
+  args: OrderArgs,
+  cost: 3_000,
+  waitsFor: [],
+  answer: async (viewer, { id, without }, models) => {
+    const { round: all, articles } = await loadRound(id, models);
+    if (!seesOrder(viewer, all)) return null;
+    // Leaving out one basket would show its lines to a viewer who may see only totals.
+    const round = all.order || !viewer.seesMembers ? all : withLeftOut(all, (without ?? []) as EnterpriseId[]);
+    const demands = demandsIn(round);
+    const figures = round.order
+      ? { ...round.order, lines: [...round.order.lines.values()] }
+      : orderOf(round, articles, demands);
+    const { state } = await models.load<AgreementState>(supplyAgreementStream(viewer.association, round.agreementId));
+    const refusal = round.order ? undefined : orderRefusal(round, figures, requireExisting(state), models.clock.now());
+    const [lines, { goods, freight, total }] = [linesOf({ round, articles }, demands, figures), figures];
+    const compared = lines.filter(({ article }) => article.priceAlone);
+    const saved = sumOfMinor(
+      compared,
+      ({ article, quantity, amount }) => minorAt(article.priceAlone!, quantity) - amount.minor,
+    );
+    return {
+      ...{ lines, goods, freight, total, basketCount: basketsIn(round).length },
+      tax: money(total.minor - goods.minor - freight.minor, round.currency),
+      savingOnGoods: compared.length > 0 ? money(saved, round.currency) : null,
+      refusal: refusal ? userError(refusal) : null,
+    };
+  },
+});
+
+const billingShape = defineDocument('RoundBilling', 'What all members of a round are billed, as things stand.', {
+  isBilled: described(
+    Type.Boolean(),
+    'Whether members were billed these figures. If not, `billRound` would bill them.',
+  ),
+  ...sumFields,
+  agreed: described(moneySchema, 'The received goods at agreed prices, with the order’s freight, without tax.'),
+  invoiced: described(
+    moneySchema,
+    'The supplier’s invoice less credit notes, without tax. Until it is recorded, `agreed`.',
+  ),
+  supplierFreight: described(moneySchema, 'The freight in that amount.'),
+  supplierTotal: described(
+    moneySchema,
+    'That amount with tax. Until the invoice is recorded, the total that it should have.',
+  ),
+  borne: described(moneySchema, 'What the association bears: rests and overcharges. Negative for a gain.'),
+});
+
+export const billing = defineField(orderRoundShape, 'billing', {
+  description: 'What is billed, or would be. Null before the receipt, or if the viewer may not see totals.',
+  type: billingShape,
+  nullable: true,
+  cost: 3_000,
+  waitsFor: [],
+  answer: async (viewer, { id }, models) => {
+    const { round, articles } = await loadRound(id, models);
+    if (!viewer.seesTotals || !round.receipt) return null;
+    const { currency, isUnbilled } = round;
+    const invoice = standingInvoice(round, articles);
+    const sums = isUnbilled ? billsIn(round, articles).sums : round.billing!.sums;
+    const own = isUnbilled
+      ? borneIn(round, sums, invoice)
+      : { borne: round.billing!.borne.minor, supplierTotal: round.billing!.supplierTotal.minor };
+    const amounts = {
+      ...own,
+      agreed: netAmountOf(agreedInvoice(round, articles)),
+      invoiced: netAmountOf(invoice),
+      supplierFreight: invoice.freight,
+    };
+    const shown = Object.entries(amounts).map(([name, minor]) => [name, money(minor, currency)] as const);
+    return { isBilled: !isUnbilled, ...shownSums(sums, currency), ...Object.fromEntries(shown) };
+  },
+});

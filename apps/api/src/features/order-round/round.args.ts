@@ -1,0 +1,86 @@
+// The arguments of queries on price lists and order rounds.
+import { ArgsType, ID } from '@nestjs/graphql';
+import { ArrayMaxSize, ArrayMinSize, Matches } from 'class-validator';
+import { basketLineSchema } from '@jointly/domain';
+import { roundPhaseSchema } from '@jointly/read-models';
+import { Arg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
+import { inputPartOf } from '../../core/graphql/types/input';
+import { PageArgs } from '../../core/fields/general.args';
+import { basketStatusSchema, type BasketStatus } from './basket-shapes';
+
+const BasketLineInput = inputPartOf(basketLineSchema, 'lines');
+const AreIds = () => Matches(/^[A-Za-z0-9_-]{1,80}$/, { each: true, message: 'must be ids as this API gave them' });
+const AtMost = (most: number) => ArrayMaxSize(most, { message: `must have ${most} entries at most` });
+
+@ArgsType()
+export class ArticlesArgs extends PageArgs {
+  @SearchArg('Only those with all these words in their code, name or section, whatever the case and the accents.')
+  search?: string | null;
+
+  @SearchArg('Only those of this section.')
+  section?: string | null;
+}
+
+@ArgsType()
+export class PriceListsArgs extends PageArgs {
+  @OptionalArg(ID, 'Only those of this supplier.')
+  supplierId?: string | null;
+}
+
+@ArgsType()
+export class ComparisonArgs {
+  @Arg([ID], 'The lists, 5 at most.')
+  @ArrayMinSize(1, { message: 'must name a list' })
+  @AtMost(5)
+  @AreIds()
+  priceListIds!: string[];
+
+  @OptionalArg([BasketLineInput], 'The quantities to price, 200 at most.')
+  @AtMost(200)
+  lines?: object[] | null;
+
+  @OptionalArg(ID, 'In place of `lines`: the round whose order is priced.')
+  roundId?: string | null;
+}
+
+@ArgsType()
+export class RoundsArgs extends PageArgs {
+  @OptionalArg(ID, 'Only those of this supply agreement.')
+  agreementId?: string | null;
+
+  @OptionalArg([roundPhaseSchema], 'Only those in one of these phases.')
+  phases?: string[] | null;
+}
+
+@ArgsType()
+export class MemberArgs {
+  @OptionalArg(ID, 'The member. Absent for the one that the viewer acts for.')
+  enterpriseId?: string | null;
+}
+
+@ArgsType()
+export class BasketsArgs extends PageArgs {
+  @OptionalArg(
+    basketStatusSchema,
+    'Only those with this status. NO_ANSWER lists the members of the round’s cluster that have not answered.',
+  )
+  status?: BasketStatus | null;
+
+  @OptionalArg(Boolean, 'Only those for which a hand-out was recorded.')
+  withHandOut?: boolean | null;
+}
+
+@ArgsType()
+export class LinesArgs {
+  @Arg([BasketLineInput], 'The lines, 200 at most.')
+  @AtMost(200)
+  lines!: object[];
+}
+
+@ArgsType()
+export class OrderArgs {
+  @OptionalArg([ID], 'Before the order: as if the baskets of these members were left out.')
+  @AtMost(300)
+  @AreIds()
+  without?: string[] | null;
+}

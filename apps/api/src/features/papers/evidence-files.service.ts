@@ -1,0 +1,117 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { Evidence } from '@jointly/domain';
+import type { AssociationId, PersonId, SealedAt } from '@jointly/kernel';
+import type { SharedFiles } from '@jointly/privacy';
+import type { TokenHolder, Installation } from '@jointly/installation';
+import {
+  listScheme,
+  listType,
+  paperFileName,
+  paperScheme,
+  paperTypeOf,
+  storeEvidence,
+  storeList,
+} from '@jointly/papers';
+import { WorkBudget } from '../../core/graphql/limits/work-budget';
+import type { Viewer } from '../../core/rights/viewer';
+import { INSTALLATION } from '../../core/installation/tokens';
+
+export const evidencePath = '/evidence';
+
+const hour = 3_600_000;
+
+/**
+ * The cost in the work budget. It is higher than the time suggests, since papers are stored forever and could fill the
+ * disk.
+ */
+const costOf = ({ length }: Buffer): number => 2_000 + length / 50;
+
+/** The reference to a document, as read models contain it. */
+export interface Claimed {
+  readonly uri: SealedAt | null;
+  readonly sha256: string;
+  /** Set by a query that knows that many members signed it, however it was recorded. */
+  readonly isSignedList?: true;
+}
+
+type Reader = Pick<Viewer, 'association' | 'person'>;
+
+interface Paper {
+  readonly type: string;
+  readonly bytes: Buffer;
+  /** The person for whom its address was made. */
+  readonly reader: Reader;
+}
+
+/**
+ * Photos and PDFs that support claims. They are stored beside the log, in a folder for each association and named by
+ * their hash, so that a change is always noticed. A person who may see a claim gets an address of its paper that works
+ * for one to two hours, as long as the person takes part in the association.
+ */
+@Injectable()
+export class EvidenceFiles {
+  private readonly files: SharedFiles;
+
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    private readonly budget: WorkBudget,
+  ) {
+    this.files = installation.filesOf('evidence');
+  }
+
+  /**
+   * Stores a paper. Resolves, once it is stored, to the evidence that commands accept.
+   * @param holder the sender, whose work budget is charged
+   * @throws Fault RATE_LIMITED, UnsupportedPaper
+   */
+  async keep(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
+    this.budget.spend(holder, costOf(bytes));
+    return storeEvidence(this.files, association, bytes);
+  }
+
+  /** The same for the text of a bank's list. @throws Fault RATE_LIMITED */
+  async keepList(holder: TokenHolder, association: AssociationId, text: string): Promise<Evidence> {
+    const bytes = Buffer.from(text);
+    this.budget.spend(holder, costOf(bytes));
+    return storeList(this.files, association, bytes);
+  }
+
+  /** Whether it was recorded as a list about many members. */
+  isList({ uri, sha256 }: Claimed): boolean {
+    return this.installation.models.name(uri) === `${listScheme}${sha256}`;
+  }
+
+  /**
+   * The address stays the same for one hour, so that answers can be cached. Null if the paper is stored elsewhere, or
+   * is not the one with the recorded hash.
+   * @param seesLists whether the viewer may see a paper that many members signed
+   */
+  addressOf(reader: Reader, { uri: sealed, sha256, isSignedList }: Claimed, seesLists = false): string | null {
+    if (isSignedList && !seesLists) return null;
+    // `name` returns the plain text of any sealed value, not only of names.
+    const uri = sealed && this.installation.models.name(sealed);
+    if (uri !== `${paperScheme}${sha256}` && !(seesLists && uri === `${listScheme}${sha256}`)) return null;
+    const until = (Math.floor(this.now() / hour) + 2) * hour;
+    return `${evidencePath}/${this.signed(reader, sha256, `${until}`)}`;
+  }
+
+  /** Undefined for an address that was never issued or has expired. */
+  async read(address: string): Promise<Paper | undefined> {
+    const [association, person, sha256, until] = address.split('.') as [AssociationId, PersonId?, string?, string?];
+    if (person === undefined || sha256 === undefined || until === undefined) return undefined;
+    const reader = { association, person };
+    const isGood = address === this.signed(reader, sha256, until) && this.now() < Number(until);
+    if (!isGood) return undefined;
+    const bytes = await this.files.read(paperFileName(association, sha256));
+    return bytes && { bytes, type: paperTypeOf(bytes) ?? listType, reader };
+  }
+
+  private signed({ association, person }: Reader, sha256: string, until: string): string {
+    const about = [person, sha256, until];
+    return [association, ...about, this.installation.keys.secrets.paperAddress(association, ...about)].join('.');
+  }
+
+  private now(): number {
+    return Date.parse(this.installation.time.now());
+  }
+}

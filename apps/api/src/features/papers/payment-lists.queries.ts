@@ -1,0 +1,21 @@
+// A bank's list or a cash sheet shows what many members paid, so it is for the people who keep that book.
+import { account, associationBook } from '@jointly/domain';
+import { parseStreamId, type SealPlace } from '@jointly/kernel';
+import { defineQuery } from '../../core/queries/query';
+import { isFull } from '../../core/rights/inspect';
+import { isOfSomebodyElse } from './first-citation.queries';
+
+export const isOnAccount = ({ stream }: SealPlace): boolean => parseStreamId(stream).category === account.category;
+
+/** The officers of a consortium see the lists of its book, unless somebody else cited the same list first. */
+export const seesListOfPayments = defineQuery({
+  waitsFor: isOfSomebodyElse.waitsFor,
+  latest: true,
+  answer: async (viewer, { sha256, stream, eventId }: SealPlace & { readonly sha256: string }, models) => {
+    if (viewer.holds('COORDINATOR', 'TREASURER') || (viewer.permit && isFull(viewer.permit.scope))) return true;
+    // The id of an account begins with its book.
+    const [book = associationBook] = parseStreamId(stream).id.split('-');
+    if (!(await viewer.withRightsIn(book)).seesMembers) return false;
+    return !(await isOfSomebodyElse.answer(viewer, { sha256, eventId }, models));
+  },
+});

@@ -1,0 +1,51 @@
+// The mutations that join two entries of one enterprise or person, and separate them again.
+import { MalformedCommand } from '@jointly/event-store';
+import { isHistory, JoinEntries, joinRefusal, objectSchema, SeparateEntries } from '@jointly/domain';
+import type { PersonId } from '@jointly/kernel';
+import { directory, history } from '@jointly/read-models';
+import { mutation } from '../../core/commands/mutation';
+import type { MutationContext, MutationHandler } from '../../core/commands/mutations.service';
+import { Node } from '../../core/graphql/types/interfaces';
+import { changedEntity } from '../../core/commands/payload';
+import { defineQuery } from '../../core/queries/query';
+import { hasEnded } from './has-ended';
+
+const duplicateEntry = defineQuery({
+  waitsFor: [directory, history],
+  latest: true,
+  answer: async (_viewer, { id }: { readonly id: string }, models) => {
+    const isPerson = id.startsWith('person_');
+    const [types, [entry], all] = await Promise.all([
+      models.history.typesAbout(id),
+      isPerson ? models.directory.personsById([id]) : models.directory.enterprisesById([id]),
+      isPerson ? models.directory.mandatesOfPerson(id as PersonId) : models.directory.mandatesOfEnterprise(id),
+    ]);
+    const mandates = all.filter((mandate) => !hasEnded(mandate, models.clock.now()));
+    return {
+      hasHistory: types.some(isHistory) || Boolean(entry?.duplicateIds?.length),
+      personIds: isPerson ? [] : [...new Set(mandates.map(({ personId }) => personId))],
+      enterpriseIds: isPerson ? [...new Set(mandates.map(({ enterpriseId }) => enterpriseId))] : [],
+    };
+  },
+});
+
+/** Call it after the command was tried, so that only officers learn of a history. @throws MalformedCommand */
+export async function requireNoHistory({ ask }: MutationContext, id: string): Promise<void> {
+  if ((await ask(duplicateEntry, { id })).hasHistory) throw new MalformedCommand([joinRefusal('ENTRY_HAS_HISTORY')]);
+}
+
+const join: MutationHandler = async (work, data) => {
+  const id = data['duplicateId'] as string;
+  const { personIds, enterpriseIds } = await work.ask(duplicateEntry, { id });
+  await work.rehearsed().send(JoinEntries, { ...data, personIds, enterpriseIds });
+  await requireNoHistory(work, id);
+  return work.send(JoinEntries, { ...data, personIds, enterpriseIds });
+};
+
+const { personIds: _people, enterpriseIds: _enterprises, ...pair } = JoinEntries.input.properties;
+const returns = [changedEntity(Node)];
+
+export const duplicateMutations = [
+  mutation({ ...JoinEntries, input: objectSchema(pair) }, { returns, handle: join }),
+  mutation(SeparateEntries, { returns }),
+];

@@ -1,0 +1,137 @@
+// The list of enterprises, with its orders and filters.
+import { ArgsType, ID } from '@nestjs/graphql';
+import { IsBoolean } from 'class-validator';
+import {
+  accounts,
+  directory,
+  enterpriseShape,
+  facts,
+  membershipSchema,
+  type EnterpriseDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { enumType } from '../../core/graphql/types/enums';
+import { Fault } from '../../core/http/fault';
+import { type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { matchesSearch, matchingPage } from '../../core/lists/search';
+import { languageOf, sortedPage, type Order } from '../../core/lists/sorting';
+import type { Viewer } from '../../core/rights/viewer';
+import { delegatesIn } from './delegates';
+
+export const enterpriseOrders = {
+  REGISTERED: 'By when they were registered.',
+  NAME: 'By name, in the alphabet of the association’s language.',
+  OWED: 'By what they owe the association. Only for coordinators and treasurers.',
+  TOOK_PART: 'By the number of joint actions in which they met an obligation. Only for coordinators and treasurers.',
+  SAVED:
+    'By what they saved or gained against hard baselines, in the association’s currency. Only for coordinators and treasurers.',
+  RELIABILITY: 'By the expected share of kept obligations. Only for coordinators and treasurers.',
+};
+
+const enterpriseFilters = {
+  OWING: 'They owe the association something.',
+  OVERDUE: 'They owe something that is overdue.',
+  NOT_TAKEN_PART: 'They have never met an obligation in a joint action.',
+};
+
+/** More enterprises than one association has. */
+const allEntries = { first: 100_000 };
+
+const EnterpriseFilter = enumType('EnterpriseFilter', 'What is true of some enterprises.', enterpriseFilters);
+
+const EnterpriseOrder = enumType('EnterpriseOrder', 'An order of enterprises.', enterpriseOrders);
+
+@ArgsType()
+class EnterprisesArgs extends SortedPageArgs {
+  @OptionalArg(EnterpriseOrder, 'The order. Absent for the order of registration.')
+  orderBy?: keyof typeof enterpriseOrders | null;
+
+  @OptionalArg(EnterpriseFilter, 'Only those of which this is true. For coordinators and treasurers.')
+  only?: keyof typeof enterpriseFilters | null;
+
+  @OptionalArg(ID, 'Only those of this cluster.')
+  clusterId?: string | null;
+
+  @OptionalArg(membershipSchema, 'Only those with this membership.')
+  membership?: EnterpriseDocument['membership'] | null;
+
+  @SearchArg(
+    'Only those with this in their name, whatever the case and the accents. With `orderBy` or `byName`, coordinators and treasurers also find members by who speaks for them.',
+  )
+  search?: string | null;
+
+  @OptionalArg(Boolean, 'The same as `orderBy: NAME`.')
+  @IsBoolean({ message: 'must be true or false' })
+  byName?: boolean | null;
+}
+
+/** @throws Fault FORBIDDEN */
+export const enterprises = defineField('Query', 'enterprises', {
+  description: 'The enterprises in an association’s register.',
+  type: connectionType(enterpriseShape),
+  args: EnterprisesArgs,
+  waitsFor: [directory],
+  answer: async (viewer, args, models): Promise<Connection<EnterpriseDocument>> => {
+    const { clusterId, membership, search, byName, orderBy, only } = args;
+    if (byName || orderBy || only) return sorted(viewer, args, models);
+    const filter = { ...(clusterId && { clusterId }), ...(membership && { membership }) };
+    const list = async (page: PageArgs) => connectionOf(await models.directory.enterprises(pageRequest(page), filter));
+    return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
+  },
+});
+
+async function sorted(viewer: Viewer, args: EnterprisesArgs, models: ReadModels) {
+  const { clusterId, membership, search, only } = args;
+  const { entries } = await models.directory.enterprises(allEntries);
+  const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
+  const delegates = search && viewer.seesMembers ? await delegatesIn(models) : undefined;
+  const figures = only && (await figuresOf(viewer, only, models));
+  const found = entries.filter(
+    (one) =>
+      (!clusterId || one.clusterId === clusterId) &&
+      (!membership || one.membership === membership) &&
+      (!figures || Boolean(figures.get(one.id)) !== (only === 'NOT_TAKEN_PART')) &&
+      [names.get(one.since)!, ...(delegates?.get(one.id) ?? [])].some((name) => matchesSearch(search, name)),
+  );
+  return sortedPage(found, await orderOf(viewer, args, names, models), args);
+}
+
+async function orderOf(
+  viewer: Viewer,
+  { byName, orderBy }: EnterprisesArgs,
+  names: ReadonlyMap<unknown, string | null>,
+  models: ReadModels,
+): Promise<Order<EnterpriseDocument>> {
+  const order = orderBy ?? (byName ? 'NAME' : 'REGISTERED');
+  const keyOf = ({ since }: EnterpriseDocument): number => since;
+  if (order === 'REGISTERED') return { keyOf };
+  if (order === 'NAME') return { keyOf, nameOf: (since) => names.get(since), language: await languageOf(models) };
+  const figures = await figuresOf(viewer, order, models);
+  return { keyOf: ({ id }) => figures.get(id) ?? (order === 'RELIABILITY' ? null : 0) };
+}
+
+type Figure = keyof typeof enterpriseFilters | 'OWED' | 'TOOK_PART' | 'SAVED' | 'RELIABILITY';
+
+/** One figure of each member that has it. An order or a filter would reveal it, so the viewer must see them all. */
+async function figuresOf(viewer: Viewer, figure: Figure, models: ReadModels): Promise<Map<string, number | null>> {
+  if (!viewer.seesMembers)
+    throw new Fault('FORBIDDEN', 'Only coordinators and treasurers can sort or filter members by their figures.');
+  await models.status.waitFor([accounts.name, facts.name], await models.head(), 2_000);
+  if (figure === 'RELIABILITY') {
+    const { reliability } = (await models.indicators.all()).figure;
+    return new Map(reliability.map(({ enterpriseId, expected }) => [enterpriseId, millionthsOf(expected)]));
+  }
+  if (figure === 'SAVED') return models.periods.savedByMember((await models.directory.association())!.currency);
+  if (figure === 'TOOK_PART' || figure === 'NOT_TAKEN_PART') {
+    const { members } = (await models.indicators.participation()).figure;
+    return new Map(members.map(({ enterpriseId, tookPart }) => [enterpriseId, tookPart]));
+  }
+  const owed = await models.accounts.owed(models.clock.now());
+  return new Map(owed.map(({ party, open, overdue }) => [party, figure === 'OVERDUE' ? overdue : open]));
+}
+
+const millionthsOf = (share: string | null): number | null => (share === null ? null : Math.round(Number(share) * 1e6));

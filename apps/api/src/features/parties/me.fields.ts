@@ -1,0 +1,46 @@
+import { associationShape } from '@jointly/read-models';
+import { Viewers } from '../../core/auth/viewers.service';
+import { Fault } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+import { toDo, toDoShape } from '../joint-actions/to-do.queries';
+import { filterAsync } from '../../core/queries/filter-async';
+import { Queries } from '../../core/queries/queries.service';
+import { me, meShape } from './association.fields';
+
+/** The answer for a person who belongs to several associations and names none. */
+const withoutAssociation = { personId: null, roles: [], enterpriseIds: [], electedEnterpriseIds: [] };
+
+export const meField = defineField('Query', 'me', {
+  description: 'The viewer, with their roles and mandates in the association of the request.',
+  type: meShape,
+  async resolve(_args, { ask, context }): Promise<object> {
+    try {
+      return await ask(me, {});
+    } catch (error) {
+      if (error instanceof Fault && error.code === 'ASSOCIATION_UNKNOWN' && !context.association)
+        return withoutAssociation;
+      throw error;
+    }
+  },
+});
+
+export const myAssociations = defineField(meShape, 'associations', {
+  description: 'The associations in which they act. If there are several, name one in the header Jointly-Association.',
+  type: [associationShape],
+  inject: [Viewers, Queries],
+  async resolve(_me, { context: { holder }, models }, viewers, queries): Promise<object[]> {
+    const ids = await filterAsync(await viewers.associationsOf(holder), async (association) => {
+      const person = await viewers.personOf(holder, association);
+      return person && queries.takesPart({ association, person });
+    });
+    const found = await Promise.all(ids.map((id) => models.of(id).directory.association()));
+    return found.filter((association) => association !== undefined);
+  },
+});
+
+export const myTasks = defineField(meShape, 'toDo', {
+  description: 'Their tasks, the earliest deadline first.',
+  type: [toDoShape],
+  cost: 1_000,
+  resolve: (_me, { ask }): Promise<object[]> => ask(toDo, {}),
+});

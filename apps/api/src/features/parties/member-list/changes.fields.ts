@@ -1,0 +1,93 @@
+// The API’s query that shows what a list of members would change.
+import { ArgsType } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { ArrayMaxSize } from 'class-validator';
+import { enterpriseIdSchema } from '@jointly/domain';
+import { described, enumSchema, nullable } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+import { Arg } from '../../../core/fields/arg-decorators';
+import { domainData, inputPartOf } from '../../../core/graphql/types/input';
+import { Fault } from '../../../core/http/fault';
+import { defineField } from '../../../core/fields/define-field';
+import type { Ask } from '../../../core/queries/query';
+import { listedSchema, tidied, type Listed } from './listed-member';
+import { changesSomething, planned, type Plan } from './plan.queries';
+
+const difference = defineDocument('ListedDifference', 'A value that a list of members changes.', {
+  field: described(
+    Type.String(),
+    'One of name, village, registrationNumber, membership, newPerson, person, phone, otherPhones, email, sex and yearOfBirth.',
+  ),
+  before: nullable(Type.String(), 'The value in the register. Null if there is none.'),
+  after: described(Type.String(), 'The value in the list.'),
+});
+
+const shape = defineDocument('ListedChange', 'What one row of a list of members would do.', {
+  outcome: described(
+    enumSchema('ListedOutcome', 'What becomes of a row of a list of members.', {
+      NEW: 'It is entered as a new member.',
+      CHANGED: 'A member in the register is changed.',
+      UNCHANGED: 'The register says the same.',
+      LEFT: 'It is a former member, and is not admitted again.',
+      UNCLEAR: 'It may be a member in the register. Send it with that member’s `id`, or with `isNew`.',
+    }),
+    'What becomes of it.',
+  ),
+  enterpriseIds: described(
+    Type.Array(enterpriseIdSchema),
+    'The member that it is or, if that is unclear, up to five that it may be.',
+  ),
+  differences: described(Type.Array(difference), 'The old and the new values.'),
+});
+
+@ArgsType()
+class MemberListArgs {
+  @Arg([inputPartOf(listedSchema, 'members')], 'The list, as `registerEnterprises` takes it.')
+  @ArrayMaxSize(2_000, { message: 'must have 2,000 members at most' })
+  members!: object[];
+}
+
+function differencesIn(
+  { known, differences: { entry, person, delegate }, number }: Extract<Plan, { is: 'KNOWN' }>,
+  row: Listed,
+) {
+  const rowsOf = (values: object, old: object | undefined, nameField: string) =>
+    Object.entries(values).map(([field, after]: [string, string]) => ({
+      field: field === 'name' ? nameField : field,
+      before: (old as Record<string, string | null> | undefined)?.[field] ?? null,
+      after,
+    }));
+  const admission = known.membership === 'NONE' && !row.id && { membership: 'MEMBER' };
+  return [
+    ...rowsOf({ ...entry, ...(number && { registrationNumber: number }), ...admission }, known, 'name'),
+    ...rowsOf(person, delegate, delegate ? 'person' : 'newPerson'),
+  ];
+}
+
+function shown(plan: Plan, row: Listed) {
+  const enterpriseIds = ('known' in plan ? [plan.known] : 'like' in plan ? plan.like : []).map(({ id }) => id);
+  if (plan.is !== 'KNOWN') return { outcome: plan.is, enterpriseIds, differences: [] };
+  return {
+    outcome: changesSomething(plan) ? 'CHANGED' : 'UNCHANGED',
+    enterpriseIds,
+    differences: differencesIn(plan, row),
+  };
+}
+
+export const changes = defineField('Query', 'memberListChanges', {
+  description:
+    'What `registerEnterprises` would do with each row of a list, in the same order. This query enters nothing.',
+  type: [shape],
+  args: MemberListArgs,
+  cost: 2_000,
+  waitsFor: planned.waitsFor,
+  latest: true,
+  answer: async (viewer, args, models) => {
+    if (!viewer.holds('COORDINATOR')) throw new Fault('FORBIDDEN', 'Only coordinators can import a list of members.');
+    const ask: Ask = (query, asked) => query.answer(viewer, asked, models);
+    const list = await tidied({ members: args.members.map((one) => domainData(listedSchema, one)) }, ask);
+    const members = list['members'] as unknown as Listed[];
+    const { plans } = await ask(planned, { members, request: 'preview' });
+    return plans.map((plan, index) => shown(plan, members[index]!));
+  },
+});

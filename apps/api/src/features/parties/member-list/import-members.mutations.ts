@@ -1,0 +1,175 @@
+// Enters the members of an association from its own list.
+import { setImmediate as letOthersGo } from 'node:timers/promises';
+import { Type, type Static } from '@sinclair/typebox';
+import { MalformedCommand, type Outcome } from '@jointly/event-store';
+import {
+  clusterIdSchema,
+  evidenceSchema,
+  nameSchema,
+  refusal,
+  RegisterEnterprise,
+  RegisterPerson,
+} from '@jointly/domain';
+import { optional, described, parseStreamId, type Refusal } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+import { asSignedList } from '@jointly/papers';
+import { mutation } from '../../../core/commands/mutation';
+import {
+  CommandRefused,
+  type SendCommand,
+  type MutationHandler,
+  type MutationContext,
+} from '../../../core/commands/mutations.service';
+import type { PayloadField } from '../../../core/commands/payload';
+import { firstCluster } from '../first-cluster';
+import { membersSchema, tidied } from './listed-member';
+import { inTurn, type Counts } from './progress.fields';
+import { enterRow, rowsOf, type About, type Row } from './row';
+
+const input = Type.Object({
+  members: described(membersSchema, 'The list, 2,000 members at most.'),
+  clusterId: optional(clusterIdSchema, 'The cluster to which they belong. Absent for the association’s first one.'),
+  sector: optional(nameSchema, 'What they do. Absent for the sector of their cluster.'),
+  evidence: described(
+    evidenceSchema,
+    'The signed list. Only officers can look at it, since it shows the telephone numbers of all members.',
+  ),
+});
+
+type List = Static<typeof input>;
+
+/** So many rows take each step together, and share its write to the disk. Other requests are answered in between. */
+const rowsAtOnce = 100;
+
+/** Rows that are entered together. */
+interface Group {
+  readonly rows: readonly Row[];
+  /** The enterprises and people that these rows register. Each needs a key for its sealed names. */
+  readonly newIds: string[];
+}
+
+/** A single member, as a form adds or corrects one, has no progress and waits for no list. */
+const importMembers: MutationHandler = (work, data) => {
+  const list = data as unknown as List;
+  return list.members.length > 1 ? inTurn(work, (report) => importList(work, list, report)) : importList(work, list);
+};
+
+/**
+ * Tries all rows before it enters the first one. Members that are in the register already are corrected, so a list can be
+ * sent again.
+ */
+async function importList(work: MutationContext, list: List, report?: (counts: Counts) => void) {
+  const rows = await rowsOf(work, list.members);
+  const groups = Array.from({ length: Math.ceil(rows.length / rowsAtOnce) }, (_, n) => ({
+    rows: rows.slice(n * rowsAtOnce, (n + 1) * rowsAtOnce),
+    newIds: [],
+  }));
+  await tryAll(work.rehearsed(), list, groups);
+  return enterAll(work, list, groups, report);
+}
+
+/** Notes the `newIds` of each group. @throws MalformedCommand with the refusals of all rows */
+async function tryAll(rehearsal: MutationContext, list: List, groups: readonly Group[]): Promise<void> {
+  const about = await aboutAll(rehearsal, list);
+  const refusals: Refusal[] = [];
+  for (const { rows, newIds } of groups) {
+    const send: SendCommand = async (definition, data, part) => {
+      const outcome = await rehearsal.send(definition, data, part);
+      if (definition === RegisterEnterprise || definition === RegisterPerson)
+        newIds.push(parseStreamId(outcome.stream).id);
+      return outcome;
+    };
+    refusals.push(...(await enterRows({ ...rehearsal, send }, rows, about, list)));
+    // A rehearsal waits for no disk, so it would keep the thread to itself.
+    await letOthersGo();
+  }
+  if (refusals.length > 0) throw new MalformedCommand(refusals);
+}
+
+/** A row is only refused here if something has changed since it was tried. The other rows are still entered. */
+async function enterAll(
+  work: MutationContext,
+  list: List,
+  groups: readonly Group[],
+  report?: (counts: Counts) => void,
+) {
+  const counts = { total: list.members.length, done: 0, entered: 0, updated: 0 };
+  report?.(counts);
+  const { send, written } = recording(work);
+  const about = await aboutAll({ ...work, send }, list);
+  const refusals: Refusal[] = [];
+  for (const { rows, newIds } of groups) {
+    work.keys.store.createKeys(work.association, newIds);
+    const refused = await enterRows({ ...work, send }, rows, about, list);
+    refusals.push(...refused);
+    counts.done += rows.length - refused.length;
+    for (const { part, plan } of rows)
+      if (written.parts.has(part)) counts[plan.is === 'KNOWN' ? 'updated' : 'entered']++;
+    report?.({ ...counts, written: written.last?.position });
+  }
+  if (refusals.length > 0) throw new MalformedCommand(refusals);
+  // The payload's field `listed` returns this state.
+  return written.last && { ...written.last, state: counts };
+}
+
+/** A `send` that notes the latest outcome, and the rows that sent anything. */
+function recording(work: MutationContext) {
+  const written: { last?: Outcome; parts: Set<string | undefined> } = { parts: new Set() };
+  const send: SendCommand = async (definition, data, part) => {
+    const outcome = await work.send(definition, data, part);
+    if (!written.last || outcome.position > written.last.position) written.last = outcome;
+    // The steps of a row have names that begin with the row's `part`.
+    written.parts.add(part?.split(' ')[0]);
+    return outcome;
+  };
+  return { send, written };
+}
+
+const aboutAll = async (work: MutationContext, { members: _, evidence, ...cluster }: List): Promise<About> => ({
+  ...(await firstCluster(work, cluster)),
+  ...cluster,
+  evidence: asSignedList(evidence),
+});
+
+/** Returns the refusals. */
+async function enterRows(work: MutationContext, rows: readonly Row[], about: About, list: List): Promise<Refusal[]> {
+  const refusals = rows.map(async (row) => {
+    const refused = refusalOf(row, list) ?? (await enterRow(work, row, about).catch(refusalIn));
+    return refused ? [{ ...refused, field: `members.${row.index}` }] : [];
+  });
+  // After a fault, the other rows end first, so that a second attempt meets none that is under way.
+  await Promise.allSettled(refusals);
+  return (await Promise.all(refusals)).flat();
+}
+
+/** A former member in a longer list is left out. Whoever adds it alone is told why nothing happens. */
+function refusalOf({ plan }: Row, { members }: List): Refusal | undefined {
+  if (plan.is === 'UNCLEAR') return refusal(plan.why);
+  return plan.is === 'LEFT' && members.length === 1 ? refusal('FORMER_MEMBER') : undefined;
+}
+
+function refusalIn(error: unknown): Refusal {
+  if (error instanceof CommandRefused) return error.outcome.refusal!;
+  throw error;
+}
+
+const listedMembersShape = defineDocument('ListedMembers', 'What a list of members changed in the register.', {
+  entered: described(Type.Integer(), 'The number of new members.'),
+  updated: described(Type.Integer(), 'The number of members in the register whose details were changed.'),
+});
+
+const listedMembers: PayloadField = {
+  field: 'listed',
+  type: listedMembersShape,
+  read: ({ refusal, state }) => (refusal ? null : (state as object)),
+};
+
+export const RegisterEnterprises = mutation(
+  {
+    type: 'RegisterEnterprises',
+    description:
+      'A coordinator enters the members of the association from its own list, with the people who act for them. If the list is sent again, new members are added and changed details are corrected; `memberListChanges` shows that beforehand. Former members are left out. If a member can’t be entered or is unclear, nothing is entered, and `userErrors` names each such member. The mandates are valid once another person has confirmed them.',
+    input,
+  },
+  { normalize: tidied, handle: importMembers, returns: [listedMembers] },
+);

@@ -1,0 +1,158 @@
+// Decides what each row of a list of members is: a new member, a known one, or a question for the person.
+import { isDeepStrictEqual } from 'node:util';
+import { directory } from '@jointly/read-models';
+import { defineQuery } from '../../../core/queries/query';
+import { isAlike, plain, sameName } from '../../../core/lists/search';
+import { contactsOf, differencesOf, type Differences } from './differences';
+import type { Listed } from './listed-member';
+import { registerOf, type KnownMember, type Register } from './register';
+
+type Doubt = 'SAME_NAME' | 'NUMBER_OF_ANOTHER';
+
+export type Plan =
+  /** `identity` is what it is registered under: its number, or else its name. */
+  | { readonly is: 'NEW'; readonly identity: string; readonly number: string | undefined }
+  /** `number` is set if the member gets its registration number now. */
+  | {
+      readonly is: 'KNOWN';
+      readonly known: KnownMember;
+      readonly differences: Differences;
+      readonly number?: string | undefined;
+      /** Set if an import that was cut off has entered the new person already. */
+      readonly personId?: string | undefined;
+    }
+  | { readonly is: 'LEFT'; readonly known: KnownMember }
+  | { readonly is: 'UNCLEAR'; readonly why: Doubt; readonly like: readonly KnownMember[] };
+
+interface Asked {
+  readonly members: readonly Listed[];
+  /** The request's idempotency key. A namesake is registered under it, so that it is found if the request is repeated. */
+  readonly request: string;
+}
+
+export const planned = defineQuery({
+  waitsFor: [directory],
+  latest: true,
+  answer: async (_viewer, { members, request }: Asked, models) => {
+    const register = await registerOf(models);
+    const plans = await Promise.all(
+      members.map((row, index) => planOf(row, register, `namesake ${index} of ${request}`)),
+    );
+    const completed = withoutRepeats(members, plans).map((plan) => withLeftPerson(plan, register));
+    return { plans: completed, nextNumber: register.nextNumber };
+  },
+});
+
+export const changesSomething = (plan: Extract<Plan, { is: 'KNOWN' }>): boolean =>
+  Object.keys({ ...plan.differences.entry, ...plan.differences.person }).length > 0 ||
+  plan.number !== undefined ||
+  plan.known.membership === 'NONE';
+
+const withLeftPerson = (plan: Plan, { takeLeftPerson }: Register): Plan =>
+  plan.is === 'KNOWN' && !plan.differences.delegate && 'name' in plan.differences.person
+    ? { ...plan, personId: takeLeftPerson(plan.known, plan.differences.person) }
+    : plan;
+
+async function planOf(row: Listed, register: Register, ownIdentity: string): Promise<Plan> {
+  const { registrationNumber: number, name } = row;
+  const identity = number ?? `without number ${name}`;
+  const owner = await register.withNumber(identity);
+  const chosen = row.isNew ? await register.withNumber(ownIdentity) : register.withId(row.id ?? '');
+  if (chosen) return knownAs(row, chosen, owner ? undefined : number);
+  if (row.isNew)
+    return owner || !number ? { is: 'NEW', identity: ownIdentity, number: undefined } : { is: 'NEW', identity, number };
+  const original = originalOf(row, number ? [owner] : register.withName(name));
+  if (original) return knownAs({ ...row, name: original.name ?? name }, original);
+  if (owner && number) return fitsNumber(row, owner) ? knownAs(row, owner) : unclear('NUMBER_OF_ANOTHER', [owner]);
+  const like = lookAlikes(row, register, owner);
+  if (like.length === 0) return { is: 'NEW', identity, number };
+  return number ? withUnknownNumber(row, number, like, register) : withoutNumber(row, like);
+}
+
+/** A row that still has the name of a joined duplicate is about the original, and does not rename it. */
+const originalOf = ({ name }: Listed, [only, another]: readonly (KnownMember | undefined)[]) =>
+  !another && only?.otherNames?.some((other) => sameName(other, name)) ? only : undefined;
+
+const unclear = (why: Doubt, like: readonly KnownMember[]): Plan => ({ is: 'UNCLEAR', why, like: like.slice(0, 5) });
+
+/** An import never admits somebody again. A row with an id is an officer's own decision about the details. */
+const knownAs = (row: Listed, known: KnownMember, number?: string): Plan =>
+  !row.id && (known.membership === 'FORMER' || known.name === null)
+    ? { is: 'LEFT', known }
+    : { is: 'KNOWN', known, differences: differencesOf(row, known), number };
+
+/** The members with this name, the one that was once registered under it, and those with a contact and nearly the name. */
+function lookAlikes(row: Listed, register: Register, owner: KnownMember | undefined): KnownMember[] {
+  const withContact = contactsOf(row).flatMap((contact) => register.withContact(contact).slice(0, 20));
+  const nearly = withContact.filter(({ name }) => name !== null && isAlike(name, row.name));
+  return [...new Set([...register.withName(row.name).slice(0, 20), ...nearly, ...(owner ? [owner] : [])])];
+}
+
+const hasName = ({ name }: Listed, known: KnownMember): boolean => known.name !== null && sameName(known.name, name);
+
+/** Whether more than the member's name is the same: a telephone number, an e-mail address, or who acts for it. */
+const isConfirmed = (row: Listed, { delegates }: KnownMember): boolean =>
+  delegates.some(
+    ({ name, contacts }) =>
+      contactsOf(row).some((contact) => contacts.includes(contact)) ||
+      (name && row.person && !sameName(row.person, row.name) && sameName(name, row.person)),
+  );
+
+/** Whether the row has another village, other contacts or another person than the register. */
+function contradicts(row: Listed, { village, delegates }: KnownMember): boolean {
+  const hasOtherContacts = contactsOf(row).length > 0 && delegates.some(({ contacts }) => contacts.length > 0);
+  const hasOtherPerson =
+    delegates.length > 0 &&
+    row.person &&
+    !delegates.some(({ name }) => name && plain(row.person!).includes(plain(name)));
+  return (
+    Boolean(village && row.village && !sameName(village, row.village)) || hasOtherContacts || Boolean(hasOtherPerson)
+  );
+}
+
+/** A number alone renames nobody: it may be mistyped, or be from another list that also counts from 1. */
+const fitsNumber = (row: Listed, owner: KnownMember): boolean =>
+  owner.name === null || isAlike(owner.name, row.name) || isConfirmed(row, owner);
+
+function withoutNumber(row: Listed, like: readonly KnownMember[]): Plan {
+  const named = like.filter((one) => hasName(row, one));
+  const confirmed = named.filter((one) => isConfirmed(row, one));
+  const fitting = confirmed.length > 0 ? confirmed : named.filter((one) => !contradicts(row, one));
+  const plans = fitting.map((one) => knownAs(row, one));
+  const unchanged = plans.find((plan) => plan.is === 'KNOWN' && !changesSomething(plan));
+  return unchanged ?? (plans.length === 1 ? plans[0]! : unclear('SAME_NAME', like));
+}
+
+/** Two firms with numbers can have one name. But a firm may get its number later, and spreadsheets drop zeros. */
+async function withUnknownNumber(
+  row: Listed,
+  number: string,
+  like: readonly KnownMember[],
+  register: Register,
+): Promise<Plan> {
+  const digits = /^0*(\d+)$/.exec(plain(number))?.[1];
+  const spellings = digits ? ['', '0', '00', '000', '0000', '00000'].map((zeros) => zeros + digits) : [];
+  const owners = await Promise.all(spellings.map((spelling) => register.withNumber(spelling)));
+  const owner = like.find((one) => owners.includes(one));
+  if (owner) return knownAs(row, owner);
+  const possible = like.filter((one) => isConfirmed(row, one) || (one.memberNumber && !contradicts(row, one)));
+  const [only, another] = possible;
+  if (!only) return { is: 'NEW', identity: number, number };
+  const isSure = !another && only.memberNumber && hasName(row, only) && isConfirmed(row, only);
+  return isSure ? knownAs(row, only, number) : unclear('SAME_NAME', possible);
+}
+
+/** Two rows can't be the same new member, and can't both change the same known one. */
+function withoutRepeats(rows: readonly Listed[], plans: readonly Plan[]): Plan[] {
+  const seen = new Map<string, Listed>();
+  return plans.map((plan, index) => {
+    const key =
+      plan.is === 'NEW' ? plain(plan.identity) : plan.is === 'KNOWN' && changesSomething(plan) && plan.known.id;
+    const row = rows[index]!;
+    const earlier = key && seen.get(key);
+    if (key && !earlier) seen.set(key, row);
+    // An exact copy of a row with a number is entered once.
+    if (!earlier || row.id || (row.registrationNumber && isDeepStrictEqual(earlier, row))) return plan;
+    return unclear(row.registrationNumber ? 'NUMBER_OF_ANOTHER' : 'SAME_NAME', 'known' in plan ? [plan.known] : []);
+  });
+}

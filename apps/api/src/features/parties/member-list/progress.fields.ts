@@ -1,0 +1,91 @@
+// How far the imports of lists of members are. Only the server that carries one out knows, and only until it stops.
+import { EventEmitter } from 'node:events';
+import { Type, type Static } from '@sinclair/typebox';
+import { LRUCache } from 'lru-cache';
+import type { Position } from '@jointly/event-store';
+import { described, enumSchema } from '@jointly/kernel';
+import { defineDocument, directory } from '@jointly/read-models';
+import type { MutationContext } from '../../../core/commands/mutations.service';
+import { Fault } from '../../../core/http/fault';
+import { defineField } from '../../../core/fields/define-field';
+
+const shape = defineDocument('MemberImport', 'How far `registerEnterprises` has come with a list of members.', {
+  status: described(
+    enumSchema('MemberImportStatus', 'Whether a list of members is still being imported.', {
+      RUNNING: 'Its rows are being entered, or the lists of members don’t show all of them yet.',
+      DONE: 'All its rows are done.',
+      STOPPED: 'Some of its rows could not be entered. Sending the list again completes it, or names the reason.',
+    }),
+    'Whether it is over.',
+  ),
+  total: described(Type.Integer(), 'The number of rows in the list.'),
+  done: described(Type.Integer(), 'The number of rows that are done, including those that changed nothing.'),
+  entered: described(Type.Integer(), 'The number of new members so far.'),
+  updated: described(Type.Integer(), 'The number of members in the register whose details were changed so far.'),
+});
+
+/** `written` is the end of the log after the rows that are done. */
+type Progress = Readonly<Static<typeof shape> & { written?: Position | undefined }>;
+export type Counts = Omit<Progress, 'status'>;
+
+const keyOf = (association: string, personOrRequest: string): string => `${association} ${personOrRequest}`;
+
+/** The latest import of each person, with the idempotency key of its request. */
+const latest = new LRUCache<string, Progress & { readonly request: string }>({ max: 1_000, ttl: 86_400_000 });
+/** For each association that is importing: the end of its last import. */
+const turns = new Map<string, Promise<unknown>>();
+const reports = new EventEmitter().setMaxListeners(0);
+
+/**
+ * Runs an import when the association's earlier ones are over. So a list that is sent twice, or by two people, is compared
+ * with a register that has all of it. The import calls `report` when it begins to record, and as it goes on.
+ */
+export function inTurn<Result>(work: MutationContext, run: (report: (counts: Counts) => void) => Promise<Result>) {
+  const { association } = work;
+  const start = () => reported(work, run);
+  const turn = turns.get(association)?.then(start, start) ?? start();
+  turns.set(association, turn);
+  return turn.finally(() => turns.get(association) === turn && turns.delete(association));
+}
+
+async function reported<Result>(
+  { association, actor, idempotencyKey: request }: MutationContext,
+  run: (report: (counts: Counts) => void) => Promise<Result>,
+): Promise<Result> {
+  const person = keyOf(association, actor);
+  const before = latest.get(person);
+  // A repeated request finds nothing to do. What the first one did is still the answer.
+  if (before?.request === request && before.status === 'DONE') return run(() => undefined);
+  try {
+    return await run((counts) => {
+      latest.set(person, { ...counts, request, status: 'RUNNING' });
+      reports.emit(keyOf(association, request));
+    });
+  } finally {
+    const last = latest.get(person);
+    if (last?.status === 'RUNNING')
+      latest.set(person, { ...last, status: last.done === last.total ? 'DONE' : 'STOPPED' });
+  }
+}
+
+/** Calls `listener` while the request with this idempotency key records rows. Returns the function that ends this. */
+export function onImporting(association: string, idempotencyKey: string, listener: () => void): () => void {
+  const key = keyOf(association, idempotencyKey);
+  reports.on(key, listener);
+  return () => void reports.off(key, listener);
+}
+
+export const ownImport = defineField('Query', 'memberImport', {
+  description:
+    'How far the viewer’s latest list of several members is, from the moment that all its rows are checked. Null if this server has imported none for them since it started, or for a day.',
+  type: shape,
+  waitsFor: [],
+  answer: async (viewer, _args, { status }): Promise<Progress | null> => {
+    if (!viewer.holds('COORDINATOR')) throw new Fault('FORBIDDEN', 'Only coordinators can import a list of members.');
+    const progress = latest.get(keyOf(viewer.association, viewer.person));
+    if (!progress) return null;
+    // The page after an import offers all members, so it must not come too early.
+    const isShown = status.position(directory.name) >= (progress.written ?? 0n);
+    return isShown ? progress : { ...progress, status: 'RUNNING' };
+  },
+});

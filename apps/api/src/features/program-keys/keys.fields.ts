@@ -1,0 +1,52 @@
+// Lists an association's keys.
+import {
+  feedReaderStream,
+  hasKeyEnded,
+  idSchema,
+  instantSchema,
+  keyFields,
+  keyStatusSchema,
+  personIdSchema,
+  type FeedReaderState,
+} from '@jointly/domain';
+import { described, optional } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+import { keysIn } from '../../core/auth/program-keys';
+import { Fault } from '../../core/http/fault';
+import { defineField } from '../../core/fields/define-field';
+
+const mostKeys = 100;
+
+const shape = defineDocument('ProgramKey', 'A key with which a program reads the event feed.', {
+  id: described(idSchema, 'Its id, for `revokeProgramKey` and `resumeProgramKey`. It is not the secret.'),
+  ...keyFields,
+  status: described(keyStatusSchema, 'Whether it works now, and why not.'),
+  madeAt: described(instantSchema, 'When its secret was shown.'),
+  madeById: described(personIdSchema, 'The person who was shown its secret. The key ends with their role.'),
+  approvedById: optional(personIdSchema, 'The second person who approved it last. Null before that.'),
+  lastUsedAt: optional(
+    instantSchema,
+    'Its first look at the feed on the last day with one. Null if it was never used.',
+  ),
+});
+
+export const programKeys = defineField('Query', 'programKeys', {
+  description: `The keys of programs, ${mostKeys} at most: the newest first, and those that have ended last. For coordinators, treasurers and auditors.`,
+  type: [shape],
+  cost: 200,
+  waitsFor: [],
+  answer: async (viewer, _args, models) => {
+    const { association, permit } = viewer;
+    if (!permit && !viewer.holds('COORDINATOR', 'TREASURER'))
+      throw new Fault('FORBIDDEN', 'Only coordinators, treasurers and auditors can see the keys of programs.');
+    const keys = (await keysIn(models))
+      .toReversed()
+      .toSorted((one, other) => Number(hasKeyEnded(one.status)) - Number(hasKeyEnded(other.status)));
+    return Promise.all(
+      keys.slice(0, mostKeys).map(async ({ programKeyId: id, madeBy: madeById, approval, ...key }) => {
+        const { lastLookAt } = (await models.load<FeedReaderState>(feedReaderStream(association, id))).state;
+        return { ...key, id, madeById, approvedById: approval?.by, lastUsedAt: lastLookAt };
+      }),
+    );
+  },
+});

@@ -1,0 +1,42 @@
+// Makes a key, and shows its secret once.
+import { Field } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { CreateProgramKey, keyFields, newProgramKeyId, ResumeProgramKey, RevokeProgramKey } from '@jointly/domain';
+import { hashOf, secretOf } from '../../core/auth/program-keys';
+import { defineMutation } from '../../core/commands/define-mutation';
+import { mutation } from '../../core/commands/mutation';
+import type { Answer, MutationHandler } from '../../core/commands/mutations.service';
+import { domainData } from '../../core/graphql/types/input';
+import type { Envelope } from '../../core/graphql/types/mutation-payload';
+import { payloadType } from '../../core/commands/payload';
+
+const keySchema = Type.Object(keyFields);
+
+const Payload = payloadType({ name: CreateProgramKey.type, created: 'programKeyId' });
+Field(() => String, {
+  nullable: true,
+  description:
+    'What the program sends as its bearer token. Only its hash is stored. Null if the mutation was refused or repeated: if the first answer was lost, revoke the key and make another.',
+})(Payload.prototype as object, 'secret');
+
+const createProgramKey = defineMutation(
+  { ...CreateProgramKey, input: keySchema },
+  {
+    type: Payload,
+    async resolve(input: Envelope, { run }): Promise<Answer & { secret: string | null }> {
+      let shown: string | null = null;
+      const create: MutationHandler = async ({ send, keys, association, actor, idempotencyKey }, data) => {
+        // A repeated request must send the same hash, or it would be refused as another command.
+        const secret = secretOf(association, keys.secrets.programKey(association, actor, idempotencyKey));
+        const outcome = await send(CreateProgramKey, { ...data, secretHash: hashOf(secret) });
+        if (!outcome.repeated) shown = secret;
+        return outcome;
+      };
+      const data = domainData(keySchema, input);
+      const answer = await run(input, data, create, { created: newProgramKeyId });
+      return { ...answer, secret: shown };
+    },
+  },
+);
+
+export const keyMutations = [createProgramKey, mutation(ResumeProgramKey), mutation(RevokeProgramKey)];

@@ -1,0 +1,42 @@
+// The API of firms' reports, and of their totals.
+import { ArgsType, Int } from '@nestjs/graphql';
+import { clusterShape, directory, firmReportShape } from '@jointly/read-models';
+import { Arg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import { firmTotalsShape, totalsOf } from './firm-totals';
+import { clusterOf } from './programme.fields';
+
+@ArgsType()
+export class YearArgs {
+  @Arg(Int, 'The calendar year, such as 2025.')
+  year!: number;
+}
+
+export const reports = defineField(clusterShape, 'firmReports', {
+  description:
+    'What its firms reported about a year. Coordinators and treasurers get all reports, and others only their own.',
+  type: [firmReportShape],
+  args: YearArgs,
+  cost: 300,
+  waitsFor: [directory],
+  answer: async (viewer, { id, year }, models) => {
+    const all = await models.directory.firmReports(id, year);
+    const own = viewer.seesMembers ? undefined : await viewer.ownEnterprises(models.directory);
+    return all.filter(({ enterpriseId }) => !own || own.includes(enterpriseId));
+  },
+});
+
+export const totals = defineField(clusterShape, 'firmTotals', {
+  description:
+    'The published totals of its firms’ reports, the latest year first. Everybody in the association may see them.',
+  type: [firmTotalsShape],
+  cost: 500,
+  waitsFor: [directory],
+  answer: async (_viewer, { id }, models) => {
+    const { currency } = (await models.directory.association())!;
+    const years = (await clusterOf(id, models)).publishedYears.toSorted((one, other) => other - one);
+    return Promise.all(
+      years.map(async (year) => totalsOf(year, await models.directory.firmReports(id, year), currency)),
+    );
+  },
+});

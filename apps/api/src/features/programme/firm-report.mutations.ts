@@ -1,0 +1,34 @@
+import { programmeRefusal, PublishFirmTotals, ReportFirmFigures, WithdrawFirmReport } from '@jointly/domain';
+import { MalformedCommand } from '@jointly/event-store';
+import { clusterShape, directory } from '@jointly/read-models';
+import { mutation } from '../../core/commands/mutation';
+import type { MutationHandler } from '../../core/commands/mutations.service';
+import { changedEntity } from '../../core/commands/payload';
+import { defineQuery } from '../../core/queries/query';
+import type { YearArgs } from './firm-report.fields';
+import { smallestGroup } from './training.fields';
+
+const returns = [changedEntity(clusterShape, ({ data }) => data['clusterId'] as string)];
+
+type OfYear = YearArgs & { readonly id: string };
+
+const hasEnough = defineQuery({
+  waitsFor: [directory],
+  latest: true,
+  answer: async (_viewer, { id, year }: OfYear, models) =>
+    (await models.directory.firmReports(id, year)).length >= smallestGroup,
+});
+
+/** Publishing ends the reporting for good, so it is refused while it would show nothing. */
+const publish: MutationHandler = async (work, data) => {
+  await work.rehearsed().send(PublishFirmTotals, data);
+  if (!(await work.ask(hasEnough, { id: data['clusterId'] as string, year: data['year'] as number })))
+    throw new MalformedCommand([programmeRefusal('TOO_FEW_REPORTS')]);
+  return work.send(PublishFirmTotals, data);
+};
+
+export const firmReportMutations = [
+  mutation(ReportFirmFigures, { returns }),
+  mutation(WithdrawFirmReport, { returns }),
+  mutation(PublishFirmTotals, { returns, handle: publish }),
+];

@@ -1,0 +1,42 @@
+// What came of a cluster's joint actions in a period.
+import { Type, type Static } from '@sinclair/typebox';
+import { actedTogether } from '@jointly/indicators';
+import { idSchema } from '@jointly/domain';
+import { moneySchema, described, roundMoney } from '@jointly/kernel';
+import { clusterShape, defineDocument } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { togetherIn } from './figures';
+import { actionsOf, targetResults } from './programme.fields';
+import { nullIfHidden, SomePeriodArgs } from './period.args';
+
+const resultShape = defineDocument('ActionResult', 'What came of a joint action in a period.', {
+  actionId: described(idSchema, 'The joint action.'),
+  members: described(Type.Integer(), 'The members that had met an obligation in it by the end of the period.'),
+  saved: described(moneySchema, 'What members saved or gained by it in the period.'),
+});
+
+/** For viewers who may see totals over all members; null for others. */
+export const results = defineField(clusterShape, 'results', {
+  description: `The joint actions in which something happened in a period, with what came of them. ${nullIfHidden}`,
+  type: [resultShape],
+  nullable: true,
+  args: SomePeriodArgs,
+  cost: 2_000,
+  waitsFor: targetResults.waitsFor,
+  answer: async (viewer, { id, start, end }, models): Promise<Static<typeof resultShape>[] | null> => {
+    if (!viewer.seesTotals) return null;
+    const { currency } = (await models.directory.association())!;
+    const found = (await actionsOf(viewer, id, models)).map(async (actionId) => {
+      const togetherUntil = (moment?: typeof end) =>
+        togetherIn({ action: actionId }, models.indicators, moment ?? undefined);
+      const [before, after] = [start ? await togetherUntil(start) : undefined, await togetherUntil(end)];
+      const total = actedTogether(after, currency);
+      const saved = total.SAVED.minus(before ? actedTogether(before, currency).SAVED : 0);
+      // Joint actions in which nothing happened in the period are left out.
+      const isSame = JSON.stringify(before?.participation.funnel) === JSON.stringify(after.participation.funnel);
+      if (after.participation.actions === 0 || (isSame && saved.isZero())) return [];
+      return [{ actionId, members: total.TAKING_PART.toNumber(), saved: roundMoney(saved, currency) }];
+    });
+    return (await Promise.all(found)).flat();
+  },
+});

@@ -1,0 +1,107 @@
+// The API of the association's programme over many clusters: their selection, and the strategy.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  clusterIdsSchema,
+  criteriaSchema,
+  idSchema,
+  instantSchema,
+  marksSchema,
+  maxClusters,
+  programmeStream,
+  programmeTargetSchema,
+  rankingOf,
+  strategyFields,
+  type Programme,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { Decimal, described, nullable, optional, quantityValueSchema } from '@jointly/kernel';
+import { defineDocument, evidence, sealedText, withSealPlaces } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import type { Viewer } from '../../core/rights/viewer';
+import { figuresAt, type FigureOf } from './figures';
+import { scopeOf, targetResults } from './programme.fields';
+
+const candidateShape = defineDocument('Candidate', 'A cluster that may be chosen for support.', {
+  clusterId: described(idSchema, 'The cluster, as `clusters` lists it.'),
+  marks: described(marksSchema, 'Its marks by the present criteria. Those that are missing count as 0.'),
+  score: described(quantityValueSchema, 'The weighted average of its marks, from 0 to 10, with two decimals.'),
+  rank: described(Type.Integer(), 'Its place, from 1. Candidates with the same score share one.'),
+});
+
+const selectionShape = defineDocument(
+  'ClusterSelection',
+  'How the steering committee chooses the clusters to support.',
+  {
+    criteria: criteriaSchema,
+    candidates: described(Type.Array(candidateShape), 'The candidates, the best first.'),
+    decision: nullable(
+      defineDocument('SelectionDecision', 'The choice of the steering committee.', {
+        clusterIds: described(clusterIdsSchema, 'The chosen clusters.'),
+        decidedAt: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
+        reason: optional(sealedText, 'Why it departs from the ranking. Null if none was given.'),
+        evidence: described(evidence, 'The signed minutes.'),
+      }),
+      'The latest choice. Null before there is one.',
+    ),
+  },
+);
+
+const strategyShape = defineDocument('ProgrammeStrategy', 'What several clusters are to reach together.', {
+  ...strategyFields,
+  targets: described(
+    Type.Array(
+      defineDocument('ProgrammeTargetResult', 'A target of a strategy beside the figure so far.', {
+        ...programmeTargetSchema.properties,
+        reached: nullable(
+          quantityValueSchema,
+          'The sum of its clusters’ figures, now or at the end of the strategy. Null if none has one.',
+        ),
+      }),
+    ),
+    'Its targets, with the sums so far.',
+  ),
+});
+
+export const programmeOf = async ({ association, load }: ReadModels): Promise<Programme> =>
+  (await load<Programme>(programmeStream(association))).state;
+
+/** A role that is limited to some clusters does not show how the others do. */
+const seesAll = (viewer: Viewer): boolean => viewer.seesTotals || viewer.holds('PROGRAMME');
+
+export const selection = defineField('Query', 'clusterSelection', {
+  description:
+    'The criteria, the ranking of candidates and the choice among them. Null without a role over all clusters.',
+  type: selectionShape,
+  cost: 100,
+  waitsFor: [],
+  answer: async (viewer, _args, models) => {
+    if (!seesAll(viewer)) return null;
+    const programme = await programmeOf(models);
+    const { criteria, decision } = programme;
+    const decided = decision && { ...withSealPlaces(decision.data, decision), decidedAt: decision.occurredAt };
+    return { criteria, candidates: rankingOf(programme), decision: decided ?? null };
+  },
+});
+
+export const strategy = defineField('Query', 'programmeStrategy', {
+  description:
+    'The strategy for several clusters. Null if there is none, or if the viewer may not see totals of all clusters.',
+  type: strategyShape,
+  cost: 10_000,
+  waitsFor: targetResults.waitsFor,
+  answer: async (viewer, _args, models): Promise<Static<typeof strategyShape> | null> => {
+    const { strategy: adopted } = await programmeOf(models);
+    if (!adopted || !viewer.seesTotals) return null;
+    const { entries } = await models.directory.clusters({ first: maxClusters });
+    const covered = adopted.clusterIds.length > 0 ? await models.directory.clustersById(adopted.clusterIds) : entries;
+    const asOf = adopted.endsAt < models.clock.now() ? adopted.endsAt : undefined;
+    const figures: FigureOf[] = [];
+    for (const cluster of covered)
+      figures.push(await figuresAt(cluster, await scopeOf(viewer, cluster.id, models), models, asOf));
+    const targets = adopted.targets.map((target) => {
+      const known = figures.flatMap((figureOf) => figureOf(target) ?? []);
+      return { ...target, reached: known.length > 0 ? Decimal.sum(...known).toFixed() : null };
+    });
+    return { ...adopted, targets };
+  },
+});

@@ -1,0 +1,123 @@
+// Who acted together with whom in a cluster.
+import { randomUUID } from 'node:crypto';
+import { Type, type Static } from '@sinclair/typebox';
+import { enterpriseIdSchema, idSchema, shareSchema } from '@jointly/domain';
+import { described, type EnterpriseId, type Instant } from '@jointly/kernel';
+import {
+  accounts,
+  clusterShape,
+  defineDocument,
+  directory,
+  facts,
+  history,
+  type EnterpriseDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { defineField } from '../../core/fields/define-field';
+import { withoutAgents } from './agents';
+import { partnerShape, partnersIn } from './partners';
+import { nullIfHidden, SomePeriodArgs } from './period.args';
+import { graphOf, linkedIn, linkedWithoutFirst, partnersOf } from './tie-graph';
+
+const count = Type.Integer();
+
+const tiesShape = defineDocument('Ties', 'Who acted together with whom in a cluster.', {
+  members: described(count, 'The number of member enterprises.'),
+  linked: described(count, 'Those in the largest group that acted together, directly or through others.'),
+  density: described(shareSchema, 'The share of all pairs of members that acted together.'),
+  withoutAgent: described(
+    count,
+    'How many would be linked by joint actions in which nobody acted as development agent.',
+  ),
+  withoutFirst: described(count, 'How many would be linked without the member that took part in most joint actions.'),
+  enterpriseIds: described(
+    Type.Array(enterpriseIdSchema),
+    'The members in the order of `places`. Empty if the viewer is neither coordinator nor treasurer.',
+  ),
+  actions: described(
+    Type.Array(
+      defineDocument('TiedAction', 'A joint action in which members acted together.', {
+        actionId: described(idSchema, 'The joint action.'),
+        places: described(Type.Array(count), 'These members, each by its place among all members, beginning with 0.'),
+      }),
+    ),
+    'The joint actions that link them.',
+  ),
+  partners: described(Type.Array(partnerShape), 'The institutions, suppliers and buyers that members worked with.'),
+});
+
+/** For viewers who may see totals over all members; null for others. Only coordinators and treasurers see names. */
+export const ties = defineField(clusterShape, 'ties', {
+  description: `Who acted together with whom in a period. ${nullIfHidden}`,
+  type: tiesShape,
+  nullable: true,
+  args: SomePeriodArgs,
+  cost: 500,
+  waitsFor: [facts, directory, history, accounts],
+  answer: async (viewer, { id, start, end }, models): Promise<Static<typeof tiesShape> | null> => {
+    if (!viewer.seesTotals) return null;
+    const { entries } = await membersOf(id, models);
+    const ids = entries.map((one) => one.id);
+    const enterpriseIds = viewer.seesMembers ? ids : shuffled(ids);
+    const members = new Set<string>(enterpriseIds);
+    const all = (await models.ties.all()).filter(
+      ({ recordedAt }) => (!start || recordedAt >= start) && (!end || recordedAt < end),
+    );
+    const graph = graphOf(members, all);
+    const pairs = (members.size * (members.size - 1)) / 2;
+    // Each pair is counted for both of its members.
+    const linkedPairs = enterpriseIds.reduce((sum, one) => sum + partnersOf(graph, one).size, 0) / 2;
+    // The nodes of the graph are members and joint actions.
+    const actions = graph.filterNodes((node) => !members.has(node));
+    return {
+      members: members.size,
+      linked: linkedIn(graph, members),
+      density: String(Number((linkedPairs / (pairs || 1)).toFixed(6))),
+      withoutAgent: linkedIn(graphOf(members, await withoutAgents(all, models)), members),
+      withoutFirst: linkedWithoutFirst(graph, members),
+      enterpriseIds: viewer.seesMembers ? enterpriseIds : [],
+      partners: await partnersIn(id, actions, models),
+      actions: actions.map((actionId) => ({
+        actionId,
+        places: graph
+          .neighbors(actionId)
+          .map((one) => enterpriseIds.indexOf(one as EnterpriseId))
+          .sort((one, other) => one - other),
+      })),
+    };
+  },
+});
+
+/** In a random order. Everybody can list the members, so a place in the usual order would reveal a member's name. */
+const shuffled = (ids: readonly EnterpriseId[]): EnterpriseId[] =>
+  ids
+    .map((id) => ({ id, at: randomUUID() }))
+    .sort((one, other) => (one.at < other.at ? -1 : 1))
+    .map(({ id }) => id);
+
+/** One page with all enterprises, since no association has this many. */
+export const allEnterprises = { first: 100_000 };
+
+const membersOf = (clusterId: string, models: ReadModels) =>
+  models.directory.enterprises(allEnterprises, { clusterId, membership: 'MEMBER' });
+
+const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
+  memberships.some(({ start, end }) => start <= at && (end === null || at < end));
+
+/** How many enterprises of a cluster were members at each of these moments, how many were linked, and in how many joint actions they acted without an agent. */
+export async function membersOverTime(clusterId: string, moments: readonly Instant[], models: ReadModels) {
+  const { entries } = await models.directory.enterprises(allEnterprises, { clusterId });
+  const all = await models.ties.all();
+  const ids = new Set<string>(entries.map(({ id }) => id));
+  const ofCluster = all.filter(({ parties }) => parties.some((one) => ids.has(one)));
+  const unaided = await withoutAgents(ofCluster, models);
+  return moments.map((at) => {
+    const members = new Set<string>(entries.filter((one) => wasMember(one, at)).map(({ id }) => id));
+    const earlierTies = all.filter(({ recordedAt }) => recordedAt <= at);
+    const own = unaided.filter(
+      ({ recordedAt, parties }) => recordedAt <= at && parties.some((one) => members.has(one)),
+    );
+    const withoutAgent = new Set(own.map(({ actionId }) => actionId)).size;
+    return { members: members.size, linked: linkedIn(graphOf(members, earlierTies), members), withoutAgent };
+  });
+}

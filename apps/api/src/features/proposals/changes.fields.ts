@@ -1,0 +1,133 @@
+// The changes of a proposal, as one viewer may see them. Personal values are opened here and stored nowhere.
+import {
+  allEvents,
+  bookOfCommand,
+  changesOf,
+  EntryDetail,
+  offices,
+  type FieldChange,
+  type TypedValue,
+} from '@jointly/domain';
+import { EventRegistry, isSealed, sealedAt, type RecordedEvent, type SealedAt } from '@jointly/kernel';
+import { accounts, orderRounds, proposalShape, type ProposalDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { eventAt } from '../../core/queries/event-at';
+import { defineField } from '../../core/fields/define-field';
+import { nodesShownTo } from '../../core/entities/node.fields';
+import { defineQuery } from '../../core/queries/query';
+import type { Viewer } from '../../core/rights/viewer';
+import { withArticleNames } from '../order-round/proposed-articles';
+import { closingFigures } from '../financial-years/closing-figures';
+import { proposedPrices } from '../order-round/proposed-prices';
+import { auditorInterests } from './auditor-interests';
+import { changeShape, labelOf, type ChangeValue, type ProposalChange } from './change-shapes';
+import { mayDecide, waitsFor } from './proposal.fields';
+
+const registry = new EventRegistry(allEvents);
+
+/** `proposal` is one that the viewer has found. Null if they may not see what it changes. */
+const changesShown = defineQuery({
+  waitsFor: [...waitsFor, orderRounds, accounts],
+  answer: async (asking, { proposal }: { readonly proposal: ProposalDocument }, models) => {
+    const viewer = await withRightsFor(proposal, asking);
+    if (!(await seesChanges(viewer, proposal, models))) return null;
+    const event = registry.upcast(eventAt(proposal.since, models).event);
+    const present = proposal.status === 'OPEN' && {
+      state: (await models.load(event.stream)).state,
+      now: models.clock.now(),
+    };
+    const added = present ? [await proposedPrices(event, models), await auditorInterests(event, models)] : [];
+    const listed = changesOf(event, present || undefined);
+    const named = proposal.roundId ? await withArticleNames(listed, proposal.roundId, models) : listed;
+    const figures = present ? await closingFigures(event, models) : [];
+    const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer, models);
+    const show = await formatterFor(visible, event, viewer, models);
+    return visible
+      .map(({ field, before, after }): ProposalChange => ({
+        field,
+        label: labelOf(field),
+        before: show(before),
+        after: show(after),
+      }))
+      .filter(({ before, after }) => before.length + after.length > 0);
+  },
+});
+
+/** Roles that are limited to its joint action count, and so do offices in the consortium whose book it is in. */
+async function withRightsFor({ assetId, subjectId, data }: ProposalDocument, viewer: Viewer): Promise<Viewer> {
+  return 'book' in data ? viewer.withRightsIn(bookOfCommand(data)) : viewer.withRightsIn(assetId ?? subjectId);
+}
+
+/** Many see that something waits. The details are for those who are asked, and for those who know them anyway. */
+async function seesChanges(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
+  if (proposal.proposedById === viewer.person || (viewer.seesMembers && proposal.kind !== 'DISPUTE')) return true;
+  return proposal.status === 'OPEN' && mayDecide(viewer, proposal, models);
+}
+
+const isContact = ({ field, value }: TypedValue): boolean =>
+  value instanceof EntryDetail ? value.detail !== 'name' : field === 'phone' || field === 'email';
+
+/**
+ * People without an office get no contacts, and no rows about other members. Contacts that are in the register already
+ * are only for coordinators and treasurers, and nobody else confirms them with a role or a mandate.
+ */
+async function withoutOthers(changes: readonly FieldChange[], viewer: Viewer, models: ReadModels) {
+  if (viewer.seesMembers) return changes;
+  const hasOffice = viewer.holds(...offices);
+  const own: readonly unknown[] = await viewer.ownEnterprises(models.directory);
+  const isAboutAnother = (row: readonly TypedValue[]) =>
+    row.length > 1 && row.some(({ field, value }) => field === 'enterpriseId' && !own.includes(value));
+  const isWithheld = (one: TypedValue) => isContact(one) && (!hasOffice || one.value instanceof EntryDetail);
+  const visible = (row: readonly TypedValue[]) =>
+    !hasOffice && isAboutAnother(row) ? [] : row.filter((one) => !isWithheld(one));
+  return changes.map(({ field, before, after }) => ({ field, before: visible(before), after: visible(after) }));
+}
+
+type Entry = { readonly [Field in 'name' | 'title' | 'phone' | 'email']?: SealedAt | string | null };
+
+/** The things that the changes name, by their ids. Contacts come from the register, since they were filtered before. */
+async function entriesIn(changes: readonly FieldChange[], viewer: Viewer, models: ReadModels) {
+  const values = changes.flatMap(({ before, after }) => [...before, ...after]);
+  const named = values.flatMap(({ type, value }) => (type === 'REFERENCE' ? (value as string) : []));
+  const registered = values.flatMap(({ value }) => (value instanceof EntryDetail ? value.id : []));
+  const found = await Promise.all([
+    nodesShownTo(viewer, [...new Set(named)], models),
+    registered.length > 0 ? models.directory.personsById(registered) : [],
+    registered.length > 0 ? models.directory.suppliersById(registered) : [],
+  ]);
+  return new Map(found.flat().map((one) => [one.id, one as Entry]));
+}
+
+const fieldOfType = { TIME: 'at', MONEY: 'money', UNIT_PRICE: 'unitPrice', QUANTITY: 'quantity' } as const;
+
+/** Makes the function that gives values the form of the API. It leaves out contacts that somebody does not have. */
+async function formatterFor(changes: readonly FieldChange[], event: RecordedEvent, viewer: Viewer, models: ReadModels) {
+  const entries = await entriesIn(changes, viewer, models);
+  const open = (text: Entry['name']) => (typeof text === 'string' ? text : models.name(text ?? null));
+  const contentOf = ({ type, value }: TypedValue): object | undefined => {
+    if (type in fieldOfType) return { [fieldOfType[type as keyof typeof fieldOfType]]: value };
+    if (isSealed(value)) return { text: open(sealedAt(value, event)) };
+    if (value instanceof EntryDetail) {
+      const text = open(entries.get(value.id)?.[value.detail]);
+      return text === null ? undefined : { text };
+    }
+    const entry = entries.get(value as string);
+    return type === 'REFERENCE'
+      ? { subjectId: value, text: open(entry?.name ?? entry?.title) }
+      : { text: String(value) };
+  };
+  return (values: readonly TypedValue[]): ChangeValue[] =>
+    values.flatMap((one) => {
+      const content = contentOf(one);
+      return content ? [{ field: one.field, label: labelOf(one.field), type: one.type, ...content }] : [];
+    });
+}
+
+export const proposalChanges = defineField(proposalShape, 'changes', {
+  description:
+    'Every field that takes effect if it is approved, with its old and its new value. Show all of them to the person who decides. Null unless the viewer proposed it, can decide on it now, or is a coordinator or a treasurer.',
+  type: [changeShape],
+  nullable: true,
+  cost: 200,
+  resolve: (proposal: ProposalDocument, { ask }): Promise<object[] | null> => ask(changesShown, { proposal }),
+});

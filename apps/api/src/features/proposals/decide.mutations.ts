@@ -1,0 +1,128 @@
+import { Type, type Static } from '@sinclair/typebox';
+import { MalformedCommand, type Outcome } from '@jointly/event-store';
+import {
+  ConfirmFirstContacts,
+  ConfirmJoin,
+  ConfirmMandate,
+  ConfirmRole,
+  idSchema,
+  refusal,
+  reasonSchema,
+} from '@jointly/domain';
+import { named, optional, described, enumSchema } from '@jointly/kernel';
+import { defineMutation } from '../../core/commands/define-mutation';
+import { seesContacts } from '../parties/association.fields';
+import { requireNoHistory } from '../parties/duplicates.mutations';
+import { identityOf, login } from '../parties/people';
+import { carryOutEach } from '../../core/commands/each';
+import type { Answer, MutationContext, MutationHandler } from '../../core/commands/mutations.service';
+import type { Envelope } from '../../core/graphql/types/mutation-payload';
+import type { Ask } from '../../core/queries/query';
+import { proposalsById, fieldsAcceptedBy } from './proposal.fields';
+
+const decision = named(
+  'Decision',
+  'A decision on a proposal.',
+  Type.Object({
+    proposalId: described(idSchema, 'The open proposal, as `proposals` lists it.'),
+    verdict: described(
+      enumSchema('Verdict', 'The verdict on a proposal.', {
+        FOR: 'Approve it.',
+        AGAINST: 'Reject it.',
+      }),
+      'Whether to approve or to reject the proposal.',
+    ),
+    reason: optional(reasonSchema, 'The reason. Required to reject a proposal.'),
+    login: optional(
+      login,
+      'For a role or a mandate: the holder’s login, as they gave it to you in person. This prevents somebody else from signing in in their place.',
+    ),
+  }),
+);
+
+const description =
+  'Approves or rejects proposals of other people, such as an award, a payment, a booking, a baseline, an invoice, a distribution, a role or a signed paper. Each decision is independent. Decisions that `userErrors` does not name were carried out.';
+
+const input = Type.Object({
+  decisions: described(
+    Type.Array(decision, { minItems: 1, maxItems: 50 }),
+    'The decisions, one for each proposal, 50 at most.',
+  ),
+});
+
+type Decision = Static<typeof decision>;
+
+/** What decisions need of the read models. */
+async function lookUp(ask: Ask, decisions: readonly Decision[]) {
+  const ids = decisions.map(({ proposalId }) => proposalId);
+  const proposals = await ask(proposalsById, ids);
+  return { proposals, confirmsContacts: await ask(seesContacts, {}) };
+}
+
+type Known = Awaited<ReturnType<typeof lookUp>>;
+
+/**
+ * Decides on one proposal. It sends the command that approves or rejects this kind of proposal, and the rules of that
+ * command apply.
+ */
+async function decideOnOne(
+  work: MutationContext,
+  { proposalId, verdict, reason, login }: Decision,
+  { proposals, confirmsContacts }: Known,
+): Promise<Outcome> {
+  const proposal = proposals.find(({ id }) => id === proposalId);
+  if (!proposal) throw new MalformedCommand([refusal('NOT_FOUND', { thing: 'proposal', field: 'proposalId' })]);
+  const type = verdict === 'FOR' ? proposal.approve : proposal.reject;
+  if (!type) throw new MalformedCommand([refusal('NOT_TURNED_DOWN')]);
+  // Only rejections record a reason.
+  const why = verdict === 'AGAINST' && reason !== undefined && { reason };
+  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: identityOf(work, login), ...why });
+  // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
+  const { personId } = proposal;
+  const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);
+  if (confirmsPerson && confirmsContacts) {
+    // Whoever confirms their own successor loses the role, and could not confirm the contacts after that. So the
+    // confirmation is only tried at first, and recorded last.
+    await work.rehearsed().send({ type }, input);
+    await work.send(ConfirmFirstContacts, { personId });
+  }
+  // The duplicate may have got a history while the proposal waited.
+  if (type === ConfirmJoin.type) {
+    await work.rehearsed().send({ type }, input);
+    await requireNoHistory(work, proposal.subjectId);
+  }
+  return work.send({ type }, input);
+}
+
+/**
+ * Decisions are carried out in their order, since one may depend on an earlier one: a sign-in code on the role of its
+ * owner, or a payment on the bills that the last one left open. Mandates do not, and a list of members leaves thousands.
+ * So if a request has nothing else, they are looked up once and decided at the same time.
+ */
+const isOnMandate = ({ proposalId }: Decision): boolean => proposalId.startsWith('proposal_mandate_');
+
+export const decide = defineMutation(
+  { type: 'Decide', description, input },
+  {
+    cost: 2_000,
+    async resolve({ idempotencyKey, decisions }: Envelope & Static<typeof input>, { run }): Promise<Answer> {
+      const areIndependent = decisions.every(isOnMandate);
+      const idOf = ({ proposalId }: Decision) => proposalId;
+      let knownOfAll: Promise<Known> | undefined;
+      const knownFor = (one: Decision, ask: Ask) =>
+        areIndependent ? (knownOfAll ??= lookUp(ask, decisions)) : lookUp(ask, [one]);
+      const list = {
+        field: 'decisions',
+        items: decisions,
+        idempotencyKey,
+        nameOf: idOf,
+        groupOf: areIndependent ? idOf : () => 'all',
+      };
+      const { answer } = await carryOutEach(list, (one, itemEnvelope, inputPath) => {
+        const handle: MutationHandler = async (work) => decideOnOne(work, one, await knownFor(one, work.ask));
+        return run(itemEnvelope, { ...one }, handle, { within: inputPath });
+      });
+      return { ...answer, decidedOn: decisions.map(idOf) };
+    },
+  },
+);

@@ -1,0 +1,81 @@
+import {
+  AnswerMarkNotice,
+  ApplyForMark,
+  ChangeMarkCriteria,
+  licenceAt,
+  qualityMark,
+  RecordMarkAudit,
+} from '@jointly/domain';
+import {
+  directory,
+  markHolderShape,
+  qualityMarks,
+  qualityMarkShape,
+  type QualityMarkDocument,
+} from '@jointly/read-models';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { fieldName } from '../../core/graphql/types/field-name';
+import { actionsOn, type ViewerAction } from '../joint-actions/actions-on';
+import type { CommandTarget } from '../joint-actions/kind';
+import { ViewerActionsArgs, viewerActionShape } from '../joint-actions/viewer-actions.fields';
+import { searchLimit } from '../joint-actions/tasks';
+import { PageArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { matchingPage } from '../../core/lists/search';
+
+export const markList = defineField('Query', 'qualityMarks', {
+  description: 'The quality marks of an association, the oldest first.',
+  type: connectionType(qualityMarkShape),
+  args: PageArgs,
+  waitsFor: [qualityMarks],
+  answer: async (_viewer, args, models): Promise<Connection<QualityMarkDocument>> =>
+    connectionOf(await models.qualityMarks.marks(pageRequest(args))),
+});
+
+/** What the viewer may do with a mark now. */
+export const markActions = defineField(qualityMarkShape, 'viewerActions', {
+  description: 'What the viewer can do with it now, and why other actions are refused.',
+  type: [viewerActionShape],
+  args: ViewerActionsArgs,
+  cost: 100,
+  waitsFor: [],
+  answer: (viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> =>
+    actionsOn(target, { markId: id, ...(enterpriseId && { enterpriseId }) }, viewer, models, actions),
+});
+
+/** Everything that people do with an existing mark. */
+const actions = [ChangeMarkCriteria, ApplyForMark, RecordMarkAudit, AnswerMarkNotice].map(({ type }) =>
+  fieldName(type),
+);
+
+const target: CommandTarget = {
+  aggregate: qualityMark,
+  id: 'markId',
+  /** The members that an audit can be about: those that applied or have a licence. */
+  parts: async (_viewer, id, models) => {
+    const { entries } = await models.qualityMarks.holders(id, { first: searchLimit });
+    return { enterpriseId: entries.map(({ enterpriseId }) => enterpriseId) };
+  },
+};
+
+/** Licences are public. Applications and findings are not. */
+export const markHolders = defineField(qualityMarkShape, 'holders', {
+  description: 'The members that have or had a licence, and applicants that the viewer may see.',
+  type: connectionType(markHolderShape),
+  args: PageArgs,
+  waitsFor: [qualityMarks, directory],
+  answer: async (viewer, { id, ...page }, models) => {
+    const own = await viewer.ownEnterprises(models.directory);
+    const now = models.clock.now();
+    const list = async (pageArgs: PageArgs) =>
+      connectionOf(await models.qualityMarks.holders(id, pageRequest(pageArgs)), (holder) => ({
+        ...holder,
+        // Whether the licence is valid now or, for example, suspended. Null if the member never had one.
+        standing: licenceAt(holder.licences, now)?.standing ?? null,
+        ...(!viewer.seesTotals && !own.includes(holder.enterpriseId) && { application: null, audits: null }),
+      }));
+    // Members without a licence are listed only if the viewer may see their applications and audits.
+    return matchingPage(list, page, ({ licences, audits }) => licences.length > 0 || audits !== null);
+  },
+});

@@ -1,0 +1,139 @@
+import { timingSafeEqual } from 'node:crypto';
+import { Inject, Injectable } from '@nestjs/common';
+import { refusal } from '@jointly/domain';
+import { instant, type AssociationId, type PersonId, type Refusal } from '@jointly/kernel';
+import { accessTokens, type SessionGrant } from '@jointly/privacy';
+import { accessTokenPrefix, codeIssuer, holderOfSession, type Installation } from '@jointly/installation';
+import { Viewers } from '../../core/auth/viewers.service';
+import { costOfMillisecond } from '../../core/graphql/limits/cost';
+import { WorkBudget } from '../../core/graphql/limits/work-budget';
+import { INSTALLATION } from '../../core/installation/tokens';
+import { Codes, type Session } from './codes.service';
+import type { Device } from './device';
+import { Sessions } from './sessions.service';
+
+/** The answer of OAuth 2.0's token endpoint. */
+export interface Tokens {
+  readonly access_token: string;
+  readonly token_type: 'Bearer';
+  readonly expires_in: number;
+  readonly refresh_token: string;
+  /** The id of the association in which the person is signed in. */
+  readonly association: string;
+}
+
+/** Why a code or a refresh token gives no tokens. */
+export type NoTokens = Pick<Refusal, 'code' | 'message'>;
+
+const accessSeconds = 15 * 60;
+const refreshTokenPrefix = 'jointly_refresh';
+
+/** A refresh waits for a disk, and servers write one after the other. */
+const costOfRefresh = 50 * costOfMillisecond;
+
+const refreshRefusals = {
+  UNKNOWN: {
+    code: 'REFRESH_TOKEN_UNKNOWN',
+    message: 'This is not a refresh token of this server. Sign in with a code.',
+  },
+  ENDED: { code: 'SESSION_ENDED', message: 'This session has ended. Sign in again with a new code.' },
+  COPIED: {
+    code: 'REFRESH_TOKEN_REUSED',
+    message: 'A newer refresh token was used already, so this session has been ended. Sign in again with a new code.',
+  },
+};
+
+/**
+ * Sessions of people who signed in to an app. A refresh token is its session and its number, with a proof. So every
+ * server computes the same successor, and no token has to be stored.
+ */
+@Injectable()
+export class AppSessions {
+  private readonly accessTokens;
+
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    private readonly budget: WorkBudget,
+    private readonly codes: Codes,
+    private readonly sessions: Sessions,
+    private readonly viewers: Viewers,
+  ) {
+    this.accessTokens = accessTokens(installation.keys.secrets.session);
+  }
+
+  /**
+   * @param key lets an app repeat the request if the answer was lost, until it has used the first refresh token
+   * @throws Fault RATE_LIMITED
+   */
+  async enter(code: string, device: Device, key?: string): Promise<Tokens | NoTokens> {
+    const session = await this.codes.use(code, key);
+    if ('code' in session) return session;
+    if (await this.sessions.hasEnded(session)) return refusal('CODE_USED');
+    const listed = await this.sessions.noteUse(session, device);
+    return listed.rotation ? refusal('CODE_USED') : this.tokensOf(listed, 1);
+  }
+
+  /** @throws Fault RATE_LIMITED */
+  async refresh(token: string): Promise<Tokens | NoTokens> {
+    const named = this.readRefreshToken(token);
+    if (!named) return refreshRefusals.UNKNOWN;
+    this.pay(named);
+    const session = (await this.sessions.of(named)).find(({ id }) => id === named.id);
+    // A log that was restored may lack the sign-in.
+    const isKnown = session && (await this.viewers.personOf(holderOfSession(accessTo(session)), session.association));
+    if (!isKnown) return refreshRefusals.ENDED;
+    const outcome = await this.sessions.rotate(session, named.rotation);
+    return outcome === 'ROTATED' ? this.tokensOf(session, named.rotation + 1) : refreshRefusals[outcome];
+  }
+
+  /** Ends the session of a refresh token, or of an access token that has not expired. Any other text has no effect. */
+  async revoke(token: string): Promise<void> {
+    const named = this.readRefreshToken(token) ?? this.readAccessToken(token);
+    if (!named) return;
+    this.pay(named);
+    await this.sessions.end(named);
+  }
+
+  /** Each session has a budget for this alone, so that neither its own queries nor others' wrong codes sign it out. */
+  private pay({ id }: Pick<Session, 'id'>): void {
+    this.budget.spend({ issuer: codeIssuer, subject: id }, costOfRefresh);
+  }
+
+  private tokensOf(session: Session, rotation: number): Tokens {
+    const named = [refreshTokenPrefix, session.association, session.person, session.id, rotation].join('.');
+    return {
+      access_token: accessTokenPrefix + this.accessTokens.encode(accessTo(session)),
+      token_type: 'Bearer',
+      expires_in: accessSeconds,
+      refresh_token: this.withProof(named),
+      association: session.association,
+    };
+  }
+
+  private withProof(text: string): string {
+    return `${text}.${this.installation.keys.secrets.refreshProof(text)}`;
+  }
+
+  private readRefreshToken(token: string) {
+    const parts = token.split('.').slice(0, -1);
+    const [sent, issued] = [Buffer.from(token), Buffer.from(this.withProof(parts.join('.')))];
+    if (sent.length !== issued.length || !timingSafeEqual(sent, issued)) return undefined;
+    const [, association, person, id, rotation] = parts as [string, AssociationId, PersonId, string, string];
+    return { association, person, id, rotation: Number(rotation) };
+  }
+
+  private readAccessToken(token: string): SessionGrant | undefined {
+    const grant = this.accessTokens.decode(token.replace(accessTokenPrefix, ''));
+    return grant && Date.parse(grant.expiresAt) > Date.now() ? grant : undefined;
+  }
+}
+
+/** Like all bearer tokens, an access token expires by the real time, even if the log's clock is set by hand. */
+const accessTo = ({ id, association, person, subject, since }: Session): SessionGrant => ({
+  id,
+  association,
+  person,
+  subject,
+  since,
+  expiresAt: instant(Date.now() + accessSeconds * 1_000),
+});

@@ -1,0 +1,49 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { associationId, instant } from '@jointly/kernel';
+import { deriveSecrets, SharedFolder } from '@jointly/privacy';
+import { WorkBudget } from '../../core/graphql/limits/work-budget';
+import { Codes } from './codes.service';
+import { WrongCodes } from './wrong-codes.service';
+
+describe('people who guess sign-in codes', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'jointly-codes-'));
+  afterAll(() => rmSync(directory, { recursive: true }));
+
+  it('share one person’s work budget, however many they are', async () => {
+    const budget = new WorkBudget(1, () => 0);
+    const installation = { keys: { secrets: {} }, models: { acrossAssociations: { associationIds: async () => [] } } };
+    const codes = new Codes(installation as never, budget, {} as never);
+    for (let tries = 0; tries < 60; tries++)
+      expect(await codes.use(`ABCDE ${10_000 + tries}`)).toMatchObject({ code: 'CODE_NOT_GOOD' });
+    await expect(codes.use('ABCDE 20000')).rejects.toMatchObject({ code: 'RATE_LIMITED' });
+  });
+
+  it('get ten tries at the second half of a code, on all servers together', async () => {
+    const secrets = deriveSecrets(Buffer.alloc(32, 1));
+    const reop = associationId('reop');
+    const sheet = { sheetId: 'sheet', personIds: ['almaz', 'baraka'], handedOut: { expiresAt: '2026-03-04' } };
+    const installation = {
+      keys: { secrets },
+      filesOf: () => new SharedFolder(directory),
+      time: { now: () => instant('2026-03-01T00:00:00Z') },
+      models: {
+        acrossAssociations: { associationIds: async () => [reop] },
+        of: () => ({ directory: { association: async () => ({}) } }),
+      },
+      executor: { load: async () => ({ state: { sheets: [sheet] } }), execute: async () => ({}) },
+    } as never;
+    const server = () => new Codes(installation, new WorkBudget(1_000), new WrongCodes(installation));
+    const codeOf = (person: string) => secrets.signInCode(reop, 'sheet', person);
+    const [here, there] = [server(), server()];
+    const [known] = codeOf('almaz');
+    for (let tries = 0; tries < 10; tries++) {
+      expect(await here.use(codeOf('almaz').join(''))).toHaveProperty('id');
+      await (tries % 2 ? here : there).use(`${known}0000${tries}`);
+    }
+    for (const one of [here, there, server()])
+      expect(await one.use(codeOf('almaz').join(''))).toMatchObject({ code: 'CODE_NOT_GOOD' });
+    expect(await there.use(codeOf('baraka').toReversed().join(' '))).toHaveProperty('id');
+  });
+});

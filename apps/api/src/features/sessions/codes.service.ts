@@ -1,0 +1,115 @@
+import { createHash, randomUUID } from 'node:crypto';
+import { Inject, Injectable } from '@nestjs/common';
+import type { AssociationId, Refusal } from '@jointly/kernel';
+import {
+  hasValidCodes,
+  isStillTheirs,
+  refusal,
+  personStream,
+  sheetAfterLoss,
+  SignIn,
+  signInStream,
+  type PersonState,
+  type SignInSheet,
+  type SignInState,
+} from '@jointly/domain';
+import type { SessionGrant } from '@jointly/privacy';
+import { codeIssuer, type Installation } from '@jointly/installation';
+import { costOfMillisecond } from '../../core/graphql/limits/cost';
+import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budget';
+import { INSTALLATION } from '../../core/installation/tokens';
+import { WrongCodes } from './wrong-codes.service';
+
+/** A session, apart from the cookie or the token that carries it. */
+export type Session = Omit<SessionGrant, 'expiresAt'>;
+
+/** The same login and the same text always give the same id. */
+export const sessionIdOf = (subject: string, text: string): string =>
+  `session_${createHash('sha256').update(`${subject} ${text}`).digest('hex').slice(0, 32)}`;
+
+/** The one way in for pages and apps: both have their codes checked here, under the same limits. */
+@Injectable()
+export class Codes {
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    private readonly budget: WorkBudget,
+    private readonly wrongCodes: WrongCodes,
+  ) {}
+
+  /**
+   * Uses up a one-time code. A person gets its halves from two people, and may type them in any order.
+   * @param key the same code with the same key gives the same session again
+   * @throws Fault RATE_LIMITED
+   */
+  async use(typed: string, key: string = randomUUID()): Promise<Session | Refusal> {
+    this.budget.spend(anonymousHolder, costOfMillisecond);
+    const halves = halvesOf(typed);
+    const found = halves && (await this.findPerson(halves));
+    if (!found) return refusal('CODE_NOT_GOOD');
+    const { executor, keys, time, clock } = this.installation;
+    const { association, person, sheet } = found;
+    const subject = `${sheet.sheetId}.${person}`;
+    const id = sessionIdOf(subject, key);
+    const identity = keys.secrets.identityKey(association, codeIssuer, subject);
+    const { refusal: refused, repeated } = await executor.execute({
+      type: SignIn.type,
+      association,
+      actor: person,
+      idempotencyKey: id,
+      data: { identity, personId: person, sheetId: sheet.sheetId },
+    });
+    // Only demonstrations have a clock that can be moved. There, a code can be used again.
+    if (refused && !(clock && refused.code === 'CODE_USED')) return refused;
+    // A repeated command is not decided again, and the person may have been signed out everywhere since.
+    if (repeated && !isStillTheirs(sheet, await this.personIn(association, person))) return refusal('CODE_NOT_GOOD');
+    return { id, association, person, subject, since: time.now() };
+  }
+
+  /**
+   * Codes are not stored, so the entered one is compared with all codes that are valid now. Wrong attempts are counted
+   * by the half that was right and not by address, since a whole village may share one address.
+   */
+  private async findPerson(halves: readonly string[]) {
+    const { keys, models } = this.installation;
+    const rightHalves = new Set<string>();
+    for (const association of await models.acrossAssociations.associationIds()) {
+      // A sheet lists people for whom codes were requested together.
+      for (const sheet of await this.validSheets(association))
+        for (const person of sheet.personIds) {
+          const code = keys.secrets.signInCode(association, sheet.sheetId, person);
+          if (code.every((half) => halves.includes(half))) {
+            // Even the right code is refused if one of its halves was in too many wrong ones.
+            const spent = await Promise.all(code.map((half) => this.wrongCodes.isSpent(half)));
+            return spent.includes(true) ? undefined : { association, sheet, person };
+          }
+          for (const half of code) if (halves.includes(half)) rightHalves.add(half);
+        }
+    }
+    await Promise.all([...rightHalves].map((half) => this.wrongCodes.add(half)));
+    return undefined;
+  }
+
+  private async validSheets(association: AssociationId): Promise<SignInSheet[]> {
+    const { executor, time, models } = this.installation;
+    const { state } = await executor.load<SignInState>(signInStream(association));
+    const { lostPhoneIds = [] } = (await models.of(association).directory.association()) ?? {};
+    const afterLoss = lostPhoneIds.map(async (id) =>
+      sheetAfterLoss(id, await this.personIn(association, id), time.now()),
+    );
+    return [...state.sheets, ...(await Promise.all(afterLoss)).flat()].filter((one) => hasValidCodes(one, time.now()));
+  }
+
+  private async personIn(association: AssociationId, person: Session['person']): Promise<PersonState> {
+    return (await this.installation.executor.load<PersonState>(personStream(association, person))).state;
+  }
+}
+
+/** Codes contain neither O, I nor L, since people confuse them with digits. */
+function halvesOf(typed: string): string[] | undefined {
+  const code = typed
+    .toUpperCase()
+    .replace(/[^0-9A-Z]/g, '')
+    .replace(/O/g, '0')
+    .replace(/[IL]/g, '1');
+  return code.length === 10 ? [code.slice(0, 5), code.slice(5)] : undefined;
+}

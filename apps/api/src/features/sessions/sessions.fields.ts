@@ -1,0 +1,57 @@
+// A person lists their sessions, and ends one.
+import { Type } from '@sinclair/typebox';
+import { idSchema, instantSchema } from '@jointly/domain';
+import { described, enumSchema, nullable } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { defineQuery } from '../../core/queries/query';
+import { idleUntil, Sessions } from './sessions.service';
+
+const kindSchema = enumSchema('SessionKind', 'What a person is signed in to.', {
+  BROWSER: 'The pages of this server, with a cookie.',
+  APP: 'An app, with an access token and a refresh token.',
+});
+
+const sessionShape = defineDocument('Session', 'A browser or an app in which a person has signed in with a code.', {
+  id: described(idSchema, 'What `endSession` takes.'),
+  kind: described(kindSchema, 'Whether the code was entered on the pages or in an app.'),
+  appName: nullable(
+    Type.String(),
+    'The `client_id` that the app sent, unchecked. Null for the pages, or if it sent none.',
+  ),
+  browser: nullable(Type.String(), 'Such as "Chrome", from `User-Agent` at the sign-in. Null if it is not recognised.'),
+  system: nullable(Type.String(), 'Such as "Android", from `User-Agent` at the sign-in. Null if it is not recognised.'),
+  startedAt: described(instantSchema, 'When the code was entered.'),
+  lastUsedAt: described(instantSchema, 'The last refresh of an app. For the pages it is updated once a day.'),
+  expiresAt: described(instantSchema, 'When it ends unless it is used again: 180 days after `lastUsedAt`.'),
+  isCurrent: described(Type.Boolean(), 'Whether this request came from it.'),
+});
+
+/** People see their sessions even when they have no part in the association any more. */
+const whoAsks = defineQuery({
+  waitsFor: [],
+  isAboutViewer: () => true,
+  answer: ({ association, person, sessionId }, _args: object) => Promise.resolve({ association, person, sessionId }),
+});
+
+export const sessions = defineField('Query', 'sessions', {
+  description:
+    'The browsers and apps in which the viewer is signed in to this association, the one used last first; 100 at most. Tokens from an operator or an identity provider are no sessions.',
+  type: [sessionShape],
+  cost: 100,
+  inject: [Sessions],
+  async resolve(_args, { ask }, all): Promise<object[]> {
+    const { sessionId, ...owner } = await ask(whoAsks, {});
+    return (await all.of(owner)).map(({ id, kind, appName = null, browser = null, system = null, ...times }) => ({
+      id,
+      kind,
+      appName,
+      browser,
+      system,
+      startedAt: times.since,
+      lastUsedAt: times.usedAt,
+      expiresAt: idleUntil(times.usedAt),
+      isCurrent: id === sessionId,
+    }));
+  },
+});

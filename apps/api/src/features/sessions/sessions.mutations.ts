@@ -1,0 +1,20 @@
+import { EndSession, refusal } from '@jointly/domain';
+import { MalformedCommand } from '@jointly/event-store';
+import { defineMutation } from '../../core/commands/define-mutation';
+import type { Answer } from '../../core/commands/mutations.service';
+import type { Envelope } from '../../core/graphql/types/mutation-payload';
+import { Sessions } from './sessions.service';
+
+/** Records the end of one of the viewer's sessions, and takes it off their list. */
+export const endSession = defineMutation(EndSession, {
+  inject: [Sessions],
+  resolve: (input: Envelope & { readonly sessionId: string }, { run }, all): Promise<Answer> =>
+    run(input, { sessionId: input.sessionId }, async (work, data) => {
+      const session = { association: work.association, person: work.actor, id: input.sessionId };
+      if (!(await all.isKnown(session)))
+        throw new MalformedCommand([refusal('NOT_FOUND', { thing: 'session', field: 'sessionId' })]);
+      const outcome = await work.send(EndSession, data);
+      await all.unlist(session);
+      return outcome;
+    }),
+});

@@ -1,0 +1,101 @@
+import { randomUUID } from 'node:crypto';
+import { Inject, Injectable } from '@nestjs/common';
+import { EndCopiedSession, EndSession, hasSessionEnded, personStream, type PersonState } from '@jointly/domain';
+import { days, later, systemActor, type Instant } from '@jointly/kernel';
+import type { Installation } from '@jointly/installation';
+import { INSTALLATION } from '../../core/installation/tokens';
+import type { Session } from './codes.service';
+import type { Device } from './device';
+import { SessionFiles, type ListedSession, type Owner } from './session-files.service';
+
+/** A session ends if it is not used for this long. */
+export const idleUntil = (usedAt: Instant): Instant => later(usedAt, days(180));
+
+/** The most sessions of one person. A further one ends the one that was not used for the longest time. */
+const mostSessions = 100;
+
+type Named = Owner & Pick<Session, 'id'>;
+
+/** The sessions of pages and apps. Shared files say which ones there are, and the log says which ones were ended. */
+@Injectable()
+export class Sessions {
+  constructor(
+    @Inject(INSTALLATION) private readonly installation: Installation,
+    private readonly files: SessionFiles,
+  ) {}
+
+  /** The sessions that last, beginning with the one that was used last. */
+  async of(owner: Owner): Promise<ListedSession[]> {
+    const [listed, lasts] = await Promise.all([this.files.read(owner), this.lastingOf(owner)]);
+    return listed.filter(lasts);
+  }
+
+  async hasEnded(session: Session): Promise<boolean> {
+    return hasSessionEnded(await this.stateOf(session), session);
+  }
+
+  /** Whether the person has this session, or had it until they ended it. */
+  async isKnown({ id, ...owner }: Named): Promise<boolean> {
+    const { endedSessions = [] } = await this.stateOf(owner);
+    return endedSessions.includes(id) || (await this.of(owner)).some((one) => one.id === id);
+  }
+
+  /** Records that a session is in use now, and lists it if it is new. */
+  async noteUse(session: Session, device: Device): Promise<ListedSession> {
+    const { id, association, person, subject, since } = session;
+    const lasts = await this.lastingOf(session);
+    const usedAt = this.installation.time.now();
+    const inUse = (listed: readonly ListedSession[]): ListedSession => ({
+      ...(listed.find((one) => one.id === id) ?? { id, association, person, subject, since, ...device }),
+      usedAt,
+    });
+    const others = (listed: readonly ListedSession[]) => listed.filter((one) => one.id !== id && lasts(one));
+    const before = await this.files.change(session, (listed) => [inUse(listed), ...others(listed)]);
+    for (const oldest of others(before).slice(mostSessions - 1)) await this.end(oldest);
+    return inUse(before);
+  }
+
+  /**
+   * Records the use of a refresh token. One step decides and writes, so requests to several servers can't overtake each
+   * other. A token is valid until its successor is used. If it comes again after that, two parties have it, and
+   * nobody knows which one is its owner.
+   */
+  async rotate(session: Session, rotation: number): Promise<'ROTATED' | 'COPIED' | 'ENDED'> {
+    const usedAt = this.installation.time.now();
+    const isIt = ({ id }: Session): boolean => id === session.id;
+    const isAhead = (one: ListedSession): boolean => (one.rotation ?? 0) > rotation;
+    const before = await this.files.change(session, (listed) => [
+      ...listed.filter((one) => isIt(one) && !isAhead(one)).map((one) => ({ ...one, rotation, usedAt })),
+      ...listed.filter((one) => !isIt(one)),
+    ]);
+    const found = before.find(isIt);
+    if (!found) return 'ENDED';
+    if (!isAhead(found)) return 'ROTATED';
+    const { association, person: personId, id: sessionId } = session;
+    const request = { association, actor: systemActor, idempotencyKey: randomUUID(), data: { personId, sessionId } };
+    await this.installation.executor.execute({ type: EndCopiedSession.type, ...request });
+    return 'COPIED';
+  }
+
+  /** Ends a session for the person who has it. */
+  async end(session: Named): Promise<void> {
+    const { association, person: actor, id: sessionId } = session;
+    const request = { association, actor, idempotencyKey: randomUUID(), data: { sessionId } };
+    await this.installation.executor.execute({ type: EndSession.type, ...request });
+    await this.unlist(session);
+  }
+
+  /** Removes a session that has ended. Its refresh token then stays invalid even if an older log is restored. */
+  async unlist({ id, ...owner }: Named): Promise<void> {
+    await this.files.change(owner, (listed) => listed.filter((one) => one.id !== id));
+  }
+
+  private async lastingOf(owner: Owner): Promise<(session: ListedSession) => boolean> {
+    const [person, now] = [await this.stateOf(owner), this.installation.time.now()];
+    return (session) => now < idleUntil(session.usedAt) && !hasSessionEnded(person, session);
+  }
+
+  private async stateOf({ association, person }: Owner): Promise<PersonState> {
+    return (await this.installation.executor.load<PersonState>(personStream(association, person))).state;
+  }
+}

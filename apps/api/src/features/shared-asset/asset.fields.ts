@@ -1,0 +1,195 @@
+import {
+  assetFileShape,
+  assetShape,
+  costShape,
+  directory,
+  distributionShape,
+  downtimeShape,
+  facts,
+  fundingShape,
+  maintenanceShape,
+  readingShape,
+  runShape,
+  sharedAssets,
+  statementShape,
+  type AssetDetails,
+  type AssetDocument,
+  type AssetStatement,
+  type CostDocument,
+  type DowntimeDocument,
+  type MaintenanceDocument,
+  type ReadingDocument,
+  type RunDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { filterAsync } from '../../core/queries/filter-async';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { notFound } from '../../core/http/fault';
+import { PageArgs, SpanArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+import { defineFields } from '../../core/fields/define-fields';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { visiblePart } from '../../core/rights/visibility';
+import type { Viewer } from '../../core/rights/viewer';
+import { SharedAssetsArgs } from './asset.args';
+import { periodIn, wholeMonths } from '../../core/lists/period';
+import { fundingsOf } from '../funding/funding.queries';
+import { distributionsOf } from '../sharing-out/sharing-out.queries';
+import { managesAsset, visibilityOf, type AssetVisibility } from './visibility';
+
+export interface OfAsset {
+  readonly id: string;
+}
+
+/** Queries wait until this read model includes what the client wrote before. */
+const waitsFor = [sharedAssets];
+/** A part of an asset is visible to people who act for its enterprise, so mandates must be up to date too. */
+const readsMandates = [sharedAssets, directory];
+
+/**
+ * Assets as the viewer may see them. Only people who manage an asset or keep the accounts see its meter readings, since
+ * these would reveal how much somebody used.
+ */
+const shownAssets = (viewer: Viewer, assets: readonly AssetDocument[]): Promise<AssetDocument[]> =>
+  Promise.all(assets.map(async (asset) => visiblePart({ all: await managesAsset(viewer, asset) }, assetShape, asset)));
+
+/** Returns the assets with these ids, without those that do not exist. */
+export const assetsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  shownAssets(viewer, await models.sharedAssets.assetsById(ids));
+
+/** Returns the newest first. */
+export const sharedAssetList = defineField('Query', 'sharedAssets', {
+  description: 'The shared assets of an association, the newest first.',
+  type: connectionType(assetShape),
+  args: SharedAssetsArgs,
+  waitsFor,
+  answer: async (viewer, args, models): Promise<Connection<AssetDocument>> => {
+    const { clusterId, kind, phases } = args;
+    const only = { ...(clusterId && { clusterId }), ...(kind && { kind }), ...(phases?.length && { phases }) };
+    const page = await models.sharedAssets.assets(pageRequest(args), only);
+    return connectionOf({ ...page, entries: await shownAssets(viewer, page.entries) });
+  },
+});
+
+/**
+ * What is on file about an asset beyond its `AssetDocument`: tariffs, prices to compare with, shareholders and damage.
+ * @throws Fault NOT_FOUND
+ */
+export const assetFile = defineFields(assetShape, assetFileShape, {
+  waitsFor: readsMandates,
+  answer: async (viewer, { id }, models): Promise<AssetDetails> => {
+    const [visibility, file] = await Promise.all([assetVisibility(viewer, id, models), models.sharedAssets.file(id)]);
+    return visiblePart(visibility, assetFileShape, file!);
+  },
+});
+
+/** The longest period of a statement, a little more than a year. */
+const maxDays = 400;
+
+/** Null for viewers who may not see totals over all members. @throws Fault BAD_USER_INPUT for the period */
+export const assetStatement = defineField(assetShape, 'statement', {
+  description: 'The statement for a period of 400 days at most. Null if the viewer may not see totals.',
+  type: statementShape,
+  nullable: true,
+  args: SpanArgs,
+  cost: 1_500,
+  waitsFor: [...readsMandates, facts],
+  answer: async (viewer, { id, ...asked }, models): Promise<AssetStatement | null> => {
+    const requestedPeriod = periodIn(asked, maxDays);
+    const { all, totals } = await assetVisibility(viewer, id, models);
+    if (!totals) return null;
+    const { timeZone } = await knownAsset(viewer, id, models);
+    // Totals of short periods could reveal a single use, so only people who may see each use can ask for them.
+    const period = all ? requestedPeriod : wholeMonths(requestedPeriod, timeZone, models.clock.now());
+    const timeOfLastEvent = await models.indicators.time();
+    return (await models.sharedAssets.statement(id, period, timeOfLastEvent)) ?? null;
+  },
+});
+
+/** Returns the latest first; null for viewers who neither manage the asset nor keep the accounts. */
+export const meterReadings = defineField(assetShape, 'readings', {
+  description: 'The meter readings, the latest first. Null if the viewer does not keep the asset or the books.',
+  type: connectionType(readingShape),
+  nullable: true,
+  args: PageArgs,
+  waitsFor: readsMandates,
+  answer: async (viewer, { id, ...args }, models): Promise<Connection<ReadingDocument> | null> => {
+    const { all } = await assetVisibility(viewer, id, models);
+    return all ? connectionOf(await models.sharedAssets.readings(id, pageRequest(args))) : null;
+  },
+});
+
+/** The readings with these ids that the viewer may see. */
+export async function readingsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
+  const found = await models.sharedAssets.readingsById(ids);
+  return filterAsync(found, async ({ assetId }) => (await assetVisibility(viewer, assetId, models)).all);
+}
+
+/** For viewers who may see totals over all members; null for others. */
+export const assetCosts = defineField(assetShape, 'costs', {
+  description: 'The costs of keeping and running it, the latest first. Null if the viewer may not see totals.',
+  type: connectionType(costShape),
+  nullable: true,
+  args: PageArgs,
+  waitsFor: readsMandates,
+  answer: async (viewer, { id, ...args }, models): Promise<Connection<CostDocument> | null> => {
+    const { totals } = await assetVisibility(viewer, id, models);
+    return totals ? connectionOf(await models.sharedAssets.costs(id, pageRequest(args))) : null;
+  },
+});
+
+/** Returns the latest planned first. */
+export const assetRuns = defineField(assetShape, 'runs', {
+  description: 'Joint runs, the latest planned first.',
+  type: connectionType(runShape),
+  args: PageArgs,
+  waitsFor: readsMandates,
+  answer: async (viewer, { id, ...args }, models): Promise<Connection<RunDocument>> => {
+    const visibility = await assetVisibility(viewer, id, models);
+    const page = await models.sharedAssets.blocks(id, 'RUN', pageRequest(args));
+    return connectionOf(page, (run) => visiblePart(visibility, runShape, run));
+  },
+});
+
+/** Returns the latest first. */
+export const assetDowntimes = defineField(assetShape, 'downtimes', {
+  description: 'The downtimes, the latest first.',
+  type: connectionType(downtimeShape),
+  args: PageArgs,
+  waitsFor,
+  answer: async (_viewer, { id, ...args }, models): Promise<Connection<DowntimeDocument>> =>
+    connectionOf(await models.sharedAssets.blocks(id, 'DOWNTIME', pageRequest(args))),
+});
+
+/** Returns the latest planned first. */
+export const assetMaintenance = defineField(assetShape, 'maintenance', {
+  description: 'The maintenance, the latest planned first.',
+  type: connectionType(maintenanceShape),
+  args: PageArgs,
+  waitsFor,
+  answer: async (_viewer, { id, ...args }, models): Promise<Connection<MaintenanceDocument>> =>
+    connectionOf(await models.sharedAssets.blocks(id, 'MAINTENANCE', pageRequest(args))),
+});
+
+/** The asset, read once in a request. @throws Fault NOT_FOUND */
+export async function knownAsset(viewer: Viewer, id: string, models: ReadModels): Promise<AssetDocument> {
+  const asset = await viewer.once(knownAsset, id, () => models.sharedAssets.asset(id));
+  if (!asset) throw notFound('shared asset');
+  return asset;
+}
+
+/** What the viewer may see of others in the asset. @throws Fault NOT_FOUND */
+export const assetVisibility = (viewer: Viewer, id: string, models: ReadModels): Promise<AssetVisibility> =>
+  viewer.once(assetVisibility, id, async () => visibilityOf(viewer, await knownAsset(viewer, id, models), models));
+
+export const assetFundings = defineField(assetShape, 'fundings', {
+  description: 'The attempts to raise the money to buy it, the latest last.',
+  type: [fundingShape],
+  ...fundingsOf,
+});
+
+export const assetDistributions = defineField(assetShape, 'distributions', {
+  description: 'The distributions of its surplus, the latest last.',
+  type: [distributionShape],
+  ...distributionsOf,
+});

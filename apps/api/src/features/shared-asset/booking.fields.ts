@@ -1,0 +1,151 @@
+import type { CommandId, EnterpriseId, Instant } from '@jointly/kernel';
+import {
+  assetShape,
+  bookingShape,
+  directory,
+  sharedAssets,
+  waitlistPlaceShape,
+  type BookingDocument,
+  type SeriesDocument,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { filterAsync } from '../../core/queries/filter-async';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { defineField } from '../../core/fields/define-field';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { defineQuery } from '../../core/queries/query';
+import { visibleParts } from '../../core/rights/visibility';
+import type { Viewer } from '../../core/rights/viewer';
+import { BookingsArgs } from './asset.args';
+import { assetVisibility, type OfAsset } from './asset.fields';
+import { managesAsset } from './visibility';
+
+/** Queries wait until these read models include what the client wrote before. */
+const waitsFor = [sharedAssets, directory];
+
+/** The bookings with these ids that the viewer may see. */
+export async function bookingsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
+  const bookings = await models.bookings.bookingsById(ids);
+  return filterAsync(bookings, (booking) => maySee(viewer, booking, models));
+}
+
+interface Series extends SeriesDocument {
+  readonly bookings: readonly BookingDocument[];
+}
+
+/** The series with these ids that the viewer may see. */
+export async function seriesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Series[]> {
+  const found = await Promise.all(
+    ids.map(async (id) => {
+      const series = await models.bookings.series(id);
+      if (!series || !(await maySee(viewer, series, models))) return [];
+      return [{ ...series, bookings: await models.bookings.bookingsOfSeries(id) }];
+    }),
+  );
+  return found.flat();
+}
+
+const Bookings = connectionType(bookingShape);
+
+/**
+ * All bookings for people who manage the asset or keep the accounts. Others see those of their own enterprises. Sorted
+ * by start.
+ */
+export const assetBookings = defineField(assetShape, 'bookings', {
+  description:
+    'The bookings, in the order of their time. People who keep the asset or the books see all, others those of the enterprises that they act for.',
+  type: Bookings,
+  args: BookingsArgs,
+  waitsFor,
+  answer: async (viewer, { id, ...args }, models): Promise<Connection<BookingDocument>> => {
+    const { all, own } = await assetVisibility(viewer, id, models);
+    const whose = all ? [{ asset: id }] : own.map((enterprise) => ({ asset: id, enterprise }));
+    return bookingPage(args, whose, models);
+  },
+});
+
+/** The bookings of the viewer's enterprises for all assets, sorted by start. */
+export const myBookings = defineField('Query', 'myBookings', {
+  description: 'The bookings of the enterprises that the viewer acts for, in the order of their time.',
+  type: Bookings,
+  args: BookingsArgs,
+  waitsFor,
+  answer: async (viewer, args, models): Promise<Connection<BookingDocument>> => {
+    const own = await viewer.ownEnterprises(models.directory);
+    const whose = own.map((enterprise) => ({ enterprise }));
+    return bookingPage(args, whose, models);
+  },
+});
+
+/**
+ * The whole waiting list for people who manage the asset or keep the accounts. Others see only their own bookings. The
+ * `place` of a booking counts only those that wait for the same time.
+ */
+export const assetWaitlist = defineField(assetShape, 'waitlist', {
+  description:
+    'The waitlist, in the order in which enterprises joined. Only people who keep the asset or the books see the places of others.',
+  type: [waitlistPlaceShape],
+  waitsFor,
+  answer: async (viewer, { id }, models) => {
+    const visibility = await assetVisibility(viewer, id, models);
+    const waitingBookings = await models.bookings.waitlist(id);
+    const places = new Map(waitingBookings.map(({ booking, place }) => [booking.id, place]));
+    const visible = visibleParts(
+      waitingBookings.map(({ booking }) => booking),
+      visibility,
+    );
+    return visible.map((booking) => ({ place: places.get(booking.id)!, booking }));
+  },
+});
+
+/** The bookings that a command displaced and that the viewer may see. */
+export const displacedBookings = defineQuery({
+  waitsFor,
+  answer: async (
+    viewer,
+    { id, command }: OfAsset & { readonly command: CommandId },
+    models,
+  ): Promise<BookingDocument[]> => {
+    const visibility = await assetVisibility(viewer, id, models);
+    const displaced = await models.bookings.displacedBy(id, command);
+    return visibleParts(displaced, visibility);
+  },
+});
+
+interface Whose {
+  readonly asset?: string;
+  readonly enterprise?: EnterpriseId;
+}
+
+const ever = { from: '0000-01-01T00:00:00.000Z' as Instant, until: '9999-12-31T23:59:59.999Z' as Instant };
+
+/** Merges the pages of several enterprises. Each begins after the same booking, in the same order. */
+async function bookingPage(
+  { start, end, statuses, ...paged }: BookingsArgs,
+  whose: readonly Whose[],
+  models: ReadModels,
+): Promise<Connection<BookingDocument>> {
+  const only = {
+    period: { from: start ?? ever.from, until: end ?? ever.until },
+    ...(statuses?.length && { statuses }),
+  };
+  const pages = await Promise.all(
+    whose.map((who) => models.bookings.bookings(pageRequest(paged), { ...who, ...only })),
+  );
+  const found = pages.flatMap(({ entries }) => entries).sort(byTime);
+  if (paged.backward) found.reverse();
+  const entries = found.slice(0, paged.first);
+  const hasNextPage = found.length > paged.first || pages.some((each) => each.hasNextPage);
+  return connectionOf({ entries, hasNextPage });
+}
+
+const byTime = (a: BookingDocument, b: BookingDocument): number =>
+  a.start < b.start ? -1 : a.start > b.start ? 1 : a.since - b.since;
+
+type OfEnterprise = Pick<BookingDocument, 'assetId' | 'enterpriseId'>;
+
+async function maySee(viewer: Viewer, { assetId, enterpriseId }: OfEnterprise, models: ReadModels): Promise<boolean> {
+  if (await viewer.sees(enterpriseId)) return true;
+  const asset = await models.sharedAssets.asset(assetId);
+  return asset !== undefined && managesAsset(viewer, asset);
+}

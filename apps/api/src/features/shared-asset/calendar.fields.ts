@@ -1,0 +1,141 @@
+import type { Period } from '@jointly/indicators';
+import { openings, overlap, slotSchema, type Slot } from '@jointly/domain';
+import {
+  assetShape,
+  calendarDayShape,
+  calendarEntryShape,
+  calendarWeekShape,
+  directory,
+  sharedAssets,
+  type AssetDocument,
+  type CalendarDay,
+  type CalendarEntry,
+  type CalendarWeek,
+} from '@jointly/read-models';
+import { earliest, latest } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+import { Fault } from '../../core/http/fault';
+import type { Viewer } from '../../core/rights/viewer';
+import { DateArgs, FreeSlotsArgs } from './asset.args';
+import { knownAsset, assetVisibility } from './asset.fields';
+import { firstYear, lastYear, localDay, localWeek, type LocalDay } from './local-days';
+import { periodIn } from '../../core/lists/period';
+import { SpanArgs } from '../../core/fields/general.args';
+import { defineField } from '../../core/fields/define-field';
+
+const waitsFor = [sharedAssets, directory];
+const maxDays = 100;
+
+type Entries = CalendarDay['entries'];
+
+/** Everything that occupies an asset, in order. @throws Fault BAD_USER_INPUT for the period */
+export const assetCalendar = defineField(assetShape, 'calendar', {
+  description:
+    'The calendar entries within 100 days at most, in order, including those that begin before or end after.',
+  type: [calendarEntryShape],
+  args: SpanArgs,
+  cost: 300,
+  waitsFor,
+  answer: async (viewer, { id, ...asked }, models): Promise<Entries> => {
+    const period = periodIn(asked, maxDays);
+    return entriesIn(viewer, await knownAsset(viewer, id, models), period, models);
+  },
+});
+
+/** @throws Fault BAD_USER_INPUT for an impossible date */
+export const assetDay = defineField(assetShape, 'day', {
+  description: 'One day in its time zone.',
+  type: calendarDayShape,
+  args: DateArgs,
+  cost: 200,
+  waitsFor,
+  answer: async (viewer, { id, date }, models): Promise<CalendarDay> => {
+    const asset = await knownAsset(viewer, id, models);
+    const day = localDay(date, asset.timeZone) ?? noSuchDate();
+    return (await daysOf([day], asset, viewer, models))[0]!;
+  },
+});
+
+/** @throws Fault BAD_USER_INPUT for an impossible date */
+export const assetWeek = defineField(assetShape, 'week', {
+  description: 'The week of ISO 8601 that a date is in.',
+  type: calendarWeekShape,
+  args: DateArgs,
+  cost: 400,
+  waitsFor,
+  answer: async (viewer, { id, date }, models): Promise<CalendarWeek> => {
+    const asset = await knownAsset(viewer, id, models);
+    const { week, days } = localWeek(date, asset.timeZone) ?? noSuchDate();
+    return { week, days: await daysOf(days, asset, viewer, models) };
+  },
+});
+
+/** Times of the requested length that can be booked now, in order. @throws Fault BAD_USER_INPUT for the period */
+export const assetFreeSlots = defineField(assetShape, 'freeSlots', {
+  description: 'Slots that could be booked now, within a span of 100 days at most, earliest first.',
+  type: [slotSchema],
+  args: FreeSlotsArgs,
+  cost: 300,
+  waitsFor,
+  answer: async (viewer, { id, minutes, first, ...asked }, models): Promise<Slot[]> => {
+    const search = { ...periodIn(asked, maxDays), minutes, count: first, now: models.clock.now() };
+    await knownAsset(viewer, id, models);
+    return models.sharedAssets.freeSlots(id, search);
+  },
+});
+
+/** All free periods, the earliest first. @throws Fault BAD_USER_INPUT for the period */
+export const assetFreeSpans = defineField(assetShape, 'freeSpans', {
+  description: 'When it is open and nothing takes its time, within a span of 100 days at most, earliest first.',
+  type: [slotSchema],
+  args: SpanArgs,
+  cost: 300,
+  waitsFor,
+  answer: async (viewer, { id, ...asked }, models): Promise<Slot[]> => {
+    const search = { ...periodIn(asked, maxDays), now: models.clock.now() };
+    await knownAsset(viewer, id, models);
+    return models.sharedAssets.freeSpans(id, search);
+  },
+});
+
+/** Everybody sees that a time is taken, but only some people see by whom. */
+async function entriesIn(viewer: Viewer, asset: AssetDocument, period: Period, models: ReadModels): Promise<Entries> {
+  const takenTimes = await models.sharedAssets.calendar(asset.id, period, models.clock.now());
+  const { names: seesNames, own } = await assetVisibility(viewer, asset.id, models);
+  const isVisible = ({ enterpriseId }: CalendarEntry) => seesNames || !enterpriseId || own.includes(enterpriseId);
+  return takenTimes.map((entry) => {
+    const { start, end, of, id: bookingId } = entry;
+    if (!isVisible(entry)) return { start, end, of };
+    return of === 'BOOKING' ? { ...entry, bookingId } : entry;
+  });
+}
+
+/** The calendar of these days, which must be consecutive. */
+async function daysOf(
+  days: readonly LocalDay[],
+  asset: AssetDocument,
+  viewer: Viewer,
+  models: ReadModels,
+): Promise<CalendarDay[]> {
+  const period = { from: days[0]!.start, until: days.at(-1)!.end };
+  const [entries, free] = await Promise.all([
+    entriesIn(viewer, asset, period, models),
+    models.sharedAssets.freeSpans(asset.id, { ...period, now: models.clock.now() }),
+  ]);
+  return days.map(({ date, ...span }) => {
+    const isThen = (slot: Slot): boolean => overlap(slot, span);
+    const partOf = ({ start, end }: Slot): Slot => ({
+      start: latest(start, span.start),
+      end: earliest(end, span.end),
+    });
+    const openingTimes = [...openings(asset, span)];
+    return { date, span, open: openingTimes, free: free.filter(isThen).map(partOf), entries: entries.filter(isThen) };
+  });
+}
+
+function noSuchDate(): never {
+  const years = `from ${firstYear} to ${lastYear}`;
+  throw new Fault('BAD_USER_INPUT', `date must be a date in the years ${years}, such as "2026-11-25".`, 200, {
+    field: 'date',
+  });
+}

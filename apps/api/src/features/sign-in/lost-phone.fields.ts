@@ -1,0 +1,109 @@
+// The reports of lost phones. Every member reads them, so that anybody can object to a wrong one.
+import { Type } from '@sinclair/typebox';
+import {
+  CancelLostPhone,
+  codePeriodAfter,
+  ConfirmLostPhone,
+  idSchema,
+  instantSchema,
+  lostPhoneStatus,
+  personIdSchema,
+  personStream,
+  type LostPhone,
+  type LostPhoneStatus,
+  type PersonState,
+} from '@jointly/domain';
+import { described, enumSchema, nullable, type PersonId } from '@jointly/kernel';
+import { defineDocument, directory } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { defineField } from '../../core/fields/define-field';
+import { filterAsync } from '../../core/queries/filter-async';
+import { defineQuery } from '../../core/queries/query';
+import { refusalNow } from '../../core/queries/refusal';
+import type { Viewer } from '../../core/rights/viewer';
+
+const statusSchema = enumSchema('LostPhoneStatus', 'How far the report of a lost phone has come.', {
+  REPORTED: 'It waits for a second person.',
+  CONFIRMED: 'Two people agree. Members have a day to object.',
+  CODE_READY: 'The two can hand out their halves of the new code.',
+  OVER: 'The code has expired. The old contacts still get no codes.',
+});
+
+export const lostPhoneShape = defineDocument('LostPhone', 'A report that a person has lost their phone.', {
+  id: described(idSchema, 'An opaque id that never changes.'),
+  personId: described(personIdSchema, 'The owner of the phone.'),
+  status: described(statusSchema, 'How far it has come.'),
+  reportedById: described(personIdSchema, 'The officer who reported it.'),
+  confirmedById: nullable(personIdSchema, 'The second person. Null until the report is confirmed.'),
+  codeStartsAt: nullable(
+    instantSchema,
+    'From when the new code is valid, for three days. Null before the confirmation.',
+  ),
+  half: nullable(Type.String(), 'The viewer’s half of the new code. Only for the two people, while it is valid.'),
+  mayConfirm: described(Type.Boolean(), 'Whether the viewer can confirm the report.'),
+  mayCancel: described(Type.Boolean(), 'Whether the viewer can cancel it.'),
+});
+
+export type Report = LostPhone & { readonly personId: PersonId; readonly status: LostPhoneStatus };
+
+/** The reports that are not cancelled. They are found in a read model and then read from the log. */
+export async function reportsIn(models: ReadModels): Promise<Report[]> {
+  const { lostPhoneIds = [] } = (await models.directory.association()) ?? {};
+  const found = lostPhoneIds.map(async (personId) => {
+    const { lostPhone } = (await models.load<PersonState>(personStream(models.association, personId))).state;
+    return lostPhone ? [{ ...lostPhone, personId, status: lostPhoneStatus(lostPhone, models.clock.now()) }] : [];
+  });
+  return (await Promise.all(found)).flat();
+}
+
+interface Decision {
+  readonly command: 'confirm' | 'cancel';
+  readonly personId: string;
+  readonly reportId: string;
+}
+
+/** The input with which the viewer decides, as an officer or for one of their members, and whether they may. */
+export const inputToDecide = defineQuery({
+  waitsFor: [directory],
+  answer: async (viewer, { command, personId, reportId }: Decision, models) => {
+    const definition = command === 'confirm' ? ConfirmLostPhone : CancelLostPhone;
+    const own = await viewer.ownEnterprises(models.directory);
+    const inputs = [{ personId, reportId }, ...own.map((memberId) => ({ personId, reportId, memberId }))];
+    const [allowed] = await filterAsync(
+      inputs,
+      async (input) => !(await refusalNow(definition, input, viewer, models)),
+    );
+    // A delegate who is refused hears the reason for a delegate, such as that the report was cancelled.
+    return { input: allowed ?? inputs.at(-1)!, isAllowed: allowed !== undefined };
+  },
+});
+
+/** Reports that are over are shown only to those who can still lift the block on the old contacts. */
+export const lostPhones = defineField('Query', 'lostPhones', {
+  description: 'The reports of lost phones. Every member sees them until the new code has expired, and can object.',
+  type: [lostPhoneShape],
+  waitsFor: [directory],
+  answer: async (viewer, _args, models) => {
+    const reports = (await reportsIn(models)).filter((one) => one.confirmed ?? one.status !== 'OVER');
+    const shown = await Promise.all(reports.map((report) => shownTo(viewer, report, models)));
+    return shown.filter(({ status, mayCancel }) => status !== 'OVER' || mayCancel);
+  },
+});
+
+async function shownTo(viewer: Viewer, report: Report, models: ReadModels) {
+  const { reportId, personId, status, reportedBy, confirmed } = report;
+  const may = async (command: Decision['command']): Promise<boolean> =>
+    (await inputToDecide.answer(viewer, { command, personId, reportId }, models)).isAllowed;
+  const halves = status === 'CODE_READY' ? models.signInCode(viewer.association, reportId, personId) : [];
+  return {
+    id: reportId,
+    personId,
+    status,
+    reportedById: reportedBy,
+    confirmedById: confirmed?.by ?? null,
+    codeStartsAt: confirmed ? codePeriodAfter(confirmed.at).start : null,
+    half: halves[[reportedBy, confirmed?.by].indexOf(viewer.person)] ?? null,
+    mayConfirm: await may('confirm'),
+    mayCancel: await may('cancel'),
+  };
+}

@@ -1,0 +1,149 @@
+// The query for sheets of one-time codes, by which people sign in who have no other login.
+import { Type } from '@sinclair/typebox';
+import {
+  idSchema,
+  instantSchema,
+  hasValidCodes,
+  mayApproveSheets,
+  personIdSchema,
+  signInStream,
+  type SignInSheet,
+  type SignInState,
+} from '@jointly/domain';
+import { nullable, described } from '@jointly/kernel';
+import { defineDocument, directory, mandateShape, proposalOn, type MandateDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { defineField } from '../../core/fields/define-field';
+import type { Viewer } from '../../core/rights/viewer';
+import { hasEnded } from '../parties/has-ended';
+
+const code = defineDocument('SignInCode', 'A one-time code for one person.', {
+  personId: described(personIdSchema, 'The person, as entered in the association’s register.'),
+  half: described(
+    Type.String(),
+    'The five letters and digits of it that the viewer hands out. The person types them and the other five, in any order. All ten where the viewer asked for a code of their own.',
+  ),
+  isUsed: described(Type.Boolean(), 'Whether the person has signed in with it.'),
+});
+
+export const sheetShape = defineDocument('SignInSheet', 'A sheet of one-time codes for people to sign in with.', {
+  id: described(idSchema, 'An opaque id that never changes.'),
+  personIds: described(Type.Array(personIdSchema), 'The people on it.'),
+  preparedById: described(personIdSchema, 'The person who prepared it.'),
+  handedOutById: nullable(personIdSchema, 'The person who approved it. Null before that.'),
+  proposalId: nullable(idSchema, 'What another person decides on. Null after the decision.'),
+  expiresAt: nullable(instantSchema, 'Until when its codes are valid.'),
+  codes: nullable(
+    Type.Array(code),
+    'The halves of the codes for the viewer, who prepared or approved the sheet. Nobody sees a whole code, because it would be enough to sign in. Null before the approval.',
+  ),
+});
+
+/** The sheets that the viewer may see. */
+async function sheetsFor(viewer: Viewer, models: ReadModels): Promise<SignInSheet[]> {
+  const { association, person } = viewer;
+  const mayApprove = viewer.holds(...mayApproveSheets);
+  const { state } = await models.load<SignInState>(signInStream(association));
+  return (
+    state.sheets
+      .filter((sheet) => !sheet.handedOut || hasValidCodes(sheet, models.clock.now()))
+      // `isOwn` marks a code that somebody requested for themselves. A session is not shown these: with them, an
+      // access token that is valid for minutes could begin another session that lasts for months.
+      .filter(({ preparedBy, handedOut, isOwn }) => {
+        const hasPrepared = preparedBy === person && (isOwn ? !viewer.sessionId : viewer.hasOffice);
+        const handsOut = handedOut?.by === person && !isOwn && viewer.hasOffice;
+        return hasPrepared || handsOut || (!handedOut && mayApprove);
+      })
+  );
+}
+
+/**
+ * The sheets that wait for approval or are valid, for people with a role who prepared them, hand them out or may
+ * approve them. Holders of a token of their own see the codes that they got for themselves.
+ */
+export const signInSheets = defineField('Query', 'signInSheets', {
+  description:
+    'The sheets of one-time codes that the viewer prepared, hands out or may approve, while they wait for approval or are valid.',
+  type: [sheetShape],
+  waitsFor: [directory],
+  isAboutViewer: () => true,
+  answer: async (viewer, _args, models) => {
+    const shown = await sheetsFor(viewer, models);
+    return Promise.all(
+      shown.map(async (sheet) => ({
+        id: sheet.sheetId,
+        personIds: sheet.personIds,
+        preparedById: sheet.preparedBy,
+        handedOutById: sheet.handedOut?.by ?? null,
+        proposalId: sheet.handedOut ? null : proposalOn(sheet.sheetId),
+        expiresAt: sheet.handedOut?.expiresAt ?? null,
+        codes: sheet.handedOut ? await codesOn(sheet, viewer, models) : null,
+      })),
+    );
+  },
+});
+
+const expiredCodesShape = defineDocument('ExpiredSignInCodes', 'Codes that ran out before they were used.', {
+  personIds: described(
+    Type.Array(personIdSchema),
+    'The delegates of members who have not signed in and got no code since.',
+  ),
+  expiredAt: described(instantSchema, 'When the last of these codes ran out.'),
+});
+
+/** Null if nobody needs another code, and for people who can't prepare sheets. */
+export const expiredSignInCodes = defineField('Query', 'expiredSignInCodes', {
+  description:
+    'The delegates whose codes ran out before they signed in. Null if there are none, and for people who can’t prepare codes.',
+  type: expiredCodesShape,
+  waitsFor: [directory],
+  answer: async (viewer, _args, models) => {
+    const { association } = viewer;
+    if (!viewer.holds('COORDINATOR', 'TREASURER')) return null;
+    const { state } = await models.load<SignInState>(signInStream(association));
+    const isExpired = ({ handedOut }: SignInSheet) =>
+      handedOut !== undefined && handedOut.expiresAt <= models.clock.now();
+    const expired = state.sheets.filter(isExpired);
+    if (expired.length === 0) return null;
+    const usedCodes = await models.directory.usedCodes(state.sheets);
+    const done = new Set(usedCodes.map(({ personId }) => personId));
+    for (const { personIds } of state.sheets.filter((sheet) => !isExpired(sheet)))
+      for (const id of personIds) done.add(id);
+    const mandates = await models.directory.mandates();
+    const delegates = new Set(mandates.flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : [one.personId])));
+    const personIds = [...new Set(expired.flatMap((sheet) => sheet.personIds))].filter(
+      (id) => delegates.has(id) && !done.has(id),
+    );
+    const expiredAt = expired
+      .map(({ handedOut }) => handedOut!.expiresAt)
+      .toSorted()
+      .at(-1)!;
+    return personIds.length > 0 ? { personIds, expiredAt } : null;
+  },
+});
+
+/** For whom the people on a sheet act now. */
+export const mandatesOnSheet = defineField(sheetShape, 'mandates', {
+  description: 'For whom the people on it act now. This tells people with the same name apart.',
+  type: [mandateShape],
+  waitsFor: signInSheets.waitsFor,
+  answer: async (viewer, { id }, models): Promise<MandateDocument[]> => {
+    const sheet = (await sheetsFor(viewer, models)).find(({ sheetId }) => sheetId === id);
+    if (!sheet) return [];
+    const all = await viewer.once(models.directory, 'mandates', () => models.directory.mandates());
+    return all.filter((one) => !hasEnded(one, models.clock.now()) && sheet.personIds.includes(one.personId));
+  },
+});
+
+/** What the viewer hands out of each code: the first half if they prepared the sheet, and otherwise the second one. */
+async function codesOn(sheet: SignInSheet, viewer: Viewer, models: ReadModels) {
+  const { sheetId, personIds, preparedBy, isOwn } = sheet;
+  const { association, person } = viewer;
+  const usedCodes = await models.directory.usedCodes([sheet]);
+  const signedIn = new Set(usedCodes.map(({ personId }) => personId));
+  return personIds.map((personId) => {
+    const [first, second] = models.signInCode(association, sheetId, personId);
+    const half = isOwn ? first + second : person === preparedBy ? first : second;
+    return { personId, half, isUsed: signedIn.has(personId) };
+  });
+}

@@ -1,0 +1,27 @@
+// Sign-in for people who have no login with an identity provider.
+import { GiveOwnSignInCode, newSheetId, PrepareSignInSheet, refusal } from '@jointly/domain';
+import { MalformedCommand } from '@jointly/event-store';
+import { mutation } from '../../core/commands/mutation';
+import type { MutationHandler } from '../../core/commands/mutations.service';
+import type { PayloadField } from '../../core/commands/payload';
+import { sheetShape, signInSheets } from './sheet.fields';
+
+const sheets: PayloadField = {
+  field: 'signInSheets',
+  type: sheetShape,
+  many: 'Those that the viewer prepared or hands out.',
+  read: (_written, ask) => ask(signInSheets, {}),
+};
+const returns = [sheets];
+
+/** One session begins no other, so that ending it takes all access from whoever had it. */
+const givingOwnCode: MutationHandler = async ({ send, holder }, data) => {
+  if (!holder.session) return send(GiveOwnSignInCode, data);
+  throw new MalformedCommand([refusal('NOT_PERMITTED', { who: 'somebody with a token of their own' })]);
+};
+
+/** The mutations and the query for sheets with one-time codes. */
+export const signInMutations = [
+  mutation(PrepareSignInSheet, { returns, creates: ['sheetId', newSheetId] }),
+  mutation(GiveOwnSignInCode, { returns, handle: givingOwnCode }),
+];

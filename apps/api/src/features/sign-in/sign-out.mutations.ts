@@ -1,0 +1,77 @@
+// Signing out on all devices, and what two people do for somebody who has lost their phone.
+import { Type } from '@sinclair/typebox';
+import {
+  CancelLostPhone,
+  ConfirmLostPhone,
+  EndTokens,
+  newReportId,
+  ReportLostPhone,
+  SignOutEverywhere,
+} from '@jointly/domain';
+import { platform, systemActor, wallClock, type AnyCommandDefinition } from '@jointly/kernel';
+import { personShape } from '@jointly/read-models';
+import { mutation } from '../../core/commands/mutation';
+import type { MutationHandler } from '../../core/commands/mutations.service';
+import { changedEntity, type PayloadField } from '../../core/commands/payload';
+import { defineQuery } from '../../core/queries/query';
+import { inputToDecide, lostPhones, lostPhoneShape } from './lost-phone.fields';
+
+const reports: PayloadField = {
+  field: 'lostPhones',
+  type: lostPhoneShape,
+  many: 'All reports that the viewer sees now.',
+  read: (_written, ask) => ask(lostPhones, {}),
+};
+
+/** A token says when it was issued by the real time. So a log whose clock is set by hand needs that time too. */
+const tokenEnder = defineQuery({
+  waitsFor: [],
+  isAboutViewer: () => true,
+  answer: ({ association }, _args: object, { log, execute }) =>
+    Promise.resolve(async (personId: string, idempotencyKey: string): Promise<void> => {
+      if (log.identity.clock === 'wall') return;
+      const data = { personId, realTime: wallClock.now() };
+      // If the request is repeated, this is refused, and the first time stays.
+      await execute({ type: EndTokens.type, association, actor: systemActor, idempotencyKey, data });
+    }),
+});
+
+const signingOut =
+  (handle: MutationHandler): MutationHandler =>
+  async (work, data) => {
+    const outcome = await handle(work, data);
+    // Operators belong to no association, so they can ask no query.
+    if (work.association !== platform)
+      await (
+        await work.ask(tokenEnder, {})
+      )(data['personId'] as string, outcome!.commandId);
+    return outcome;
+  };
+
+const sending =
+  (command: Pick<AnyCommandDefinition, 'type'>): MutationHandler =>
+  ({ send }, data) =>
+    send(command, data);
+
+/** The server finds the member for which a delegate decides. */
+const deciding =
+  (command: 'confirm' | 'cancel', definition: Pick<AnyCommandDefinition, 'type'>): MutationHandler =>
+  async ({ send, ask }, data) =>
+    send(definition, (await ask(inputToDecide, { command, ...data } as never)).input);
+
+const input = Type.Omit(ConfirmLostPhone.input, ['memberId']);
+const returns = [reports];
+
+export const signOutMutations = [
+  mutation(SignOutEverywhere, {
+    returns: [changedEntity(personShape)],
+    handle: signingOut(sending(SignOutEverywhere)),
+  }),
+  mutation(ReportLostPhone, {
+    returns,
+    creates: ['reportId', newReportId],
+    handle: signingOut(sending(ReportLostPhone)),
+  }),
+  mutation({ ...ConfirmLostPhone, input }, { returns, handle: signingOut(deciding('confirm', ConfirmLostPhone)) }),
+  mutation({ ...CancelLostPhone, input }, { returns, handle: deciding('cancel', CancelLostPhone) }),
+];

@@ -1,0 +1,144 @@
+import { createHash, randomUUID } from 'node:crypto';
+import { Inject, Injectable } from '@nestjs/common';
+import {
+  bulkPurchaseStream,
+  checkedBid,
+  demandPool,
+  latenessOf,
+  refusal,
+  type Bid,
+  type BulkPurchaseState,
+  type Purchase,
+  type Tender,
+} from '@jointly/domain';
+import { canonicalJson, type AssociationId, type Instant, type JsonObject } from '@jointly/kernel';
+import { bidFiles, evidenceOf, requireAll, type SealedBid } from '@jointly/papers';
+import type { AllReadModels } from '@jointly/installation';
+import type { BidLink, Invitation, Receipt } from '@jointly/console-contract';
+import { WorkBudget } from '../../core/graphql/limits/work-budget';
+import { userError, type UserError } from '../../core/graphql/types/mutation-payload';
+import { Fault } from '../../core/http/fault';
+import { READ_MODELS } from '../../core/installation/tokens';
+import { restoredDuring } from './restored';
+import { resultFor } from './result';
+
+/** The link that a supplier's browser sent. */
+interface SentLink extends BidLink {
+  /** The address of the caller, whose work budget is charged. */
+  readonly address: string;
+}
+
+/** The cost of one request in the work budget. A request may write the supplier's file, even if nothing changed. */
+const cost = 3_000;
+
+interface Invited {
+  readonly association: AssociationId;
+  readonly purchase: Purchase;
+  readonly tender: Tender;
+  readonly supplierId: string;
+}
+
+const isId = /^[\w-]{1,80}$/;
+
+/** Receives the sealed bids of suppliers, who have no account and use a link. It never shows a bid. */
+@Injectable()
+export class Bidding {
+  constructor(
+    @Inject(READ_MODELS) private readonly models: AllReadModels,
+    private readonly budget: WorkBudget,
+  ) {}
+
+  /** What the supplier reads; undefined if a half of the link is missing or wrong. @throws Fault RATE_LIMITED */
+  async invitation(link: SentLink): Promise<Invitation | undefined> {
+    const found = await this.find(link);
+    if (!found) return undefined;
+    const { association, purchase, tender } = found;
+    const file = await this.fileOf(found);
+    // Otherwise a new time on the file would show that the supplier has bid.
+    if (file) await this.models.bids.touch(file);
+    const { name, timeZone } = (await this.models.of(association).directory.association())!;
+    const { title, item, currency, terms } = purchase;
+    // Whether the supplier can still send a bid.
+    const takes = latenessOf(purchase, tender, this.models.clock.now()) === undefined;
+    // Suppliers see the members' quantity rounded to two digits.
+    const about = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
+    const wanted = { ...tender, title, item, currency, about, packSize: terms.packSize, takes };
+    const restoredAt = restoredDuring(tender, this.models.of(association));
+    return { association: name, timeZone, restoredAt, ...wanted, ...resultFor(found) };
+  }
+
+  /**
+   * Stores a sealed bid with its scanned paper in place of the earlier one. Withdraws the earlier one if `sent` is
+   * absent. Returns the errors if the bid is refused.
+   * @throws Fault RATE_LIMITED, UNAVAILABLE
+   */
+  async send(link: SentLink, sent?: JsonObject, scan?: Buffer): Promise<Receipt | readonly UserError[]> {
+    const found = await this.find(link);
+    if (!found) return [userError(refusal('NOT_FOUND', { thing: 'invitation' }))];
+    const { purchase, tender } = found;
+    const at = this.models.clock.now();
+    const latenessRefusal = latenessOf(purchase, tender, at);
+    if (latenessRefusal) {
+      await this.write(found, (before) => ({ ...before, lateAt: at }));
+      return [userError(latenessRefusal)];
+    }
+    if (!sent) {
+      await this.write(found, () => ({}));
+      return { at };
+    }
+    const bid = checkedBid(purchase, tender, { ...sent, ...(scan && { paper: evidenceOf(scan) }) });
+    if (!('tiers' in bid)) return bid.map((one) => userError(one));
+    const evidence = hashed(bid, at);
+    await this.write(found, () => ({ bid, evidence, receivedAt: at, ...(scan && { scan: scan.toString('base64') }) }));
+    return { at, code: evidence.sha256.slice(0, 12) };
+  }
+
+  /** The name of the supplier's file; undefined once the bids are opened. @throws BidsMissing */
+  private async fileOf({ association, tender, supplierId }: Invited): Promise<string | undefined> {
+    const files = bidFiles(association, tender);
+    await requireAll(this.models, files);
+    return files.get(supplierId);
+  }
+
+  /** Changes the supplier's file. @throws Fault UNAVAILABLE */
+  private async write(invited: Invited, change: (before: SealedBid) => SealedBid): Promise<void> {
+    const { purchase, tender } = invited;
+    const file = await this.fileOf(invited);
+    let isRepeated = false;
+    const unlessOpened = (before: SealedBid): SealedBid => {
+      // This is called again if another server changed the file meanwhile. After the deadline, that was the opening of
+      // the bids, which did not see this one.
+      if (isRepeated && latenessOf(purchase, tender, this.models.clock.now()))
+        throw new Fault('UNAVAILABLE', 'The bids were opened before this one was stored. It was not received.', 503);
+      isRepeated = true;
+      return change(before);
+    };
+    if (file) await this.models.bids.change(file, unlessOpened);
+  }
+
+  /** The tender and the supplier that a link belongs to. Undefined unless both halves are right. */
+  private async find({ association: named, purchaseId, halves, address }: SentLink): Promise<Invited | undefined> {
+    this.budget.spend({ issuer: 'address', subject: address }, cost);
+    if (!isId.test(named) || !isId.test(purchaseId) || halves.length !== 2) return undefined;
+    const association = named as AssociationId;
+    const { state } = await this.models.load<BulkPurchaseState>(bulkPurchaseStream(association, purchaseId));
+    const tender = state.status === 'ABSENT' ? undefined : state.tender;
+    if (!tender?.approvedById) return undefined;
+    const givenHalves = [...halves].sort().join();
+    const supplierId = tender.supplierIds.find(
+      (id) => [...this.models.bidLink(association, tender.tenderId, id)].sort().join() === givenHalves,
+    );
+    return supplierId === undefined ? undefined : { association, purchase: state as Purchase, tender, supplierId };
+  }
+}
+
+/** The `uri` is random and part of the hash, so that nobody can find the price by hashing guesses. */
+function hashed(bid: Bid, receivedAt: Instant) {
+  const uri = `bid:${randomUUID()}`;
+  return {
+    uri,
+    sha256: createHash('sha256')
+      .update(canonicalJson([uri, receivedAt, bid]))
+      .digest('hex'),
+  };
+}

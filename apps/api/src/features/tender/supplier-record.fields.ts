@@ -1,0 +1,38 @@
+import {
+  bulkPurchaseStream,
+  supplierRecord,
+  supplierRecordShape,
+  type BulkPurchaseState,
+  type Purchase,
+} from '@jointly/domain';
+import { bulkPurchases, supplierShape } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { defineField } from '../../core/fields/define-field';
+import type { Viewer } from '../../core/rights/viewer';
+
+/** The phases after the delivery is complete. */
+const phases = ['SETTLING', 'CLOSED'] as const;
+const maxPurchases = 100;
+
+/** The last purchases whose delivery is complete. They are read once for all suppliers of a request. */
+async function delivered({ association }: Viewer, { bulkPurchases: list, load }: ReadModels): Promise<Purchase[]> {
+  const { entries } = await list.actions({ first: maxPurchases }, { phases });
+  const all = await Promise.all(entries.map(({ id }) => load<BulkPurchaseState>(bulkPurchaseStream(association, id))));
+  return all.flatMap(({ state }) => (state.status !== 'ABSENT' && state.confirmation ? [state] : []));
+}
+
+export const record = defineField(supplierShape, 'record', {
+  description: 'How it kept its orders. Null if the viewer may not see totals.',
+  type: supplierRecordShape,
+  nullable: true,
+  // A page of 100 suppliers reads up to 100 purchases once, so each supplier costs as much as one purchase.
+  cost: 100,
+  waitsFor: [bulkPurchases],
+  answer: async (viewer, { id }, models) => {
+    if (!viewer.seesTotals) return null;
+    // The empty text is the key of the answer, which is the same for all suppliers.
+    const all = await viewer.once(delivered, '', () => delivered(viewer, models));
+    const orders = all.filter(({ confirmation }) => confirmation!.supplierId === id);
+    return supplierRecord(orders, viewer.rules.reliability.minimumObservations);
+  },
+});

@@ -1,0 +1,118 @@
+import { Type } from '@sinclair/typebox';
+import {
+  answerFields,
+  bulkPurchaseStream,
+  idSchema,
+  instantSchema,
+  invitationFields,
+  areBidsSealed,
+  linkHolders,
+  linksAwaitedFrom,
+  type BulkPurchaseState,
+  type OpenedBid,
+} from '@jointly/domain';
+import { optional, nullable, described } from '@jointly/kernel';
+import { bulkPurchaseShape, defineDocument, directory } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { bidFiles, requireAll } from '@jointly/papers';
+import { defineField } from '../../core/fields/define-field';
+import { defineQuery } from '../../core/queries/query';
+import { restoredDuring } from './restored';
+
+const { supplierIds: _, ...invitation } = invitationFields;
+
+const invited = defineDocument('InvitedSupplier', 'A supplier that is invited to bid.', {
+  supplierId: described(idSchema, 'The supplier, as the register lists it.'),
+  phone: nullable(Type.String(), 'Its telephone number, if it is known.'),
+  email: nullable(Type.String(), 'Its e-mail address, if it is known.'),
+  link: nullable(
+    Type.String(),
+    'The path of the viewer’s half of its link. Null unless the viewer prepared or approved the invitation. The supplier needs both halves.',
+  ),
+});
+
+const tenderShape = defineDocument('Tender', 'An invitation of suppliers to sealed bids.', {
+  id: described(idSchema, 'An opaque id that never changes.'),
+  ...invitation,
+  invited: described(Type.Array(invited), 'The invited suppliers.'),
+  answers: described(
+    Type.Array(defineDocument('BidderAnswer', 'A question of a supplier, answered for all.', answerFields)),
+    'What all invited suppliers read.',
+  ),
+  approvedById: optional(idSchema, 'The person who approved it. Suppliers can bid from then on.'),
+  linksToBeSentByIds: described(
+    Type.Array(idSchema),
+    'Who still has to send the suppliers their half of the links. Suppliers need both halves to bid.',
+  ),
+  openedByIds: described(Type.Array(idSchema), 'Who agreed to open the bids. Two people are needed.'),
+  restoredAt: nullable(
+    instantSchema,
+    'When the data was restored from a backup while the bids were sealed. Bids from before then may be lost or outdated, so suppliers have to bid again. Null if that did not happen.',
+  ),
+  isSealed: described(Type.Boolean(), 'Whether the bids are still sealed.'),
+});
+
+async function tenderOf(id: string, { association, load }: ReadModels) {
+  const { state } = await load<BulkPurchaseState>(bulkPurchaseStream(association, id));
+  return state.status === 'ABSENT' ? undefined : state.tender;
+}
+
+/** For people who may see totals. Until the bids are opened, nothing that it shows depends on them. */
+export const tender = defineField(bulkPurchaseShape, 'tender', {
+  description: 'The latest invitation to sealed bids. Null if there is none, or the viewer may not see totals.',
+  type: tenderShape,
+  nullable: true,
+  waitsFor: [directory],
+  answer: async (viewer, { id }, models) => {
+    const found = await tenderOf(id, models);
+    if (!found || !(await viewer.withRightsIn(id)).seesTotals) return null;
+    const { tenderId, supplierIds } = found;
+    // Two people each have one half of every link. Nobody else gets one.
+    const halfIndex = linkHolders(found).indexOf(viewer.person);
+    const linkOf = (supplierId: string): string | null => {
+      const code = models.bidLink(viewer.association, tenderId, supplierId)[halfIndex];
+      // Several suppliers may share a phone, and the end of the id says whose half it is.
+      return code ? `/enter/bid/${viewer.association}/${id}/${code}?of=${supplierId.slice(-6)}` : null;
+    };
+    const suppliers = await models.directory.suppliersById(supplierIds);
+    return {
+      ...found,
+      id: tenderId,
+      invited: supplierIds.map((supplierId) => {
+        const { phone = null, email = null } = suppliers.find((one) => one.id === supplierId) ?? {};
+        // `name` returns the plain text of any sealed value.
+        const contacts = { phone: models.name(phone), email: models.name(email) };
+        return { supplierId, ...contacts, link: linkOf(supplierId) };
+      }),
+      restoredAt: restoredDuring(found, models),
+      isSealed: areBidsSealed(found),
+      linksToBeSentByIds: linksAwaitedFrom(found, models.clock.now()),
+    };
+  },
+});
+
+/**
+ * What can be done with the files of sealed bids. Each invited supplier has one, whether it bids or not: `make` creates
+ * them, and `require` throws if one is missing. Only mutations ask for this, and only the opening reads the bids.
+ */
+export const sealedBids = defineQuery({
+  waitsFor: [],
+  answer: async (viewer, { purchaseId }: { readonly purchaseId?: string }, models) => {
+    const { association } = viewer;
+    const files = bidFiles(association, await tenderOf(purchaseId!, models));
+    return {
+      make: () => Promise.all([...files.values()].map((name) => models.bids.make(name))),
+      require: () => requireAll(models, files),
+      remove: () => Promise.all([...files.values()].map((name) => models.bids.remove(name))),
+      /** The papers that came with them are kept like all others from now on. */
+      open: (): Promise<OpenedBid[]> =>
+        Promise.all(
+          [...files].map(async ([supplierId, name]) => {
+            const { scan, ...bid } = await models.bids.open(name);
+            if (scan) await models.keepPaper(association, Buffer.from(scan, 'base64'));
+            return { supplierId, ...bid };
+          }),
+        ),
+    };
+  },
+});
