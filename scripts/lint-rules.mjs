@@ -28,6 +28,9 @@ export default {
       ':matches(FunctionDeclaration, VariableDeclarator)[id.name=/evolve/i] SwitchCase[test=null]',
       ':matches(Property, MethodDefinition)[key.name=/evolve/i] SwitchCase[test=null]',
     ]),
+    'no-own-erased-name': refuse('Write format.name(party).', [
+      "LogicalExpression[operator='??'][right.arguments.0.value='common.erasedName']",
+    ]),
     'no-silenced-test': refuse('Every test runs, always.', [
       'MemberExpression[object.name=/^(it|test|describe)$/][property.name=/^(only|skip|todo|failing)$/]',
       'CallExpression[callee.name=/^(fit|xit|xtest|fdescribe|xdescribe)$/]',

@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { allRefusals } from '@jointly/domain';
 import { sentencesOf } from '@jointly/kernel';
 import { languageTags, textsOf } from '@jointly/languages';
+import { buildSchema } from 'graphql';
 import { IntlMessageFormat } from 'intl-messageformat';
 import { calls, isUsed } from './usage';
 
@@ -41,6 +44,15 @@ describe('en.json', () => {
     const known = ['language.name', 'language.locale', ...refusals.map(([code]) => `refusal.${code}`)];
     const ofOtherCodes = /^formError\.|^refusal\.(PAYLOAD_TOO_LARGE|UNSUPPORTED_MEDIA_TYPE)$/;
     expect(keys.filter((key) => !known.includes(key) && !ofOtherCodes.test(key) && !isUsed(key))).toEqual([]);
+  });
+
+  it('has the texts of steps and requests under the names of their mutations', () => {
+    const schema = buildSchema(readFileSync(join(__dirname, '../../schema.graphql'), 'utf8'));
+    const mutation = `(${Object.keys(schema.getMutationType()!.getFields()).join('|')})`;
+    const step = new RegExp(`^step(Again)?\\.${mutation}\\.(title|help|submit|waits|message)$`);
+    const request = new RegExp(`^request\\.${mutation}\\.(action|subject|text)$`);
+    const ofTasks = keys.filter((key) => /^(step|stepAgain|request)\.|\.steps\.\w+\.title$/.test(key));
+    expect(ofTasks.filter((key) => !step.test(key) && !request.test(key))).toEqual([]);
   });
 
   it('has the sentence of every refusal (if it does not: npm run generated)', () => {

@@ -40,7 +40,7 @@ async function recordLanguage(server: Server, language: string): Promise<void> {
   const unavailable = unavailableBy(errors);
   if (unavailable) throw unavailable;
   for (const one of (data as Stopped)?.myMessages?.stopped ?? []) form.append('stopped', one);
-  await server.act('chooseMessages', form, new Formatter(language, 'UTC', server.now).reading);
+  await server.act('chooseMessages', form, new Formatter(translatorFor(language), 'UTC', server.now).reading);
 }
 
 /** The answer to a link or a button that chooses a language. A link can record nothing, so a cookie notes the choice. */

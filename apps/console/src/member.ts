@@ -2,7 +2,6 @@ import type { Server, Answer, Asker } from '@jointly/console-contract';
 import { frame } from './api/frame';
 import { unavailableBy } from './api/unavailable';
 import { guardWithheld } from './api/withheld';
-import { Formatter } from './texts/formatter';
 import { QueryFailed, type MemberVisit, type Visit } from './visit';
 
 /** Loads the person who asks for a page, with their roles and firms in an association. */
@@ -22,9 +21,9 @@ export async function memberOf(
     ['', association, ...path].join('/') + (firmId ? `?for=${firmId}` : '');
   return {
     ...visit,
-    format: new Formatter(visit.format.language, who.association?.timeZone ?? 'UTC', server.now),
+    format: visit.format.inZone(who.association?.timeZone ?? 'UTC'),
     who,
-    firm: firm && { id: firm.id, name: firm.name ?? visit.t('common.erasedName') },
+    firm: firm && { id: firm.id, name: visit.format.name(firm) },
     // Links name the firm only if the address of this page does. Otherwise a person with a role would leave its pages.
     linkTo: (...path) => linkAs(chosenId === null ? undefined : firm?.id, ...path),
     linkAs,

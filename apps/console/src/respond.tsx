@@ -43,7 +43,7 @@ export async function respond(request: Request, server: Server): Promise<Respons
   const address = new URL(request.url);
   const chosenLanguage = findLanguage(address.searchParams.get('language'));
   const t = translatorFor(languageOf(request.headers));
-  const visit = { address, t, format: new Formatter(t.locale, 'UTC', server.now) };
+  const visit = { address, t, format: new Formatter(t, 'UTC', server.now) };
   const { name, rest } = routeOf(address.pathname);
   try {
     if (chosenLanguage) return await choosingLanguage(request, server, chosenLanguage);

@@ -2,7 +2,7 @@ import { translatorFor } from '@jointly/languages';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Table } from './download';
-import { Formatter } from './texts/formatter';
+import { formatterFor } from './texts/formatter.fixture';
 import { VisitContext, type MemberVisit } from './visit';
 import { pages } from './pages';
 
@@ -17,7 +17,7 @@ export const visitBy = (
   more: object = {},
 ): MemberVisit =>
   ({
-    ...{ t: translatorFor('en'), format: new Formatter('en', 'UTC', '2026-03-01T08:00:00Z') },
+    ...{ t: translatorFor('en'), format: formatterFor('en', 'UTC', '2026-03-01T08:00:00Z') },
     ...{ who: { me: { roles }, association: { currency: 'ETB' } }, address: new URL('http://localhost/village') },
     linkTo: (...path: string[]) => path.join('/'),
     linkAs: (_firm: string, ...path: string[]) => path.join('/'),

@@ -5,7 +5,7 @@ import { Messages } from './messages';
 /** The values of a message's placeholders. A plural needs a number. */
 export type Values = Readonly<Record<string, string | number>>;
 
-/** The names that follow a prefix in keys: `NameIn<'role'>` is "AUDITOR", "TREASURER" and so on. */
+/** The names that follow a prefix in keys: `NameIn<'code.role'>` is "AUDITOR", "TREASURER" and so on. */
 export type NameIn<Prefix extends string, Of = Key> = Of extends `${Prefix}.${infer Name}` ? Name : never;
 
 /** A refusal as the API returns it. */

@@ -100,7 +100,7 @@ interface ApprovalProps extends WithChildren {
 export function Approval({ proposal, title, badge, paper, aside, children, ...decision }: ApprovalProps) {
   const { t, format } = useVisit();
   const { id, proposedBy, proposedAt, evidence } = proposal;
-  const name = proposedBy?.name ?? t('common.erasedName');
+  const name = format.name(proposedBy);
   return (
     <article class="card approval" id={id}>
       <header>
@@ -116,7 +116,7 @@ export function Approval({ proposal, title, badge, paper, aside, children, ...de
       <div class="body">
         <Stack isTight>{children}</Stack>
         <Stack isTight>
-          {evidence?.path && <PaperLink href={evidence.path}>{paper ?? t('decision.paper')}</PaperLink>}
+          {evidence?.path && <PaperLink href={evidence.path}>{paper ?? t('common.viewPaper')}</PaperLink>}
           {aside}
         </Stack>
       </div>

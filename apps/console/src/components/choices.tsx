@@ -27,8 +27,8 @@ type Things = readonly { readonly id: string; readonly name: string | null }[] |
 
 /** A list to choose one thing from, by its name. */
 export function SelectByName({ of, ...props }: LabelProps & { readonly of: Things }) {
-  const { t } = useVisit();
-  const options = Object.fromEntries((of ?? []).map((one) => [one.id, one.name ?? t('common.erasedName')]));
+  const { format } = useVisit();
+  const options = format.namesById(of ?? []);
   return <SelectField {...props} options={options} />;
 }
 

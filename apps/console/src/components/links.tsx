@@ -147,10 +147,10 @@ export function Links({ names, actions, partners = [] }: LinksProps) {
       </div>
       {names.some(Boolean) && (
         <AsTable
-          across={t('money.member')}
-          labels={members.map(({ name }) => name ?? t('common.erasedName'))}
+          across={t('common.member')}
+          labels={members.map(format.name)}
           series={[
-            { label: t('links.actions'), values: members.map(({ own }) => own.size) },
+            { label: t('common.jointActions'), values: members.map(({ own }) => own.size) },
             { label: t('links.partners'), values: members.map((_, index) => partnersOf(index)) },
           ]}
           write={(count) => format.number(count)}

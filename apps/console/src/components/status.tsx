@@ -133,7 +133,7 @@ export function Timeline({ entries }: { readonly entries: Some<Moment> }) {
         <li class={index === 0 ? 'now' : undefined}>
           {text}
           <small>
-            {at && `${format.shortDay(at)}, ${format.time(at)}`}
+            {at && format.shortDayAndTime(at)}
             {at && note && ' · '}
             {note}
           </small>

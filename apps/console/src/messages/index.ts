@@ -32,8 +32,8 @@ const noList = () => Promise.reject(new TypeError('A message reads no lists.'));
 
 /** The usual texts of these tasks name an amount. */
 const withoutAmounts: Partial<Record<Key, Key>> = {
-  'home.tasks.paySupplier': 'message.paySupplierTask',
-  'home.tasks.payCost': 'message.payCostTask',
+  'task.paySupplier': 'message.paySupplierTask',
+  'task.payCost': 'message.payCostTask',
 };
 
 /** The message for the person on whose behalf `server` asks; undefined if there is nothing to tell them any more. */
@@ -42,7 +42,7 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
   const visit = {
     address: new URL(input.origin),
     t: input.withAmounts ? t : Object.assign((key: Key, values?: Values) => t(withoutAmounts[key] ?? key, values), t),
-    format: new Formatter(t.locale, 'UTC', server.now),
+    format: new Formatter(t, 'UTC', server.now),
   };
   const member = await memberOf({ ...server, textOf: noList, tableOf: noList }, visit, input.association);
   const { lostPhones, me } = await member.query(document, {});
@@ -93,8 +93,8 @@ export function bidReminder(
   const parts = inLines(given);
   const t = translatorFor(requestedLanguage);
   const { association, title, closesAt, timeZone } = parts;
-  const format = new Formatter(t.locale, timeZone, closesAt);
-  const time = `${format.day(closesAt)}, ${format.time(closesAt)}`;
+  const format = new Formatter(t, timeZone, closesAt);
+  const time = format.dayAndTime(closesAt);
   const text = t(parts.restoredAt ? 'tender.restored.message' : 'tender.reminderMessage', { association, title, time });
   const subject = t(parts.restoredAt ? 'message.bid.again' : 'message.bid.reminder', { association, title, time });
   return {

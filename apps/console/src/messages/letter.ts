@@ -25,6 +25,12 @@ const joined = (sentences: Sentences): string => oneLine(sentences.filter(Boolea
 
 export const withFullStop = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`);
 
+export const withPrefix = (prefix: string, paragraph: Paragraph): Paragraph => ({
+  ...paragraph,
+  headline: `${prefix} ${paragraph.headline}`,
+  sentences: [prefix, ...paragraph.sentences],
+});
+
 /** The most things that a mail spells out. */
 const mostInMail = 20;
 
@@ -60,9 +66,7 @@ export function letterOf(visit: MemberVisit, all: readonly Paragraph[], input: M
 function withMember({ t, who }: MemberVisit, paragraph: Paragraph): Paragraph {
   const firms = who.me?.enterprises ?? [];
   const name = firms.length > 1 && firms.find(({ id }) => id === paragraph.enterpriseId)?.name;
-  if (!name) return paragraph;
-  const prefix = t('message.forMember', { name });
-  return { ...paragraph, headline: `${prefix} ${paragraph.headline}`, sentences: [prefix, ...paragraph.sentences] };
+  return name ? withPrefix(t('message.forMember', { name }), paragraph) : paragraph;
 }
 
 /** The wordings of a text message, from the fullest to the shortest. */

@@ -1,6 +1,6 @@
 import { translatorFor } from '@jointly/languages';
 import { readTable } from '@jointly/tables';
-import { Formatter } from '../texts/formatter';
+import { formatterFor } from '../texts/formatter.fixture';
 import { downloaded, noMore, shown, visitBy, type Asked } from '../shown-pages.fixture';
 import { pages } from '.';
 
@@ -107,7 +107,7 @@ it('Officers, suppliers and disputes can be downloaded', async () => {
 });
 
 it.each(['purchases', 'sales'])('A form writes the steps of quantities as the language does: /%s/new', async (name) => {
-  const format = new Formatter('fr-FR', 'UTC', '2026-03-01T08:00:00Z');
+  const format = formatterFor('fr-FR', 'UTC', '2026-03-01T08:00:00Z');
   const t = translatorFor('fr');
   expect(await shown(visitBy(['COORDINATOR'], undefined, { t, format }), name, 'new')).toContain('>0,001<');
 });

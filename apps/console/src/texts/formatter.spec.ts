@@ -1,8 +1,9 @@
 import { translatorFor } from '@jointly/languages';
-import { Formatter } from './formatter';
+import type { Formatter } from './formatter';
+import { formatterFor } from './formatter.fixture';
 
-const english = new Formatter('en-GB', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
-const french = new Formatter('fr-FR', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
+const english = formatterFor('en-GB', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
+const french = formatterFor('fr-FR', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
 
 describe('Figures and days', () => {
   it('are exact where they are owed, and rounded against the reader where they may still change', () => {
@@ -28,7 +29,7 @@ describe('Figures and days', () => {
   });
 
   it('use the decimal mark, the digits and the month names of any language', () => {
-    const writer = (locale: string) => new Formatter(locale, 'UTC', english.now);
+    const writer = (locale: string) => formatterFor(locale, 'UTC', english.now);
     expect(writer('am-ET').read('1.250', { currency: 'ETB' })).toMatchObject({ code: 'FIGURE_IN_TWO_WAYS' });
     expect(writer('ar-EG').typed('1250.5')).toBe('1,250.5');
     expect(writer('tr').moment('9 Şubat 2026', 'start')).toBe('2026-02-09T00:00:00Z');
@@ -37,7 +38,7 @@ describe('Figures and days', () => {
   });
 
   it.each(['Pacific/Kiritimati', 'Pacific/Fiji', 'Pacific/Pago_Pago'])('keep their day in %s', (timeZone) => {
-    const format = new Formatter('en-GB', timeZone, english.now);
+    const format = formatterFor('en-GB', timeZone, english.now);
     expect(format.day(format.noonOf('2026-03-31'))).toBe('31 March');
     const question = JSON.stringify(format.moment('03/04/2026', 'start'));
     expect(question).toContain('3 April');
@@ -45,7 +46,7 @@ describe('Figures and days', () => {
   });
 
   it('are written in refusals as elsewhere', () => {
-    const spanish = new Formatter('es-US', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
+    const spanish = formatterFor('es-US', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
     const said = (writer: Formatter) => writer.withMoments('Until 2026-01-29T11:00:00.000Z. Wait.');
     expect(said(english)).toBe('Until 29 January, 14:00. Wait.');
     expect(said(spanish).replace(/\s/g, ' ')).toBe('Until 29 de enero, 2:00 p.m. Wait.');
@@ -65,7 +66,7 @@ describe('Figures and days', () => {
   });
 
   it('stand in fields in a way that is read back as the same figure', () => {
-    for (const writer of [english, french, new Formatter('es-419', 'UTC', '2026-01-28T08:00:00.000Z')])
+    for (const writer of [english, french, formatterFor('es-419', 'UTC', '2026-01-28T08:00:00.000Z')])
       for (const value of [
         '0',
         '1250',

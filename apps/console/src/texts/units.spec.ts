@@ -1,6 +1,6 @@
-import { Formatter } from './formatter';
+import { formatterFor } from './formatter.fixture';
 
-const formatIn = (language: string) => new Formatter(language, 'UTC', '2026-03-01T08:00:00Z');
+const formatIn = (language: string) => formatterFor(language, 'UTC', '2026-03-01T08:00:00Z');
 
 it.each([
   ['en', '120', 'bag', '120 bags'],

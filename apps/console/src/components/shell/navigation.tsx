@@ -33,7 +33,7 @@ export function Navigation() {
       <details class="menu">
         <summary class={sections.some(isCurrent) && !inBar.some(isCurrent) ? 'here' : undefined}>
           <Icon name="menu" />
-          {t('navigation.more')}
+          {t('common.more')}
         </summary>
       </details>
       <div class="sheet">

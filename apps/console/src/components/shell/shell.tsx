@@ -66,7 +66,7 @@ function Account() {
         <span class="hide">{t('frame.account')}</span>
         <span>
           {person?.name}
-          <small>{firm?.name ?? (roles[0] && t(`role.${roles[0]}`))}</small>
+          <small>{firm?.name ?? (roles[0] && t(`code.role.${roles[0]}`))}</small>
         </span>
         <Icon name="switch" />
       </summary>
@@ -89,15 +89,15 @@ function Account() {
 
 /** Lets a person with several roles or firms choose one. The choice is part of the address. */
 export function RoleSwitch() {
-  const { who, firm, t, linkAs, address } = useMemberVisit();
+  const { who, firm, t, format, linkAs, address } = useMemberVisit();
   const { enterprises = [], roles = [] } = who.me ?? {};
   const path = address.pathname.split('/').slice(2);
   // `for` in the address names the chosen firm. The choice without an id stands for all roles of the person, which
   // share their pages.
   const chosenId = address.searchParams.has('for') || roles.length === 0 ? firm?.id : undefined;
   const choices = [
-    ...roles.slice(0, 1).map((role) => [undefined, t(`role.${role}`)] as const),
-    ...enterprises.map(({ id, name }) => [id, name ?? t('common.erasedName')] as const),
+    ...roles.slice(0, 1).map((role) => [undefined, t(`code.role.${role}`)] as const),
+    ...enterprises.map(({ id, name }) => [id, format.name(name)] as const),
   ];
   if (choices.length < 2) return null;
   // A page about a consortium's book stays about that book.

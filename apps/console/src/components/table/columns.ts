@@ -2,6 +2,7 @@
 import { Decimal } from 'decimal.js';
 import type { ComponentChildren } from 'preact';
 import type { SheetCell } from '../../download';
+import { countDecimals } from '../../texts/decimals';
 import type { Formatter, Money, Quantity } from '../../texts/formatter';
 
 /** `{ at }` is a day. */
@@ -56,7 +57,7 @@ export function sumOf(values: readonly Value[]): Value {
   const sum = figures.reduce<Decimal>((total, value) => total.plus(figureOf(value)!), new Decimal(0));
   if (typeof first === 'number') return sum.toNumber();
   if (unitOf(first)) return { value: sum.toFixed(), unit: unitOf(first) };
-  const decimals = figures.reduce<number>((most, one) => Math.max(most, figureOf(one)!.split('.')[1]?.length ?? 0), 0);
+  const decimals = figures.reduce<number>((most, one) => Math.max(most, countDecimals(figureOf(one)!)), 0);
   return { amount: sum.toFixed(decimals), currency: currencyOf(first) };
 }
 

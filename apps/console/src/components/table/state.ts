@@ -94,12 +94,11 @@ export function found<Row>(rows: readonly Row[], columns: readonly Column<Row>[]
 
 /** Rows without a value come last in both directions. */
 export function sorted<Row>(rows: readonly Row[], { value }: Column<Row>, isDescending: boolean, { format }: Visit) {
-  const collator = new Intl.Collator(format.language, { numeric: true });
   return rows
     .map((row) => ({ row, key: sortKeyOf(value?.(row)) }))
     .sort(({ key: a }, { key: b }) => {
       if (a === undefined || b === undefined) return Number(a === undefined) - Number(b === undefined);
-      const order = typeof a === 'number' && typeof b === 'number' ? a - b : collator.compare(`${a}`, `${b}`);
+      const order = typeof a === 'number' && typeof b === 'number' ? a - b : format.compare(`${a}`, `${b}`);
       return isDescending ? -order : order;
     })
     .map(({ row }) => row);

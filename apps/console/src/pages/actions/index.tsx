@@ -97,13 +97,13 @@ async function formPage(
   { command, fixed, inputs }: Offered,
   back: readonly [string, string],
 ): Promise<PageContent> {
-  const { t, who } = visit;
+  const { t, format, who } = visit;
   const parts = partsOf(visit, subject);
   // Present custodians stay in the list, whatever else they are.
   const kept = (name: string) => (name === 'custodians' && 'custodians' in subject ? subject.custodians : []);
   const choicesOf = async ({ name }: Input) => {
     const all: readonly Named[] = parts[name] ?? [...kept(name), ...((await parties[name]?.(visit)) ?? [])];
-    return [name, Object.fromEntries(all.map((one) => [one.id, one.name ?? t('common.erasedName')]))] as const;
+    return [name, format.namesById(all)] as const;
   };
   const choices = Object.fromEntries(await Promise.all(inputs.filter(({ type }) => type === 'ID').map(choicesOf)));
   const currency = 'currency' in subject ? subject.currency : who.association!.currency;

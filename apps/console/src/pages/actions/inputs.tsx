@@ -24,10 +24,10 @@ export interface Known {
 
 /** Approvals have labels for most fields already. */
 export const labelOf = ({ t }: Pick<Visit, 't'>, { name }: Input): string | undefined =>
-  t.optional(`field.${name}`) ?? t.optional(`change.field.${name}`) ?? t.optional(`change.code.${name}`);
+  t.optional(`field.${name}`) ?? t.optional(`change.field.${name}`) ?? t.optional(`code.${name}`);
 
 export const codeInWords = ({ t }: Pick<Visit, 't'>, code: string): string | undefined =>
-  t.optional(`choice.${code}`) ?? t.optional(`change.code.${code}`);
+  t.optional(`choice.${code}`) ?? t.optional(`code.${code}`);
 
 /** What a command is about comes first, and its paper last. Periods begin before they end. */
 const placeOf = ({ name, type, isRequired }: Input): number =>

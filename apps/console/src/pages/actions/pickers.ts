@@ -1,7 +1,7 @@
 // What people choose from where a command needs an id.
 import type { ResultOf } from 'gql.tada';
 import { unlessWithheld } from '../../api/withheld';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import type { subjectDocument } from './subject.query';

@@ -2,6 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, Card, EmptyState, Form, LinkButton, Table } from '../../components';
+import { joinWithDots } from '../../texts/join';
 import { keepsBooks, isCoordinator, useMemberVisit, type Visit } from '../../visit';
 import { momentOf, nameOf, sentenceOf } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage } from './frame';
@@ -70,7 +71,7 @@ function scopeInWords({ t, format }: Visit, { start, end, actions }: Permit): st
     start && t('audit.auditors.from', { day: format.day(start) }),
     end && t('audit.auditors.to', { day: format.lastDay(end) }),
   ];
-  return limits.filter(Boolean).join(' · ') || t('audit.auditors.everything');
+  return joinWithDots(...limits) || t('audit.auditors.everything');
 }
 
 function Permits({ permits }: { readonly permits: readonly Permit[] }) {
@@ -110,8 +111,8 @@ function Permits({ permits }: { readonly permits: readonly Permit[] }) {
       note={t.rich('audit.auditors.codes', { a: (content) => <a href={linkTo('people', 'codes')}>{content}</a> })}
       rows={permits}
       columns={{
-        name: { label: t('people.name'), value: ({ person }) => nameOf(visit, person), note: ({ purpose }) => purpose },
-        status: { label: t('audit.auditors.status'), cell: status, place: 'key' },
+        name: { label: t('common.name'), value: ({ person }) => nameOf(visit, person), note: ({ purpose }) => purpose },
+        status: { label: t('common.status'), cell: status, place: 'key' },
         scope: { label: t('audit.auditors.scope'), value: (permit) => scopeInWords(visit, permit), place: 'full' },
         until: { label: t('audit.invite.until'), value: ({ expiresAt }) => format.lastDay(expiresAt), place: 'brief' },
         revoke: isCoordinator(visit) && { label: t('audit.auditors.revoke'), cell: revoke, place: 'end' },

@@ -54,11 +54,10 @@ export const sentenceOf = ({ format }: Visit, { summary }: Pick<Entry, 'summary'
       format.money({ amount, currency }),
     );
 
-export const nameOf = ({ t }: Visit, person: { readonly name: string | null } | null): string =>
-  person ? (person.name ?? t('common.erasedName')) : t('audit.entry.automatic');
+export const nameOf = ({ t, format }: Visit, person: { readonly name: string | null } | null): string =>
+  person ? format.name(person) : t('audit.entry.automatic');
 
-export const momentOf = ({ format }: Visit, at: string): string =>
-  `${format.shortDay(at)}, ${format.time(at)}`.replaceAll(' ', '\u00A0');
+export const momentOf = ({ format }: Visit, at: string): string => format.shortDayAndTime(at).replaceAll(' ', '\u00A0');
 
 /** The day that the event names, if it was recorded on another. */
 export const otherDayOf = ({ format }: Visit, { happenedAt, recordedAt }: Entry): string | undefined =>

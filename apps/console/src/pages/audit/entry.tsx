@@ -47,7 +47,7 @@ export const entryPage: AuditPage = async (visit, number = '') => {
           <small>{t('audit.entry.hash', { hash: sha256.replace(/.{16}(?!$)/g, '$& ') })}</small>
         ))}
       </Card>
-      <Fields title={t('audit.entry.details')} of={details} />
+      <Fields title={t('common.details')} of={details} />
       {detailCount > details.length && (
         <p>{t('audit.entry.firstRows', { count: details.length, total: detailCount })}</p>
       )}

@@ -131,7 +131,7 @@ function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total
   });
   const columns = {
     ...Object.fromEntries(own.map((part) => [part.field, columnOf(headingOf(visit, part), [part])])),
-    rest: rest.length > 0 && columnOf(t('audit.entry.details'), rest),
+    rest: rest.length > 0 && columnOf(t('common.details'), rest),
   };
   const note = total && t('audit.replay.lastRows', { count: rows.length, total });
   return (

@@ -40,7 +40,7 @@ export function Notes({ of: { notes } }: { readonly of: Finding }) {
         <p>
           <q>{text ?? t('findings.erasedNote')}</q>{' '}
           <small>
-            {writtenBy?.name ?? t('common.erasedName')}, {format.dayAndYear(writtenAt)}
+            {format.name(writtenBy)}, {format.dayAndYear(writtenAt)}
           </small>
         </p>
       ))}

@@ -72,11 +72,8 @@ export function linkWith({ linkAs }: MemberVisit, path: string[], values: Record
 }
 
 function accessInWords({ t, format, access: { expiresAt } }: AuditVisit): string {
-  return expiresAt ? t('audit.readOnly', { day: format.day(lastMomentBefore(expiresAt)) }) : t('audit.forOfficers');
+  return expiresAt ? t('audit.readOnly', { day: format.lastDay(expiresAt) }) : t('audit.forOfficers');
 }
-
-/** An end is exclusive. People name the last day that is included. */
-export const lastMomentBefore = (end: string): string => new Date(Date.parse(end) - 1).toISOString();
 
 /** Stands in place of what follows from all joint actions at all times. */
 export function NeedsFullPermit() {

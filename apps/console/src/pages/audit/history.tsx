@@ -4,6 +4,7 @@ import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { Card, EmptyState, Field, Hidden, LinkButton, Notice, SelectField, Table } from '../../components';
 import type { Table as Sheet } from '../../download';
+import { joinWithDots } from '../../texts/join';
 import {
   entryFields,
   linkToEntry,
@@ -139,7 +140,7 @@ function Filters({ access, subjects, filter }: FiltersProps) {
         <SelectField name="about" label={t('audit.history.about')} options={about} value={filter.aboutId ?? ''} />
         <SelectField name="person" label={t('audit.history.person')} options={people} value={chosen('person')} />
         <SelectField name="kind" label={t('audit.history.kind')} options={kinds} value={chosen('kind')} />
-        <Field type="date" max="9999-12-31" name="from" label={t('audit.history.from')} value={chosen('from')} />
+        <Field type="date" max="9999-12-31" name="from" label={t('common.periodFrom')} value={chosen('from')} />
         <Field type="date" max="9999-12-31" name="to" label={t('audit.history.to')} value={chosen('to')} />
         <button>{t('table.apply')}</button>
         {address.search && (
@@ -170,7 +171,7 @@ function Entries({ rows }: { readonly rows: Parameters<typeof Table<Entry>>[0]['
           label: t('audit.history.what'),
           value: (entry) => sentenceOf(visit, entry),
           href: ({ sequence }) => linkToEntry(visit, sequence),
-          note: (entry) => [entry.within?.name, peopleOf(visit, entry)].filter(Boolean).join(' · '),
+          note: (entry) => joinWithDots(entry.within?.name, peopleOf(visit, entry)),
         },
         paper: { label: t('audit.history.papers'), cell: (entry) => <Papers of={entry} />, place: 'end' },
         recorded: {
@@ -195,12 +196,12 @@ function sheetOf(visit: AuditVisit, entries: readonly Entry[]): Sheet {
     [t('audit.history.kind'), ({ topic }) => t(`audit.topics.${topic}`)],
     [t('audit.history.action'), ({ within }) => within?.name],
     [t('audit.history.what'), (entry) => sentenceOf(visit, entry)],
-    [t('money.columns.amount'), ({ amount }) => amount && { amount: amount.amount }],
-    [t('audit.history.currency'), ({ amount }) => amount?.currency],
+    [t('common.amount'), ({ amount }) => amount && { amount: amount.amount }],
+    [t('common.currency'), ({ amount }) => amount?.currency],
     [t('audit.entry.recordedBy'), ({ recordedBy }) => nameOf(visit, recordedBy)],
     [t('audit.history.proposedBy'), (entry) => namesOf(entry, 'PROPOSED')],
-    [t('audit.history.approvedBy'), (entry) => namesOf(entry, 'APPROVED', 'CHECKED')],
-    [t('audit.history.rejectedBy'), (entry) => namesOf(entry, 'REJECTED')],
+    [t('common.approvedBy'), (entry) => namesOf(entry, 'APPROVED', 'CHECKED')],
+    [t('common.rejectedBy'), (entry) => namesOf(entry, 'REJECTED')],
     [t('audit.history.hashes'), ({ papers }) => papers.map(({ sha256 }) => sha256).join(' ')],
     [t('audit.history.type'), ({ type }) => type],
   ];

@@ -81,7 +81,7 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
             />
           ) : (
             <>
-              <Field name="person.name" label={t('people.name')} size={24} required />
+              <Field name="person.name" label={t('common.name')} size={24} required />
               <Field name="person.phone" type="tel" label={t('people.phone')} size={20} />
             </>
           )}

@@ -3,7 +3,7 @@ import { graphql } from '../../api/graphql';
 import { Card, Columns, Facts, Figure, LinkButton, Stack, Task, Tasks, Timeline } from '../../components';
 import { linkToEntry, peopleOf, sentenceOf } from './entry-parts';
 import { FindingsCard, findingsOf } from './findings';
-import { inAuditFrame, lastMomentBefore, type AuditPage, type AuditVisit, type Access } from './frame';
+import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
 import { entriesDocument, usualTopics } from './history';
 import { ReplayForm } from './replay';
 import { comparisonOf } from './savings';
@@ -59,7 +59,7 @@ function Permit({ access }: { readonly access: Access }) {
       <Facts
         of={[
           [t('audit.permit.from'), start ? format.day(start) : t('audit.permit.founding')],
-          [t('audit.permit.to'), end ? format.day(lastMomentBefore(end)) : t('audit.permit.today')],
+          [t('audit.permit.to'), end ? format.lastDay(end) : t('audit.permit.today')],
           [t('audit.permit.actions'), actionCount ? format.number(actionCount) : t('audit.permit.all')],
         ]}
       />

@@ -3,10 +3,11 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Field, LinkButton, Notice, Row, SelectField } from '../../components';
+import { lastMomentBefore } from '../../texts/moments';
 import { QueryFailed, useMemberVisit, type MemberVisit } from '../../visit';
 import { entryFields, linkToEntry, momentOf, Papers, peopleOf, sentenceOf } from './entry-parts';
 import { Differences, Fields, recordedFields } from './fields';
-import { inAuditFrame, lastMomentBefore, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
+import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
 import { dayIn, idIn, NameSearch, optionsOf, subjectsFor, type Subjects } from './subjects';
 
 const replayFields = graphql(
@@ -136,7 +137,7 @@ export function ReplayForm({ access, subjects, of, day }: FormProps) {
       <NameSearch of={subjects} />
       <SelectField name="of" label={t('audit.replay.what')} options={choicesOf(visit, access, subjects)} value={of} />
       <Field type="date" name="day" label={t('audit.replay.asOf')} value={day} max={format.field(format.now)} />
-      <button>{t('audit.replay.show')}</button>
+      <button>{t('common.show')}</button>
     </form>
   );
 }

@@ -3,11 +3,13 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Checks, Facts, PrintSheet, Stack } from '../../components';
 import { Seal, sealFields } from '../../parts/print/seal';
+import { joinWithDots } from '../../texts/join';
+import { lastMomentBefore } from '../../texts/moments';
 import { logCheckFields, ServerCheck } from './export';
 import { findingInWords } from '../../parts/approvals/findings';
 import { Notes } from './finding-parts';
 import { findingsOf, type Findings } from './findings';
-import { inAuditFrame, lastMomentBefore, type AuditPage, type AuditVisit, type Access } from './frame';
+import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
 import { comparisonOf } from './savings';
 import { useMemberVisit } from '../../visit';
 
@@ -93,7 +95,7 @@ type Line = readonly [label: string, value: string];
 const savingLines = (visit: AuditVisit, savings: Savings, of = visit.t('report.saved')): Line[] =>
   (savings ?? []).flatMap(({ realised, ...one }) => {
     const label = [of, comparisonOf(visit, one), one.class === 'SOFT' && visit.t('audit.savings.soft')];
-    return realised ? [[label.filter(Boolean).join(' · '), visit.format.money(realised.saving)] as const] : [];
+    return realised ? [[joinWithDots(...label), visit.format.money(realised.saving)] as const] : [];
   });
 
 const books = ['money', 'receivables', 'payables', 'reserves'] as const;

@@ -107,9 +107,9 @@ async function permittedActions(visit: AuditVisit) {
 }
 
 function Heading({ trace, isOfMember }: { trace: Trace; isOfMember: boolean }) {
-  const { t, linkTo } = useMemberVisit();
+  const { t, format, linkTo } = useMemberVisit();
   const { id, name } = trace.within!;
-  const member = isOfMember && (trace.totals[0]?.parts[0]?.of.name ?? t('common.erasedName'));
+  const member = isOfMember && format.name(trace.totals[0]?.parts[0]?.of);
   return (
     <Row>
       <h2>
@@ -134,7 +134,7 @@ interface PartsProps {
 /** The joint actions or the members that add up to one total. */
 function Parts({ total, id, path }: PartsProps) {
   const visit = useMemberVisit();
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const title = comparisonOf(visit, total);
   return (
     <Table
@@ -150,7 +150,7 @@ function Parts({ total, id, path }: PartsProps) {
       columns={{
         name: {
           label: t(path.length === 0 ? 'audit.history.action' : 'audit.savings.member'),
-          value: ({ of }) => of.name ?? t('common.erasedName'),
+          value: ({ of }) => format.name(of),
           href: ({ of }) => (path.length < 2 ? linkTo('audit', 'savings', ...path, of.id) : undefined),
         },
         alone: { label: t('audit.savings.alone'), value: ({ baselineCost }) => baselineCost, total: true },

@@ -36,8 +36,7 @@ export async function subjectsFor(visit: AuditVisit, chosenId?: string): Promise
   return (await visit.query(document, { search, chosenId: chosenId ?? null })).auditSubjects!;
 }
 
-export const optionsOf = ({ t }: Visit, all: Subjects['actions']): Record<string, string> =>
-  Object.fromEntries(all.map(({ id, name }) => [id, name ?? t('common.erasedName')]));
+export const optionsOf = ({ format }: Visit, all: Subjects['actions']): Record<string, string> => format.namesById(all);
 
 /** Narrows the lists of a form where they are too long to show whole. */
 export function NameSearch({ of }: { readonly of: Subjects }) {

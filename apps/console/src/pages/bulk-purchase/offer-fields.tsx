@@ -18,12 +18,12 @@ export function OfferFields({ currency, unit }: OfferFieldsProps) {
         <MoneyField name="charges.0.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
         <MoneyField name="charges.1.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />
       </FieldGroup>
-      <FieldGroup label={t('purchase.offers.terms')}>
+      <FieldGroup label={t('common.terms')}>
         <DateField name="expiresAt" sentMoment="end" label={t('purchase.fields.validUntil')} required />
         <NumberField name="deliveryDays" label={t('tender.bid.deliveryDays')} size={4} />
         <SelectField
           name="payment"
-          label={t('tender.bid.payment')}
+          label={t('common.paymentTerms')}
           options={t.labels('tender.bid.paymentTerms', ['ON_DELIVERY', 'BEFORE_LOADING', 'IN_30_DAYS', 'IN_60_DAYS'])}
         />
         <QuantityField name="minimumOrder" label={t('tender.bid.minimumOrder', { unit })} unit={unit} />

@@ -2,7 +2,7 @@ import { graphql } from '../../api/graphql';
 import { DateField, Field, Form } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { inDays, TermsFields, presetTerms } from './terms-fields';
+import { TermsFields, presetTerms } from './terms-fields';
 import { clustersDocument } from '../../parts/pickers/clusters';
 import { ItemFields } from '../../parts/joint-actions/item-fields';
 import { formPage } from '../../parts/form-page';
@@ -58,13 +58,13 @@ export async function openAgain(visit: MemberVisit, id: string): Promise<PageCon
       then={linkTo('purchases', '{id}')}
       cancel={back}
     >
-      <Field name="title" label={t('purchase.open.name')} value={previous.title} required />
+      <Field name="title" label={t('common.name')} value={previous.title} required />
       <DateField
         name="demandClosesAt"
         sentMoment="end"
         label={t('purchase.open.demandUntil')}
         hint={t('purchase.again.deadlineHint')}
-        value={inDays(format, 14)}
+        value={format.fieldInDays(14)}
         required
       />
     </Form>,

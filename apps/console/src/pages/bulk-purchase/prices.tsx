@@ -8,7 +8,7 @@ import { useVisit } from '../../visit';
 export function Prices({ name, rows, currency, unit }: { name: string; rows: number; currency: string; unit: string }) {
   const { t } = useVisit();
   return Array.from({ length: rows }, (_, row) => (
-    <FieldGroup label={t(row === 0 ? 'purchase.fields.firstTier' : 'purchase.fields.furtherTier')}>
+    <FieldGroup label={t(row === 0 ? 'common.price' : 'purchase.fields.furtherTier')}>
       <NumberField
         name={`${name}.${row}.from`}
         label={t('purchase.fields.fromQuantity', { unit })}

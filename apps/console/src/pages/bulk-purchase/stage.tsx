@@ -46,7 +46,7 @@ export function PurchaseStages({ of }: { readonly of: Staged }) {
   const visit = useVisit();
   const { stages: steps, current } = purchaseProgress(of, visit);
   const end = deadlineOf(of);
-  const note = end && end > visit.format.now && visit.t('purchase.closes', { day: visit.format.lastDay(end) });
+  const note = end && end > visit.format.now && visit.t('common.closes', { day: visit.format.lastDay(end) });
   return failedOrWasCancelled(of.phase) ? null : <Steps steps={steps} current={current} note={note} />;
 }
 

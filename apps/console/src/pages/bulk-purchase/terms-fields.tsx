@@ -1,5 +1,4 @@
 import { Checkbox, DateField, FieldGroup, NumberField, PercentField, QuantityField } from '../../components';
-import type { Formatter } from '../../texts/formatter';
 import { useVisit } from '../../visit';
 
 /** Terms that the form does not ask for. Costs that grow with the quantity are shared by quantity, all others equally. */
@@ -14,10 +13,6 @@ export const presetTerms = {
   'terms.buyerOfRecord': 'ASSOCIATION_AS_PRINCIPAL',
   'terms.deliveryTolerance': '0.02',
 };
-
-/** For a date field: the day so many days from now. */
-export const inDays = (format: Formatter, days: number): string =>
-  format.field(new Date(Date.parse(format.now) + days * 86_400_000).toISOString());
 
 /** The minimum, the deadlines and the payment in advance of a new purchase. */
 export function TermsFields() {
@@ -38,14 +33,14 @@ export function TermsFields() {
           name="terms.demandClosesAt"
           sentMoment="end"
           label={t('purchase.open.demandUntil')}
-          value={inDays(format, 14)}
+          value={format.fieldInDays(14)}
           required
         />
         <DateField
           name="terms.commitmentsCloseAt"
           sentMoment="end"
           label={t('purchase.open.orderUntil')}
-          value={inDays(format, 28)}
+          value={format.fieldInDays(28)}
           required
         />
       </FieldGroup>

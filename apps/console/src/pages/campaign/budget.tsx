@@ -93,7 +93,7 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
           />
           <MoneyField
             name={`lines.${place}.amount`}
-            label={t('funding.amount', { currency })}
+            label={t('common.amountIn', { currency })}
             currency={currency}
             value={typed(line?.amount)}
             required={place === 0}

@@ -23,7 +23,7 @@ export function Costs({ campaign }: { readonly campaign: Campaign }) {
           label: t('funding.status'),
           cell: ({ status }) => <Badge tone={tones[status]}>{t(`campaign.costStatuses.${status}`)}</Badge>,
         },
-        amount: { label: t('campaign.amount'), value: (cost) => cost.amount, place: 'key' },
+        amount: { label: t('common.amount'), value: (cost) => cost.amount, place: 'key' },
         actions: maySend(campaign, 'recordCampaignCost') && {
           label: t('equipment.booking.actions'),
           cell: (cost) =>
@@ -40,7 +40,7 @@ export function Costs({ campaign }: { readonly campaign: Campaign }) {
 }
 
 export function Sales({ campaign: { sales, salesRule } }: { readonly campaign: Campaign }) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   if (sales.length === 0) return null;
   return (
     <Table
@@ -51,7 +51,7 @@ export function Sales({ campaign: { sales, salesRule } }: { readonly campaign: C
       rows={sales}
       hasSearch={sales.length > 10}
       columns={{
-        member: { label: t('funding.member'), value: (one) => one.enterprise?.name ?? t('common.erasedName') },
+        member: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
         status: {
           label: t('funding.status'),
           cell: ({ isVerified }) => (
@@ -60,7 +60,7 @@ export function Sales({ campaign: { sales, salesRule } }: { readonly campaign: C
             </Badge>
           ),
         },
-        amount: { label: t('campaign.amount'), value: (one) => one.amount, total: true, place: 'key' },
+        amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },
       }}
     />
   );

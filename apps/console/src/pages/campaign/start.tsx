@@ -26,7 +26,7 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
           submit={t('campaign.start.submit')}
           cancel={linkTo('campaigns')}
         >
-          <Field name="title" label={t('campaign.start.name')} required />
+          <Field name="title" label={t('common.name')} required />
           <LongTextField name="purpose" label={t('campaign.start.purpose')} />
           <LongTextField
             name="salesRule"
@@ -34,7 +34,7 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
             hint={t('campaign.start.salesRuleHelp')}
             value={t('campaign.start.usualSalesRule')}
           />
-          {clusters.length > 1 && <SelectByName name="clusterId" label={t('campaign.start.cluster')} of={clusters} />}
+          {clusters.length > 1 && <SelectByName name="clusterId" label={t('common.cluster')} of={clusters} />}
         </Form>
       </Card>
     </>

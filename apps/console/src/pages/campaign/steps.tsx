@@ -41,15 +41,14 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
     endCampaign: <EndFields campaign={campaign} />,
   };
   const forms = { values: { campaignId: campaign.id }, fieldsOf: (step: keyof typeof fields) => fields[step] };
-  if (show === 'next')
-    return <NextSteps steps={possible.filter((step) => step === next)} also={[]} textsAt="campaign.steps" {...forms} />;
+  if (show === 'next') return <NextSteps steps={possible.filter((step) => step === next)} {...forms} />;
   const others = possible.filter((step) => step !== next);
   // What was done before has other words: a budget is changed, and shares are calculated again.
   const isRepeated = (step: string) => isOver(campaign) || step === 'proposeCampaignBudget';
   return (
     <Stack isTight>
-      <NextSteps steps={[]} also={others.filter(isRepeated)} textsAt="campaign.again" {...forms} />
-      <NextSteps steps={[]} also={others.filter((step) => !isRepeated(step))} textsAt="campaign.steps" {...forms} />
+      <NextSteps also={others.filter(isRepeated)} isRepeated {...forms} />
+      <NextSteps also={others.filter((step) => !isRepeated(step))} {...forms} />
     </Stack>
   );
 }
@@ -63,7 +62,7 @@ function CostFields({ data }: { readonly data: CampaignData }) {
   return (
     <>
       <SelectByName name="line" label={t('campaign.line')} of={lines} value={unspent?.id} />
-      <MoneyField name="amount" label={t('funding.amount', { currency })} currency={currency} required />
+      <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} required />
       <CreditorField suppliers={data.suppliers?.nodes} />
       <EvidenceField label={t('funding.invoice')} required />
     </>
@@ -72,7 +71,7 @@ function CostFields({ data }: { readonly data: CampaignData }) {
 
 /** Only members who had what each would otherwise have paid for alone, such as a stand at a fair, saved something. */
 function EndFields({ campaign: { budget, fundings } }: { readonly campaign: Campaign }) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   const called = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called));
   const members = new Map(called.flatMap(({ enterprise }) => (enterprise ? [[enterprise.id, enterprise.name]] : [])));
   return (
@@ -82,7 +81,7 @@ function EndFields({ campaign: { budget, fundings } }: { readonly campaign: Camp
           <legend>{t('campaign.membersWithOwnStand')}</legend>
           {[...members].map(([id, name]) => (
             <Checkbox name="enterpriseIds" value={id}>
-              {name ?? t('common.erasedName')}
+              {format.name(name)}
             </Checkbox>
           ))}
         </fieldset>

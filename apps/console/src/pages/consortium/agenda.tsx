@@ -12,10 +12,9 @@ const rowAt = (place: number): string => `each.agenda.${place}.`;
 /** Elections come after the other decisions, so that a seat that a dismissal frees can be filled. */
 export function Agenda({ of }: { readonly of: MeetingCallData }) {
   const visit = useVisit();
-  const { t } = visit;
+  const { t, format } = visit;
   const motions = motionsIn(visit, of);
-  const { compare } = new Intl.Collator(visit.format.language, { numeric: true });
-  const delegates = of.consortium!.delegates.toSorted((one, other) => compare(one.name ?? '', other.name ?? ''));
+  const delegates = of.consortium!.delegates.toSorted((one, other) => format.compare(one.name ?? '', other.name ?? ''));
   const afterElections = motions.length + offices.length * delegates.length;
   return (
     <>
@@ -60,7 +59,7 @@ interface CandidatesProps {
 
 /** Each candidate is an item of the agenda. */
 function Candidates({ office, people, firstRow }: CandidatesProps) {
-  const { t, refused } = useVisit();
+  const { t, format, refused } = useVisit();
   return (
     <details open={people.some((_, place) => refused?.form.has(rowAt(firstRow + place)))}>
       <summary>{t('meeting.call.candidates', { office: t(`consortium.offices.${office}`) })}</summary>
@@ -69,7 +68,7 @@ function Candidates({ office, people, firstRow }: CandidatesProps) {
           name={rowAt(firstRow + place)}
           value={new URLSearchParams({ subject: 'ELECT', office, personId: id }).toString()}
         >
-          {name ?? t('common.erasedName')}
+          {format.name(name)}
         </Checkbox>
       ))}
     </details>

@@ -95,7 +95,7 @@ function Header({ of, seesBooks }: Parts & { readonly seesBooks: boolean }) {
       actions={
         <>
           <MoreActions of={of} />
-          {seesBooks && <LinkButton href={linkTo('consortia', id, 'money')}>{t('consortium.money')}</LinkButton>}
+          {seesBooks && <LinkButton href={linkTo('consortia', id, 'money')}>{t('money.title')}</LinkButton>}
           {mayDecide && (
             <LinkButton href={linkTo('consortia', id, 'decide')}>{t('consortium.decide.title')}</LinkButton>
           )}
@@ -125,7 +125,7 @@ function Figures({ of }: Parts) {
           unit={t('consortium.shares.ofTotal', { all: format.number(shares) })}
         />
       ) : (
-        <Stat label={t('consortium.sign.shares')} value={shares} />
+        <Stat label={t('common.shares')} value={shares} />
       )}
       <Stat label={t('consortium.shares.title')} value={capTable.length} />
       {accounts && <Stat label={t('consortium.shares.value')} value={accounts.perShare} />}
@@ -153,21 +153,16 @@ function Meetings({ of }: Parts) {
 }
 
 function Officers({ of: { officers } }: Parts) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   return officers.length === 0 ? null : (
     <Card title={t('consortium.officers')}>
-      <Facts
-        of={officers.map(({ office, person }) => [
-          person?.name ?? t('common.erasedName'),
-          t(`consortium.offices.${office}`),
-        ])}
-      />
+      <Facts of={officers.map(({ office, person }) => [format.name(person), t(`consortium.offices.${office}`)])} />
     </Card>
   );
 }
 
 function Shares({ of: { capTable } }: Parts) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   return capTable.length === 0 ? null : (
     <Table
       name={t('consortium.shares.title')}
@@ -177,8 +172,8 @@ function Shares({ of: { capTable } }: Parts) {
       hasSearch={capTable.length > 10}
       hasDownload={capTable.length > 10}
       columns={{
-        member: { label: t('funding.member'), value: (one) => one.enterprise?.name ?? t('common.erasedName') },
-        shares: { label: t('consortium.sign.shares'), value: (one) => one.shares, total: true, place: 'key' },
+        member: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
+        shares: { label: t('common.shares'), value: (one) => one.shares, total: true, place: 'key' },
       }}
     />
   );

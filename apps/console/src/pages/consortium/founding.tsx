@@ -76,12 +76,8 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
   return (
     <>
       {maySend(of, 'foundConsortium') && (
-        <Card title={t('consortium.steps.foundConsortium.title')} note={t('consortium.sign.help')}>
-          <Form
-            mutation="foundConsortium"
-            values={{ consortiumId: of.id }}
-            submit={t('consortium.steps.foundConsortium.submit')}
-          />
+        <Card title={t('step.foundConsortium.title')} note={t('consortium.sign.help')}>
+          <Form mutation="foundConsortium" values={{ consortiumId: of.id }} submit={t('step.foundConsortium.submit')} />
         </Card>
       )}
       {of.phase === 'FOUNDED' && who.me?.roles.includes('COORDINATOR') && <Register id={of.id} />}
@@ -92,7 +88,7 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
 
 function Sign({ of, members }: FoundingProps) {
   const visit = useMemberVisit();
-  const { t, firm } = visit;
+  const { t, format, firm } = visit;
   const { id: consortiumId, statutesVersion, signatures } = of;
   const signerIds = new Set(signatures.map(({ enterprise }) => enterprise?.id));
   const otherMembers = members.filter(({ id }) => !signerIds.has(id));
@@ -101,13 +97,13 @@ function Sign({ of, members }: FoundingProps) {
   // Members see only their own signature, so its number would be wrong for them.
   const title = keepsBooks(visit)
     ? t('consortium.sign.signedCount', { count: signatures.length })
-    : t('consortium.sign.title');
+    : t('step.signStatutes.title');
   return (
     <Card title={title}>
       {signatures.length > 0 && (
         <Facts
           of={signatures.map(({ enterprise, shares }) => [
-            enterprise?.name ?? t('common.erasedName'),
+            format.name(enterprise),
             t('consortium.shares.count', { shares }),
           ])}
         />
@@ -119,10 +115,10 @@ function Sign({ of, members }: FoundingProps) {
           submit={firm ? t('consortium.sign.submit', { firm: firm.name }) : t('consortium.sign.record')}
           look={hasSigned || maySend(of, 'foundConsortium') ? 'plain' : 'primary'}
         >
-          {!firm && <SelectByName name="enterpriseId" label={t('funding.member')} of={otherMembers} />}
+          {!firm && <SelectByName name="enterpriseId" label={t('common.member')} of={otherMembers} />}
           <NumberField
             name="shares"
-            label={t('consortium.sign.shares')}
+            label={t('common.shares')}
             hint={isSigning(of.phase) && t('consortium.sign.help')}
             inputMode="numeric"
             value="1"

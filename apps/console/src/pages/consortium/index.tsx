@@ -131,7 +131,7 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
           <summary>{t('meeting.notVotedCount', { count: notVoted.length })}</summary>
           <Tasks>
             {notVoted.map(({ enterprise }) => (
-              <Task title={enterprise?.name ?? t('common.erasedName')} href={linkTo('members', enterprise?.id ?? '')} />
+              <Task title={format.name(enterprise)} href={linkTo('members', enterprise?.id ?? '')} />
             ))}
           </Tasks>
         </details>

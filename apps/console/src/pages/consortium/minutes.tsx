@@ -6,7 +6,7 @@ import { questionOf } from './motion';
 import { Why } from './outcome';
 import { meetingDocument } from './query';
 import { Seal, sealFields } from '../../parts/print/seal';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 
 const document = graphql(
   `

@@ -68,11 +68,11 @@ const general = [
  * A motion about each signer and each officer, and one of each other kind, unless it has nothing to choose from. A signer
  * joins the consortium or, if there is a `seller`, takes over that member's shares.
  */
-export function motionsIn({ t }: Visit, data: MeetingCallData): Motion[] {
+export function motionsIn({ t, format }: Visit, data: MeetingCallData): Motion[] {
   const { signatures, officers } = data.consortium!;
   const choices = choicesIn(data);
   const about = (subject: 'ADMIT' | 'TRANSFER' | 'DISMISS', field: string, one: Things[number] | null): Motion => ({
-    label: t(`meeting.subjectsAbout.${subject}`, { who: one?.name ?? t('common.erasedName') }),
+    label: t(`meeting.subjectsAbout.${subject}`, { who: format.name(one) }),
     values: { subject, [field]: one?.id ?? '' },
     fields: [],
   });
@@ -98,7 +98,7 @@ export function MotionField({ field, row, of }: MotionFieldProps) {
   const name = `${row}${field}`;
   switch (field) {
     case 'amount':
-      return <MoneyField name={name} label={t('funding.amount', { currency })} currency={currency} />;
+      return <MoneyField name={name} label={t('common.amountIn', { currency })} currency={currency} />;
     case 'closesAt':
     case 'dueAt':
       return (

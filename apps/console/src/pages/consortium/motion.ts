@@ -11,7 +11,7 @@ export function questionOf(visit: Visit, { motion }: Pick<Item, 'motion'>): stri
   return t(`meeting.motions.${subject}`, {
     // Without a registered supplier, the question does not say who is paid.
     hasPayee: String(Boolean(supplier)),
-    who: (enterprise ?? person ?? supplier)?.name ?? t('common.erasedName'),
+    who: format.name(enterprise ?? person ?? supplier),
     // `part` is the fraction of a debt that a guarantee covers.
     what: office
       ? t(`consortium.offices.${office}`)

@@ -59,7 +59,6 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
   const currency = address.searchParams.get('currency') ?? ownCurrency;
   const [{ rulePacks }, { clusters }] = await Promise.all([query(document, {}), query(clustersDocument, {})]);
   const law = rulePacks?.find(({ id }) => id === address.searchParams.get('law'));
-  const registrationDueAt = new Date(Date.parse(format.now) + daysToRegister * 86_400_000).toISOString();
   const title = t('consortium.propose.title');
   const body = (
     <>
@@ -82,15 +81,15 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
           {/* The choice of the currency for the statutes, with the rate of a foreign one. */}
           <Exchange of={ownCurrency} named={currency} />
           {currency !== ownCurrency && <Hidden values={{ 'exchange.currency': currency }} />}
-          <Field name="title" label={t('equipment.name')} required />
+          <Field name="title" label={t('common.name')} required />
           {clusters && clusters.nodes.length > 1 && (
-            <SelectByName name="clusterId" label={t('campaign.start.cluster')} of={clusters.nodes} />
+            <SelectByName name="clusterId" label={t('common.cluster')} of={clusters.nodes} />
           )}
           <DateField
             name="registrationDueAt"
             sentMoment="end"
             label={t('consortium.propose.due')}
-            value={format.field(registrationDueAt)}
+            value={format.fieldInDays(daysToRegister)}
             required
           />
           <StatutesFields law={law} currency={currency} />

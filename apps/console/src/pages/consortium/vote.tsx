@@ -43,7 +43,7 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
       </fieldset>
       <small>
         {represented.length > 0 &&
-          `${t('meeting.vote.alsoFor', { firms: format.list(represented.map(({ enterprise }) => enterprise?.name ?? t('common.erasedName'))) })} `}
+          `${t('meeting.vote.alsoFor', { firms: format.list(represented.map(({ enterprise }) => format.name(enterprise))) })} `}
         {ballot.choice && t('meeting.vote.changeUntil', { time: format.end(endsAt, format.now) })}
       </small>
     </MutationForm>
@@ -72,8 +72,8 @@ export function Proxies({ meeting, firm }: Omit<BallotProps, 'item'>) {
         .map(({ enterprise, proxy }) => (
           <Notice>
             {t('meeting.proxy.given', {
-              holder: proxy?.name ?? t('common.erasedName'),
-              firm: enterprise?.name ?? t('common.erasedName'),
+              holder: format.name(proxy),
+              firm: format.name(enterprise),
             })}
           </Notice>
         ))}

@@ -54,7 +54,7 @@ export async function firstSteps({ t, linkTo, query, who }: MemberVisit): Promis
     { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
     {
       isDone: has.suppliers?.nodes.some(({ status }) => status === 'ACTIVE'),
-      title: t('firstSteps.supplier'),
+      title: t('common.addSupplier'),
       href: linkTo('members', 'suppliers'),
     },
     {

@@ -4,12 +4,14 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Figure, LinkButton, Meter, PageHeader, Row } from '../../components';
 import type { PageContent } from '../../frame';
+import { countDecimals } from '../../texts/decimals';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
 import { isOtherGain, provenSaving, savingsIn, stageFields } from '../../parts/money/gain';
 import { RecordCard, recordOf } from '../../parts/members/record';
 import { ownTasks } from '../../parts/tasks/own';
-import type { ToDo, Waiting } from '../../parts/tasks/to-do';
+import type { ToDo } from '../../parts/tasks/to-do';
+import type { Waiting } from '../../parts/tasks/to-do.query';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 
@@ -104,7 +106,7 @@ const toCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): ToDo[] =>
   (data.bulkPurchases?.nodes ?? [])
     .filter(({ collection, part }) => collection && part?.commitment?.status === 'BINDING')
     .map(({ id, title, collection }) => ({
-      title: t('home.tasks.collect', { title }),
+      title: t('task.collect', { title }),
       as: collection,
       href: linkAs(firm.id, 'purchases', id),
       icon: 'truck',
@@ -118,10 +120,10 @@ function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Wait
   );
   if (bills.length === 0) return null;
   const { amount, currency } = bills[0]!.open;
-  const sum = Decimal.sum(...bills.map(({ open }) => open.amount)).toFixed(amount.split('.')[1]?.length ?? 0);
+  const sum = Decimal.sum(...bills.map(({ open }) => open.amount)).toFixed(countDecimals(amount));
   return (
     <>
-      <Card title={t('home.youOwe')}>
+      <Card title={t('money.youOwe')}>
         <Figure value={{ amount: sum, currency }} />
         <Row>
           <LinkButton href={linkAs(firm.id, 'money')}>{t('home.seeBills', { count: bills.length })}</LinkButton>
@@ -150,7 +152,7 @@ function Saved({ firm, data }: Props) {
   const gains = others.map(({ what, saving }) => [what, format.money(saving)] as const);
   const hasUnproven = data.enterprise?.savings?.some((one) => one.realised && one.class !== 'HARD');
   return (
-    <Card title={t('home.youSaved')}>
+    <Card title={t('common.youSaved')}>
       {!total && gains.length === 0 && <small>{t(hasUnproven ? 'home.savingsUnproven' : 'home.noSavingsYet')}</small>}
       {total && (
         <>

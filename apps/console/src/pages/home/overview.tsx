@@ -17,6 +17,7 @@ import {
   Tasks,
 } from '../../components';
 import type { PageContent } from '../../frame';
+import { joinWithDots } from '../../texts/join';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { balanceFields } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
@@ -85,11 +86,7 @@ function RunningNow({ all }: { readonly all: Running }) {
     const page = folders[kind];
     const deadline = dueAt && dueAt > format.now && t('home.nextDeadline', { day: format.lastDay(dueAt) });
     return (
-      <Task
-        title={title}
-        href={linkTo(page, id)}
-        note={[t(`navigation.to.${page}`), deadline].filter(Boolean).join(' · ')}
-      >
+      <Task title={title} href={linkTo(page, id)} note={joinWithDots(t(`navigation.to.${page}`), deadline)}>
         <Badge tone={stage === 'GATHERING' || stage === 'RUNNING' ? 'good' : 'wait'}>
           {t(`home.stages.${stage as 'RUNNING'}`)}
         </Badge>

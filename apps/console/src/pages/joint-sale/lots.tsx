@@ -64,7 +64,7 @@ function Correct({ sale, cost }: { readonly sale: StaffSale; readonly cost: NonN
       <Field name="what" label={t('sale.fields.costPurpose')} value={what} required />
       <MoneyField
         name="amount"
-        label={t('sale.fields.amount', { currency })}
+        label={t('common.amountIn', { currency })}
         hint={t('sale.correctCosts.help')}
         currency={currency}
         value={format.typed(amount.amount)}

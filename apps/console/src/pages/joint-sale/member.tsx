@@ -86,7 +86,7 @@ function Deliveries({ sale: { part } }: Parts) {
           value: ({ advance }) => advance,
           place: 'brief',
         },
-        quantity: { label: t('purchase.quantity'), value: ({ quantity }) => quantity, place: 'key' },
+        quantity: { label: t('common.quantity'), value: ({ quantity }) => quantity, place: 'key' },
       }}
     />
   ) : null;

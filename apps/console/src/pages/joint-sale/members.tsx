@@ -32,7 +32,7 @@ function rowsOf({ parts, contract, item }: StaffSale) {
 
 /** What each member promised and delivered. Those who still have to deliver come first. */
 export function Members({ sale }: OfSale) {
-  const { t, linkTo } = useMemberVisit();
+  const { t, format, linkTo } = useMemberVisit();
   const rows = rowsOf(sale).sort((a, b) => Number(b.status === 'missing') - Number(a.status === 'missing'));
   if (rows.length === 0) return null;
   const hasContract = sale.contract !== null;
@@ -40,16 +40,16 @@ export function Members({ sale }: OfSale) {
   return (
     <Table
       id="members"
-      name={t('purchase.figures.members')}
-      title={t('purchase.figures.members')}
+      name={t('common.members')}
+      title={t('common.members')}
       note={hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing })}
       rows={rows}
       hasSearch={rows.length > 8}
       hasDownload
       columns={{
         name: {
-          label: t('purchase.fields.member'),
-          value: ({ enterprise }) => enterprise?.name ?? t('common.erasedName'),
+          label: t('common.member'),
+          value: ({ enterprise }) => format.name(enterprise),
           href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
         },
         status: hasContract && {

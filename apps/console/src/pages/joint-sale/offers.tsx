@@ -1,6 +1,7 @@
 import { Badge, present, Table, type Column } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { rateOf } from '../../parts/money/exchange';
+import { joinWithDots } from '../../texts/join';
 import type { GradePrice, OfSale, StaffSale } from './staff.query';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 
@@ -16,11 +17,11 @@ interface Row {
 function rowsOf(visit: MemberVisit, { offers, contract, gatePrices, currency }: StaffSale): Row[] {
   const { t, format } = visit;
   const rowOf = ({ buyer, prices, exchange }: NonNullable<StaffSale['contract']>, until?: string): Row => ({
-    name: buyer?.name ?? t('common.erasedName'),
-    note: present([
+    name: format.name(buyer),
+    note: joinWithDots(
       until && t('purchase.offers.validUntil', { day: format.lastDay(until) }),
       rateOf(visit, exchange, { of: currency, named: prices[0]?.unitPrice.currency ?? currency }),
-    ]).join(' · '),
+    ),
     prices,
   });
   const alone = gatePrices.at(-1);

@@ -14,7 +14,7 @@ import {
 } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { Exchange, Rate } from '../../parts/money/exchange';
-import { NextSteps, type StepIn } from '../../parts/tasks/next-steps';
+import { NextSteps } from '../../parts/tasks/next-steps';
 import type { StaffData, StaffSale } from './staff.query';
 
 interface StepProps {
@@ -35,8 +35,8 @@ type Delivery = ReturnType<typeof unsentDeliveries>[number];
 const nextLot = (sale: StaffSale): Delivery[] =>
   unsentDeliveries(sale).filter(({ grade }, _place, [first]) => grade === first!.grade);
 
-const deliveryInWords = ({ t, format }: Visit, { enterprise, quantity, weighedAt }: Delivery): string =>
-  [enterprise?.name ?? t('common.erasedName'), format.quantity(quantity), format.day(weighedAt)].join(', ');
+const deliveryInWords = ({ format }: Visit, { enterprise, quantity, weighedAt }: Delivery): string =>
+  [format.name(enterprise), format.quantity(quantity), format.day(weighedAt)].join(', ');
 
 /** A price for each grade. */
 function Prices({
@@ -111,7 +111,7 @@ const fields = {
     const earlier = unsentDeliveries(sale).map((one) => [one.id, deliveryInWords(visit, one)] as const);
     return (
       <>
-        <SelectByName name="enterpriseId" label={t('purchase.fields.member')} of={data.members} />
+        <SelectByName name="enterpriseId" label={t('common.member')} of={data.members} />
         <SelectByName
           name="grade"
           label={t('sale.fields.grade')}
@@ -183,10 +183,10 @@ const fields = {
     return (
       <>
         <Field name="what" label={t('sale.fields.costPurpose')} required />
-        <MoneyField name="amount" label={t('sale.fields.amount', { currency })} currency={currency} required />
+        <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} required />
         <SelectByName
           name="supplierId"
-          label={t('sale.fields.owedTo')}
+          label={t('common.owedTo')}
           of={[{ id: '', name: t('sale.fields.owedToUs') }, ...(data.suppliers?.nodes ?? [])]}
         />
         <EvidenceField />
@@ -197,7 +197,7 @@ const fields = {
   shareSaleProceeds: () => null,
 } as const;
 
-type Step = StepIn<'sale.steps'>;
+type Step = keyof typeof fields;
 
 /**
  * The first possible one is the next step. So the steps after the contract come first, in the order of the sale. The
@@ -237,7 +237,6 @@ export function Steps({ sale, data }: StepProps) {
     <NextSteps
       steps={order.filter((step) => isOffered(step) && !ifNeeded.includes(step))}
       also={ifNeeded.filter(isOffered)}
-      textsAt="sale.steps"
       // A new cost has no id yet. The empty id tells its form from those that correct a cost.
       values={{ saleId: sale.id, costId: '' }}
       fieldsOf={(step) => {

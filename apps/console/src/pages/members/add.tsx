@@ -10,7 +10,7 @@ export async function addMember(visit: MemberVisit): Promise<PageContent> {
   const title = t('people.members.add');
   const body = (
     <>
-      <PageHeader back={[linkTo('members'), t('people.members.title')]} title={title} />
+      <PageHeader back={[linkTo('members'), t('common.members')]} title={title} />
       <Card>
         <Form
           mutation="registerEnterprises"
@@ -19,7 +19,7 @@ export async function addMember(visit: MemberVisit): Promise<PageContent> {
           submit={t('common.save')}
           done={t('people.members.added')}
         >
-          <Field name="members.0.name" label={t('people.name')} size={32} required />
+          <Field name="members.0.name" label={t('common.name')} size={32} required />
           <Field name="members.0.village" label={t('people.village')} size={20} />
           <Field
             name="members.0.registrationNumber"

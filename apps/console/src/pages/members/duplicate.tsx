@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Field, Form, PageHeader, SelectByName, Stack } from '../../components';
 import type { PageContent } from '../../frame';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import { useVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 
@@ -172,7 +172,7 @@ function SamePerson({ own, all, then }: Then & { readonly own: readonly Option[]
 }
 
 function Joined({ entries, then }: Then & { readonly entries: readonly Option[] }) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   const separate = (duplicateId: string) => (
     <Form
       mutation="separateEntries"
@@ -183,7 +183,7 @@ function Joined({ entries, then }: Then & { readonly entries: readonly Option[] 
       look="plain"
     />
   );
-  const names = new Map(entries.map(({ id, name }) => [id, name ?? t('common.erasedName')]));
+  const names = new Map(entries.map(({ id, name }) => [id, format.name(name)]));
   return (
     <Card title={t('people.join.joined')} note={t('people.join.separateHelp')}>
       <Stack>

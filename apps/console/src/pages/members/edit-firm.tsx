@@ -23,8 +23,8 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
   );
   return (
     <Card title={t('people.members.manage')}>
-      <FoldedForm title={t('people.members.edit')} mutation="correctEntry" values={{ id }} submit={t('common.save')}>
-        <Field name="name" label={t('people.name')} value={name ?? ''} size={32} required />
+      <FoldedForm title={t('common.editDetails')} mutation="correctEntry" values={{ id }} submit={t('common.save')}>
+        <Field name="name" label={t('common.name')} value={name ?? ''} size={32} required />
         <Field name="village" label={t('people.village')} value={village ?? ''} size={20} />
       </FoldedForm>
       {/* For a member that is in the register already, this mutation adds the person who acts for it. */}
@@ -72,7 +72,7 @@ function Erase({ of }: { readonly of: readonly { readonly id: string; readonly n
   return (
     <FoldedForm title={t('people.erase.title')} mutation="eraseEntry" submit={t('people.erase.submit')} look="danger">
       <Notice tone="bad">{t('people.erase.warning')}</Notice>
-      <SelectField name="id" label={t('people.name')} options={{ '': '–', ...Object.fromEntries(names) }} required />
+      <SelectField name="id" label={t('common.name')} options={{ '': '–', ...Object.fromEntries(names) }} required />
       <SelectField
         name="reason"
         label={t('common.reason')}
@@ -96,7 +96,7 @@ export function EditPerson({ person, mandate }: PersonProps) {
   if (!person) return remove;
   const { id, name, phone, email } = person;
   const fields = {
-    name: <Field name="name" label={t('people.name')} value={name ?? ''} size={32} required />,
+    name: <Field name="name" label={t('common.name')} value={name ?? ''} size={32} required />,
     phone: <Field name="phone" type="tel" label={t('people.phone')} value={phone ?? ''} size={20} required />,
     email: <Field name="email" label={t('people.email')} value={email ?? ''} size={24} required />,
   };

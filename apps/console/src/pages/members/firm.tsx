@@ -17,7 +17,7 @@ import {
   Stats,
 } from '../../components';
 import type { PageContent } from '../../frame';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import { isCoordinator, useVisit, useMemberVisit, type MemberVisit } from '../../visit';
 import { savingsIn } from '../../parts/money/gain';
 import { currentMandates } from '../../parts/members/current-mandates';
@@ -31,11 +31,11 @@ interface Parts {
 }
 
 export async function firm(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const { enterprise, association } = await visit.query(firmDocument, { id });
   if (!enterprise) return undefined;
   const { memberNumber, village, sector, membership } = enterprise;
-  const title = enterprise.name ?? t('common.erasedName');
+  const title = format.name(enterprise);
   const number = memberNumber && t('people.members.memberNumber', { number: memberNumber });
   // Whoever may see the savings may also see the account.
   const seesAccount = unlessWithheld(() => enterprise.savings);
@@ -43,7 +43,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
   const body = (
     <>
       <PageHeader
-        back={[linkTo('members'), t('people.members.title')]}
+        back={[linkTo('members'), t('common.members')]}
         title={title}
         badge={membership === 'FORMER' && <Badge>{t('people.members.former')}</Badge>}
         note={joinWithCommas(number, sector, village)}
@@ -101,7 +101,7 @@ function Figures({
   return (
     <Stats>
       {owed && <Stat label={t('people.members.owes')} value={owed.open} note={overdue} />}
-      {total && <Stat label={t('people.members.saved')} value={total} isSaved />}
+      {total && <Stat label={t('saving.saved')} value={total} isSaved />}
       {others.map(({ what, saving }) => (
         <Stat label={what} value={saving} />
       ))}
@@ -124,11 +124,11 @@ function Contact({
   mandate: { id, person, given },
 }: Parts & { readonly mandate: Enterprise['mandates'][number] }) {
   const visit = useMemberVisit();
-  const { t } = visit;
+  const { t, format } = visit;
   const phones = [person?.phone, ...(person?.otherPhones?.split(' ') ?? [])];
   return (
     <Card
-      title={person?.name ?? t('common.erasedName')}
+      title={format.name(person)}
       note={t('people.members.delegate')}
       // A coordinator entered the person, and no second person has approved it yet.
       action={given === 'RECORDED_ON_BEHALF' && <Badge tone="wait">{t('people.awaitingApproval')}</Badge>}
@@ -156,7 +156,7 @@ function Plots({ enterprise: { id: enterpriseId, plots } }: Parts) {
     <Row>
       {latitude ? `${latitude}, ${longitude}` : t('common.erasedName')}
       {mayLocate && (
-        <Form mutation="locatePlot" values={{ enterpriseId, plot }} submit={t('people.plots.remove')} look="plain" />
+        <Form mutation="locatePlot" values={{ enterpriseId, plot }} submit={t('common.remove')} look="plain" />
       )}
     </Row>
   );

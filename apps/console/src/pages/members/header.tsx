@@ -7,7 +7,7 @@ const seesSuppliers = (role: string): boolean => !['MEDIATOR', 'PROGRAMME', 'AUD
 export function MembersHeader({ ...header }: ComponentProps<typeof PageHeader>) {
   const { t, linkTo, who } = useMemberVisit();
   const tabs = [
-    { href: linkTo('members'), label: t('people.members.title') },
+    { href: linkTo('members'), label: t('common.members') },
     who.me?.roles.some(seesSuppliers) && { href: linkTo('members', 'suppliers'), label: t('people.suppliers.title') },
     { href: linkTo('members', 'networks'), label: t('people.networks.title') },
   ];

@@ -5,7 +5,7 @@ import { unlessWithheld } from '../../api/withheld';
 import { Badge, EmptyState, LinkButton, Meter, pageOf, Table, Ticks, type Column } from '../../components';
 import { sumOf } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, isCoordinator, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { ticksOf } from '../../parts/members/record-in-brief';
@@ -128,7 +128,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
       </LinkButton>
     </>
   );
-  const title = t('people.members.title');
+  const title = t('common.members');
   const body = (
     <>
       <MembersHeader
@@ -161,18 +161,18 @@ function withVisibleFigures(one: Member): Member {
 }
 
 function contactColumns(visit: MemberVisit): Columns {
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const note = (one: Member) => {
     const mandates = currentMandates(visit, one);
     // A coordinator entered the contact person, and no second person has approved it yet.
     const isWaiting = mandates[0]?.given === 'RECORDED_ON_BEHALF';
-    const names = mandates.map(({ person }) => person?.name ?? t('common.erasedName'));
+    const names = mandates.map(({ person }) => format.name(person));
     return joinWithCommas(...names, one.village, isWaiting && t('people.awaitingApproval'));
   };
   return {
     name: {
-      label: t('people.name'),
-      value: (one) => one.name ?? t('common.erasedName'),
+      label: t('common.name'),
+      value: (one) => format.name(one),
       href: (one) => linkTo('members', one.id),
       note,
     },
@@ -233,7 +233,7 @@ function fileColumns(visit: MemberVisit): Columns {
   const ofPeople = (field: 'name' | 'phone') => (one: Member) =>
     joinWithCommas(...currentMandates(visit, one).map(({ person }) => person?.[field]));
   return {
-    name: { label: t('people.name'), value: (one) => one.name },
+    name: { label: t('common.name'), value: (one) => one.name },
     number: { label: t('people.members.number'), value: (one) => one.memberNumber },
     village: { label: t('people.village'), value: (one) => one.village },
     person: { label: t('people.members.delegate'), value: ofPeople('name') },

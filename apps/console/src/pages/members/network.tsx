@@ -43,7 +43,7 @@ const document = graphql(`
 type Members = NonNullable<ResultOf<typeof document>['network']>['enterprises'];
 
 export async function network(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const all = await allNetworks(visit);
   const found = all.find((one) => one.id === id);
   if (!found) return undefined;
@@ -60,13 +60,13 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
       />
       <Table
         id="members"
-        name={t('people.members.title')}
+        name={t('common.members')}
         title={t('people.members.count', { count: found.members })}
         rows={members}
         columns={{
           name: {
-            label: t('people.name'),
-            value: (one) => one.name ?? t('common.erasedName'),
+            label: t('common.name'),
+            value: (one) => format.name(one),
             href: (one) => linkTo('members', one.id),
           },
         }}
@@ -82,7 +82,7 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
           title={t('people.networks.addMembers')}
           rows={others}
           hasSearch
-          columns={{ name: { label: t('people.name'), value: (one) => one.name ?? t('common.erasedName') } }}
+          columns={{ name: { label: t('common.name'), value: (one) => format.name(one) } }}
           select={{ name: 'each..*.', value: (one) => `enterpriseId=${one.id}` }}
           form={{ mutation: 'joinNetwork', values: { networkId: id } }}
           buttons={
@@ -133,7 +133,7 @@ function Changes({ of, members, branches }: ChangesProps) {
         <FieldGroup label={t('people.networks.scopes')}>
           {(['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'] as const).map((scope) => (
             <Checkbox name="scopes" value={scope} checked={scope === 'COMMIT'}>
-              {t(`approval.scopes.${scope}`)}
+              {t(`code.${scope}`)}
             </Checkbox>
           ))}
         </FieldGroup>

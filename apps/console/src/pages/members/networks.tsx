@@ -42,7 +42,7 @@ export const hasLeader = ({ format }: MemberVisit, { leadershipEndsAt }: Network
 export const leadershipOf = (visit: MemberVisit, one: Network): string =>
   hasLeader(visit, one)
     ? visit.t('people.networks.leader', {
-        name: one.leader?.name ?? visit.t('common.erasedName'),
+        name: visit.format.name(one.leader),
         day: visit.format.lastDay(one.leadershipEndsAt!),
       })
     : visit.t('people.networks.noLeader');
@@ -59,20 +59,20 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
         rows={all}
         columns={{
           name: {
-            label: t('people.name'),
+            label: t('common.name'),
             value: (one) => one.name,
             href: (one) => linkTo('members', one.id),
             note: ({ parent }) => parent && t('people.networks.parent', { name: parent.name }),
           },
           leader: { label: t('change.field.leader_personId'), value: (one) => leadershipOf(visit, one), place: 'full' },
-          members: { label: t('people.members.title'), value: (one) => one.members, place: 'key' },
+          members: { label: t('common.members'), value: (one) => one.members, place: 'key' },
         }}
         empty={<EmptyState icon="people" title={t('people.networks.empty')} />}
       />
       {isCoordinator(visit) && (
         <Card title={t('people.networks.new')}>
           <Form mutation="formNetwork" submit={t('people.networks.add')}>
-            <Field name="name" label={t('people.name')} size={32} required />
+            <Field name="name" label={t('common.name')} size={32} required />
             {all.length > 0 && (
               <SelectField
                 name="parentId"

@@ -62,8 +62,8 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
         hasDownload
         columns={{
           name: {
-            label: t('people.name'),
-            value: (one) => one.name ?? t('common.erasedName'),
+            label: t('common.name'),
+            value: (one) => format.name(one),
             href: (one) => (keepsBooks(visit) ? linkTo('print', 'statement', one.id) : undefined),
             note: ({ institution }) => institution && t(`programme.bodies.stakeholders.${institution}`),
           },
@@ -94,7 +94,7 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
         <Card>
           <Form mutation="registerSupplier" submit={t('people.suppliers.add')}>
             <FieldGroup label={t('people.suppliers.new')}>
-              <Field name="name" label={t('people.name')} size={32} required />
+              <Field name="name" label={t('common.name')} size={32} required />
               <Field name="phone" type="tel" label={t('people.phone')} size={20} />
               <SelectField name="institution" label={t('people.suppliers.institution')} options={stakeholdersIn(t)} />
             </FieldGroup>

@@ -80,7 +80,7 @@ function Actions({ book }: InBook) {
   const { consortium } = book;
   return (
     <>
-      <Menu label={t('money.more')}>
+      <Menu label={t('common.more')}>
         <a href={book.linkTo('bank')}>{t('money.importStatement')}</a>
         <a href={book.linkTo('expense')}>{t('money.forms.expense.title')}</a>
         <a href={book.linkTo('income')}>{t('money.forms.income.title')}</a>

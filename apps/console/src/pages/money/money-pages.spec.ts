@@ -1,7 +1,7 @@
 import { translatorFor } from '@jointly/languages';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { Formatter } from '../../texts/formatter';
+import { formatterFor } from '../../texts/formatter.fixture';
 import { VisitContext } from '../../visit';
 import { Balance } from '../../parts/money/balance';
 import { noMore, shown, visitBy } from '../../shown-pages.fixture';
@@ -91,7 +91,7 @@ describe('The pages for money', () => {
     const terms = Object.entries({ kind: 'TRANSFER', from, to: 'CASH' }).map(([field, value]) => ({ field, value }));
     const proposals = [{ id: 'proposal_1', kind: 'PAYMENT', proposedAt: '2026-02-01T08:00:00Z', amount, terms }];
     const t = translatorFor(language);
-    const format = new Formatter(language, 'UTC', '2026-03-01T08:00:00Z');
+    const format = formatterFor(language, 'UTC', '2026-03-01T08:00:00Z');
     expect(
       await shown(
         visitBy(['TREASURER'], () => ({ proposals }), { t, format }),

@@ -3,7 +3,6 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Notice } from '../../components';
 import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
-import { nameOf } from './words';
 import { useMemberVisit } from '../../visit';
 
 export const waitingFields = graphql(
@@ -26,7 +25,7 @@ export function RoundDecisions({ all }: { readonly all: readonly Proposal[] }) {
   const { t, format, who } = visit;
   const isOwn = ({ waitsFor }: Proposal) => waitsFor.some(({ id }) => id === who.me?.person?.id);
   const others = all.filter((one) => !isOwn(one));
-  const names = format.either(others[0]?.waitsFor.map((person) => nameOf(visit, person)) ?? []);
+  const names = format.either(others[0]?.waitsFor.map(format.name) ?? []);
   const what =
     others[0]?.kind === 'WORD' ? t('round.paper.waiting', { count: others.length }) : t('round.invoice.waiting');
   return (

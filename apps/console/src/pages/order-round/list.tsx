@@ -7,8 +7,7 @@ import { isStaff, keepsBooks, useMemberVisit, type MemberVisit } from '../../vis
 import { allAgreements } from './prices/agreement.query';
 import { OpenAsUsual } from './prices/open';
 import { PhaseBadge } from './progress';
-import { dotted } from '../../texts/join-with-commas';
-import { momentOf, nameOf } from './words';
+import { joinWithDots } from '../../texts/join';
 
 const document = graphql(`
   query OrderRounds($first: Int!, $after: String, $agreementId: ID, $phases: [OrderRoundPhase!]) {
@@ -41,7 +40,7 @@ export const isCoordinator = (visit: MemberVisit): boolean =>
 
 /** The table of all rounds, or of those under one agreement. */
 export async function roundsTable(visit: MemberVisit, agreementId?: string) {
-  const { t, linkTo, query } = visit;
+  const { t, format, linkTo, query } = visit;
   const rows = await pageOf(
     visit,
     async ({ first, after }) => (await query(document, { first, after, agreementId: agreementId ?? null })).orderRounds,
@@ -58,10 +57,10 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string) {
           label: t('round.round'),
           value: (one) => one.title,
           href: (one) => linkTo('rounds', one.id),
-          note: (one) => dotted(one.title !== one.reference && one.reference, nameOf(visit, one.supplier)),
+          note: (one) => joinWithDots(one.title !== one.reference && one.reference, format.name(one.supplier)),
         },
         phase: {
-          label: t('round.status'),
+          label: t('common.status'),
           value: (one) => t(`round.phase.${one.phase}`),
           cell: (one) => <PhaseBadge phase={one.phase} />,
           place: 'key',
@@ -106,7 +105,7 @@ export function RoundsHeader({ isFirst }: { readonly isFirst?: boolean }) {
 }
 
 export async function roundList(visit: MemberVisit): Promise<PageContent> {
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const agreements = isCoordinator(visit) ? await allAgreements(visit) : [];
   const ready = agreements.filter(({ nextRound }) => !nextRound.refusal);
   const open =
@@ -122,11 +121,11 @@ export async function roundList(visit: MemberVisit): Promise<PageContent> {
             {next.map((agreement) => (
               <Task
                 icon="basket"
-                title={nameOf(visit, agreement.supplier)}
+                title={format.name(agreement.supplier)}
                 note={
                   <>
-                    {dotted(
-                      t('round.closes', { time: momentOf(visit, agreement.nextRound.closesAt) }),
+                    {joinWithDots(
+                      t('round.closes', { time: format.shortDayAndTime(agreement.nextRound.closesAt) }),
                       agreement.nextRound.cluster?.name,
                       agreement.nextRound.pickUp,
                     )}

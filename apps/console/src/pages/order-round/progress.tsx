@@ -2,7 +2,6 @@
 import { Badge, Notice, Steps } from '../../components';
 import { useVisit } from '../../visit';
 import type { Round } from './fields.query';
-import { momentOf } from './words';
 
 export const isCalledOff = ({ phase }: Pick<Round, 'phase'>): boolean => phase === 'CANCELLED' || phase === 'FAILED';
 
@@ -22,8 +21,7 @@ export const PhaseBadge = ({ phase }: Pick<Round, 'phase'>) => (
 
 /** The steps of a round, or why it ended early. */
 export function Progress({ round }: { readonly round: Round }) {
-  const visit = useVisit();
-  const { t, format } = visit;
+  const { t, format } = useVisit();
   const { phase, closesAt, orderedAt, deliveryAt, receivedAt, billedAt, cancelReason, nextStep } = round;
   if (isCalledOff(round))
     return (
@@ -37,7 +35,7 @@ export function Progress({ round }: { readonly round: Round }) {
   const steps = [
     {
       label: t('round.baskets'),
-      note: t(phase === 'OPEN' ? 'round.closes' : 'round.closed', { time: momentOf(visit, closesAt) }),
+      note: t(phase === 'OPEN' ? 'round.closes' : 'round.closed', { time: format.shortDayAndTime(closesAt) }),
     },
     { label: t('round.order'), note: day(orderedAt) ?? orderBy },
     { label: t('round.delivery'), note: day(receivedAt) ?? expected },

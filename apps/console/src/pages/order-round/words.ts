@@ -1,10 +1,9 @@
 // How the pages of order rounds write articles, prices and moments.
-import { Temporal } from 'temporal-polyfill';
 import type { Money } from '../../texts/formatter';
 import type { Visit } from '../../visit';
 import type { Article } from './fields.query';
 import { priced } from '../../parts/money/amounts';
-import { dotted } from '../../texts/join-with-commas';
+import { joinWithDots } from '../../texts/join';
 
 export const listPriceOf = ({ tiers }: Pick<Article, 'tiers'>): Money => priced(tiers[0]!.unitPrice);
 
@@ -18,18 +17,8 @@ export const comesInCases = ({ step, caseSize }: Packed): boolean => Number(case
 
 /** "F1 · bag · case of 4" */
 export const packOf = ({ t, format }: Visit, article: Packed): string =>
-  dotted(
+  joinWithDots(
     article.code,
     article.unit,
     comesInCases(article) && t('round.caseOf', { size: format.number(article.caseSize) }),
   );
-
-export const nameOf = ({ t }: Visit, party: { readonly name: string | null } | null | undefined): string =>
-  party?.name ?? t('common.erasedName');
-
-/** "13 Nov, 17:00" */
-export const momentOf = ({ format }: Visit, at: string): string => `${format.shortDay(at)}, ${format.time(at)}`;
-
-/** A moment as a `DateTimeField` needs it. */
-export const typedMoment = ({ format }: Visit, at: string): string =>
-  Temporal.Instant.from(at).toZonedDateTimeISO(format.timeZone).toPlainDateTime().toString({ smallestUnit: 'minute' });

@@ -3,7 +3,7 @@ import { folders } from '../../parts/joint-actions/folders';
 import type { Action, Cluster, Plan, Training } from './query';
 import { Ready } from './ready';
 import { TrainingRow } from './training';
-import { dotted } from '../../texts/join-with-commas';
+import { joinWithDots } from '../../texts/join';
 import { useMemberVisit } from '../../visit';
 
 interface ActivitiesProps {
@@ -44,7 +44,7 @@ export function Activities({ clusterId, cluster, plan, actions, trainings }: Act
       {activities.map((activity) => (
         <Card
           title={activity.name}
-          note={dotted(
+          note={joinWithDots(
             activity.responsible,
             t('programme.deadline', { day: format.lastDay(activity.dueAt ?? plan!.endsAt) }),
           )}

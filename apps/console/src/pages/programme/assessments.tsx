@@ -1,7 +1,7 @@
 // The parts of a study that are lists of rows: what buyers ask for, and what support institutions can do.
 import { Facts, Field, showsNextRow } from '../../components';
 import { useVisit } from '../../visit';
-import { dotted } from '../../texts/join-with-commas';
+import { joinWithDots } from '../../texts/join';
 import type { Cluster } from './query';
 import { withEmptyRows } from './text-rows';
 
@@ -25,7 +25,7 @@ export function Assessments({ study }: Pick<Cluster, 'study'>) {
           <Facts
             of={rows.map((row) => [
               row[who],
-              dotted(row[what], row[more] && `${t(`programme.study.${more}`)}: ${row[more]}`),
+              joinWithDots(row[what], row[more] && `${t(`programme.study.${more}`)}: ${row[more]}`),
             ])}
           />
         </div>

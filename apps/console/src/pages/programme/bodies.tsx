@@ -35,10 +35,7 @@ export function Bodies({ cluster: { id: clusterId, bodies, minutes }, isPlanner 
         <Card title={name}>
           {seats.length > 0 && (
             <Facts
-              of={seats.map((seat) => [
-                seat.name ?? t('common.erasedName'),
-                t(`programme.bodies.stakeholders.${seat.stakeholder}`),
-              ])}
+              of={seats.map((seat) => [format.name(seat), t(`programme.bodies.stakeholders.${seat.stakeholder}`)])}
             />
           )}
           {minutesOfBody.map(({ id, heldAt, decided, evidence }) => (

@@ -89,7 +89,7 @@ function Ties({ ties }: { readonly ties: NonNullable<Cluster['ties']> }) {
         of={[
           {
             text: t('programme.cycle.density', {
-              share: format.number(ties.density, { style: 'percent', maximumFractionDigits: 0 }),
+              share: format.wholePercent(ties.density),
             }),
           },
           { text: t('programme.cycle.withoutAgent', { linked: format.number(ties.withoutAgent), members }) },

@@ -63,7 +63,7 @@ export function Duties({ data: { cluster, suppliers }, isPlanner }: DutiesProps)
         {duties.map(({ id, supplier, task, dueAt, outcome, evidence }) => (
           <Task
             title={<PaperLink evidence={evidence}>{task}</PaperLink>}
-            note={`${supplier?.name ?? t('common.erasedName')} · ${t('programme.deadline', { day: format.lastDay(dueAt) })}`}
+            note={`${format.name(supplier)} · ${t('programme.deadline', { day: format.lastDay(dueAt) })}`}
           >
             <Badge tone={tones[outcome]}>{t(`programme.duties.outcomes.${outcome}`)}</Badge>
             {isPlanner && settle(id, outcome)}

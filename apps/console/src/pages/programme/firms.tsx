@@ -115,13 +115,13 @@ function OwnReport({ values: ofYear, reports, enterpriseId }: YearProps & { read
 }
 
 function Reports({ reports }: Pick<YearProps, 'reports'>) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   const columns = [...people, ...amounts].map(
     (name) => [name, { label: t(`programme.firmFigures.${name}`), value: (one: FirmReport) => one[name] }] as const,
   );
   const member = {
-    label: t('money.member'),
-    value: (one: FirmReport) => one.enterprise?.name ?? t('common.erasedName'),
+    label: t('common.member'),
+    value: (one: FirmReport) => format.name(one.enterprise),
   };
   return (
     <Table
@@ -157,7 +157,7 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
   const body = (
     <>
       <ClusterHeader cluster={cluster} seesTotals={seesTotals} />
-      <Tabs label={t('programme.firms.year')} tabs={tabs} />
+      <Tabs label={t('common.year')} tabs={tabs} />
       <Columns>
         {totals && <Totals of={totals} />}
         {!totals && firm && <OwnReport values={values} reports={reports} enterpriseId={firm.id} />}
@@ -177,7 +177,7 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
                 values={values}
                 submit={t('programme.firms.save')}
               >
-                <SelectByName name="enterpriseId" label={t('money.member')} of={members} />
+                <SelectByName name="enterpriseId" label={t('common.member')} of={members} />
                 <ReportFields />
                 <EvidenceField required />
               </FoldedForm>

@@ -45,8 +45,8 @@ interface Props {
 }
 
 export function GuestFields({ known, training }: Props) {
-  const { t } = useVisit();
-  const names = Object.fromEntries(known.map(({ id, name }) => [id, name ?? t('common.erasedName')]));
+  const { t, format } = useVisit();
+  const names = format.namesById(known);
   const sexes = {
     '': t('programme.training.notRecorded'),
     ...t.labels('programme.training.sexes', ['FEMALE', 'MALE']),

@@ -34,7 +34,7 @@ export function ClusterHeader({ cluster: { id, name, others, seesAll }, seesTota
   const tabs = [
     {
       href: linkTo('clusters', id),
-      label: t('programme.tabs.plan'),
+      label: t('common.overview'),
       isCurrent: address.pathname.split('/').length <= 4,
     },
     { href: linkTo('clusters', id, 'organisation'), label: t('programme.tabs.organisation') },

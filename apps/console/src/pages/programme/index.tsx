@@ -143,7 +143,7 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
   const isAskedFor = address.searchParams.has('revise') || data.cluster!.plans.length === 0;
   const hasForm = props.isPlanner && part !== 'organisation' && isAskedFor;
   const people = hasForm ? await parties['custodians']!(visit) : undefined;
-  const badge = <Badge>{t(`programme.clusterStages.${data.cluster!.stage}`)}</Badge>;
+  const badge = <Badge>{t(`code.${data.cluster!.stage}`)}</Badge>;
   const body = (
     <>
       <ClusterHeader cluster={cluster} seesTotals={seesTotals} badge={badge} actions={actions} />

@@ -92,7 +92,7 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
           clusterId={id}
           plan={plan}
           actions={results.flatMap(({ action, members, saved }) => {
-            const result = `${t('programme.training.counts.members')}: ${format.number(members)}, ${t('programme.report.saved')}: ${format.money(saved)}`;
+            const result = `${t('programme.training.counts.members')}: ${format.number(members)}, ${t('saving.saved')}: ${format.money(saved)}`;
             return action ? [{ ...action, result }] : [];
           })}
           trainings={trainings}
@@ -105,12 +105,12 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
       head: [
         ...[
           '',
-          t('programme.report.name'),
+          t('common.name'),
           t('print.columns.day'),
           t('programme.report.start'),
           t('programme.report.end'),
           t('programme.report.target'),
-          t('programme.report.saved'),
+          t('saving.saved'),
         ],
         ...Object.values(t.labels('programme.training.counts', ['members', 'women', 'men', 'under35'])),
       ],
@@ -121,7 +121,7 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
           ...[target.first, target.reached, target.value].map((value) => value && Number(value)),
         ]),
         ...results.map(({ action, members, saved }) => [
-          ...[t('programme.report.actions'), action?.title, null, null, null, null],
+          ...[t('common.jointActions'), action?.title, null, null, null, null],
           ...[Number(saved.amount), members],
         ]),
         ...trainings.map(({ topic, heldAt, attendance: came }) => [
@@ -149,7 +149,7 @@ function TargetsTable({ targets }: { readonly targets: readonly Target[] }) {
       rows={targets}
       pageSize={Infinity}
       columns={{
-        name: { label: t('programme.report.name'), value: (target) => nameOf(visit, target) },
+        name: { label: t('common.name'), value: (target) => nameOf(visit, target) },
         first: column(t('programme.report.start'), 'first'),
         reached: column(t('programme.report.end'), 'reached'),
         value: column(t('programme.report.target'), 'value'),

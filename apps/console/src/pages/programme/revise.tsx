@@ -1,4 +1,5 @@
 import { DateField, Field, FieldGroup, FoldedForm, LongTextField, SelectField, showsNextRow } from '../../components';
+import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import type { Action, Plan } from './query';
@@ -16,7 +17,7 @@ interface ReviseProps {
 
 /** The last day before the end of a plan or activity, for a date field. The end is the first moment after that day. */
 export const lastDay = ({ format }: MemberVisit, end: string | null | undefined): string | undefined =>
-  end ? format.field(new Date(Date.parse(end) - 1).toISOString()) : undefined;
+  end ? format.field(lastMomentBefore(end)) : undefined;
 
 /** The form for the next version of a plan. It begins with the present one. */
 export function Revise({ title, clusterId, plan, actions, people }: ReviseProps) {

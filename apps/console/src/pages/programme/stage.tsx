@@ -13,18 +13,16 @@ interface StageProps {
 export function Stage({ cluster: { id: clusterId, stage, stageEvidence, proposedStage } }: StageProps) {
   const { t, who } = useMemberVisit();
   const options = t.labels(
-    'programme.clusterStages',
+    'code',
     stages.filter((one) => one !== stage),
   );
   return (
     <Card title={t('programme.stage.title')}>
       <p>
-        <PaperLink evidence={stageEvidence}>{t(`programme.clusterStages.${stage}`)}</PaperLink>
+        <PaperLink evidence={stageEvidence}>{t(`code.${stage}`)}</PaperLink>
       </p>
       {proposedStage && (
-        <Notice tone="wait">
-          {t('programme.stage.waiting', { stage: t(`programme.clusterStages.${proposedStage}`) })}
-        </Notice>
+        <Notice tone="wait">{t('programme.stage.waiting', { stage: t(`code.${proposedStage}`) })}</Notice>
       )}
       {who.me?.roles.includes('COORDINATOR') && (
         <FoldedForm

@@ -32,9 +32,9 @@ interface MeasuringProps {
 
 /** Whom a target is for, who reports it, and how often. */
 function Measuring({ row, target, people }: MeasuringProps) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   const named = [...people, ...(target?.reporter ? [target.reporter] : [])];
-  const reporters = Object.fromEntries(named.map(({ id, name }) => [id, name ?? t('common.erasedName')]));
+  const reporters = format.namesById(named);
   const intervals = t.labels('programme.intervals', ['MONTH', 'QUARTER', 'HALF_YEAR', 'YEAR']);
   return (
     <>

@@ -1,6 +1,6 @@
 import { Card, Meter } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
-import { dotted } from '../../texts/join-with-commas';
+import { joinWithDots } from '../../texts/join';
 import type { Cluster, Target } from './query';
 
 interface TargetsProps {
@@ -71,7 +71,7 @@ export function Targets({ targets, results }: TargetsProps) {
             )}
             {(target.forWhom ?? target.reporter ?? target.every) && (
               <small>
-                {dotted(
+                {joinWithDots(
                   target.forWhom,
                   target.reporter?.name && `${t('programme.plan.reporter')} ${target.reporter.name}`,
                   target.every && t(`programme.intervals.${target.every}`),

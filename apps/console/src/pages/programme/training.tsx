@@ -19,7 +19,7 @@ import { useMemberVisit, type MemberVisit } from '../../visit';
 import { GuestFields, trainedPeople } from './guests';
 import type { Attendance, Training } from './query';
 import { membersByName } from '../../parts/pickers/members-by-name';
-import { dotted } from '../../texts/join-with-commas';
+import { joinWithDots } from '../../texts/join';
 
 /** Counts with their words, such as "Members: 12, Women: 7". Groups of which nobody came are left out. */
 export const attendanceIn = ({ t, format }: MemberVisit, came: Attendance): string =>
@@ -42,7 +42,7 @@ export function TrainingRow({ clusterId, training: { id, topic, place, heldAt, a
     <Task
       title={topic}
       href={attendance ? visit.linkTo('clusters', clusterId, 'training', id) : undefined}
-      note={dotted(
+      note={joinWithDots(
         visit.format.day(heldAt),
         place,
         trainer?.name && visit.t('programme.training.ledBy', { name: trainer.name }),
@@ -170,7 +170,7 @@ function TrainingForm({ clusterId, cluster, training, members, children }: Train
         <legend>{t('programme.training.attendees')}</legend>
         {[...presentMembers, ...members.filter((one) => !wasPresent(one))].map((one) => (
           <Checkbox name="enterpriseIds" value={one.id} checked={wasPresent(one)}>
-            {one.name ?? t('common.erasedName')}
+            {format.name(one)}
           </Checkbox>
         ))}
       </fieldset>

@@ -12,7 +12,7 @@ import {
   SelectField,
 } from '../../components';
 import { useVisit } from '../../visit';
-import { dotted } from '../../texts/join-with-commas';
+import { joinWithDots } from '../../texts/join';
 import { PaperLink } from './paper-link';
 
 export const twinFields = graphql(`
@@ -49,8 +49,8 @@ function ResultForm({ clusterId, twinId }: { readonly clusterId: string; readonl
       values={{ clusterId, twinId }}
       submit={t('programme.twins.save')}
     >
-      <SelectField name="kind" label={t('programme.twins.kind')} options={t.labels('programme.twins.kinds', kinds)} />
-      <Field name="title" label={t('programme.twins.resultTitle')} size={32} required />
+      <SelectField name="kind" label={t('common.type')} options={t.labels('programme.twins.kinds', kinds)} />
+      <Field name="title" label={t('common.title')} size={32} required />
       <DateField
         name="happenedAt"
         sentMoment="start"
@@ -74,12 +74,12 @@ function Twin({
     isPlanner && <FormWithReason title={title} mutation="removeTwinningRecord" values={{ clusterId, twinningId }} />;
   return (
     <div class="stack tight">
-      <h3>{dotted(name, territory)}</h3>
+      <h3>{joinWithDots(name, territory)}</h3>
       {results.map(({ id: resultId, kind, title, happenedAt, participants, evidence }) => (
         <div>
           <p>{evidence ? <PaperLink evidence={evidence}>{title}</PaperLink> : title}</p>
           <small>
-            {dotted(
+            {joinWithDots(
               t(`programme.twins.kinds.${kind}`),
               format.dayAndYear(happenedAt),
               participants !== null && t('programme.twins.count', { count: participants }),
@@ -110,7 +110,7 @@ export function Twins({ twins, ...props }: Props & { readonly twins: readonly Re
           values={{ clusterId }}
           submit={t('programme.twins.add')}
         >
-          <Field name="name" label={t('people.name')} size={32} required />
+          <Field name="name" label={t('common.name')} size={32} required />
           <Field name="territory" label={t('programme.twins.territory')} required />
         </FoldedForm>
       )}

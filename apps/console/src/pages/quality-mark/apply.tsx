@@ -43,7 +43,7 @@ export function Apply({ mark, members }: ApplyProps) {
         submit={t('qualityMark.apply.submit')}
       >
         <small>{t('qualityMark.apply.help')}</small>
-        {!firm && <SelectByName name="enterpriseId" label={t('funding.member')} of={members} />}
+        {!firm && <SelectByName name="enterpriseId" label={t('common.member')} of={members} />}
         {products.map((product, place) => (
           <fieldset>
             <Field

@@ -12,14 +12,14 @@ export function Audit({ mark }: { readonly mark: Mark }) {
   if (holders.length === 0 || !maySend(mark, 'recordMarkAudit')) return null;
   return (
     <FoldedForm
-      title={t('qualityMark.audit.title')}
+      title={t('step.recordMarkAudit.title')}
       isOpen={applied.length > 0}
       mutation="recordMarkAudit"
       values={{ markId: mark.id }}
       submit={t('qualityMark.audit.submit')}
     >
       <small>{t('qualityMark.audit.help')}</small>
-      <SelectByName name="enterpriseId" label={t('funding.member')} of={holders} />
+      <SelectByName name="enterpriseId" label={t('common.member')} of={holders} />
       <SelectField
         name="subject"
         value={applied.length > 0 ? 'APPLICATION' : 'LICENCE'}

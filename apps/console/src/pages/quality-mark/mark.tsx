@@ -1,7 +1,8 @@
 import { allOf } from '../../api/all';
 import { Badge, EmptyState, LinkButton, MoreActions, PageHeader, Row, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
+import { lastMomentBefore } from '../../texts/moments';
 import { useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { membersByName } from '../../parts/pickers/members-by-name';
@@ -50,14 +51,14 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
 /** The last day of the latest licence, which ends at the first moment after it. */
 function lastDayOf({ licences }: Holder) {
   const end = licences.at(-1)?.endsAt;
-  return end && { at: new Date(Date.parse(end) - 1).toISOString() };
+  return end && { at: lastMomentBefore(end) };
 }
 
 const tones = { VALID: 'good', SUSPENDED: 'bad', REVOKED: 'bad', EXPIRED: undefined, GIVEN_UP: undefined } as const;
 
 /** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
 function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   return (
     <Table
       name={title}
@@ -68,8 +69,8 @@ function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
       empty={<EmptyState icon="people" title={t('qualityMark.noHolders')} />}
       columns={{
         member: {
-          label: t('funding.member'),
-          value: (one) => one.enterprise?.name ?? t('common.erasedName'),
+          label: t('common.member'),
+          value: (one) => format.name(one.enterprise),
           href: ({ code }) => (code ? `/marks/${code}` : undefined),
         },
         products: {
@@ -91,7 +92,7 @@ function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
             </Row>
           ),
         },
-        until: { label: t('qualityMark.until'), value: lastDayOf },
+        until: { label: t('common.validUntil'), value: lastDayOf },
       }}
     />
   );

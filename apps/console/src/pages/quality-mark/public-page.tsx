@@ -14,7 +14,7 @@ export function markPage(request: Request, result: Licence | NoLicence): Respons
   // The cookie is ignored, since shared caches keep one page for everybody with the same `accept-language`.
   const t = translatorFor(findLanguage(address.searchParams.get('language')) ?? languageOfBrowser(request.headers));
   const hasLicence = 'mark' in result;
-  const visit = { address, t, format: new Formatter(t.locale, 'UTC', new Date().toISOString()) };
+  const visit = { address, t, format: new Formatter(t, 'UTC', new Date().toISOString()) };
   const body = hasLicence ? (
     <LicenceDetails licence={result} />
   ) : (
@@ -52,7 +52,7 @@ function LicenceDetails({ licence }: { readonly licence: Licence }) {
         <p>{t('qualityMark.check.validity', { day: format.day(decidedAt), end: format.lastDay(endsAt) })}</p>
         {!isToday && <a href={`?language=${t.language}`}>{t('qualityMark.check.showToday')}</a>}
       </Card>
-      <Card title={holder ?? t('common.erasedName')}>
+      <Card title={format.name(holder)}>
         <ul>
           {products.map((product) => (
             <li>{product}</li>

@@ -128,7 +128,7 @@ export async function associationPage(visit: MemberVisit): Promise<PageContent |
   const body = (
     <>
       <PageHeader title={title} />
-      <Tabs label={t('record.association.year')} tabs={tabs} />
+      <Tabs label={t('common.year')} tabs={tabs} />
       <AssociationRecord of={record} />
     </>
   );

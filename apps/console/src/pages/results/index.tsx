@@ -2,6 +2,8 @@ import { campaignSales, groupBy } from '@jointly/kernel';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Notice, PageHeader, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
+import { joinWithDots } from '../../texts/join';
+import { lastMomentBefore } from '../../texts/moments';
 import { keepsBooks, withParameter, useMemberVisit, type MemberVisit } from '../../visit';
 import { openItems } from './open-items.query';
 import { plus, priced } from '../../parts/money/amounts';
@@ -22,13 +24,13 @@ export const results: Page = async (visit) => {
   const cluster = clusters.find(({ id }) => id === address.searchParams.get('cluster'));
   const period = chosenPeriod(visit, foundedAt);
   const shown = period ? await resultsIn(visit, period, cluster?.id) : { body: <Notice>{t('results.noDays')}</Notice> };
-  const lastDay = period && new Date(Date.parse(period.end) - 1).toISOString();
+  const lastDay = period && lastMomentBefore(period.end);
   const days =
     period && t('print.period', { from: format.dayAndYear(period.start), until: format.dayAndYear(lastDay!) });
   const title = t('results.title');
   const body = (
     <>
-      <PageHeader title={title} note={[cluster?.name, days].filter(Boolean).join(' · ')} />
+      <PageHeader title={title} note={joinWithDots(cluster?.name, days)} />
       <Choice foundedAt={foundedAt} clusters={clusters} clusterId={cluster?.id} />
       {shown.body}
       {period && (await networkIn(visit, period, cluster ? [cluster] : clusters))}

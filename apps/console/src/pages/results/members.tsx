@@ -49,7 +49,7 @@ export function Participation({ of }: Props) {
 }
 
 function Inactive({ of: { inactive: rows } }: Props) {
-  const { t, linkTo } = useMemberVisit();
+  const { t, format, linkTo } = useMemberVisit();
   if (rows.length === 0) return null;
   const title = t('results.inactive', { count: rows.length });
   return (
@@ -62,8 +62,8 @@ function Inactive({ of: { inactive: rows } }: Props) {
       pageSize={10}
       columns={{
         name: {
-          label: t('money.member'),
-          value: ({ enterprise }) => enterprise?.name ?? t('common.erasedName'),
+          label: t('common.member'),
+          value: ({ enterprise }) => format.name(enterprise),
           href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
         },
         answered: {

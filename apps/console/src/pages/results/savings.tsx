@@ -41,7 +41,7 @@ export function Totals({ of, hardShare }: SavingsProps & { readonly hardShare: s
       {hardShare !== null && (
         <Stat
           label={t('results.hardShare')}
-          value={format.number(hardShare, { style: 'percent', maximumFractionDigits: 0, roundingMode: 'floor' })}
+          value={format.wholePercent(hardShare, 'floor')}
           note={t('results.hardShareNote')}
         />
       )}
@@ -95,7 +95,7 @@ export function ByAction({ id, unpaid, ...props }: SavingsProps & { readonly id:
           value: ({ action }) => action?.title,
           href: ({ action }) => (action ? linkTo(folders[action.__typename], action.id) : undefined),
         },
-        members: { label: t('people.members.title'), value: ({ members }) => members },
+        members: { label: t('common.members'), value: ({ members }) => members },
         ...amountColumns(visit, props.of),
         open: {
           label: t('results.unpaid'),
@@ -110,7 +110,7 @@ export function ByAction({ id, unpaid, ...props }: SavingsProps & { readonly id:
 export function ByMember({ id, ...props }: SavingsProps & { readonly id: string }) {
   const visit = useMemberVisit();
   const { of } = props;
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const title = t('results.byMember', { what: wordsFor(visit, of).saving });
   return (
     <Table
@@ -125,8 +125,8 @@ export function ByMember({ id, ...props }: SavingsProps & { readonly id: string 
       pageSize={5}
       columns={{
         member: {
-          label: t('money.member'),
-          value: ({ enterprise }) => enterprise?.name ?? t('common.erasedName'),
+          label: t('common.member'),
+          value: ({ enterprise }) => format.name(enterprise),
           href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
         },
         ...amountColumns(visit, props.of),

@@ -15,7 +15,7 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
         name={title}
         rows={await allClusters(visit)}
         columns={{
-          name: { label: t('people.name'), value: (one) => one.name, href: (one) => linkTo('clusters', one.id) },
+          name: { label: t('common.name'), value: (one) => one.name, href: (one) => linkTo('clusters', one.id) },
           sector: { label: t('people.clusters.sector'), value: (one) => one.sector },
           territory: { label: t('people.clusters.territory'), value: (one) => one.territory },
         }}
@@ -24,13 +24,13 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
       {isCoordinator(visit) && (
         <Card title={t('people.clusters.new')}>
           <Form mutation="createCluster" submit={t('people.clusters.add')}>
-            <Field name="name" label={t('people.name')} size={32} required />
+            <Field name="name" label={t('common.name')} size={32} required />
             <Field name="sector" label={t('people.clusters.sector')} size={32} required />
             <Field name="territory" label={t('people.clusters.territory')} size={32} required />
             <SelectField
               name="stage"
               label={t('change.field.stage')}
-              options={t.labels('programme.clusterStages', ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'])}
+              options={t.labels('code', ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'])}
             />
           </Form>
         </Card>

@@ -3,7 +3,7 @@ import { renderSVG } from 'uqr';
 import { graphql } from '../../api/graphql';
 import { Card, DateField, EmptyState, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, withParameter, useMemberVisit, type MemberVisit } from '../../visit';
 import { representedBy, sheetFields, type Sheet } from '../../parts/approvals/approve-codes';
 import { currentMandates } from '../../parts/members/current-mandates';
@@ -136,7 +136,7 @@ function Halves({ sheet }: { readonly sheet: Sheet }) {
   const all = unused.map(({ half, person }) => ({
     half,
     person,
-    name: person?.name ?? t('common.erasedName'),
+    name: format.name(person),
     about: tellApart(t, person, representedBy(sheet, person?.id)),
     // Several people may share a phone, so the link contains the end of the person's id. It reveals nothing else.
     link: `${address.origin}/enter/${half}?of=${person?.id.slice(-6) ?? ''}`,
@@ -152,7 +152,7 @@ function Halves({ sheet }: { readonly sheet: Sheet }) {
         rows={all}
         pageSize={Infinity}
         columns={{
-          name: { label: t('people.name'), value: (one) => one.name, note: (one) => one.about },
+          name: { label: t('common.name'), value: (one) => one.name, note: (one) => one.about },
           send: {
             label: t('people.codes.send'),
             place: 'end',
@@ -236,7 +236,7 @@ function Prepare({ data, sheets }: PrepareProps) {
           }
           columns={{
             name: {
-              label: t('people.name'),
+              label: t('common.name'),
               value: (one) => one.name,
               note: (one) => joinWithCommas(one.as, signedIn.has(one.id) && t('people.codes.hasSignedIn')),
             },
@@ -262,12 +262,12 @@ const withCode = ({ codes, persons }: Sheet): string[] =>
 
 /** Officers and delegates of members, without the viewer and people who have a code already. */
 function needingCodes(visit: MemberVisit, data: Data, sheets: readonly Sheet[]): Choosable[] {
-  const { t, who, address } = visit;
+  const { t, format, who, address } = visit;
   const excludedIds = new Set([who.me?.person?.id, ...sheets.flatMap(withCode)]);
   // The API searches only among members. So the officers are shown only without a search.
   const officers = address.searchParams.get('q') ? [] : (data.association?.roles ?? []);
   const all = [
-    ...officers.map(({ person, role }) => ({ person, as: t(`role.${role}`), isOfficer: true })),
+    ...officers.map(({ person, role }) => ({ person, as: t(`code.role.${role}`), isOfficer: true })),
     ...(data.enterprises?.nodes ?? []).flatMap((firm) =>
       currentMandates(visit, firm).map(({ person }) => ({
         person,
@@ -277,9 +277,7 @@ function needingCodes(visit: MemberVisit, data: Data, sheets: readonly Sheet[]):
     ),
   ];
   const found = all.flatMap(({ person, ...of }) =>
-    person && !excludedIds.has(person.id)
-      ? [{ id: person.id, name: person.name ?? t('common.erasedName'), ...of }]
-      : [],
+    person && !excludedIds.has(person.id) ? [{ id: person.id, name: format.name(person), ...of }] : [],
   );
   return [...new Map(found.map((one) => [one.id, one])).values()];
 }

@@ -36,7 +36,7 @@ export const devices: Page = async (visit) => {
             note: (one) => (one.kind === 'APP' ? softwareOf(visit, one) : undefined),
           },
           since: { label: t('devices.since'), value: (one) => ({ at: one.startedAt }), place: 'wide-only' },
-          used: { label: t('devices.lastUsed'), value: (one) => ({ at: one.lastUsedAt }), place: 'brief' },
+          used: { label: t('common.lastUsed'), value: (one) => ({ at: one.lastUsedAt }), place: 'brief' },
           end: {
             label: t('frame.signOut'),
             place: 'end',

@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import { Card, Form, Notice, SelectField, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import { Phone } from '../../parts/members/phone';
 import { SettingsHeader } from './header';
 
@@ -31,7 +31,7 @@ const document = graphql(`
 
 /** The newest message to each person. People whom messages do not reach come first. */
 export async function messages(visit: MemberVisit): Promise<PageContent> {
-  const { t } = visit;
+  const { t, format } = visit;
   const { messages: all, association } = await visit.query(document, {});
   // An installation without a message service reaches nobody. The page says so once, and not for each person.
   const sendsNone = all?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
@@ -47,8 +47,8 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
           hasSearch
           columns={{
             name: {
-              label: t('people.name'),
-              value: ({ person }) => person?.name ?? t('common.erasedName'),
+              label: t('common.name'),
+              value: ({ person }) => format.name(person),
               note: ({ obstacle }) => !sendsNone && obstacle && t(`people.messages.obstacles.${obstacle}`),
             },
             last: {

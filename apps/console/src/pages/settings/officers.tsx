@@ -7,7 +7,7 @@ import { currentMandates } from '../../parts/members/current-mandates';
 import { Search } from '../../parts/pickers/search';
 import { Phone } from '../../parts/members/phone';
 import { SettingsHeader } from './header';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 
 /** The roles that are given on this page. An auditor is invited in the audit's pages. */
 const grantedRoles = [
@@ -108,27 +108,29 @@ const currentRoles = ({ format }: MemberVisit, { association }: Data) =>
   (association?.roles ?? []).filter(({ end }) => !end || end > format.now);
 
 /** The names of people with a role, by their ids. */
-const officersIn = ({ t }: MemberVisit, { association }: Data): Readonly<Record<string, string>> =>
+const officersIn = ({ format }: MemberVisit, { association }: Data): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    (association?.roles ?? []).flatMap(({ person }) =>
-      person ? [[person.id, person.name ?? t('common.erasedName')]] : [],
-    ),
+    (association?.roles ?? []).flatMap(({ person }) => (person ? [[person.id, format.name(person)]] : [])),
   );
 
 function Roles({ data }: Omit<Parts, 'former'>) {
   const visit = useMemberVisit();
-  const { t, address } = visit;
+  const { t, format, address } = visit;
   return (
     <Table
       name={t('people.officers.title')}
       rows={currentRoles(visit, data)}
       hasDownload
       columns={{
-        name: { label: t('people.name'), value: ({ person }) => person?.name ?? t('common.erasedName') },
+        name: { label: t('common.name'), value: ({ person }) => format.name(person) },
         role: {
           label: t('people.officers.role'),
           value: ({ role, clusters, actions }) =>
-            joinWithCommas(t(`role.${role}`), ...clusters.map((one) => one?.name), ...actions.map((one) => one?.title)),
+            joinWithCommas(
+              t(`code.role.${role}`),
+              ...clusters.map((one) => one?.name),
+              ...actions.map((one) => one?.title),
+            ),
           note: ({ awaits }) => awaits && <Badge tone="wait">{t('people.awaitingApproval')}</Badge>,
         },
         phone: {
@@ -160,7 +162,7 @@ function Roles({ data }: Omit<Parts, 'former'>) {
 /** Gives a role to an officer or delegate, who is found by name, or to a new person. */
 function Appoint({ data, former }: Parts) {
   const visit = useMemberVisit();
-  const { t, address } = visit;
+  const { t, format, address } = visit;
   const isSearched = address.searchParams.has('q');
   const delegates = (data.enterprises?.nodes ?? []).flatMap((one) =>
     currentMandates(visit, one).map(({ person }) => ({ person, of: one.name })),
@@ -169,7 +171,7 @@ function Appoint({ data, former }: Parts) {
   // `of` is the enterprise of a delegate. The set drops it if it has the same name as the person.
   const people = Object.fromEntries(
     [{ person: former, of: null }, ...delegates, ...officers].flatMap(({ person, of }) =>
-      person ? [[person.id, joinWithCommas(...new Set([person.name ?? t('common.erasedName'), of]))]] : [],
+      person ? [[person.id, joinWithCommas(...new Set([format.name(person), of]))]] : [],
     ),
   );
   // The person whose role was just taken back comes first and is selected. Otherwise, nobody among several people is
@@ -187,7 +189,7 @@ function Appoint({ data, former }: Parts) {
           <Search found={Object.keys(people).length} label={t('people.officers.search')} />
           <Form mutation="grantRole" then={address.pathname} submit={t('people.officers.submit')}>
             <SelectField name="personId" label={t('people.officers.person')} options={offered} required />
-            <SelectField name="role" label={t('people.officers.role')} options={t.labels('role', grantedRoles)} />
+            <SelectField name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
             <SelectField
               name="predecessorId"
               label={t('people.officers.predecessor')}
@@ -200,9 +202,9 @@ function Appoint({ data, former }: Parts) {
         </Stack>
       </details>
       <FoldedForm title={t('people.officers.newPerson')} mutation="grantRole" submit={t('people.officers.submit')}>
-        <Field name="person.name" label={t('people.name')} size={24} required />
+        <Field name="person.name" label={t('common.name')} size={24} required />
         <Field name="person.phone" type="tel" label={t('people.phone')} size={20} />
-        <SelectField name="role" label={t('people.officers.role')} options={t.labels('role', grantedRoles)} />
+        <SelectField name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
         <SelectField name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
       </FoldedForm>
       <a href={visit.linkTo('audit', 'auditors', 'new')}>{t('audit.invite.title')}</a>

@@ -18,7 +18,7 @@ import {
   type Tone,
 } from '../../components';
 import type { PageContent } from '../../frame';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, useVisit, useMemberVisit, type MemberVisit } from '../../visit';
 import { SettingsHeader } from './header';
 
@@ -91,17 +91,17 @@ function Keys({ keys }: { readonly keys: readonly Key[] }) {
         name: {
           label: t('keys.program'),
           value: ({ name }) => name,
-          note: (key) => joinWithCommas(...key.scopes.map((scope) => t(`change.code.scopes.${scope}`))),
+          note: (key) => joinWithCommas(...key.scopes.map((scope) => t(`code.scopes.${scope}`))),
         },
         status: {
-          label: t('keys.status'),
+          label: t('common.status'),
           place: 'key',
           value: ({ status }) => t(`keys.statuses.${status}`),
           cell: ({ status }) => <Badge tone={tones[status]}>{t(`keys.statuses.${status}`)}</Badge>,
         },
-        maker: { label: t('keys.madeBy'), value: ({ madeBy }) => madeBy?.name ?? t('common.erasedName') },
+        maker: { label: t('keys.madeBy'), value: ({ madeBy }) => format.name(madeBy) },
         used: {
-          label: t('keys.lastUsed'),
+          label: t('common.lastUsed'),
           value: ({ lastUsedAt }) => (lastUsedAt ? { at: lastUsedAt } : t('keys.neverUsed')),
         },
         end: { label: t('keys.lastDay'), value: ({ endsAt }) => endsAt, cell: ({ endsAt }) => format.lastDay(endsAt) },
@@ -146,7 +146,7 @@ function NewKey({ isOpen }: { readonly isOpen: boolean }) {
           <small>{t('keys.readsHint')}</small>
           {scopes.map((scope) => (
             <Checkbox name="scopes" value={scope} checked={scope === 'MONEY'}>
-              {t(`change.code.scopes.${scope}`)}
+              {t(`code.scopes.${scope}`)}
             </Checkbox>
           ))}
         </fieldset>

@@ -163,7 +163,7 @@ function ruleOf({ t, format, who }: MemberVisit, name: keyof Rules, all: Rules) 
       return { label, field: <SelectField {...props} options={options} value={month} />, text: options[month] };
     }
     case 'disclosure': {
-      const options = t.labels('change.code', ['BANDED', 'OPEN']);
+      const options = t.labels('code', ['BANDED', 'OPEN']);
       return {
         label,
         field: <SelectField {...props} options={options} value={value} />,

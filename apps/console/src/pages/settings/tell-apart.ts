@@ -1,4 +1,4 @@
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import type { Translate } from '@jointly/languages';
 
 interface Represented {

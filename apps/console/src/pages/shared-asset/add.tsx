@@ -45,15 +45,15 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
           submit={title}
           cancel={linkTo('equipment')}
         >
-          <Field name="title" label={t('equipment.name')} required />
+          <Field name="title" label={t('common.name')} required />
           <SelectField
             name="kind"
-            label={t('equipment.kind')}
+            label={t('common.type')}
             options={t.labels('equipment.kinds', ['EQUIPMENT', 'FACILITY', 'SPECIALIST'])}
           />
           <Field name="meterUnit" label={t('equipment.meterUnit')} hint={t('equipment.meterUnitHelp')} />
           {clusters && clusters.nodes.length > 1 && (
-            <SelectByName name="clusterId" label={t('campaign.start.cluster')} of={clusters.nodes} />
+            <SelectByName name="clusterId" label={t('common.cluster')} of={clusters.nodes} />
           )}
           <SelectByName name="custodians" label={t('equipment.custodian')} value={who.me?.person?.id} of={officers} />
           <details open={Boolean(visit.refused)}>

@@ -1,5 +1,5 @@
 import type { PageContent } from '../../frame';
-import { Formatter } from '../../texts/formatter';
+import { shift } from '../../texts/moments';
 import { firmShown, isStaff, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { assetDocument } from './asset.query';
@@ -21,7 +21,7 @@ export async function asset(member: MemberVisit, id: string, tab?: string): Prom
   const firm = firmShown(member);
   // How many weeks later than now the shown week begins.
   const later = Math.min(12, Math.max(0, Number(member.address.searchParams.get('later')) || 0));
-  const inWeeks = (count: number): string => new Date(Date.parse(member.format.now) + count * week).toISOString();
+  const inWeeks = (count: number): string => shift(member.format.now, count * week);
   const from = inWeeks(later);
   const data = await member.query(assetDocument, {
     id,
@@ -36,7 +36,7 @@ export async function asset(member: MemberVisit, id: string, tab?: string): Prom
   const found = data.sharedAsset;
   if (!found) return undefined;
   // From here on, all times are in the time zone of the asset.
-  const format = new Formatter(member.format.language, found.timeZone, member.format.now);
+  const format = member.format.inZone(found.timeZone);
   const visit = { ...member, format, firm };
   const show = tab ? tabs[tab as keyof typeof tabs] : isBeingSetUp(found) ? setUpTab : bookingsTab;
   const body = (

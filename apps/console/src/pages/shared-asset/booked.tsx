@@ -60,8 +60,8 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
           note: (one) => format.span(one),
         },
         member: showsOthers && {
-          label: t('funding.member'),
-          value: (one) => one.enterprise?.name ?? t('common.erasedName'),
+          label: t('common.member'),
+          value: (one) => format.name(one.enterprise),
         },
         status: {
           label: t('funding.status'),
@@ -99,7 +99,7 @@ export function Displaced({ bookings }: Listed) {
         {displaced.map(({ enterprise, ...booked }) => (
           <Task
             title={`${format.weekday(booked.start)}, ${format.span(booked)}`}
-            note={enterprise?.id !== firm?.id && (enterprise?.name ?? t('common.erasedName'))}
+            note={enterprise?.id !== firm?.id && format.name(enterprise)}
           />
         ))}
       </Tasks>

@@ -58,7 +58,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
       {firm && (
         <Gain
           of={provenSaving(data.savings)?.realised}
-          title={t('equipment.youSaved')}
+          title={t('common.youSaved')}
           comparison="equipment.comparison"
         />
       )}

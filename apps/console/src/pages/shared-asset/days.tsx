@@ -1,4 +1,5 @@
 import { Card, EvidenceField, Facts, Form, LinkButton, Stack } from '../../components';
+import { shift } from '../../texts/moments';
 import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { choiceIn, joined, type Choice, type Slot } from './hours';
@@ -23,7 +24,7 @@ function daysOf({ format }: MemberVisit, asset: Asset, from: string): ShownDay[]
   // A booking can go on into the next day, so free times of several days are joined.
   const freeTimes = joined(ahead.flatMap((day) => day.free));
   // Nobody can book later than this.
-  const horizon = new Date(Date.parse(format.now) + asset.rules.horizonDays * dayLength).toISOString();
+  const horizon = shift(format.now, asset.rules.horizonDays * dayLength);
   return ahead.slice(0, daysShown).flatMap((day) => {
     const choices = choicesIn(day.free, freeTimes, asset);
     if (choices.length > 0) return { day, choices, isFull: false };

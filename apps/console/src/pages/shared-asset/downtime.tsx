@@ -55,7 +55,6 @@ export function Downtime({ asset }: DowntimeProps) {
     <NextSteps
       steps={(['endDowntime'] as const).filter((step) => maySend(asset, step))}
       also={(['reportDowntime'] as const).filter((step) => maySend(asset, step))}
-      textsAt="equipment.steps"
       values={{ assetId: asset.id }}
       fieldsOf={(step) => fields[step]()}
     />

@@ -78,7 +78,7 @@ interface ExchangesProps extends Omit<InputsProps, 'isLate'> {
 
 /** What the viewer hands over to members now, and what comes back from them. */
 export function HandOversAndReturns({ asset, toDo }: ExchangesProps) {
-  const { t, format } = useAssetVisit();
+  const { format } = useAssetVisit();
   return (
     <>
       {toDo.map(({ command, subject }) => {
@@ -87,14 +87,11 @@ export function HandOversAndReturns({ asset, toDo }: ExchangesProps) {
         return (
           <NextSteps
             steps={[command]}
-            also={[]}
-            textsAt="equipment.steps"
             values={{ bookingId: subject.id }}
             fieldsOf={() => (
               <>
                 <p>
-                  <b>{subject.enterprise?.name ?? t('common.erasedName')}</b>, {format.weekday(subject.start)},{' '}
-                  {format.span(subject)}
+                  <b>{format.name(subject.enterprise)}</b>, {format.weekday(subject.start)}, {format.span(subject)}
                 </p>
                 <ExchangeInputs asset={asset} />
               </>

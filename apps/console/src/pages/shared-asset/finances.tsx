@@ -54,7 +54,7 @@ export function Figures({ statement: { uses, utilisation, costRecovery } }: { re
       {recovery !== null && (
         <Stat
           label={t('equipment.figures.recovery')}
-          value={format.number(recovery, { style: 'percent', maximumFractionDigits: 0, roundingMode: 'floor' })}
+          value={format.wholePercent(recovery, 'floor')}
           note={t(Number(result.amount) < 0 ? 'equipment.figures.short' : 'equipment.figures.surplus', { amount })}
         />
       )}
@@ -138,13 +138,13 @@ function Costs({ asset, rows }: AssetProps & { readonly rows: readonly Cost[] })
           value: (one) => t(`equipment.costs.${one.category}`),
           note: (one) => one.supplier?.name,
         },
-        day: { label: t('equipment.date'), value: (one) => ({ at: one.incurredAt }) },
+        day: { label: t('common.date'), value: (one) => ({ at: one.incurredAt }) },
         status: {
           label: t('funding.status'),
           value: status,
           cell: (one) => <Badge tone={tones[statusOf(one)]}>{status(one)}</Badge>,
         },
-        amount: { label: t('campaign.amount'), value: (one) => one.amount, place: 'key' },
+        amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
         actions: maySend(asset, 'recordAssetCost') && {
           label: t('equipment.booking.actions'),
           cell: (one) =>
@@ -169,14 +169,14 @@ function RecordCost({ asset, suppliers }: AssetProps & { readonly suppliers: Sup
       title={t('equipment.recordCost')}
       mutation="recordAssetCost"
       values={{ assetId: id }}
-      submit={t('campaign.steps.recordCampaignCost.submit')}
+      submit={t('step.recordCampaignCost.submit')}
     >
       <SelectField
         name="category"
-        label={t('equipment.kind')}
+        label={t('common.type')}
         options={t.labels('equipment.costs', ['ENERGY', 'MAINTENANCE', 'OPERATOR', 'RENT', 'INSURANCE', 'OTHER'])}
       />
-      <MoneyField name="amount" label={t('funding.amount', { currency })} currency={currency} required />
+      <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} required />
       <RadioField
         name="variable"
         label={t('equipment.variable')}

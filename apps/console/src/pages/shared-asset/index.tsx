@@ -65,7 +65,7 @@ export const equipment: Page = async (visit, id, tab) => {
           </EmptyState>
         }
         columns={{
-          name: { label: t('equipment.name'), value: (one) => one.title, href: (one) => linkTo('equipment', one.id) },
+          name: { label: t('common.name'), value: (one) => one.title, href: (one) => linkTo('equipment', one.id) },
           price: { label: t('equipment.prices.member'), value: priceOf, place: 'full' },
           status: {
             label: t('funding.status'),

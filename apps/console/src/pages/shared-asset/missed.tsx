@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../../api/mutations';
 import { Card, FoldedForm, ReasonField } from '../../components';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import { isCoordinator } from '../../visit';
 import type { Asset } from './asset.query';
 import { canSayWhen, ExchangeInputs } from './exchanges';
@@ -55,7 +55,7 @@ function Bookings({ all, textsAt, mutation, children }: BookingsProps) {
       {all.map(({ id, enterprise, excused, ...booked }) => (
         <FoldedForm
           title={joinWithCommas(
-            enterprise?.name ?? t('common.erasedName'),
+            format.name(enterprise),
             format.weekday(booked.start),
             format.span(booked),
             excused && t('equipment.excuse.done'),

@@ -22,7 +22,7 @@ export function memberIn(
   members: readonly { readonly id: string; readonly name: string | null }[] | undefined,
 ): Firm | undefined {
   const found = members?.find(({ id }) => id === visit.address.searchParams.get('member'));
-  return found && { id: found.id, name: found.name ?? visit.t('common.erasedName') };
+  return found && { id: found.id, name: visit.format.name(found) };
 }
 
 /** Chooses a member without a phone, for which the coordinator then books a free time from a signed paper. */
@@ -37,7 +37,7 @@ export function ChooseMember({ members }: ChoiceProps) {
     );
   return (
     <form method="get" class="inline">
-      <SelectByName name="member" label={t('funding.member')} of={members} value={memberIn(visit, members)?.id} />
+      <SelectByName name="member" label={t('common.member')} of={members} value={memberIn(visit, members)?.id} />
       <button>{t('equipment.onBehalf.choose')}</button>
     </form>
   );
@@ -52,7 +52,7 @@ interface WaitingProps {
 /** What was entered from signed papers and waits for a second person, so that nobody enters it again. */
 export function WaitingOnPaper({ asset, toDecide }: WaitingProps) {
   const visit = useAssetVisit();
-  const { t } = visit;
+  const { t, format } = visit;
   const waiting = asset.proposals.filter(
     ({ id, kind }) => kind === 'WORD' && !toDecide.some((proposal) => proposal.id === id),
   );
@@ -61,7 +61,7 @@ export function WaitingOnPaper({ asset, toDecide }: WaitingProps) {
     <Card isFlush>
       <Tasks>
         {waiting.map(({ enterprise, terms }) => (
-          <Task title={enterprise?.name ?? t('common.erasedName')} note={termsInWords(visit, terms)}>
+          <Task title={format.name(enterprise)} note={termsInWords(visit, terms)}>
             <Badge tone="wait">{t('equipment.statuses.REQUESTED')}</Badge>
           </Task>
         ))}

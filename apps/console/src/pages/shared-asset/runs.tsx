@@ -86,7 +86,7 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
       }
       columns={{
         title: {
-          label: t('equipment.name'),
+          label: t('common.name'),
           value: (run) => run.title,
           note: (run) => `${format.shortDay(run.start)}, ${format.span(run)}`,
         },

@@ -135,18 +135,18 @@ function Ownership({ of }: { readonly of: NonNullable<ResultOf<typeof ownershipD
               format.exact(acquisition.granted),
             ],
             acquisition && [t('equipment.lifeYears'), acquisition.lifeYears],
-            shareCapital && [t('equipment.shares'), t('equipment.sharesIssued', shareCapital)],
+            shareCapital && [t('common.shares'), t('equipment.sharesIssued', shareCapital)],
           ]}
         />
       </Card>
       {shares.length > 0 && (
         <Table
           id="shares"
-          name={t('equipment.shares')}
+          name={t('common.shares')}
           rows={shares}
           columns={{
-            holder: { label: t('funding.member'), value: (one) => one.enterprise?.name ?? t('common.erasedName') },
-            shares: { label: t('equipment.shares'), value: (one) => one.shares, place: 'key' },
+            holder: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
+            shares: { label: t('common.shares'), value: (one) => one.shares, place: 'key' },
           }}
         />
       )}

@@ -33,7 +33,7 @@ interface StepsProps extends AssetProps {
   readonly also?: readonly Step[];
 }
 
-const fieldsFor = (visit: MemberVisit, { asset, suppliers }: AssetProps & Pick<StepsProps, 'suppliers'>) => ({
+const fieldsFor = ({ t }: MemberVisit, { asset, suppliers }: AssetProps & Pick<StepsProps, 'suppliers'>) => ({
   recordAcquisition: <PurchaseFields asset={asset} suppliers={suppliers} />,
   setTariff: <TariffFields asset={asset} />,
   declareHireBaseline: <HirePriceFields asset={asset} />,
@@ -44,7 +44,7 @@ const fieldsFor = (visit: MemberVisit, { asset, suppliers }: AssetProps & Pick<S
     </>
   ),
   commissionAsset: asset.meterUnit && (
-    <NumberField name="reading" label={visit.t('equipment.meterReading', { unit: asset.meterUnit })} required />
+    <NumberField name="reading" label={t('equipment.meterReading', { unit: asset.meterUnit })} required />
   ),
   correctUse: <CorrectionFields uses={asset.used?.nodes ?? []} />,
   retireAsset: <ReasonField />,
@@ -67,7 +67,6 @@ export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
     <NextSteps
       steps={next.filter(may)}
       also={also.filter(may)}
-      textsAt="equipment.steps"
       values={{ assetId: asset.id }}
       fieldsOf={(step) => fields[step]}
     />
@@ -127,10 +126,7 @@ function CorrectionFields({ uses }: CorrectionProps) {
   const { t, format } = useAssetVisit();
   const options = uses.map(({ id, enterprise, handOver, return: returned, ...booked }) => {
     const use = { start: handOver?.at ?? booked.start, end: returned?.at ?? booked.end };
-    return [
-      id,
-      `${enterprise?.name ?? t('common.erasedName')}, ${format.weekday(use.start)}, ${format.span(use)}`,
-    ] as const;
+    return [id, `${format.name(enterprise)}, ${format.weekday(use.start)}, ${format.span(use)}`] as const;
   });
   return (
     <>

@@ -1,5 +1,6 @@
 import { Card, DateField, EvidenceField, Facts, Field, Hidden, MoneyField, SelectField } from '../../components';
 import type { Money } from '../../texts/formatter';
+import { shift } from '../../texts/moments';
 import { useVisit, type Visit } from '../../visit';
 import type { Asset } from './asset.query';
 
@@ -11,7 +12,7 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
   const last = tariffs.at(-1);
   // Members with bookings first get time to give them back for nothing: the hours until the cut-off and one day. One
   // more day is added, since a price begins at the start of a day.
-  const earliest = new Date(Date.parse(format.now) + (rules.cutOffHours + 48) * 3_600_000).toISOString();
+  const earliest = shift(format.now, (rules.cutOffHours + 48) * 3_600_000);
   const bases = meterUnit ? (['HOUR', 'METER', 'BOOKING'] as const) : (['HOUR', 'BOOKING'] as const);
   const typed = (price: { readonly amount: string } | null | undefined) =>
     price ? format.typed(price.amount) : undefined;

@@ -119,7 +119,7 @@ async function readings(visit: MemberVisit, asset: Asset) {
       rows={rows}
       hasDownload
       columns={{
-        day: { label: t('equipment.date'), value: ({ at }) => ({ at }), note: ({ at }) => format.time(at) },
+        day: { label: t('common.date'), value: ({ at }) => ({ at }), note: ({ at }) => format.time(at) },
         occasion: {
           label: t('equipment.occasion'),
           value: ({ of }) => t(`equipment.occasions.${of}`),

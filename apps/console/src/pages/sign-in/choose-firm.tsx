@@ -3,7 +3,10 @@ import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 
 /** Stands in place of every page for a leader who has no firm of their own, until they choose whom they act for. */
-export function choiceOfFirm({ t, who: { me }, firm, linkAs }: MemberVisit, path: string[]): PageContent | undefined {
+export function choiceOfFirm(
+  { t, format, who: { me }, firm, linkAs }: MemberVisit,
+  path: string[],
+): PageContent | undefined {
   if (firm || !me || me.roles.length > 0 || me.enterprises.length === 0) return undefined;
   const title = t('frame.chooseFirm');
   const body = (
@@ -12,7 +15,7 @@ export function choiceOfFirm({ t, who: { me }, firm, linkAs }: MemberVisit, path
       <Card isFlush>
         <Tasks>
           {me.enterprises.map(({ id, name }) => (
-            <Task title={name ?? t('common.erasedName')} href={linkAs(id, ...path)} />
+            <Task title={format.name(name)} href={linkAs(id, ...path)} />
           ))}
         </Tasks>
       </Card>

@@ -61,7 +61,7 @@ function CodesFirst({ all, sheets }: PeopleProps) {
   const people = all.flatMap(({ person }) => (person && !peopleWithCode.has(person.id) ? [person] : []));
   if (people.length === 0) return null;
   const isHandover = all.some(({ changes }) => changes?.some(({ field }) => field === 'predecessorId'));
-  const names = format.list(people.map(({ name }) => name ?? t('common.erasedName')));
+  const names = format.list(people.map(format.name));
   return (
     <Form mutation="prepareSignInSheet" then={linkTo('people', 'codes')} submit={t('people.codes.submit')} look="plain">
       {people.map(({ id }) => (

@@ -1,10 +1,10 @@
 // Requests that no longer wait, the latest first.
 import { graphql } from '../../api/graphql';
 import { Badge, pageOf, Table } from '../../components';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 import { questionOf } from '../../parts/approvals/decisions';
-import { pathOf, titleAbout } from '../../parts/tasks/to-do';
+import { pathOf, titleAbout } from '../../parts/tasks/proposal-place';
 import { proposalTaskFields } from '../../parts/tasks/to-do.query';
 
 const document = graphql(
@@ -45,7 +45,7 @@ const document = graphql(
 const tones = { ACCEPTED: 'good', REJECTED: 'bad', LAPSED: undefined, OPEN: 'wait' } as const;
 
 export async function decidedRequests(visit: MemberVisit) {
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const rows = await pageOf(visit, async ({ first, after }, { show }) => {
     return (await visit.query(document, { first, after, mine: show === 'mine' })).allProposals;
   });
@@ -61,7 +61,7 @@ export async function decidedRequests(visit: MemberVisit) {
           href: (one) => (pathOf(one).length > 1 ? linkTo(...pathOf(one)) : undefined),
           note: (one) => joinWithCommas(titleAbout(one), (one.person ?? one.enterprise ?? one.supplier)?.name),
         },
-        by: { label: t('tasks.requestedBy'), value: (one) => one.proposedBy?.name ?? t('common.erasedName') },
+        by: { label: t('tasks.requestedBy'), value: (one) => format.name(one.proposedBy) },
         at: { label: t('tasks.requestedOn'), value: (one) => ({ at: one.proposedAt }) },
         amount: { label: t('change.field.amount'), value: (one) => one.amount },
         status: {

@@ -2,9 +2,9 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { EmptyState, Table } from '../../components';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, useVisit, type MemberVisit } from '../../visit';
-import { toDosOf } from '../../parts/tasks/to-do';
+import { listToDos } from '../../parts/tasks/to-do';
 import { toDoFields } from '../../parts/tasks/to-do.query';
 
 export const othersTaskFields = graphql(
@@ -25,7 +25,7 @@ export const othersTaskFields = graphql(
 /** Payments that wait are one task, which began with the first of them. */
 export const othersTasksIn = (visit: MemberVisit, all: readonly ResultOf<typeof othersTaskFields>[] | null) =>
   (all ?? [])
-    .flatMap((task) => toDosOf(visit, [task]).map((toDo) => ({ ...task, ...toDo })))
+    .flatMap((task) => listToDos(visit, [task]).map((toDo) => ({ ...task, ...toDo })))
     .filter(
       (one, place, rows) => rows.findIndex(({ title, href }) => title === one.title && href === one.href) === place,
     )

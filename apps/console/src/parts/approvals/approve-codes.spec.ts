@@ -1,7 +1,7 @@
 import { translatorFor } from '@jointly/languages';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { Formatter } from '../../texts/formatter';
+import { formatterFor } from '../../texts/formatter.fixture';
 import { VisitContext, type MemberVisit } from '../../visit';
 import { ApproveCodes, type Sheet } from './approve-codes';
 
@@ -12,7 +12,7 @@ function pageFor(phone: string | null): string {
   const visit = {
     address: new URL('https://example.org/addis/people/codes'),
     t,
-    format: new Formatter('en-GB', 'UTC', now),
+    format: formatterFor('en-GB', 'UTC', now),
     who: { me: null },
     linkTo: () => '',
   } as unknown as MemberVisit;

@@ -85,7 +85,7 @@ function aboutUnchecked({ t, format }: MemberVisit, { persons }: Sheet): string 
   const withPhone = persons.filter(({ phone }) => phone);
   const unchecked = withPhone.filter(({ confirmedContacts }) => !confirmedContacts.includes('PHONE'));
   if (unchecked.length === 0) return undefined;
-  const names = format.list(unchecked.map(({ name }) => name ?? t('common.erasedName')));
+  const names = format.list(unchecked.map(format.name));
   return unchecked.length === withPhone.length
     ? t('people.uncheckedContact')
     : t('people.uncheckedContactOf', { names });

@@ -1,7 +1,7 @@
 // Puts the fields and values of a proposal's changes into words.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import type { Visit } from '../../visit';
 
 const valueFields = graphql(`
@@ -53,20 +53,9 @@ export const labelOf = ({ t }: Visit, { field, label }: Pick<Value, 'field' | 'l
   t.optional(`change.field.${field.split('.').at(-1)}`) ??
   label;
 
-/** Most codes have their words already, on the pages where they are entered. */
+/** A code that means something else in one field has a text for that field. */
 const codeInWords = ({ t }: Visit, field: string, code: string): string =>
-  t.optional(`change.code.${field}.${code}`) ??
-  (field === 'role' ? t.optional(`role.${code}`) : undefined) ??
-  (field.endsWith('Category') ? t.optional(`money.${field.slice(0, -1)}ies.${code}`) : undefined) ??
-  t.optional(`change.code.${code}`) ??
-  (field === 'kind' ? t.optional(`batch.lines.${code}`) : undefined) ??
-  (field === 'size' ? t.optional(`dues.sizes.${code}`) : undefined) ??
-  t.optional(`approval.action.${code}`) ??
-  t.optional(`approval.scopes.${code}`) ??
-  t.optional(`programme.clusterStages.${code}`) ??
-  t.optional(`money.difference.places.${code}`) ??
-  t.optional(`money.confirm.accounts.${code}`) ??
-  code.toLowerCase().replaceAll('_', ' ');
+  t.optional(`code.${field}.${code}`) ?? t.optional(`code.${code}`) ?? code.toLowerCase().replaceAll('_', ' ');
 
 const namesParty = /(person|enterprise|supplier|buyer|predecessor|holder|seller)Ids?$|^(party|payer)$/;
 
@@ -74,7 +63,7 @@ const isDeadline = /(^|\.)(end|(ends|yearEnds|closes|expires|decidable|due|perio
 
 /** Midnight stands for a whole day: the one that begins, or for a deadline the one that ends. */
 function momentInWords({ format }: Visit, field: string, at: string): string {
-  if (!format.timeField(at).endsWith('T00:00')) return `${format.day(at)}, ${format.time(at)}`;
+  if (!format.isMidnight(at)) return format.dayAndTime(at);
   return isDeadline.test(field) ? format.lastDay(at) : format.day(at);
 }
 

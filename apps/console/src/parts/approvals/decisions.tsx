@@ -53,10 +53,10 @@ interface TogetherProps<One> {
 /** Proposals that one person entered from one list. The viewer compares them with it, and approves the ticked ones. */
 export function ApproveTogether<One extends Listed>({ all, title, progress, children, ...props }: TogetherProps<One>) {
   const { t, format } = useVisit();
-  const nameOf = (one: One) => props.nameOf(one) ?? t('common.erasedName');
+  const nameOf = (one: One) => format.name(props.nameOf(one));
   const { proposedBy, proposedAt, evidence } = all[0]!;
   const from = t('decision.from', {
-    name: proposedBy?.name ?? t('common.erasedName'),
+    name: format.name(proposedBy),
     day: format.shortDay(proposedAt),
   });
   const names = Object.fromEntries(all.map((one) => [one.id, nameOf(one)]));
@@ -73,7 +73,7 @@ export function ApproveTogether<One extends Listed>({ all, title, progress, chil
       isFlush
       footer={
         <RejectForm title={t('approval.rejectOne')}>
-          <SelectField name="decisions.0.proposalId" label={t('people.name')} options={{ '': '', ...names }} required />
+          <SelectField name="decisions.0.proposalId" label={t('common.name')} options={{ '': '', ...names }} required />
         </RejectForm>
       }
     >
@@ -87,8 +87,8 @@ export function ApproveTogether<One extends Listed>({ all, title, progress, chil
         form={{ mutation: 'decide', done: t('approval.approvedSelected') }}
         buttons={<button class="primary">{t('approval.approveSelected')}</button>}
         columns={{
-          name: { label: t('people.name'), value: nameOf, note: (one) => props.noteOf?.(one) },
-          changes: { label: t('approval.details'), cell: (one) => <ChangesInBrief of={one} />, place: 'full' },
+          name: { label: t('common.name'), value: nameOf, note: (one) => props.noteOf?.(one) },
+          changes: { label: t('common.details'), cell: (one) => <ChangesInBrief of={one} />, place: 'full' },
         }}
       />
     </Card>

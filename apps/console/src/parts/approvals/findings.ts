@@ -69,9 +69,10 @@ type Figures = Pick<Finding, 'rule' | 'variant'> &
 
 export function findingInWords({ t, format }: Visit, finding: Figures): string {
   const { rule, variant, parts, subject, amount, limit, price, usualPrice, hours, supplier, enterprise } = finding;
-  const nameOf = (party: { readonly name: string | null }) => party.name ?? t('common.erasedName');
   const priceOf = (one: Finding['price'] | undefined) => (one ? `${format.price(one)} ${one.currency}` : '');
-  const names = [supplier, enterprise, ...(finding.persons ?? [])].flatMap((party) => (party ? nameOf(party) : []));
+  const names = [supplier, enterprise, ...(finding.persons ?? [])].flatMap((party) =>
+    party ? format.name(party) : [],
+  );
   const values = {
     variant: variant ?? '',
     title: parts[0]?.title ?? '',

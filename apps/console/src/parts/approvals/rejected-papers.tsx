@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Task, Tasks } from '../../components';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import { termsInWords } from './decisions';
 import { useMemberVisit } from '../../visit';
 
@@ -40,7 +40,7 @@ export function RejectedPapers({ of: { rejectedPapers } }: RejectedPapersProps) 
           <Task
             icon="cross"
             tone="bad"
-            title={joinWithCommas((enterprise ?? supplier)?.name ?? t('common.erasedName'), termsInWords(visit, terms))}
+            title={joinWithCommas(format.name(enterprise ?? supplier), termsInWords(visit, terms))}
             note={joinWithCommas(format.day(proposedAt), reason)}
           />
         ))}

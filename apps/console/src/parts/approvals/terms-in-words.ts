@@ -1,4 +1,4 @@
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 
 type Terms = readonly { readonly field: string; readonly value: string }[];
@@ -10,8 +10,7 @@ type Terms = readonly { readonly field: string; readonly value: string }[];
  */
 function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number], all: Terms): string {
   if (field === 'termsVersion' || field === 'bookingId' || field === 'declines') return '';
-  if (field === 'scopes')
-    return joinWithCommas(...value.split(', ').map((scope) => t(`approval.scopes.${scope as 'BOOK'}`)));
+  if (field === 'scopes') return joinWithCommas(...value.split(', ').map((scope) => t(`code.${scope as 'BOOK'}`)));
   if (field === 'most') return t('approval.maximumPrice', { price: value });
   const [start, end] = ['start', 'end'].map((name) => all.find((term) => term.field === name)?.value);
   // The hours of a booking are one term in words.
@@ -24,12 +23,11 @@ function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number]
   }
   if (field === 'corrects') return t('sale.replacesEarlier');
   // `value` can be any stage, role or count. The casts name one of each, since the types need a key of the texts.
-  if (field === 'stage') return t(`programme.clusterStages.${value as 'PERFORMING'}`);
-  if (field === 'role') return t(`role.${value as 'COORDINATOR'}`);
+  if (field === 'stage') return t(`code.${value as 'PERFORMING'}`);
+  if (field === 'role') return t(`code.role.${value as 'COORDINATOR'}`);
   const counted = t.optional(`meeting.counts.${field}`);
   if (counted) return `${value} ${counted}`;
-  if (field === 'command' || field === 'outcome' || field === 'decision')
-    return t.optional(`approval.action.${value}`) ?? value;
+  if (field === 'command' || field === 'outcome' || field === 'decision') return t.optional(`code.${value}`) ?? value;
   return /^\d{4}-\d\d-\d\dT/.test(value) ? format.day(value) : value;
 }
 

@@ -25,7 +25,7 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
         >
           <MoneyField
             name="amount"
-            label={t('funding.amount', { currency })}
+            label={t('common.amountIn', { currency })}
             hint={t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })}
             currency={currency}
             value={own && format.typed(own.amount.amount)}
@@ -44,5 +44,5 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
 function statusInWords({ t, format }: Visit, { status, dueAt }: Pledge): string {
   if (status === 'RETURNED') return t('funding.yourFinalShare');
   if (status === 'RECEIVED') return t('funding.youPaid');
-  return dueAt ? t('funding.yourShareDue', { day: format.lastDay(dueAt) }) : t('funding.youPayAtMost');
+  return dueAt ? t('funding.yourShareDue', { day: format.lastDay(dueAt) }) : t('common.youPayAtMost');
 }

@@ -11,7 +11,7 @@ export function CreditorField({ suppliers = [] }: { readonly suppliers: Supplier
   return (
     <SelectByName
       name="supplierId"
-      label={t('funding.owedTo')}
+      label={t('common.owedTo')}
       of={[{ id: '', name: t('funding.noSupplier') }, ...active]}
     />
   );

@@ -1,6 +1,7 @@
 import { Decimal } from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { Badge, Card, EmptyState, Figure, Meter, Table } from '../../components';
+import { countDecimals } from '../../texts/decimals';
 import { useVisit } from '../../visit';
 import { counts, latestAmount, type Funded, type Funding } from './query';
 
@@ -11,7 +12,7 @@ export function raisedBy({ target, pledged, granted, outcome }: Funding) {
   const needed =
     outcome === 'FAILED' || outcome === 'CANCELLED' ? 0 : Decimal.max(0, Decimal.sub(target.amount, granted.amount));
   const fromMembers = outcome ? Decimal.min(pledged.amount, needed) : new Decimal(pledged.amount);
-  const decimals = target.amount.split('.')[1]?.length ?? 0;
+  const decimals = countDecimals(target.amount);
   return { amount: fromMembers.plus(granted.amount).toFixed(decimals), currency: target.currency };
 }
 
@@ -24,7 +25,7 @@ export function Raised({ funding }: { readonly funding: Funding }) {
   const raised = raisedBy(funding);
   const status = (
     <Badge tone={outcome ? outcomeTones[outcome] : 'wait'}>
-      {outcome ? t(`funding.outcomes.${outcome}`) : t('funding.closes', { day: format.lastDay(closesAt) })}
+      {outcome ? t(`funding.outcomes.${outcome}`) : t('common.closes', { day: format.lastDay(closesAt) })}
     </Badge>
   );
   return (
@@ -47,7 +48,7 @@ const statusTones = {
 
 /** Who gives what, as far as the viewer may see it. Earlier attempts that raised money are included. */
 export function Contributors({ action }: { readonly action: Funded }) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   const fundings = action.fundings.filter((one) => one.outcome !== 'FAILED');
   const rows = fundings.flatMap(({ grants, pledges, outcome }) => [
     ...grants.map(({ grantor, amount, borne }) => ({
@@ -74,7 +75,7 @@ export function Contributors({ action }: { readonly action: Funded }) {
       hasDownload={rows.length > 10}
       empty={<EmptyState icon="people" title={t('funding.noPledges')} />}
       columns={{
-        name: { label: t('funding.contributor'), value: (one) => one.name ?? t('common.erasedName') },
+        name: { label: t('funding.contributor'), value: (one) => format.name(one) },
         status: {
           label: t('funding.status'),
           value: (one) => t(`funding.statuses.${one.status}`),

@@ -24,14 +24,12 @@ interface FundingStepsProps {
   readonly target?: string | undefined;
 }
 
-const twoWeeks = 14 * 86_400_000;
-
 /** What officers do to raise money: set a target, enter pledges from paper and grants, and ask for payment. */
 export function FundingSteps({ action, members, needsMoney, target }: FundingStepsProps) {
   const { t, format } = useVisit();
   const { currency } = action;
-  const amount = <MoneyField name="amount" label={t('funding.amount', { currency })} currency={currency} required />;
-  const deadline = format.field(new Date(Date.parse(format.now) + twoWeeks).toISOString());
+  const amount = <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} required />;
+  const deadline = format.fieldInDays(14);
   const fields = {
     openFunding: (
       <>
@@ -48,12 +46,7 @@ export function FundingSteps({ action, members, needsMoney, target }: FundingSte
     closeFunding: null,
     pledge: (
       <>
-        <SelectByName
-          name="enterpriseId"
-          label={t('funding.member')}
-          of={[{ id: '', name: '' }, ...members]}
-          required
-        />
+        <SelectByName name="enterpriseId" label={t('common.member')} of={[{ id: '', name: '' }, ...members]} required />
         {amount}
         <EvidenceField label={t('funding.signedPledge')} required />
       </>
@@ -84,7 +77,6 @@ export function FundingSteps({ action, members, needsMoney, target }: FundingSte
     <NextSteps
       steps={offered(next)}
       also={offered(also)}
-      textsAt="funding.steps"
       values={{ actionId: action.id }}
       fieldsOf={(step) => fields[step]}
     />

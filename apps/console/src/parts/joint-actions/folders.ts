@@ -1,4 +1,4 @@
-/** The first part of a joint action’s page address, by its type. */
+/** The first part of the address of a joint action’s or a quality mark’s page, by its type. */
 export const folders = {
   BulkPurchase: 'purchases',
   OrderRound: 'rounds',
@@ -6,4 +6,5 @@ export const folders = {
   Campaign: 'campaigns',
   SharedAsset: 'equipment',
   Consortium: 'consortia',
+  QualityMark: 'marks',
 } as const;

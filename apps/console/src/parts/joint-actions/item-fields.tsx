@@ -12,7 +12,7 @@ export function ItemFields({ clusters }: { readonly clusters: Clusters }) {
   const { t, format } = useVisit();
   return (
     <>
-      <Field name="title" label={t('purchase.open.name')} required />
+      <Field name="title" label={t('common.name')} required />
       <Cluster label={t('purchase.open.cluster')} of={clusters} />
       <Field name="item.name" label={t('purchase.open.item')} hint={t('purchase.open.itemHint')} required />
       <FieldGroup label={t('purchase.open.measure')}>

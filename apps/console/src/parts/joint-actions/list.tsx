@@ -65,13 +65,13 @@ export function jointActionList(visit: MemberVisit, kind: Kind, icon: IconName, 
         hasDownload
         columns={{
           title: {
-            label: t('jointActions.title'),
+            label: t('common.title'),
             value: (one) => one.title,
             href: (one) => linkTo(kind, one.id),
             note: (one) => one.timeLeft,
           },
           supplier: all.some(({ supplier }) => supplier) && {
-            label: t('round.supplier'),
+            label: t('common.supplier'),
             value: (one) => one.supplier,
           },
           opened: hasDays && {

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Hidden as HiddenRows } from '@jointly/tables';
 import { Card, Field, FieldGroup, Hidden, Notice, SelectField, Table } from '../../components';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import { useVisit } from '../../visit';
 import type { Understood } from './choices';
 

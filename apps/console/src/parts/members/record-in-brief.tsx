@@ -24,7 +24,7 @@ type Member = ResultOf<typeof recordFields>;
 
 /** Rounded down, so that 89.6 % does not read as a good record. */
 export const reliabilityInWords = ({ format }: Visit, expected: string): string =>
-  format.number(expected, { style: 'percent', maximumFractionDigits: 0, roundingMode: 'floor' });
+  format.wholePercent(expected, 'floor');
 
 /** Whether each commitment was kept, the earliest first. What was excused counts neither way. */
 export const ticksOf = (latestFirst: readonly { readonly result: string }[]): boolean[] =>

@@ -182,7 +182,7 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
           note: ({ isDisputed }) => isDisputed && t('memberRecord.disputed'),
           place: 'key',
         },
-        amount: { label: t('money.columns.amount'), value: ({ unpaid, value }) => unpaid ?? value },
+        amount: { label: t('common.amount'), value: ({ unpaid, value }) => unpaid ?? value },
       }}
     />
   );

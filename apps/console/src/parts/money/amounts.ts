@@ -1,12 +1,12 @@
 // Sums and prices, as texts with exact decimals.
 import Decimal from 'decimal.js';
 import { currencyDigits } from '@jointly/kernel';
+import { countDecimals } from '../../texts/decimals';
 import type { Money } from '../../texts/formatter';
-import type { Visit } from '../../visit';
 
 /** A result with all decimals of the amounts that it was computed from. */
 const withDecimalsOf = (result: Decimal, ...amounts: readonly string[]): string =>
-  result.toFixed(Math.max(...amounts.map((text) => text.split('.')[1]?.length ?? 0)));
+  result.toFixed(Math.max(...amounts.map((text) => countDecimals(text))));
 
 export const plus = (amount: string, other: string): string =>
   withDecimalsOf(new Decimal(amount).plus(other), amount, other);
@@ -19,7 +19,3 @@ export function priced({ amount, currency }: Money): Money {
   const [whole, decimals = ''] = amount.split('.');
   return { amount: [whole, decimals.padEnd(currencyDigits(currency), '0')].filter(Boolean).join('.'), currency };
 }
-
-/** "85.50 ETB per kg" */
-export const perUnit = ({ t, format }: Visit, price: Money, unit: string): string =>
-  `${format.price(price)} ${t('common.currencyPerUnit', { currency: price.currency, unit })}`;

@@ -1,5 +1,4 @@
-import { Formatter } from '../../texts/formatter';
-import { joinWithCommas } from '../../texts/join-with-commas';
+import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 
 export interface Bill {
@@ -20,13 +19,10 @@ export function billFor(
   { action, purpose, invoiceNumber, booking }: Bill,
 ): string {
   // An asset can have a time zone of its own.
-  const local = action?.timeZone ? new Formatter(format.language, action.timeZone, format.now) : format;
+  const local = action?.timeZone ? format.inZone(action.timeZone) : format;
   return joinWithCommas(
     action?.title ?? purpose,
     booking && `${local.day(booking.start)}, ${local.span(booking)}`,
     invoiceNumber && t('purchase.history.invoice', { number: invoiceNumber }),
   );
 }
-
-/** The due date is the first moment after the last day to pay. */
-export const lastDayOf = (dueAt: string): string => new Date(Date.parse(dueAt) - 1).toISOString();

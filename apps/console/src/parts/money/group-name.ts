@@ -3,5 +3,5 @@ import type { Translate } from '@jointly/languages';
 /** What a group of accounts is called. Those of income and expenses have the names of their categories. */
 export function groupName(t: Translate, group: string): string {
   const [, side, category] = /^(INCOME|EXPENSE)_(.+)$/.exec(group) ?? [];
-  return t.optional(side ? `money.${side.toLowerCase()}Categories.${category}` : `year.groups.${group}`) ?? group;
+  return t.optional(side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${group}`) ?? group;
 }

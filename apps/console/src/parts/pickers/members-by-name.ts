@@ -20,9 +20,8 @@ const document = graphql(`
 
 /** For a list that is read whole: the API would sort all of it again for each of its pages. Erased names come last. */
 export function sortedByName<One extends { readonly name: string | null }>({ format }: Visit, all: readonly One[]) {
-  const { compare } = new Intl.Collator(format.language, { numeric: true });
   return all.toSorted(
-    ({ name: a }, { name: b }) => Number(a === null) - Number(b === null) || compare(a ?? '', b ?? ''),
+    ({ name: a }, { name: b }) => Number(a === null) - Number(b === null) || format.compare(a ?? '', b ?? ''),
   );
 }
 

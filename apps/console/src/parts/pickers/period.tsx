@@ -46,7 +46,7 @@ export function PeriodForm({ usual = {}, children }: PeriodFormProps) {
           ['for', 'book', 'show'].map((name) => [name, address.searchParams.get(name) ?? undefined]),
         )}
       />
-      <Field type="date" name="from" label={t('print.periodFrom')} value={from} />
+      <Field type="date" name="from" label={t('common.periodFrom')} value={from} />
       <Field type="date" name="until" label={t('print.periodUntil')} value={until} />
       {children}
       <button>{t('print.showPeriod')}</button>

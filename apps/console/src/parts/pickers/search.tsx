@@ -34,7 +34,7 @@ export function AllOrNone({ isTicked }: AllOrNoneProps) {
   return (
     <p>
       <a href={withParameter(visit, 'all', isTicked ? 'none' : 'people')}>
-        {isTicked ? visit.t('people.selectNone') : visit.t('people.selectAll')}
+        {isTicked ? visit.t('people.selectNone') : visit.t('table.selectAll')}
       </a>
     </p>
   );

@@ -4,11 +4,11 @@ type Details = Readonly<Record<'name' | 'address' | 'taxNumber', string | null>>
 
 /** The seller or the buyer on an invoice or an order. */
 export function Party({ of: { name, address, taxNumber } }: { readonly of: Details }) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   const lines = [...(address?.split(/\r?\n/) ?? []), ...(taxNumber ? [`${t('invoices.taxNumber')} ${taxNumber}`] : [])];
   return (
     <>
-      <b>{name ?? t('common.erasedName')}</b>
+      <b>{format.name(name)}</b>
       {lines.map((line) => (
         <>
           <br />

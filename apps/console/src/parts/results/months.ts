@@ -1,4 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
+import { lastMomentBefore } from '../../texts/moments';
 import type { Visit } from '../../visit';
 
 /** From `start` until before `end`. */
@@ -20,6 +21,6 @@ export function lastTwelveMonths(visit: Visit): Period {
 /** "Feb", or "Feb 2026" where a month comes twice. */
 export const monthNames = ({ format }: Visit, months: readonly { readonly endsAt: string }[]): string[] =>
   months.map(({ endsAt }) => {
-    const at = new Date(Date.parse(endsAt) - 1).toISOString();
+    const at = lastMomentBefore(endsAt);
     return months.length > 12 ? `${format.month(at)} ${format.field(at).slice(0, 4)}` : format.month(at);
   });

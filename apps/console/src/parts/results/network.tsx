@@ -56,13 +56,13 @@ export function Network({ of, children }: NetworkProps) {
   const actions = of.actions.map(({ places }) => places);
   const shared = actionsOfEach(of.members, actions);
   const members = of.enterprises.map(({ id, name }, place) => ({
-    link: <a href={linkTo('members', id)}>{name ?? t('common.erasedName')}</a>,
+    link: <a href={linkTo('members', id)}>{format.name(name)}</a>,
     count: shared[place]!.size,
   }));
   const mostActive = members.filter(({ count }) => count > 0).sort((one, other) => other.count - one.count);
   const alone = members.filter(({ count }) => count === 0);
   const partners = of.partners.map(({ role, supplier, actions: own }) => ({
-    name: supplier?.name ?? t('common.erasedName'),
+    name: format.name(supplier),
     role: t(`programme.partners.${role}`),
     places: new Set(
       of.actions.flatMap(({ action, places }) => (own.some(({ id }) => id === action?.id) ? places : [])),

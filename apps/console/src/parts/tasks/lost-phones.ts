@@ -29,11 +29,12 @@ export type Report = ResultOf<typeof lostPhoneFields>;
 /** What the report says, in one or two sentences. */
 export function reportInWords({ t, format }: Pick<MemberVisit, 't' | 'format'>, report: Report): string {
   const { status, codeStartsAt: from } = report;
-  const [name, reporter, confirmer] = [report.person, report.reportedBy, report.confirmedBy].map(
-    (one) => one?.name ?? t('common.erasedName'),
-  ) as [string, string, string];
-  const time = from ? `${format.day(from)}, ${format.time(from)}` : '';
-  return t(`lostPhone.status.${status}`, { name, reporter, confirmer, time });
+  return t(`lostPhone.status.${status}`, {
+    name: format.name(report.person),
+    reporter: format.name(report.reportedBy),
+    confirmer: format.name(report.confirmedBy),
+    time: from ? format.dayAndTime(from) : '',
+  });
 }
 
 /** The reports for the home page: those that the viewer can confirm, object to, or has half a code of. */

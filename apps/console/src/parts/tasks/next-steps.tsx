@@ -4,18 +4,18 @@ import type { Mutation } from '../../api/mutations';
 import { Badge, Card, FoldedForm, Form, Stack } from '../../components';
 import { useVisit } from '../../visit';
 
-/** The mutations that have a title after this prefix of keys. */
-export type StepIn<Prefix extends string, Name = NameIn<Prefix>> = Name extends `${infer Step extends Mutation}.title`
-  ? Step
-  : never;
+type Titled<Name> = Name extends `${infer Step extends Mutation}.title` ? Step : never;
 
-interface NextStepsProps<Prefix extends string, Step> {
+/** A mutation with the text `step.<mutation>.title`. It can have `help`, and `submit` for a button that does not say "Save". */
+export type TitledStep = Titled<NameIn<'step'>>;
+
+interface NextStepsProps<Step> {
   /** What the viewer can do now, the next step first. */
-  readonly steps: readonly (Step & StepIn<Prefix>)[];
+  readonly steps?: readonly Step[];
   /** Other possible actions, which are never the next step. */
-  readonly also: readonly (Step & StepIn<Prefix>)[];
-  /** After this prefix, each step has a `title`. It can have `help`, and `submit` for a button that does not say "Save". */
-  readonly textsAt: Prefix;
+  readonly also?: readonly Step[];
+  /** The steps were taken before, and have the texts `stepAgain.<mutation>`. */
+  readonly isRepeated?: boolean;
   /** Values that every form sends. */
   readonly values: Readonly<Record<string, string>>;
   /** The fields of a step. A step without fields is only a button. */
@@ -26,17 +26,18 @@ interface NextStepsProps<Prefix extends string, Step> {
  * The forms for the viewer's next steps. The first is open, and the others are folded. A form that was refused is open
  * too.
  */
-export function NextSteps<Prefix extends string, Step extends Mutation>({
-  steps,
-  also,
-  textsAt,
+export function NextSteps<Step extends TitledStep>({
+  steps = [],
+  also = [],
+  isRepeated,
   values,
   fieldsOf,
-}: NextStepsProps<Prefix, Step>) {
+}: NextStepsProps<Step>) {
   const { t } = useVisit();
-  const [next, ...others]: readonly Step[] = steps;
-  const folded: readonly Step[] = [...others, ...also];
-  const text = (step: Step, name: string) => t.optional(`${textsAt}.${step}.${name}`);
+  const [next, ...others] = steps;
+  const folded = [...others, ...also];
+  const text = (step: Step, name: string) =>
+    t.optional(isRepeated ? `stepAgain.${step}.${name}` : `step.${step}.${name}`);
   const formOf = (step: Step) => ({ mutation: step, values, submit: text(step, 'submit') ?? t('common.save') });
   return (
     <>

@@ -4,8 +4,8 @@ import { graphql } from '../../api/graphql';
 import { isStaff, keepsBooks, type MemberVisit } from '../../visit';
 import { isSupplyTerms } from '../approvals/proposal';
 import { lostPhoneFields, lostPhoneToDos } from './lost-phones';
-import { toDosOf, type ToDo, type Waiting } from './to-do';
-import { toDoFields } from './to-do.query';
+import { listToDos, type ToDo } from './to-do';
+import { toDoFields, type Waiting } from './to-do.query';
 
 const document = graphql(
   `
@@ -76,7 +76,7 @@ export async function ownTasks(visit: MemberVisit, keeps: (one: Waiting) => bool
   const toDos: ToDo[] = [
     ...lostPhoneToDos(visit, data.lostPhones),
     ...(toSend?.expiresAt ? [{ ...aboutCodes, title: t('tasks.sendCodes'), due: toSend.expiresAt }] : []),
-    ...toDosOf(visit, waiting.filter(keeps)),
+    ...listToDos(visit, waiting.filter(keeps)),
     ...(ranOutLately ? [{ ...aboutCodes, title: t('people.codes.renew', { count: persons.length }) }] : []),
   ];
   return { waiting, toDos };

@@ -1,5 +1,7 @@
 // Tasks as the rows of a card.
 import { Badge, Task, Tasks } from '../../components';
+import { joinWithDots } from '../../texts/join';
+import { lastMomentBefore } from '../../texts/moments';
 import { useVisit } from '../../visit';
 import type { ToDo } from './to-do';
 
@@ -10,14 +12,14 @@ const urgentDays = 3;
 export function Due({ at }: { readonly at: string }) {
   const { t, format } = useVisit();
   const days = format.daysLeft(at);
-  const day = format.shortDay(new Date(Date.parse(at) - 1).toISOString());
+  const day = format.shortDay(lastMomentBefore(at));
   return <Badge tone={days < urgentDays ? 'bad' : undefined}>{t('tasks.due', { days, day })}</Badge>;
 }
 
 export const ToDos = ({ all }: { readonly all: readonly ToDo[] }) => (
   <Tasks>
     {all.map(({ due, as, title, href, go, about, icon }) => (
-      <Task title={title} href={href} icon={icon ?? 'tasks'} note={[about ?? go, as].filter(Boolean).join(' · ')}>
+      <Task title={title} href={href} icon={icon ?? 'tasks'} note={joinWithDots(about ?? go, as)}>
         {due && <Due at={due} />}
       </Task>
     ))}

@@ -1,3 +1,4 @@
+import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 
 /** A proposal with what it is about. */
@@ -122,3 +123,5 @@ export const toDoFields = graphql(
   `,
   [proposalTaskFields],
 );
+
+export type Waiting = ResultOf<typeof toDoFields>;

@@ -1,6 +1,5 @@
 import { Card, Facts, Meter } from '../../../components';
 import type { Money } from '../../../texts/formatter';
-import { perUnit } from '../../../parts/money/amounts';
 import type { Parts } from './member.query';
 import { useMemberVisit } from '../../../visit';
 
@@ -11,7 +10,7 @@ export function Pool({ purchase, quote }: Parts) {
   const { progress, threshold, item, phase } = purchase;
   if (phase !== 'OPEN' && phase !== 'COMMITTING') return null;
   const minimum = format.quantity(threshold.quantity);
-  const price = (of: Money) => perUnit(visit, of, item.unit);
+  const price = (of: Money) => format.perUnit(of, item.unit);
   // At the minimum it costs most. Once more is asked for, the present price is lower.
   const isLowerNow = quote && progress > 100 && price(quote.present.unitPrice) !== price(quote.highest.unitPrice);
   const next = quote?.atNextTier;

@@ -33,7 +33,7 @@ export function Price(parts: Parts) {
   const { most, currency, costAlone, saving } = sums;
   const [pay, alone, save] = [most, costAlone, saving].map((sum) => (sum ? format.number(sum.toFixed()) : ''));
   return (
-    <Card title={t('purchase.price.maximum')} action={<Figure value={pay!} unit={currency} />}>
+    <Card title={t('common.youPayAtMost')} action={<Figure value={pay!} unit={currency} />}>
       {saving && (
         <SavingBar
           base={[most.toNumber(), t('purchase.price.paying')]}

@@ -1,7 +1,7 @@
-import { PageHeader, present, PrintSheet, Table } from '../../../components';
+import { PageHeader, PrintSheet, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { joinWithDots } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
-import { perUnit } from '../../../parts/money/amounts';
 import { priceToSign } from '../staff/held-back';
 import { membersCanAnswer } from '../stage';
 import { byName, staffDataOf, type Participant } from '../staff/data';
@@ -20,19 +20,19 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
   const rows = byName(visit, purchase).filter(({ acceptedQuantity }) => !isHandOut || acceptedQuantity);
   const signedFor = ({ enterprise, acceptedQuantity, demand }: Participant): string => {
     const price = phase === 'COMMITTING' && priceToSign(purchase, enterprise?.id);
-    const most = price && `${t('purchase.price.maximum')} ${perUnit(visit, price, item.unit)}`;
+    const most = price && `${t('common.youPayAtMost')} ${format.perUnit(price, item.unit)}`;
     const quantity = isHandOut ? acceptedQuantity : demand?.quantity;
     const known =
       quantity &&
       `${t(isHandOut ? 'purchase.handOut.share' : 'purchase.status.requested')} ${format.quantity(quantity)}`;
-    return present([title, item.name, format.dayAndYear(format.now), known, most]).join(' · ');
+    return joinWithDots(title, item.name, format.dayAndYear(format.now), known, most);
   };
   const body = (
     <>
       <div class="no-print">
         <PageHeader
           back={[linkTo('purchases', id), title]}
-          title={t('purchase.listToSign.title')}
+          title={t('common.listToSign')}
           note={t('purchase.listToSign.help')}
         />
       </div>
@@ -48,7 +48,7 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
           pageSize={Infinity}
           columns={{
             name: {
-              label: t('purchase.fields.member'),
+              label: t('common.member'),
               value: ({ name }) => name,
               note: signedFor,
             },

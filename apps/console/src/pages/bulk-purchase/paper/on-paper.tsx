@@ -79,11 +79,7 @@ const isLong = ({ participants }: OfPurchase['purchase']): boolean => participan
 
 const sheetOf = ({ t }: MemberVisit, { title, item, participants }: StaffPurchase) => ({
   name: title,
-  head: [
-    t('purchase.fields.member'),
-    t('purchase.fields.quantity', { unit: item.unit }),
-    t('purchase.onPaper.signature'),
-  ],
+  head: [t('common.member'), t('purchase.fields.quantity', { unit: item.unit }), t('purchase.onPaper.signature')],
   rows: participants.map(({ enterprise, commitment, demand }) => {
     const quantity = (commitment ?? demand)?.quantity;
     return [enterprise?.name, quantity && Number(quantity.value), null];
@@ -101,7 +97,7 @@ function rowsOf(visit: MemberVisit, { purchase, rows, unclear }: TableProps) {
     const known = knownAnswer(visit, purchase, member);
     const isOrdering = purchase.phase === 'COMMITTING';
     return {
-      ...{ id, name: name ?? visit.t('common.erasedName'), field: `each..${place}`, known },
+      ...{ id, name: visit.format.name(name), field: `each..${place}`, known },
       asked: isOrdering && known === undefined ? member.demand?.quantity : undefined,
       price: isOrdering ? priceToSign(purchase, id) : undefined,
       typed: rows.get(id),
@@ -125,10 +121,10 @@ function AnswerTable(props: TableProps) {
         name={t('purchase.onPaper.title')}
         rows={rowsOf(visit, props)}
         pageSize={rowsPerForm}
-        {...(isLong(purchase) && { hasSearch: true, title: t('people.members.title'), note: t('table.saveEachPage') })}
+        {...(isLong(purchase) && { hasSearch: true, title: t('common.members'), note: t('table.saveEachPage') })}
         buttons={<button class="primary">{t('purchase.onPaper.preview')}</button>}
         columns={{
-          name: { label: t('purchase.fields.member'), value: ({ name }) => name, note: ({ known }) => known },
+          name: { label: t('common.member'), value: ({ name }) => name, note: ({ known }) => known },
           quantity: {
             label: quantity,
             cell: (row) => <Quantity {...props} row={row} label={quantity} />,

@@ -1,6 +1,5 @@
 import { Card, EvidenceField, Facts, Form, Hidden } from '../../../components';
 import { useVisit, type Visit } from '../../../visit';
-import { perUnit } from '../../../parts/money/amounts';
 import { mutationForYes, type PaperAnswer } from './answers';
 import type { StaffPurchase } from '../staff/data';
 
@@ -44,13 +43,12 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
   );
 }
 
-const nameIn = ({ t }: Visit, { member }: PaperAnswer): string => member.enterprise?.name ?? t('common.erasedName');
+const nameIn = ({ format }: Visit, { member }: PaperAnswer): string => format.name(member.enterprise);
 
-function inWords(visit: Visit, { quantity, price }: PaperAnswer, unit: string): string {
-  const { t, format } = visit;
+function inWords({ t, format }: Visit, { quantity, price }: PaperAnswer, unit: string): string {
   if (!quantity) return t('purchase.onPaper.declined');
   const amount = format.quantity(quantity);
-  return price ? t('purchase.onPaper.atMost', { amount, price: perUnit(visit, price, unit) }) : amount;
+  return price ? t('purchase.onPaper.atMost', { amount, price: format.perUnit(price, unit) }) : amount;
 }
 
 function fieldsOf(visit: Visit, answer: PaperAnswer, unit: string): Record<string, string | undefined> {

@@ -79,8 +79,8 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
   return (
     <Table
       id="members"
-      name={t('purchase.figures.members')}
-      title={t('purchase.figures.members')}
+      name={t('common.members')}
+      title={t('common.members')}
       note={filters.map(([, { label }]) => label).join(' · ')}
       action={
         invoices.length > 0 && <a href={`${linkTo('invoices')}?action=${purchase.id}`}>{t('purchase.allInvoices')}</a>
@@ -94,8 +94,8 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
       pageSize={25}
       columns={{
         name: {
-          label: t('purchase.fields.member'),
-          value: ({ enterprise }) => enterprise?.name ?? t('common.erasedName'),
+          label: t('common.member'),
+          value: ({ enterprise }) => format.name(enterprise),
           href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
           note: ({ declineReason: why }) => why && why !== 'OTHER' && t(`purchase.declineReasons.${why}`),
         },
@@ -106,12 +106,12 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
           place: 'key',
         },
         invoices: invoices.length > 0 && {
-          label: t('purchase.invoices'),
+          label: t('invoices.title'),
           cell: ({ enterprise }) => <InvoiceLinks of={invoicesByMember.get(enterprise?.id ?? '') ?? []} />,
           place: 'brief',
         },
         quantity: {
-          label: t(rows.some((row) => row.acceptedQuantity) ? 'purchase.handOut.share' : 'purchase.quantity'),
+          label: t(rows.some((row) => row.acceptedQuantity) ? 'purchase.handOut.share' : 'common.quantity'),
           value: (row) => row.quantity,
           total: true,
           place: 'brief',

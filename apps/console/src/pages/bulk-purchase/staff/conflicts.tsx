@@ -5,10 +5,10 @@ import { useMemberVisit } from '../../../visit';
 
 /** The officers who do not take part in the award because of a conflict of interest. Another officer can end this. */
 export function Conflicts({ purchase }: OfPurchase) {
-  const { t, who } = useMemberVisit();
+  const { t, format, who } = useMemberVisit();
   return purchase.conflictsOfInterest.map(({ person }) => (
     <>
-      <Notice>{t('purchase.conflict.notice', { name: person?.name ?? t('common.erasedName') })}</Notice>
+      <Notice>{t('purchase.conflict.notice', { name: format.name(person) })}</Notice>
       {person && person.id !== who.me?.person?.id && maySend(purchase, 'endConflictOfInterest') && (
         <FormWithReason
           title={t('purchase.conflict.withdraw')}

@@ -33,9 +33,8 @@ export interface OfPurchase {
 export const waitingAnswers = ({ waiting }: StaffPurchase) => waiting.filter(({ kind }) => kind === 'WORD');
 
 /** The invited members in the order of their names, as on a list to sign. */
-export function byName({ t, format }: Visit, { participants }: StaffPurchase) {
-  const { compare } = new Intl.Collator(format.language, { numeric: true });
+export function byName({ format }: Visit, { participants }: StaffPurchase) {
   return participants
-    .map((one) => ({ ...one, name: one.enterprise?.name ?? t('common.erasedName') }))
-    .sort((a, b) => compare(a.name, b.name));
+    .map((one) => ({ ...one, name: format.name(one.enterprise) }))
+    .sort((a, b) => format.compare(a.name, b.name));
 }

@@ -3,7 +3,6 @@ import Decimal from 'decimal.js';
 import { Meter, Stat, Stats } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import { keepsBooks, useVisit, useMemberVisit } from '../../../visit';
-import { perUnit } from '../../../parts/money/amounts';
 import { askedNotOrdered } from './answers';
 import { isOver } from '../stage';
 import type { OfPurchase } from './data';
@@ -37,7 +36,7 @@ function BeforeOrder({ purchase }: OfPurchase) {
       </Stat>
       {isOrdering && <Stat label={t('purchase.figures.notOrderedYet')} value={inUnits(askedNotOrdered(purchase))} />}
       <Stat
-        label={t('purchase.figures.members')}
+        label={t('common.members')}
         value={reached.members}
         unit={
           participants.length >= reached.members && t('common.ofTotal', { figure: format.number(participants.length) })
@@ -60,7 +59,7 @@ function AfterOrder({ purchase, saving }: Parameters<typeof Figures>[0]) {
     <Stats>
       {saving && Number(saving.amount) > 0 && (
         <Stat
-          label={t('purchase.figures.saved')}
+          label={t('saving.membersSaved')}
           value={saving}
           isSaved
           href={keepsBooks(visit) ? linkTo('results') : undefined}
@@ -69,7 +68,7 @@ function AfterOrder({ purchase, saving }: Parameters<typeof Figures>[0]) {
       <Stat label={t('purchase.figures.ordered')} value={format.quantity(quantity)} note={award?.supplier?.name} />
       {acceptedQuantity && <Stat label={t('purchase.figures.accepted')} value={format.quantity(acceptedQuantity)} />}
       {landedCost && (
-        <Stat label={t('purchase.figures.cost')} value={landedCost} note={perUnit(visit, unitPrice, item.unit)} />
+        <Stat label={t('purchase.figures.cost')} value={landedCost} note={format.perUnit(unitPrice, item.unit)} />
       )}
     </Stats>
   );

@@ -92,7 +92,7 @@ function Taken({ purchase }: OfPurchase) {
         rows={shown}
         pageSize={Infinity}
         columns={{
-          name: { label: t('purchase.fields.member'), value: ({ name }) => name },
+          name: { label: t('common.member'), value: ({ name }) => name },
           share: { label: t('purchase.handOut.share'), value: ({ share }) => share, total: true, place: 'key' },
           taken: {
             label: t('purchase.handOut.taken', { unit }),
@@ -123,12 +123,12 @@ function TurnPage({ pages, shown }: { readonly pages: readonly (readonly Row[])[
     <div class="inline">
       <SelectField
         name="page"
-        label={t('people.members.title')}
+        label={t('common.members')}
         hint={t('purchase.handOut.pagesHelp')}
         options={options}
         value={String(shown)}
       />
-      <button name="ask">{t('purchase.handOut.showPage')}</button>
+      <button name="ask">{t('common.show')}</button>
     </div>
   );
 }

@@ -1,7 +1,6 @@
 import Decimal from 'decimal.js';
 import { Notice } from '../../../components';
 import { useVisit } from '../../../visit';
-import { perUnit } from '../../../parts/money/amounts';
 import type { StaffPurchase } from './data';
 
 /** The price to which a member has to agree, so that its order counts as soon as the threshold is reached. */
@@ -23,12 +22,11 @@ const highest = (amounts: readonly (string | undefined)[]): string =>
 
 /** Says that members' maximum prices keep a purchase from going ahead, whose they are, and what to do. */
 export function HeldBack({ purchase }: { readonly purchase: StaffPurchase }) {
-  const visit = useVisit();
-  const { t, format } = visit;
+  const { t, format } = useVisit();
   const { phase, committed, currency, item } = purchase;
   const members = membersHoldingBack(purchase);
   if (!committed || members.length === 0 || (phase !== 'COMMITTING' && phase !== 'FAILED')) return null;
-  const inWords = (amount: string): string => perUnit(visit, { amount, currency }, item.unit);
+  const inWords = (amount: string): string => format.perUnit({ amount, currency }, item.unit);
   const most = inWords(highest(members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount)));
   const price = inWords(
     highest(members.map(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.unitPrice.amount)),
@@ -48,7 +46,7 @@ export function HeldBack({ purchase }: { readonly purchase: StaffPurchase }) {
           ? t('purchase.heldBack.adviceAfterFailure', { price })
           : t('purchase.heldBack.adviceWhileOpen', { price })}
       </p>
-      <small>{members.map(({ enterprise }) => enterprise?.name ?? t('common.erasedName')).join(', ')}</small>
+      <small>{members.map(({ enterprise }) => format.name(enterprise)).join(', ')}</small>
     </Notice>
   );
 }

@@ -38,7 +38,7 @@ export function NewInvoice({ data }: FieldsProps) {
         }}
       />
       {quoted !== own && <Currencies all={[quoted, own]} named={currency} />}
-      <Field name="number" label={t('purchase.fields.invoiceNumber')} required />
+      <Field name="number" label={t('common.invoiceNumber')} required />
       <DateField name="invoicedAt" sentMoment="start" label={t('purchase.fields.invoiceDate')} />
       <FieldGroup label={t('purchase.fields.amounts')}>
         <MoneyField
@@ -74,7 +74,7 @@ export function WrongInvoice({ data: { purchase } }: FieldsProps) {
   }));
   return (
     <>
-      <SelectByName name="invoiceId" label={t('purchase.fields.invoiceNumber')} of={invoices} />
+      <SelectByName name="invoiceId" label={t('common.invoiceNumber')} of={invoices} />
       <ReasonField />
     </>
   );

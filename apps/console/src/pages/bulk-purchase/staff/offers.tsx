@@ -46,14 +46,14 @@ export function Offers({ purchase }: OfPurchase) {
         rows={rows}
         pageSize={Infinity}
         columns={{
-          supplier: { label: t('purchase.fields.supplier'), cell: (row) => <Name {...row} />, note: (row) => row.note },
+          supplier: { label: t('common.supplier'), cell: (row) => <Name {...row} />, note: (row) => row.note },
           prices: {
             label: t('purchase.offers.priceList', { unit: item.unit }),
             cell: (row) => <Tiers of={row.tiers} unit={item.unit} />,
             place: 'full',
           },
           terms: rows.some(({ terms }) => terms) && {
-            label: t('purchase.offers.terms'),
+            label: t('common.terms'),
             cell: (row) => <Terms {...row} />,
             place: 'full',
           },
@@ -89,7 +89,7 @@ function offerRows(
   return offers
     .filter(({ expired }) => !expired)
     .map(({ id, supplier, tiers, expiresAt, paper, evidence, charges, deliveryDays, minimumOrder, payment }) => ({
-      name: supplier?.name ?? t('common.erasedName'),
+      name: format.name(supplier),
       note: t('purchase.offers.validUntil', { day: format.lastDay(expiresAt) }),
       tiers,
       terms: present([
@@ -159,7 +159,7 @@ function warningsOf({ t, format }: MemberVisit, purchase: StaffPurchase): string
   const offers = offersByCost(purchase);
   const chosenOffer = offers.find(({ offerId }) => offerId === award?.offerId);
   if (!chosenOffer) return [];
-  const chosen = chosenOffer.supplier ?? t('common.erasedName');
+  const chosen = format.name(chosenOffer.supplier);
   const [cheapest] = offers;
   const warnIfDearer = (alternative: Money | null | undefined, warning: (more: string) => string): string[] => {
     if (!alternative) return [];
@@ -170,7 +170,7 @@ function warningsOf({ t, format }: MemberVisit, purchase: StaffPurchase): string
   };
   return [
     ...warnIfDearer(cheapest!.canBeOrdered ? cheapest!.total : undefined, (more) =>
-      t('purchase.offers.dearerThan', { chosen, more, other: cheapest!.supplier ?? t('common.erasedName') }),
+      t('purchase.offers.dearerThan', { chosen, more, other: format.name(cheapest!.supplier) }),
     ),
     ...warnIfDearer(offerComparison?.alone, (more) => t('purchase.offers.dearerThanAlone', { chosen, more })),
   ];

@@ -1,7 +1,6 @@
 import { Card } from '../../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
-import { joinWithCommas } from '../../../texts/join-with-commas';
-import { perUnit } from '../../../parts/money/amounts';
+import { joinWithCommas } from '../../../texts/join';
 import { TextToCopy } from './group-message';
 import { Send } from '../../../parts/members/send';
 import type { OfPurchase, StaffPurchase } from './data';
@@ -9,10 +8,10 @@ import type { OfPurchase, StaffPurchase } from './data';
 /** The order as a text for the supplier, until the first delivery. An officer has to send it. */
 export function Order({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
-  const { t, who } = visit;
+  const { t, format, who } = visit;
   const { phase, title, award, book } = purchase;
   if (phase !== 'ORDERED' || !award || !keepsBooks(visit)) return null;
-  const supplier = award.supplier?.name ?? t('common.erasedName');
+  const supplier = format.name(award.supplier);
   const text = t('purchase.order.message', {
     supplier,
     association: book?.title ?? who.association?.name ?? '',
@@ -30,8 +29,7 @@ export function Order({ purchase }: OfPurchase) {
  * What is ordered, how much, the price of the highest tier that this quantity reaches, and the agreed freight, other
  * charges and time of delivery.
  */
-function goodsIn(visit: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
-  const { t, format } = visit;
+function goodsIn({ t, format }: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
   const quantity = confirmation?.quantity;
   const offer = offers.find(({ id }) => id === award?.offerId);
   const tiers = offer?.tiers ?? [];
@@ -39,7 +37,7 @@ function goodsIn(visit: MemberVisit, { item, offers, award, confirmation }: Staf
   const goods = joinWithCommas(
     item.name,
     quantity && format.quantity(quantity),
-    price && perUnit(visit, price, item.unit),
+    price && format.perUnit(price, item.unit),
   );
   const charges = (offer?.charges ?? []).map(({ kind, amount }) => {
     const label = kind === 'FREIGHT' ? 'purchase.fields.freight' : 'tender.bid.otherCharges';

@@ -6,7 +6,7 @@ import { useMemberVisit } from '../../../visit';
 export function PurchaseRecord({ purchase }: OfPurchase) {
   const { t, format, linkTo } = useMemberVisit();
   const { invoices, deliveries, confirmation, award, openedAt, previous } = purchase;
-  const supplier = award?.supplier?.name ?? t('common.erasedName');
+  const supplier = format.name(award?.supplier);
   const billed = (invoices ?? [])
     .filter(({ voided }) => !voided)
     .map(({ number, total, allocationId, awaitsApproval, creditsId }) => ({

@@ -47,7 +47,7 @@ const mostUnfolded = 12;
 /** The fields of each step. A step without fields is only a button. */
 export const fields = {
   inviteEnterprises: ({ data }: StepProps) => {
-    const { t } = useVisit();
+    const { t, format } = useVisit();
     const all = uninvitedMembers(data);
     return (
       <details open={all.length <= mostUnfolded}>
@@ -55,13 +55,13 @@ export const fields = {
         {all.map(({ id, name }, place) => (
           // `requestsIn` makes the list `enterpriseIds` from the ticked members. "=" marks a plain value.
           <Checkbox name={`each.enterpriseIds.${place}.`} value={`=${id}`} checked>
-            {name ?? t('common.erasedName')}
+            {format.name(name)}
           </Checkbox>
         ))}
       </details>
     );
   },
-  registerSupplier: () => <Field name="name" label={useVisit().t('purchase.fields.supplier')} required />,
+  registerSupplier: () => <Field name="name" label={useVisit().t('common.supplier')} required />,
   declareBaseline: ({ data }: StepProps) => {
     const { currency, item } = data.purchase;
     const { t, format } = useVisit();
@@ -90,7 +90,7 @@ export const fields = {
       <>
         <SelectByName
           name="supplierId"
-          label={t('purchase.fields.supplier')}
+          label={t('common.supplier')}
           of={data.suppliers}
           value={previous?.supplier?.id}
         />
@@ -104,7 +104,7 @@ export const fields = {
     const { t, format } = useVisit();
     const validOffers = offersByCost(data.purchase).map(({ offerId, supplier, total }) => ({
       id: offerId,
-      name: `${supplier ?? t('common.erasedName')}: ${format.money(total)}`,
+      name: `${format.name(supplier)}: ${format.money(total)}`,
     }));
     return (
       <>
@@ -159,7 +159,7 @@ export const fields = {
     return (
       <>
         <Hidden values={{ deliveryId: delivery?.id }} />
-        <FieldGroup label={t('purchase.quantity')}>
+        <FieldGroup label={t('common.quantity')}>
           <QuantityField
             required
             name="accepted"

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../../api/mutations';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
-import { NextSteps, type StepIn } from '../../../parts/tasks/next-steps';
+import { NextSteps, type TitledStep as Step } from '../../../parts/tasks/next-steps';
 import { validInvoices } from './invoices';
 import { isEnoughAskedFor, type Phase } from '../stage';
 import type { StaffData } from './data';
@@ -32,8 +32,6 @@ const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
   SETTLING: ['recordInvoice', 'recordDelivery', 'absorbExcessCost', 'voidInvoice'],
   CLOSED: ['voidInvoice'],
 };
-
-type Step = StepIn<'purchase.steps'>;
 
 /** What only some purchases need, or what also happens by itself. It is never the next step. */
 const ifNeeded: readonly Step[] = [
@@ -84,7 +82,6 @@ export function Steps(props: StepsProps) {
     <NextSteps
       steps={all.filter((step) => !comesLater(step, data))}
       also={all.filter((step) => comesLater(step, data))}
-      textsAt="purchase.steps"
       values={{ purchaseId: id }}
       fieldsOf={(step) => {
         const Fields = (fields as Partial<Record<Step, (props: StepProps) => ComponentChildren>>)[step];

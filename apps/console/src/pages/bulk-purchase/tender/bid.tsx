@@ -1,9 +1,7 @@
 import type { Refusal, Server, Invitation, Receipt } from '@jointly/console-contract';
 import { Card, EvidenceField, Facts, Field, Hidden, Notice, PageHeader, Task, Tasks } from '../../../components';
 import { renderPage, type PageContent } from '../../../frame';
-import { Formatter } from '../../../texts/formatter';
 import { useVisit, type Visit } from '../../../visit';
-import { perUnit } from '../../../parts/money/amounts';
 import { OfferFields } from '../offer-fields';
 import { Currencies } from '../../../parts/money/exchange';
 import { halvesIn } from './link';
@@ -24,7 +22,7 @@ export async function bidPage(
   const link = { association, purchaseId, halves };
   const invitation = await server.invitation(link);
   // A supplier reads times in the association's time zone.
-  const format = new Formatter(asked.format.language, invitation?.timeZone ?? 'UTC', server.now);
+  const format = asked.format.inZone(invitation?.timeZone ?? 'UTC');
   // Without a form, the server withdraws the bid.
   const answer =
     invitation && form && (await server.bid(link, form.has('withdraw') ? undefined : form, format.reading));
@@ -58,8 +56,7 @@ const otherHalfPage = ({ t, address }: Visit): PageContent => ({
 });
 
 /** What is wanted, and the form for a bid as long as the server `takes` bids. Afterwards it says what became of them. */
-function invitationPage(visit: Visit, invitation: Invitation, receipt: Receipt | undefined): PageContent {
-  const { t, format } = visit;
+function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: Receipt | undefined): PageContent {
   const { title, item, association, restoredAt, answers, takes, result, winningPrice } = invitation;
   const body = (
     <>
@@ -69,13 +66,13 @@ function invitationPage(visit: Visit, invitation: Invitation, receipt: Receipt |
       )}
       {receipt && (
         <Notice tone="good" role="status" title={t(receipt.code ? 'tender.bid.sealed' : 'tender.bid.withdrawn')}>
-          {t('tender.bid.receivedAt', { time: `${format.day(receipt.at)}, ${format.time(receipt.at)}` })}
+          {t('tender.bid.receivedAt', { time: format.dayAndTime(receipt.at) })}
           {receipt.code && ` ${t('tender.bid.receiptCode', { code: receipt.code })}`}
         </Notice>
       )}
       {!takes && (
         <Notice tone={result === 'WON' ? 'good' : undefined} title={t(`tender.results.${result}`)}>
-          {winningPrice && t('tender.winningPrice', { price: perUnit(visit, winningPrice, item.unit) })}
+          {winningPrice && t('tender.winningPrice', { price: format.perUnit(winningPrice, item.unit) })}
         </Notice>
       )}
       <Wanted invitation={invitation} />
@@ -92,13 +89,10 @@ function Wanted({ invitation }: { readonly invitation: Invitation }) {
   const { item, about, packSize, specification, delivery, closesAt, takes, tellsPrice } = invitation;
   const inUnits = (value: string): string => format.quantity({ value, unit: item.unit });
   return (
-    <Card
-      title={item.name}
-      note={takes && t('tender.deadline', { time: `${format.day(closesAt)}, ${format.time(closesAt)}` })}
-    >
+    <Card title={item.name} note={takes && t('tender.deadline', { time: format.dayAndTime(closesAt) })}>
       <Facts
         of={[
-          [t('purchase.quantity'), t('tender.bid.approximateQuantity', { quantity: inUnits(about) })],
+          [t('common.quantity'), t('tender.bid.approximateQuantity', { quantity: inUnits(about) })],
           [t('purchase.open.packSize'), packSize && inUnits(packSize)],
           [t('tender.invite.specification'), specification],
           [t('purchase.stages.delivery'), delivery],

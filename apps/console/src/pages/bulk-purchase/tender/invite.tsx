@@ -10,14 +10,14 @@ interface InviteProps {
 
 /** The fields of an invitation to sealed bids. */
 export function Invite({ data: { purchase, suppliers } }: InviteProps) {
-  const { t, refused } = useVisit();
+  const { t, format, refused } = useVisit();
   return (
     <>
       <fieldset>
         <legend>{t('tender.invite.suppliers')}</legend>
         {suppliers.map(({ id, name }) => (
           <Checkbox name="supplierIds" value={id}>
-            {name ?? t('common.erasedName')}
+            {format.name(name)}
           </Checkbox>
         ))}
       </fieldset>

@@ -14,16 +14,15 @@ export function Invited({ purchase }: OfPurchase) {
   const { t, format, address, who } = useMemberVisit();
   const { tender, title } = purchase;
   if (!tender) return null;
-  const nameOf = (one: { readonly name: string | null } | null): string => one?.name ?? t('common.erasedName');
   if (!tender.isSealed) {
     const bidders = purchase.offers.map(({ supplier }) => supplier?.id);
     const others = tender.invited.filter(({ supplier }) => !bidders.includes(supplier?.id));
     return others.length > 0 ? (
-      <Notice>{t('tender.noBid', { names: format.list(others.map(({ supplier }) => nameOf(supplier))) })}</Notice>
+      <Notice>{t('tender.noBid', { names: format.list(others.map(({ supplier }) => format.name(supplier))) })}</Notice>
     ) : null;
   }
   const otherSenders = tender.linksToBeSentBy.filter(({ id }) => id !== who.me?.person?.id);
-  const closes = `${format.day(tender.closesAt)}, ${format.time(tender.closesAt)}`;
+  const closes = format.dayAndTime(tender.closesAt);
   const about = { association: who.association?.name ?? '', title, time: closes };
   const canSendLinks = tender.closesAt > format.now && tender.invited.some(({ link }) => link);
   const message = maySend(purchase, 'remindSuppliers') ? 'tender.reminderMessage' : 'tender.invitationMessage';
@@ -37,10 +36,10 @@ export function Invited({ purchase }: OfPurchase) {
         />
       )}
       {tender.openedBy.map((one) => (
-        <Notice tone="wait">{t('tender.awaitingSecondOpener', { name: nameOf(one) })}</Notice>
+        <Notice tone="wait">{t('tender.awaitingSecondOpener', { name: format.name(one) })}</Notice>
       ))}
       {otherSenders.length > 0 && (
-        <Notice tone="wait">{t('tender.linksNotSent', { names: format.list(otherSenders.map(nameOf)) })}</Notice>
+        <Notice tone="wait">{t('tender.linksNotSent', { names: format.list(otherSenders.map(format.name)) })}</Notice>
       )}
       <Card
         title={tender.approvedBy ? t('tender.deadline', { time: closes }) : t('tender.awaitingApproval')}
@@ -49,7 +48,7 @@ export function Invited({ purchase }: OfPurchase) {
       >
         <Tasks>
           {tender.invited.map(({ supplier, link, ...contacts }) => (
-            <Task title={nameOf(supplier)}>
+            <Task title={format.name(supplier)}>
               {canSendLinks && link && (
                 <Send
                   to={contacts}

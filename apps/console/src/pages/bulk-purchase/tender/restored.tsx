@@ -14,7 +14,7 @@ export function Restored({ at, says, then }: RestoredProps) {
   const { t, format } = useVisit();
   return (
     <Notice tone="bad" role="status">
-      {t(says, { time: `${format.day(at)}, ${format.time(at)}` })} {then && t(then)}
+      {t(says, { time: format.dayAndTime(at) })} {then && t(then)}
     </Notice>
   );
 }

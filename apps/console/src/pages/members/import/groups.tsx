@@ -1,7 +1,7 @@
 // The rows of a list of members, grouped by what becomes of them.
 import { Card, RadioField, Table } from '../../../components';
 import { UpdateButton } from '../../../parts/lists/preview';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import { useVisit } from '../../../visit';
 import { answerField, type Compared } from './changes';
 import type { ListedMember } from './member-list';
@@ -73,7 +73,7 @@ export function Group({ rows, outcome }: Props & { readonly outcome: Exclude<Com
       columns={{
         name: { label: t('people.import.meanings.name'), value: (one) => one.enterprises[0]?.name ?? one.member.name },
         details: {
-          label: t(outcome === 'CHANGED' ? 'people.import.changes' : 'people.import.details'),
+          label: t(outcome === 'CHANGED' ? 'people.import.changes' : 'common.details'),
           place: 'full',
           cell: (one) => (outcome === 'CHANGED' ? <Differences of={one.differences} /> : detailsOf(one.member)),
         },

@@ -53,7 +53,7 @@ export const importMembers: Page = async (visit, step) => {
   const title = t('people.import.title');
   const body = (
     <>
-      <PageHeader back={[linkTo('members'), t('people.members.title')]} title={title} />
+      <PageHeader back={[linkTo('members'), t('common.members')]} title={title} />
       {latest?.status === 'STOPPED' && <Notice tone="bad">{t('people.import.progress.stopped')}</Notice>}
       {isPreview ? content : <ListForm fault={content} />}
     </>
@@ -91,7 +91,7 @@ function ListForm({ fault }: { readonly fault: UnreadableReason | undefined }) {
           />
           <LongTextField name="cells" label={t('people.import.paste')} required={false} />
           <Row>
-            <button class="primary">{t('people.import.preview')}</button>
+            <button class="primary">{t('common.preview')}</button>
           </Row>
         </PreviewForm>
       </Card>

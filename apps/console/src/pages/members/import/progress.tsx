@@ -38,7 +38,7 @@ export function importProgress(visit: MemberVisit, of: Import | null): PageConte
   const title = t('people.import.title');
   const body = (
     <>
-      <PageHeader back={[linkTo('members'), t('people.members.title')]} title={title} />
+      <PageHeader back={[linkTo('members'), t('common.members')]} title={title} />
       <Card title={of && t('people.import.progress.count', { done: of.done, total: of.total })}>
         {of && <Meter value={of.done} of={of.total} isThick />}
         <Outcome of={of} />

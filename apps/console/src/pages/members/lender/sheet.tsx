@@ -1,8 +1,8 @@
 // A member's record for a lender, as it is printed.
 import { Columns, Facts, PrintSheet, Table } from '../../../components';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
+import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit } from '../../../visit';
-import { lastDayOf } from '../../../parts/money/bill';
 import type { PaymentRecord } from './lender.query';
 
 type Figures = PaymentRecord['figures'];
@@ -26,7 +26,7 @@ function Bills({ bills, currency }: Figures) {
       columns={{
         due: {
           label: t('invoices.due'),
-          value: ({ dueAt }) => format.dayAndYear(lastDayOf(dueAt)),
+          value: ({ dueAt }) => format.dayAndYear(lastMomentBefore(dueAt)),
           note: (bill) => joinWithCommas(...marks.map((mark) => (bill[mark] ? t(`record.marks.${mark}`) : null))),
         },
         payments: {
@@ -36,7 +36,7 @@ function Bills({ bills, currency }: Figures) {
         },
         late: { label: t('record.lender.daysPastDue'), value: (bill) => bill.daysPastDue },
         unpaid: { label: t('record.lender.unpaid'), value: ({ unpaid: amount }) => ({ amount, currency }) },
-        amount: { label: t('round.amount'), value: ({ amount }) => ({ amount, currency }), place: 'key' },
+        amount: { label: t('common.amount'), value: ({ amount }) => ({ amount, currency }), place: 'key' },
       }}
       empty={<p>{t('record.lender.noBills')}</p>}
     />

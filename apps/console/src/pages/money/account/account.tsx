@@ -5,7 +5,7 @@ import { Card, EmptyState, Figure, LinkButton, Notice, PageHeader, Table } from 
 import { sumOf } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, useVisit, type Firm, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
 import { countedFrom, daysOf, entryName, withJoinedSteps } from '../items/entry-name';
@@ -125,7 +125,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   const nodes = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
   const papers = (
     <>
-      <LinkButton href={linkAs(firm.id, 'invoices')}>{t('money.invoices')}</LinkButton>
+      <LinkButton href={linkAs(firm.id, 'invoices')}>{t('invoices.title')}</LinkButton>
       <LinkButton href={linkAs(firm.id, 'print', 'statement', firm.id)}>{t('print.statementTitle')}</LinkButton>
     </>
   );
@@ -222,7 +222,7 @@ function historyColumns(visit: MemberVisit, firm: Firm): Parameters<typeof Table
   };
   return {
     what: {
-      label: t('money.columns.details'),
+      label: t('common.details'),
       value: (entry) => entryName(t, entry),
       note: (entry) =>
         joinWithCommas(
@@ -232,7 +232,7 @@ function historyColumns(visit: MemberVisit, firm: Firm): Parameters<typeof Table
         ),
       href: pageOf,
     },
-    amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
+    amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
     balance: { label: t('print.columns.balance'), value: ({ balance }) => balance, place: 'brief' },
     report: {
       label: t('money.reportProblem'),

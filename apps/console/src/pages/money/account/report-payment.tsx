@@ -71,7 +71,7 @@ function ReportForm({ id: itemId, name, open: { amount, currency }, paymentNotic
     >
       <MoneyField
         name="amount"
-        label={t('money.amount', { currency })}
+        label={t('common.amountIn', { currency })}
         currency={currency}
         value={format.typed(amount)}
         size={14}

@@ -2,9 +2,10 @@ import { PageHeader, PrintSheet, Table } from '../../../components';
 import { Download } from '../../../components/table/controls';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
+import { lastMomentBefore } from '../../../texts/moments';
 import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
-import { billFor, lastDayOf } from '../../../parts/money/bill';
+import { billFor } from '../../../parts/money/bill';
 import { countedFrom } from '../items/entry-name';
 import { isDownload } from '../items/items.query';
 import { PeriodForm, periodIn } from '../../../parts/pickers/period';
@@ -43,7 +44,7 @@ export function StatementSheet({ of, issuer }: { of: Statement; issuer: Issuer }
   const { t, format } = visit;
   const { start, end } = periodIn(visit);
   const title = t('print.statementTitle');
-  const until = format.dayAndYear(end ? lastDayOf(end) : format.now);
+  const until = format.dayAndYear(end ? lastMomentBefore(end) : format.now);
   const period = start ? t('print.period', { from: format.dayAndYear(start), until }) : t('print.upTo', { until });
   return (
     <PrintSheet
@@ -91,16 +92,16 @@ function columnsOf(visit: MemberVisit): Parameters<typeof Table<Row>>[0]['column
   const receiptOf = ({ item }: Row) =>
     item?.paidAt && Number(item.amount.amount) !== 0 ? linkTo('print', 'receipt', item.id) : undefined;
   return {
-    date: { label: t('money.columns.date'), value: ({ datedAt }) => ({ at: datedAt }) },
+    date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
     what: {
-      label: t('money.columns.details'),
+      label: t('common.details'),
       value: ({ what }) => what,
       note: noteOf,
       href: receiptOf,
       place: 'full',
     },
     purpose: isSheet && { label: t('money.columns.purpose'), value: purposeOf },
-    amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
+    amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
     balance: { label: t('print.columns.balance'), value: ({ balance }) => balance, place: 'brief' },
     recorded: isSheet && { label: t('print.columns.recorded'), value: ({ at }) => at && { at } },
   };

@@ -49,7 +49,6 @@ export async function statements(visit: MemberVisit): Promise<PageContent> {
   const [members, issuer] = await Promise.all([membersOf(visit), issuerOf(visit)]);
   const skipped = Math.max(0, Math.trunc(Number(address.searchParams.get('skip'))) || 0);
   const { sheets, end } = await sheetsOf(visit, members, skipped);
-  const { compare } = new Intl.Collator(format.language, { numeric: true });
   const next = end < members.length && withParameter(visit, 'skip', `${end}`);
   const title = t('print.allStatements');
   const body = (
@@ -65,7 +64,7 @@ export async function statements(visit: MemberVisit): Promise<PageContent> {
       <PeriodForm />
       {sheets.length === 0 && <EmptyState title={t('table.empty')} />}
       {sheets
-        .sort((one, other) => compare(one.name, other.name))
+        .sort((one, other) => format.compare(one.name, other.name))
         .map((one) => (
           <StatementSheet of={one} issuer={issuer} />
         ))}

@@ -51,7 +51,7 @@ export function Comparison({ book, of, values, typed, problem }: ComparisonProps
             <TillField name="account" label={t('money.compare.account')} value={of.account} />
           </FieldGroup>
           <Buttons>
-            <button>{t('money.compare.submit')}</button>
+            <button>{t('common.compare')}</button>
           </Buttons>
         </PreviewForm>
       </Card>
@@ -82,14 +82,14 @@ function Explanation({ book, of }: Pick<ComparisonProps, 'book' | 'of'>) {
       rows={rows}
       pageSize={Infinity}
       columns={{
-        text: { label: t('money.columns.details'), value: ({ text }) => text, href: ({ href }) => href },
+        text: { label: t('common.details'), value: ({ text }) => text, href: ({ href }) => href },
         date: {
-          label: t('money.columns.date'),
+          label: t('common.date'),
           value: ({ day }) => ({ at: visit.format.noonOf(day) }),
           place: 'brief',
         },
-        why: { label: t('money.columns.status'), value: ({ why }) => why, place: 'brief' },
-        amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
+        why: { label: t('common.status'), value: ({ why }) => why, place: 'brief' },
+        amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
       }}
     />
   );

@@ -1,5 +1,5 @@
 import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import type { Row } from './bank.query';
 import type { Book } from '../book';
 import { billFor } from '../../../parts/money/bill';
@@ -40,7 +40,7 @@ export function BankRow({ book, index, row }: BankRowProps) {
         {certainty === 'SURE' && (
           <>
             <input type="hidden" name={fieldOf(index, '')} value={partyAndItem(book, row, ...items)} />
-            {nameOf(items[0]!, t)}
+            {nameOf(items[0]!, format)}
             {items.length > 1 && <small>{t('money.bank.paysBills', { count: items.length })}</small>}
           </>
         )}
@@ -66,8 +66,7 @@ const paymentOf = ({ day, amount, direction, reference }: Row, format: MemberVis
 type Item = Row['items'][number];
 
 /** An item on the association's own account has no party, and is known by its joint action. */
-const nameOf = ({ party, action }: Item, t: MemberVisit['t']): string =>
-  (party ? party.name : action?.title) ?? t('common.erasedName');
+const nameOf = ({ party, action }: Item, format: MemberVisit['format']): string => format.name(party ?? action?.title);
 
 /** The party of the payment, and the items that it pays. Without an item, it is an advance payment. */
 function partyAndItem(book: Book, row: Row, ...[item, ...further]: readonly Item[]): string {
@@ -91,7 +90,8 @@ function PartyChoice({ book, index, row }: BankRowProps) {
         <label class="choice">
           <input type="radio" name={fieldOf(index, '')} value={partyAndItem(book, row, item)} />
           <span>
-            {nameOf(item, t)} <small>{joinWithCommas(format.exact(item.open), billFor({ t, format }, item))}</small>
+            {nameOf(item, format)}{' '}
+            <small>{joinWithCommas(format.exact(item.open), billFor({ t, format }, item))}</small>
           </span>
         </label>
       ))}
@@ -99,7 +99,7 @@ function PartyChoice({ book, index, row }: BankRowProps) {
         <label class="choice">
           <input type="radio" name={fieldOf(index, '')} value={partyAndItem(book, row)} />
           <span>
-            {party.name ?? t('common.erasedName')} <small>{t('money.bank.advancePayment')}</small>
+            {format.name(party)} <small>{t('money.bank.advancePayment')}</small>
           </span>
         </label>
       )}

@@ -1,13 +1,13 @@
 // The first tab of a book: the money on hand, and each movement with the balance after it.
 import { EmptyState, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type MemberVisit } from '../../../visit';
 import { NegativeBalance } from '../../../parts/money/balance';
 import { PeriodForm } from '../../../parts/pickers/period';
 import { BookHeader, type Book } from '../book';
 import { cashBookColumns, type Row } from './columns';
 import { cashBookOf, type Balances, type Line } from './cash-book.query';
-import { lastDayOf } from '../../../parts/money/bill';
 import { isDownload, latestWaiting } from '../items/items.query';
 import { plus } from '../../../parts/money/amounts';
 import { WaitingEntries } from '../payments/payments';
@@ -91,7 +91,7 @@ function rowsOf({ t, format, address }: MemberVisit, data: Loaded) {
   const { lines, start, end, opening, closing } = data;
   const nodes = ('nodes' in lines ? lines.nodes : lines).map(rowOf);
   const first: Row = { title: t('money.cashBook.opening'), datedAt: start, balances: opening };
-  const lastDay = end && Date.parse(end) < Date.parse(format.now) ? lastDayOf(end) : format.now;
+  const lastDay = end && Date.parse(end) < Date.parse(format.now) ? lastMomentBefore(end) : format.now;
   const last: Row = { title: t('money.cashBook.closing'), datedAt: lastDay, balances: closing };
   if (!('nodes' in lines)) return [first, ...nodes, last];
   const [isFirst, isLast] = [!address.searchParams.get('after'), !lines.pageInfo.hasNextPage];

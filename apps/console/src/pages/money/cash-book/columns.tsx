@@ -1,7 +1,7 @@
 import type { Table } from '../../../components';
 import { sumOf } from '../../../components/table/columns';
 import type { Money } from '../../../texts/formatter';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Balances, Line, Till } from './cash-book.query';
@@ -35,7 +35,7 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
   ]);
   return {
     name: {
-      label: t('money.columns.details'),
+      label: t('common.details'),
       value: nameOf,
       cell: (row) => (row.title ? <b>{row.title}</b> : nameOf(row)),
       note: purpose,
@@ -43,12 +43,12 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
     },
     purpose: isSheet && { label: t('money.columns.purpose'), value: purpose },
     date: {
-      label: t('money.columns.date'),
+      label: t('common.date'),
       value: ({ datedAt }) => datedAt && { at: datedAt },
       cell: ({ datedAt }) => datedAt && visit.format.shortDay(datedAt).replaceAll(' ', '\u00a0'),
       place: 'brief',
     },
-    amount: { label: t('money.columns.amount'), value: netOf, cell: (row) => amountOf(visit, row), place: 'key' },
+    amount: { label: t('common.amount'), value: netOf, cell: (row) => amountOf(visit, row), place: 'key' },
     ...Object.fromEntries(balances),
     paper: { label: t('money.cashBook.paper'), cell: (row) => paperOf(visit, row), place: 'end' },
     recorded: isSheet && { label: t('print.columns.recorded'), value: ({ line }) => line && { at: line.at } },

@@ -8,7 +8,7 @@ import { disputes } from './list';
 import { Statements } from './statements';
 import { DisputeForm, Steps } from './steps';
 import { billFor } from '../../../parts/money/bill';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 
 /**
  * `/disputes`: all disputes, or one of them, found by its own id or by that of the disputed line. A line is what a

@@ -97,7 +97,7 @@ export async function disputes(visit: MemberVisit): Promise<PageContent> {
           reason: { label: t('change.field.reason'), value: (one) => t(`dispute.reasons.${one.reason}`) },
           amount: { label: t('change.field.amount'), value: (one) => one.amount },
           status: {
-            label: t('dispute.list.statusColumn'),
+            label: t('common.status'),
             value: statusOf,
             cell: (one) => (
               <Badge tone={['OPENED', 'MEDIATION'].includes(one.status) ? 'wait' : undefined}>{statusOf(one)}</Badge>

@@ -20,12 +20,11 @@ export function Statements({ dispute }: StatementsProps) {
       .filter(Boolean)
       .join('. ');
   const said = statements.map(({ saidAt, saidBy, statement, evidence }) => ({
-    text: statement ?? t('common.erasedName'),
+    text: format.name(statement),
     at: saidAt,
     note: (
       <>
-        {saidBy?.name ?? t('common.erasedName')}{' '}
-        {evidence?.path && <a href={evidence.path}>{t('approval.viewPaper')}</a>}
+        {format.name(saidBy)} {evidence?.path && <a href={evidence.path}>{t('common.viewPaper')}</a>}
       </>
     ),
   }));
@@ -35,7 +34,7 @@ export function Statements({ dispute }: StatementsProps) {
         <b>{result(outcome)}</b> {outcome.grounds}
       </>
     ),
-    note: `${outcome.proposedBy?.name ?? t('common.erasedName')}, ${t(`dispute.outcomes.${outcome.status}`)}`,
+    note: `${format.name(outcome.proposedBy)}, ${t(`dispute.outcomes.${outcome.status}`)}`,
   }));
   return (
     <Card

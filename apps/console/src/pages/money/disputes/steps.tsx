@@ -44,7 +44,6 @@ export function Steps({ dispute }: { readonly dispute: Dispute }) {
     <NextSteps
       steps={isFolded ? [] : offeredSteps}
       also={isFolded ? offeredSteps : []}
-      textsAt="dispute.steps"
       values={{ disputeId: id }}
       fieldsOf={(step) => {
         if (step === 'withdrawDispute') return null;

@@ -2,8 +2,8 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Badge } from '../../../components';
+import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type MemberVisit } from '../../../visit';
-import { lastDayOf } from '../../../parts/money/bill';
 
 export const batchFields = graphql(`
   fragment BatchFields on Batch {
@@ -43,7 +43,10 @@ export const batchFields = graphql(`
 export type Batch = ResultOf<typeof batchFields>;
 
 export const periodOf = ({ t, format }: MemberVisit, { periodStartsAt, periodEndsAt }: NonNullable<Batch['dues']>) =>
-  t('dues.period', { start: format.dayAndYear(periodStartsAt), end: format.dayAndYear(lastDayOf(periodEndsAt)) });
+  t('dues.period', {
+    start: format.dayAndYear(periodStartsAt),
+    end: format.dayAndYear(lastMomentBefore(periodEndsAt)),
+  });
 
 const tones = { PROPOSED: 'wait', APPROVED: 'good', REJECTED: 'bad', REVERSED: undefined } as const;
 

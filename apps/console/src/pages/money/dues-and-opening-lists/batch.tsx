@@ -16,7 +16,7 @@ import {
   Table,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalFields, ProposalsToDecide, RejectForm } from '../../../parts/approvals/decisions';
 import { bookOf, withQuery, type Book } from '../book';
@@ -126,17 +126,17 @@ export async function batchPage(visit: MemberVisit, id: string): Promise<PageCon
   return { title, body };
 }
 
-const peopleOf = ({ t }: MemberVisit, { batch: { proposedBy, decidedBy, status } }: Props) => [
-  t('batch.enteredBy', { name: proposedBy?.name ?? t('common.erasedName') }),
+const peopleOf = ({ t, format }: MemberVisit, { batch: { proposedBy, decidedBy, status } }: Props) => [
+  t('batch.enteredBy', { name: format.name(proposedBy) }),
   decidedBy &&
     t(status === 'REJECTED' ? 'batch.rejectedBy' : 'batch.approvedBy', {
-      name: decidedBy.name ?? t('common.erasedName'),
+      name: format.name(decidedBy),
     }),
 ];
 
 function Actions({ book, batch: { id, dues, status, evidence } }: Props) {
   const { t } = useVisit();
-  if (!dues) return evidence?.path ? <LinkButton href={evidence.path}>{t('decision.paper')}</LinkButton> : null;
+  if (!dues) return evidence?.path ? <LinkButton href={evidence.path}>{t('common.viewPaper')}</LinkButton> : null;
   const label = t(status === 'APPROVED' ? 'dues.chargeNew' : 'dues.chargeAgain');
   return book.mayRecord && status !== 'PROPOSED' ? (
     <LinkButton href={withQuery(book.linkTo('charge-dues'), 'like', id)}>{label}</LinkButton>
@@ -156,8 +156,8 @@ function Totals({ batch: { dues, total, open } }: Props) {
 
 const isOpen = ({ item }: Line): boolean => Number(item?.open.amount) > 0;
 
-const nameOf = ({ t }: MemberVisit, { party, kind }: Line): string =>
-  party ? (party.name ?? t('common.erasedName')) : t(`batch.lines.${kind}`);
+const nameOf = ({ t, format }: MemberVisit, { party, kind }: Line): string =>
+  party ? format.name(party) : t(`code.kind.${kind}`);
 
 function Lines({ batch: { lines, status, dues } }: Props) {
   const visit = useMemberVisit();
@@ -179,20 +179,20 @@ function Lines({ batch: { lines, status, dues } }: Props) {
       })}
       columns={{
         name: {
-          label: t('money.columns.details'),
+          label: t('common.details'),
           value: (line) => nameOf(visit, line),
           note: ({ party, kind, document }) =>
-            joinWithCommas(party && kind !== 'DUES' && t(`batch.lines.${kind}`), document),
+            joinWithCommas(party && kind !== 'DUES' && t(`code.kind.${kind}`), document),
           href: ({ item }) => (item ? linkTo('money', 'items', item.id) : undefined),
         },
-        kind: { label: t('money.columns.kind'), value: ({ kind }) => t(`batch.lines.${kind}`), place: 'wide-only' },
-        amount: { label: t('money.columns.amount'), value: ({ amount }) => amount, place: 'key' },
+        kind: { label: t('common.type'), value: ({ kind }) => t(`code.kind.${kind}`), place: 'wide-only' },
+        amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
         open: counts && {
           label: t('money.columns.open'),
           value: (line) => (isOpen(line) ? line.item!.open : null),
           place: 'brief',
         },
-        status: counts && { label: t('money.columns.status'), cell: statusOf, place: 'end' },
+        status: counts && { label: t('common.status'), cell: statusOf, place: 'end' },
       }}
     />
   );

@@ -73,7 +73,7 @@ export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageCo
         <PreviewForm>
           <DuesFields texts={texts} classes={classes} currency={book.currency} />
           <Row>
-            <button class={preview ? undefined : 'primary'}>{t(preview ? 'list.update' : 'dues.preview')}</button>
+            <button class={preview ? undefined : 'primary'}>{t(preview ? 'list.update' : 'common.preview')}</button>
           </Row>
         </PreviewForm>
       </VisitContext.Provider>
@@ -114,7 +114,7 @@ function Summary({ book, preview: { total, members }, values }: SummaryProps) {
       <Figure value={total} />
       <Form
         mutation="proposeDues"
-        submit={t('batch.submit')}
+        submit={t('common.sendForApproval')}
         values={{ ...values, book: book.consortium }}
         then={`${linkTo('money', 'batches')}/{id}`}
         done={t('dues.done')}
@@ -124,18 +124,18 @@ function Summary({ book, preview: { total, members }, values }: SummaryProps) {
 }
 
 function Members({ members }: { readonly members: Preview['members'] }) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   const hasFees = members.some(({ joiningFee }) => joiningFee);
   return (
     <Table
-      name={t('people.members.title')}
+      name={t('common.members')}
       rows={members}
       pageSize={Infinity}
       sort="name"
       columns={{
         name: {
-          label: t('money.member'),
-          value: ({ enterprise }) => enterprise?.name ?? t('common.erasedName'),
+          label: t('common.member'),
+          value: ({ enterprise }) => format.name(enterprise),
           note: ({ withoutDues }) => withoutDues && t(`dues.without.${withoutDues}`),
         },
         dues: { label: t('money.entryKinds.DUES'), value: ({ dues }) => dues, total: true, place: 'key' },

@@ -1,8 +1,8 @@
 // The fields of a run of dues: what they contain at first, and what they mean.
 import { Temporal } from 'temporal-polyfill';
 import { Field, FieldGroup, NumberField } from '../../../components';
+import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type MemberVisit } from '../../../visit';
-import { lastDayOf } from '../../../parts/money/bill';
 import type { Batch } from './batch.query';
 import type { Typed } from './typed';
 
@@ -12,7 +12,7 @@ type Run = NonNullable<Batch['dues']>;
 /** The classes that can have an amount of their own. Of two that fit a member, the earlier one here counts. */
 export const classesOf = ({ t }: MemberVisit, clusters: readonly { readonly id: string; readonly name: string }[]) => ({
   kind: t.labels('dues.kinds', ['FIRM', 'ARTISAN', 'FAMILY', 'CONSORTIUM'] as const),
-  size: t.labels('dues.sizes', ['MICRO', 'SMALL', 'MEDIUM'] as const),
+  size: t.labels('code.size', ['MICRO', 'SMALL', 'MEDIUM'] as const),
   clusterId: Object.fromEntries(clusters.length > 1 ? clusters.map(({ id, name }) => [id, name]) : []),
 });
 export type Classes = ReturnType<typeof classesOf>;
@@ -32,8 +32,8 @@ export function textsLike({ format }: MemberVisit, run: Run): Texts {
     ...Object.fromEntries(rates),
     'run.title': run.title,
     'run.first': format.field(run.periodStartsAt),
-    'run.last': format.field(lastDayOf(run.periodEndsAt)),
-    'run.due': run.dueAt > format.now ? format.field(lastDayOf(run.dueAt)) : inAMonth(format),
+    'run.last': format.field(lastMomentBefore(run.periodEndsAt)),
+    'run.due': run.dueAt > format.now ? format.field(lastMomentBefore(run.dueAt)) : inAMonth(format),
     'run.fee': run.joiningFee ? format.typed(run.joiningFee.amount) : '',
     'run.since': run.joinedSinceAt ? format.field(run.joinedSinceAt) : '',
   };
@@ -102,7 +102,7 @@ export function DuesFields({ texts, classes, currency }: FieldsProps) {
   const day = { type: 'date', max: '9999-12-31' } as const;
   return (
     <>
-      <Field {...of('run.title')} label={t('dues.title')} hint={t('dues.titleHelp')} required />
+      <Field {...of('run.title')} label={t('common.title')} hint={t('dues.titleHelp')} required />
       <FieldGroup label={t('dues.periodLabel')}>
         <Field {...of('run.first')} {...day} label={t('dues.firstDay')} required />
         <Field {...of('run.last')} {...day} label={t('dues.lastDay')} required />

@@ -2,9 +2,9 @@
 import { graphql } from '../../../api/graphql';
 import { EmptyState, LinkButton, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
-import { lastDayOf } from '../../../parts/money/bill';
 import { BatchBadge, batchFields, periodOf } from './batch.query';
 
 const document = graphql(
@@ -38,12 +38,16 @@ export async function dues(visit: MemberVisit, book: Book): Promise<PageContent>
         rows={runs}
         columns={{
           title: {
-            label: t('dues.title'),
+            label: t('common.title'),
             value: (run) => run.dues!.title,
             note: (run) => periodOf(visit, run.dues!),
             href: ({ id }) => linkTo('money', 'batches', id),
           },
-          due: { label: t('dues.dueOn'), value: (run) => ({ at: lastDayOf(run.dues!.dueAt) }), place: 'wide-only' },
+          due: {
+            label: t('dues.dueOn'),
+            value: (run) => ({ at: lastMomentBefore(run.dues!.dueAt) }),
+            place: 'wide-only',
+          },
           total: {
             label: t('dues.charged'),
             value: (run) => (run.status === 'REJECTED' ? null : run.total),
@@ -54,7 +58,7 @@ export async function dues(visit: MemberVisit, book: Book): Promise<PageContent>
             value: (run) => (run.status === 'APPROVED' ? run.open : null),
             place: 'brief',
           },
-          status: { label: t('money.columns.status'), cell: (run) => <BatchBadge of={run} />, place: 'end' },
+          status: { label: t('common.status'), cell: (run) => <BatchBadge of={run} />, place: 'end' },
         }}
         empty={
           <EmptyState icon="money" title={t('dues.empty')} action={charge}>

@@ -75,7 +75,7 @@ export function BalanceFields({ currency }: { readonly currency: string }) {
   const { t, format, form } = useMemberVisit();
   const of = (name: string) => ({ name: `opening.${name}`, value: form && textIn(form, `opening.${name}`) });
   const amounts = (kinds: typeof money | typeof funds) =>
-    kinds.map((kind) => <NumberField {...of(kind)} label={t(`batch.lines.${kind}`)} size={12} />);
+    kinds.map((kind) => <NumberField {...of(kind)} label={t(`code.kind.${kind}`)} size={12} />);
   return (
     <>
       <Field
@@ -179,7 +179,7 @@ function Questions({ typed, asked }: { readonly typed: Typed; readonly asked: re
 function OpenItems({ rows, currency }: { readonly rows: readonly OpenRow[]; readonly currency: string }) {
   const { t, format } = useVisit();
   const side = (wanted: OpenRow['kind']) => ({
-    label: t(`batch.lines.${wanted}`),
+    label: t(`code.kind.${wanted}`),
     value: ({ kind, amount }: OpenRow) => (kind === wanted ? { amount, currency } : null),
     total: true as const,
     place: 'brief' as const,
@@ -232,7 +232,7 @@ function Summary({ book: { currency, consortium }, lines, values }: SummaryProps
   return (
     <Card title={t('opening.title')}>
       <Facts
-        of={kinds.map((kind) => [t(`batch.lines.${kind}`), format.money({ amount: signed(kind), currency })])}
+        of={kinds.map((kind) => [t(`code.kind.${kind}`), format.money({ amount: signed(kind), currency })])}
         total={[t('opening.toReserve'), format.money({ amount: reserve, currency })]}
       />
       {!values || lines.length === 0 ? (
@@ -240,7 +240,7 @@ function Summary({ book: { currency, consortium }, lines, values }: SummaryProps
       ) : (
         <Form
           mutation="proposeOpeningList"
-          submit={t('batch.submit')}
+          submit={t('common.sendForApproval')}
           values={{
             ...values,
             book: consortium,

@@ -69,7 +69,7 @@ async function start(visit: MemberVisit, book: Book, fault: UnreadableReason | u
               href: ({ id }) => linkTo('money', 'batches', id),
             },
             total: { label: t('opening.toReserve'), value: ({ total }) => total, place: 'key' },
-            status: { label: t('money.columns.status'), cell: (list) => <BatchBadge of={list} />, place: 'end' },
+            status: { label: t('common.status'), cell: (list) => <BatchBadge of={list} />, place: 'end' },
           }}
         />
       )}

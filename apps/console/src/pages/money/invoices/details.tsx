@@ -61,7 +61,7 @@ function DetailsForm({ title, details, form }: DetailsProps) {
 async function buyerForm(visit: MemberVisit, enterpriseId: string) {
   const { enterprise } = await visit.query(buyerDocument, { id: enterpriseId });
   if (!enterprise?.buyerDetails) return null;
-  const title = enterprise.name ?? visit.t('common.erasedName');
+  const title = visit.format.name(enterprise);
   return (
     <DetailsForm
       title={title}
@@ -86,9 +86,9 @@ async function sellerForm(visit: MemberVisit, book: string | null) {
       {!book && (
         <Card title={t('invoices.details.buyers')}>
           <form class="form">
-            <SelectByName name="member" label={t('round.member')} of={await membersByName(visit)} />
+            <SelectByName name="member" label={t('common.member')} of={await membersByName(visit)} />
             <Row>
-              <button>{t('invoices.details.edit')}</button>
+              <button>{t('common.editDetails')}</button>
             </Row>
           </form>
         </Card>

@@ -3,9 +3,10 @@ import { graphql } from '../../../api/graphql';
 import { EmptyState, LinkButton, PageHeader, pageOf, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
+import { lastMomentBefore } from '../../../texts/moments';
 import { firmShown, withParameter, type MemberVisit } from '../../../visit';
 import { detailsPage } from './details';
-import { invoiceFields, InvoiceSheet, lastMomentOf, type Invoice } from './sheet';
+import { invoiceFields, InvoiceSheet, type Invoice } from './sheet';
 
 const listDocument = graphql(
   `
@@ -54,7 +55,7 @@ function sheetsPage({ t, linkTo }: MemberVisit, title: string, all: readonly Inv
 
 /** The invoices of the viewer's firm, or all of a book. The address can name a consortium's book, or one member. */
 async function listPage(visit: MemberVisit, actionId: string | null): Promise<PageContent> {
-  const { t, linkTo, linkAs, address, query } = visit;
+  const { t, format, linkTo, linkAs, address, query } = visit;
   const book = address.searchParams.get('book');
   const firm = book ? undefined : firmShown(visit);
   const only = { actionId, book, enterpriseId: firm?.id ?? address.searchParams.get('member') };
@@ -101,15 +102,15 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
             href: (one) => linkTo('invoices', one.id),
           },
           member: !firm && {
-            label: t('round.member'),
-            value: (one) => one.buyer.name ?? t('common.erasedName'),
+            label: t('common.member'),
+            value: (one) => format.name(one.buyer),
             place: 'full',
           },
           action: { label: t('invoices.for'), value: (one) => one.action?.title, place: 'brief' },
           issued: { label: t('invoices.issued'), value: (one) => ({ at: one.issuedAt }), place: 'brief' },
           due: {
             label: t('invoices.due'),
-            value: (one) => (one.kind === 'INVOICE' ? { at: lastMomentOf(one.dueAt) } : null),
+            value: (one) => (one.kind === 'INVOICE' ? { at: lastMomentBefore(one.dueAt) } : null),
             place: 'brief',
           },
           total: { label: t('round.sum.total'), value: (one) => one.total, place: 'key' },

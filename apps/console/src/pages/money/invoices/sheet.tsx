@@ -2,6 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Facts, PrintSheet, Table } from '../../../components';
+import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit } from '../../../visit';
 import { priced } from '../../../parts/money/amounts';
 import { Party } from '../../../parts/print/party';
@@ -80,12 +81,12 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
           note: (one) => one.code,
         },
         quantity: {
-          label: t('round.quantity'),
+          label: t('common.quantity'),
           value: ({ quantity, unit }) => (quantity === null ? null : { value: quantity, unit: unit ?? '' }),
           place: 'brief',
         },
         price: {
-          label: t('round.price'),
+          label: t('common.price'),
           value: ({ unitPrice }) =>
             unitPrice === null ? null : priced({ amount: unitPrice, currency: total.currency }),
           place: 'brief',
@@ -95,14 +96,11 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
           value: ({ taxRate }) => taxRate && format.percent(taxRate),
           place: 'brief',
         },
-        amount: { label: t('round.amount'), value: (one) => one.amount, place: 'key' },
+        amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
       }}
     />
   );
 }
-
-/** The deadline is the first moment after the day on which it is due. */
-export const lastMomentOf = (dueAt: string): string => new Date(Date.parse(dueAt) - 1).toISOString();
 
 export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
   const { t, format } = useVisit();
@@ -125,7 +123,7 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
           [t('invoices.corrects'), correctsNumber],
           [t('invoices.issued'), format.dayAndYear(issuedAt)],
           [t('invoices.delivered'), format.dayAndYear(deliveredAt)],
-          kind === 'INVOICE' && [t('invoices.due'), format.dayAndYear(lastMomentOf(dueAt))],
+          kind === 'INVOICE' && [t('invoices.due'), format.dayAndYear(lastMomentBefore(dueAt))],
         ]}
       />
       <Lines invoice={invoice} />

@@ -16,7 +16,7 @@ export function CheckNotice(props: NoticeProps) {
       <Stack>
         <Facts
           of={[
-            [t('money.columns.amount'), format.exact(amount)],
+            [t('common.amount'), format.exact(amount)],
             [t('money.paidOn'), format.day(paidAt)],
             [t('money.till.label'), t(`money.till.${through}`)],
             [t('money.reference'), reference],

@@ -1,5 +1,5 @@
 import type { NameIn, Translate } from '@jointly/languages';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import { plus } from '../../../parts/money/amounts';
 

@@ -37,7 +37,7 @@ export function ForeignPayForm({ book, item, then, open }: ItemProps & { readonl
           />
         ) : (
           <>
-            <Field name={`${name}.currency`} label={t('money.columns.currency')} value="USD" size={4} required />
+            <Field name={`${name}.currency`} label={t('common.currency')} value="USD" size={4} required />
             <NumberField name={`${name}.amount`} label={t('change.field.foreignAmount')} size={14} required />
           </>
         )}

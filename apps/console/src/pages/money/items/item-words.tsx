@@ -1,9 +1,10 @@
 // What lists and pages say about an item: who it concerns, what it is for, and where it stands.
 import { Badge } from '../../../components';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
+import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { billFor, lastDayOf } from '../../../parts/money/bill';
+import { billFor } from '../../../parts/money/bill';
 import { entryName } from './entry-name';
 import type { Item } from './items.query';
 
@@ -15,16 +16,16 @@ export const isOfAssociation = (book: Book, { party, kind }: Item): boolean =>
   !party && Boolean(book.consortium) && kind === 'CHARGE';
 
 /** The member or supplier; undefined for an item on the book's own account. */
-export function partyOf({ t, who }: MemberVisit, book: Book, item: Item): string | undefined {
-  if (item.party) return item.party.name ?? t('common.erasedName');
+export function partyOf({ format, who }: MemberVisit, book: Book, item: Item): string | undefined {
+  if (item.party) return format.name(item.party);
   return isOfAssociation(book, item) ? who.association?.name : undefined;
 }
 
 const categoryOf = ({ t }: MemberVisit, { incomeCategory, expenseCategory }: Item): string | undefined =>
   incomeCategory
-    ? t(`money.incomeCategories.${incomeCategory}`)
+    ? t(`code.incomeCategory.${incomeCategory}`)
     : expenseCategory
-      ? t(`money.expenseCategories.${expenseCategory}`)
+      ? t(`code.expenseCategory.${expenseCategory}`)
       : undefined;
 
 /** The two lines that name an item. Without a party, the first is its joint action, its category or its kind. */
@@ -44,7 +45,7 @@ export function dueInWords(
 ): string | undefined {
   if (dispute) return t('money.inDispute');
   if (!dueAt) return undefined;
-  if (standing !== 'OVERDUE') return t('money.due', { day: format.shortDay(lastDayOf(dueAt)) });
+  if (standing !== 'OVERDUE') return t('money.due', { day: format.shortDay(lastMomentBefore(dueAt)) });
   return t('money.overdue', { days: Math.ceil((Date.parse(format.now) - Date.parse(dueAt)) / 86_400_000) });
 }
 

@@ -3,7 +3,7 @@ import { graphql } from '../../../api/graphql';
 import { Badge, Card, Facts, LinkButton, Notice, PageHeader } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { bookOf, withQuery } from '../book';
 import { CheckNotice } from './check-notice';
@@ -74,7 +74,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const back = isOpen
     ? ([book.linkTo(list[0]), t(`money.tabs.${list[1]}`)] as const)
     : ([book.linkTo(), t('money.title')] as const);
-  const personOf = (person: typeof node.enteredBy) => person && (person.name ?? t('common.erasedName'));
+  const personOf = (person: typeof node.enteredBy) => person && format.name(person);
   const props = { book, item, then: back[0] };
   const body = (
     <>
@@ -93,16 +93,13 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       <Card>
         <Facts
           of={[
-            [t('money.columns.date'), daysOf(visit, { ...item, at: item.recordedAt })],
+            [t('common.date'), daysOf(visit, { ...item, at: item.recordedAt })],
             [t('money.evidence.countedAt'), node.countedAt && format.day(node.countedAt)],
             [t('money.reference'), item.reference ?? (isOpen && node.paymentReference)],
             [t('money.reason'), item.reason],
             [t('money.item.enteredBy'), personOf(node.enteredBy)],
-            [
-              t(item.status === 'REJECTED' ? 'money.item.rejectedBy' : 'money.item.approvedBy'),
-              personOf(node.decidedBy),
-            ],
-            [t('money.columns.amount'), format.money(item.amount)],
+            [t(item.status === 'REJECTED' ? 'common.rejectedBy' : 'common.approvedBy'), personOf(node.decidedBy)],
+            [t('common.amount'), format.money(item.amount)],
             ...factsOfDifference(visit, node),
           ]}
           total={isOpen ? [t('money.columns.open'), format.money(item.open)] : undefined}
@@ -140,7 +137,7 @@ function Papers({ book, item }: ItemProps) {
             book.consortium,
           )}
         >
-          {t('money.invoices')}
+          {t('invoices.title')}
         </LinkButton>
       )}
       {item.batch && (

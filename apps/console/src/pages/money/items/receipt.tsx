@@ -75,10 +75,9 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
   // The amount of a payment that was reversed is zero.
   if (Number(item.amount.amount) === 0) return undefined;
   const { party, amount, paidAt, kind, reference, action, settles, book, enteredBy, decidedBy } = item;
-  const nameOf = (one: { readonly name: string | null } | null) => one?.name ?? t('common.erasedName');
   const isIn = kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
   const message = t('money.cash.receiptMessage', {
-    who: nameOf(party),
+    who: format.name(party),
     amount: format.money(amount),
     day: format.day(paidAt),
   });
@@ -109,12 +108,12 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
         <Figure value={amount} />
         <Facts
           of={[
-            [t(isIn ? 'print.receivedFrom' : 'print.paidTo'), party && nameOf(party)],
+            [t(isIn ? 'print.receivedFrom' : 'print.paidTo'), party && format.name(party)],
             [t('money.columns.purpose'), (settles && billFor(visit, settles)) || action?.title],
             ...factsOfDifference(visit, item),
             [t('money.reference'), reference !== noReference && reference],
-            [t('money.item.enteredBy'), nameOf(enteredBy)],
-            [t('money.item.approvedBy'), nameOf(decidedBy)],
+            [t('money.item.enteredBy'), format.name(enteredBy)],
+            [t('common.approvedBy'), format.name(decidedBy)],
           ]}
         />
       </PrintSheet>

@@ -1,5 +1,5 @@
 import { graphql } from '../../../api/graphql';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 
 const document = graphql(`

@@ -99,7 +99,7 @@ function columnsOf({ t, format, linkTo }: MemberVisit, book: Book): Columns {
   return {
     name: {
       label: t('money.columns.party'),
-      value: ({ party }) => (party ? (party.name ?? t('common.erasedName')) : t('money.ageing.others')),
+      value: ({ party }) => (party ? format.name(party) : t('money.ageing.others')),
       href: ({ party }) =>
         party ? withQuery(linkTo('print', 'statement', party.id), 'book', book.consortium) : undefined,
     },

@@ -1,9 +1,9 @@
 // One file with what is to receive and to pay. Programs read it, so its address and its four columns stay as they are.
 import type { PageContent } from '../../../frame';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
+import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { lastDayOf } from '../../../parts/money/bill';
 import { itemsOf } from '../items/items.query';
 import { byUrgency } from './open-items';
 
@@ -13,9 +13,9 @@ export async function openItemsFile(visit: MemberVisit, book: Book): Promise<Pag
   const rows = byUrgency(visit, nodes).map(({ party, action, note, open, inFavourOf, dueAt }) => [
     note ? joinWithCommas(action?.title, note) : party?.name,
     ...(inFavourOf === 'ASSOCIATION' ? [Number(open.amount), null] : [null, Number(open.amount)]),
-    dueAt && { day: format.field(lastDayOf(dueAt)) },
+    dueAt && { day: format.field(lastMomentBefore(dueAt)) },
   ]);
   const title = t('money.title');
-  const head = [t('money.member'), t('money.tabs.receivables'), t('money.tabs.payables'), t('money.dueOn')];
+  const head = [t('common.member'), t('money.tabs.receivables'), t('money.tabs.payables'), t('money.dueOn')];
   return { title, body: <h1>{title}</h1>, table: { name: title, head, rows } };
 }

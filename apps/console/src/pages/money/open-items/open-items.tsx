@@ -4,10 +4,10 @@ import { Badge, EmptyState, LinkButton, Notice, Table } from '../../../component
 import { sumOf } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
+import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
 import { DueBadge, dueInWords, isCredit, partyOf, wordsFor } from '../items/item-words';
-import { lastDayOf } from '../../../parts/money/bill';
 import { isDownload, itemsOf, type Item, type Selection } from '../items/items.query';
 import { less } from '../../../parts/money/amounts';
 import { waitingFor, waitingIn } from '../items/waiting';
@@ -113,10 +113,9 @@ async function rowsOf(visit: MemberVisit, book: Book, side: Side) {
 export function byUrgency({ format }: MemberVisit, items: readonly Item[]): Item[] {
   const urgency = ({ standing, dueAt }: Item) =>
     `${standing === 'OVERDUE' ? 0 : 1} ${dueAt ? format.field(dueAt) : 'z'}`;
-  const { compare } = new Intl.Collator(format.language, { numeric: true });
   return items
     .map((item) => ({ item, key: urgency(item) }))
-    .sort((a, b) => compare(a.key, b.key) || compare(a.item.party?.name ?? '', b.item.party?.name ?? ''))
+    .sort((a, b) => format.compare(a.key, b.key) || format.compare(a.item.party?.name ?? '', b.item.party?.name ?? ''))
     .map(({ item }) => item);
 }
 
@@ -135,7 +134,7 @@ function columnsOf(visit: MemberVisit, book: Book, total: Money | undefined): Co
       href: pageOf,
     },
     status: {
-      label: t('money.columns.status'),
+      label: t('common.status'),
       cell: (row) =>
         row.state ? (
           <Badge tone={row.state === 'waiting' || row.state === 'reported' ? 'wait' : undefined}>
@@ -168,16 +167,16 @@ function sheetColumns(visit: MemberVisit, book: Book): Columns {
   return {
     name: { label: t('money.columns.party'), value: (row) => partyOf(visit, book, row) },
     purpose: { label: t('money.columns.purpose'), value: (row) => wordsFor(visit, book, row).purpose },
-    date: { label: t('money.columns.date'), value: ({ datedAt }) => ({ at: datedAt }) },
-    due: { label: t('money.dueOn'), value: ({ dueAt }) => dueAt && { at: lastDayOf(dueAt) } },
+    date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
+    due: { label: t('money.dueOn'), value: ({ dueAt }) => dueAt && { at: lastMomentBefore(dueAt) } },
     status: {
-      label: t('money.columns.status'),
+      label: t('common.status'),
       value: (row) => (row.state ? t(`money.status.${row.state}`) : dueInWords(visit, row)),
     },
     billed: { label: t('money.columns.billed'), value: figure(({ amount }) => amount) },
     paid: { label: t('money.columns.settled'), value: figure(paidOf) },
     open: { label: t('money.columns.open'), value: figure(({ open }) => open) },
-    currency: { label: t('money.columns.currency'), value: ({ open }) => open.currency },
+    currency: { label: t('common.currency'), value: ({ open }) => open.currency },
   };
 }
 

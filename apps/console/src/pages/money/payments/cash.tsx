@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { graphql } from '../../../api/graphql';
 import { Card, Field, Form, SelectByName } from '../../../components';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { formPage } from '../form-page';
@@ -46,7 +46,7 @@ async function payersOf(visit: MemberVisit, search: string | null) {
     hasMore: lists.some((list) => list?.pageInfo.hasNextPage),
     payers: payers.map(({ id, name, owed }) => ({
       id,
-      name: name ?? visit.t('common.erasedName'),
+      name: visit.format.name(name),
       owes: owedAfterWaiting(id, owed?.open.amount ?? '0', waiting),
     })),
   };
@@ -94,7 +94,7 @@ export async function cash(visit: MemberVisit, book: Book) {
       >
         <SelectByName
           name="payments.0.party.id"
-          label={t('money.member')}
+          label={t('common.member')}
           of={options.length === 1 ? options : [{ id: '', name: '' }, ...options]}
           required
         />

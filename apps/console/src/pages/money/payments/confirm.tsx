@@ -6,7 +6,7 @@ import { Badge, Card, EmptyState, Notice, PageHeader, SelectField, Table } from 
 import { sumOf } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
 import { RejectForm } from '../../../parts/approvals/decisions';
@@ -89,7 +89,7 @@ function changesOf({ t, format }: MemberVisit, one: Payment): string {
     const account = term(one, side);
     if (!account || !one.amount) return undefined;
     const isMore = (side === 'to') !== ['RESERVE', 'LOAN', 'EQUITY'].includes(account);
-    const name = t.optional(`money.difference.places.${account}`) ?? t.optional(`money.confirm.accounts.${account}`);
+    const name = t.optional(`code.${account}`);
     return `${isMore ? '+' : '−'}${format.exact(one.amount)} ${name}`;
   });
   return joinWithCommas(...changes);
@@ -129,8 +129,8 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
   return { title, body };
 }
 
-const nameOf = ({ t, who }: MemberVisit, { enterprise, supplier }: Payment): string =>
-  (enterprise ?? supplier ?? who.association)?.name ?? t('common.erasedName');
+const nameOf = ({ format, who }: MemberVisit, { enterprise, supplier }: Payment): string =>
+  format.name(enterprise ?? supplier ?? who.association);
 
 const kindOf = ({ t }: MemberVisit, one: Payment): string =>
   t(`money.entryKinds.${changeKindOf(one) ?? (term(one, 'direction') === 'OUT' ? 'PAYMENT_OUT' : 'PAYMENT_IN')}`);
@@ -141,24 +141,24 @@ function columnsOf(visit: MemberVisit): Parameters<typeof Table<Payment>>[0]['co
   const note = (one: Payment) => (
     <>
       <div>{joinWithCommas(kindOf(visit, one), changesOf(visit, one))}</div>
-      <div>{t('money.confirm.enteredBy', { name: one.proposedBy?.name ?? t('common.erasedName') })}</div>
-      {one.evidence?.path && <a href={one.evidence.path}>{t('decision.paper')}</a>}
+      <div>{t('money.confirm.enteredBy', { name: format.name(one.proposedBy) })}</div>
+      {one.evidence?.path && <a href={one.evidence.path}>{t('common.viewPaper')}</a>}
       <Owed one={one} />
       {givesCredit(one) && <RecordInBrief of={one.enterprise} />}
     </>
   );
   return {
     name: { label: t('money.columns.party'), value: (one) => nameOf(visit, one), note },
-    kind: isSheet && { label: t('money.columns.kind'), value: (one) => kindOf(visit, one) },
-    date: isSheet && { label: t('money.columns.date'), value: (one) => ({ at: one.paidAt ?? one.proposedAt }) },
+    kind: isSheet && { label: t('common.type'), value: (one) => kindOf(visit, one) },
+    date: isSheet && { label: t('common.date'), value: (one) => ({ at: one.paidAt ?? one.proposedAt }) },
     reference: isSheet && { label: t('money.reference'), value: ({ reference }) => reference },
     changes: {
-      label: t('money.columns.details'),
+      label: t('common.details'),
       cell: (one) => <ChangesInBrief of={one} stated={['party', 'amount']} />,
       place: 'full',
     },
     amount: {
-      label: t('money.columns.amount'),
+      label: t('common.amount'),
       value: signedAmount,
       cell: (one) => one.amount && <bdi>{format.exact(signedAmount(one)!).replace('-', '−')}</bdi>,
       place: 'key',

@@ -2,6 +2,7 @@
 import type { Refusal } from '@jointly/console-contract';
 import { graphql } from '../../../api/graphql';
 import { textIn } from '../../../form-text';
+import { shift } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
 
 /** The code of the refusal that asks this question. */
@@ -42,7 +43,7 @@ function lacksEvidence(form: FormData): boolean {
 /** Undefined unless a bill that the payment may settle was due before the payment would count. */
 export async function questionAboutDate({ format, query }: MemberVisit, form: FormData): Promise<Refusal | undefined> {
   if (!lacksEvidence(form) || form.get('agreedDate') === agreedDate(form)) return undefined;
-  const countsFrom = new Date(Date.parse(format.now) - timeToEnter).toISOString();
+  const countsFrom = shift(format.now, -timeToEnter);
   const paidAt = format.reading.moment(fieldIn(form, 'paidAt.start'), 'start');
   // The API says what is wrong with an unclear day. The form has no time of day, so a part of a day is not worth a question.
   if (typeof paidAt !== 'string' || format.field(paidAt) >= format.field(countsFrom)) return undefined;

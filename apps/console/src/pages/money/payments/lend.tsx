@@ -30,7 +30,7 @@ export async function lend(visit: MemberVisit, book: Book) {
       >
         <SelectByName
           name="payments.0.party.id"
-          label={t('money.member')}
+          label={t('common.member')}
           of={[{ id: '', name: '' }, ...members]}
           required
         />

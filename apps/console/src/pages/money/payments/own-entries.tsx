@@ -8,8 +8,8 @@ import { TillField } from '../till';
 /** The categories that people choose from. The others are booked with dues, payments and counts. */
 export const categoriesOf = (t: MemberVisit['t'], kind: 'income' | 'expense') =>
   kind === 'income'
-    ? t.labels('money.incomeCategories', ['DONATIONS', 'GRANTS', 'SERVICES', 'INTEREST', 'OTHER'] as const)
-    : t.labels('money.expenseCategories', [
+    ? t.labels('code.incomeCategory', ['DONATIONS', 'GRANTS', 'SERVICES', 'INTEREST', 'OTHER'] as const)
+    : t.labels('code.expenseCategory', [
         'RENT',
         'STAFF',
         'OFFICE',
@@ -47,12 +47,12 @@ export const ownEntry = (kind: 'income' | 'expense' | 'shortfall') => (visit: Me
             required
           />
         )}
-        <MoneyField name="amount" label={t('money.amount', { currency })} currency={currency} size={14} required />
+        <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} size={14} required />
         <Field name="reason" label={t(isShortfall ? 'money.reason' : 'money.own.purpose')} required />
         <DateField
           name="paidAt"
           sentMoment="start"
-          label={t('money.columns.date')}
+          label={t('common.date')}
           value={format.field(format.now)}
           required
         />

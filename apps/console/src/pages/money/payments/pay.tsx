@@ -33,7 +33,7 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
     <>
       <MoneyField
         name="payments.0.amount"
-        label={label ?? t('money.amount', { currency })}
+        label={label ?? t('common.amountIn', { currency })}
         hint={amount && t('money.partPaymentHelp')}
         currency={currency}
         value={amount && format.typed(amount)}

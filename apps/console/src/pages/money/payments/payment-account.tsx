@@ -31,7 +31,7 @@ export async function paymentDetails(visit: MemberVisit, book: Book) {
   const proposed = (await visit.query(document, {})).association?.proposedPaymentAccount;
   const account = who.association?.paymentAccount;
   const isForViewer = proposed?.waitsFor.some(({ id }) => id === who.me?.person?.id);
-  const approvers = proposed?.waitsFor.map(({ name }) => name ?? t('common.erasedName')) ?? [];
+  const approvers = proposed?.waitsFor.map(format.name) ?? [];
   const action = t(account ? 'money.paymentAccount.change' : 'money.paymentAccount.add');
   return formPage(
     visit,
@@ -59,7 +59,7 @@ export async function paymentDetails(visit: MemberVisit, book: Book) {
       <Card title={action}>
         <Form
           mutation="proposePaymentAccount"
-          submit={t('money.paymentAccount.submit')}
+          submit={t('common.sendForApproval')}
           look={proposed ? 'plain' : 'primary'}
           done={t('money.paymentAccount.done')}
         >

@@ -1,7 +1,7 @@
 // All payments and corrections of a book, also those that wait or were rejected.
 import { Badge, EmptyState, LinkButton, Notice, PageHeader, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { withQuery, type Book } from '../book';
 import { flawOf, hasReceipt, partyOf, wordsFor } from '../items/item-words';
@@ -80,19 +80,19 @@ function columnsOf(visit: MemberVisit, book: Book, all: readonly Item[]): Column
   };
   return {
     name: {
-      label: t('money.columns.details'),
+      label: t('common.details'),
       value: (item) => wordsFor(visit, book, item).name,
       note: detailsOf,
       href: ({ id }) => linkTo('money', 'items', id),
     },
-    date: { label: t('money.columns.date'), value: ({ datedAt }) => ({ at: datedAt }), place: 'brief' },
+    date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }), place: 'brief' },
     amount: {
-      label: t('money.columns.amount'),
+      label: t('common.amount'),
       value: ({ amount }) => amount,
       cell: (item) => amountOf(visit, item, all),
       place: 'key',
     },
-    status: { label: t('money.columns.status'), cell: (item) => statusOf(visit, item), place: 'end' },
+    status: { label: t('common.status'), cell: (item) => statusOf(visit, item), place: 'end' },
   };
 }
 
@@ -125,19 +125,19 @@ function sheetColumns(visit: MemberVisit, book: Book): Columns {
   const counted = (kinds: readonly string[]) => (item: Item) =>
     isAmong(kinds, item) && !flawOf(item) ? Number(item.amount.amount) : undefined;
   return {
-    date: { label: t('money.columns.date'), value: ({ datedAt }) => ({ at: datedAt }) },
+    date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
     name: { label: t('money.columns.party'), value: (item) => partyOf(visit, book, item) },
-    kind: { label: t('money.columns.kind'), value: (item) => wordsFor(visit, book, item).kind },
+    kind: { label: t('common.type'), value: (item) => wordsFor(visit, book, item).kind },
     purpose: {
       label: t('money.columns.purpose'),
       value: (item) => joinWithCommas(wordsFor(visit, book, item).purpose, item.reason),
     },
     reference: { label: t('money.reference'), value: referenceOf },
-    amount: { label: t('money.columns.amount'), value: ({ amount }) => Number(amount.amount) },
+    amount: { label: t('common.amount'), value: ({ amount }) => Number(amount.amount) },
     in: { label: t('money.show.in'), value: counted(moneyIn) },
     out: { label: t('money.show.out'), value: counted(moneyOut) },
-    currency: { label: t('money.columns.currency'), value: ({ amount }) => amount.currency },
-    status: { label: t('money.columns.status'), value: (item) => t(flawOf(item)?.key ?? 'money.status.approved') },
+    currency: { label: t('common.currency'), value: ({ amount }) => amount.currency },
+    status: { label: t('common.status'), value: (item) => t(flawOf(item)?.key ?? 'money.status.approved') },
     recorded: { label: t('print.columns.recorded'), value: ({ recordedAt }) => ({ at: recordedAt }) },
   };
 }

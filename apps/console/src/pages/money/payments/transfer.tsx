@@ -26,7 +26,7 @@ export const transfer = (kind: keyof typeof fixed) => (visit: MemberVisit, book:
         cancel={book.linkTo()}
         done={t(`money.forms.${kind}.done`)}
       >
-        <MoneyField name="amount" label={t('money.amount', { currency })} currency={currency} size={14} required />
+        <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} size={14} required />
         {kind === 'transfer' ? (
           <>
             <SelectField name="from" label={t('money.transfer.from')} options={accounts} value="CASH" />

@@ -14,12 +14,12 @@ import {
   Tasks,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ApprovalCard } from '../../../parts/approvals/approval-card';
 import { Changes } from '../../../parts/approvals/changes';
 import { proposalFields, RejectForm } from '../../../parts/approvals/decisions';
 import { withQuery, type Book } from '../book';
-import { lastDayOf } from '../../../parts/money/bill';
 import { linkToYear, nameOfYear, yearsOf, type Year } from './years';
 
 const document = graphql(`
@@ -126,7 +126,7 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
   const { t, format } = visit;
   const { currency } = book;
   const cash = figures.trialBalance?.find(({ account }) => account === 'cash')?.balance ?? { amount: '0', currency };
-  const lastDay = lastDayOf(year.endsAt);
+  const lastDay = lastMomentBefore(year.endsAt);
   const statement = linkToYear(visit, book, 'statement', year);
   return (
     <Card

@@ -1,19 +1,19 @@
 // The figures of a statement, as the page and the paper show them.
 import { Facts } from '../../../components';
+import { lastMomentBefore, shift } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
-import { lastDayOf } from '../../../parts/money/bill';
 import type { Line, Part, Statement } from './statement.query';
 import { nameOfYear } from './years';
 
 /** The names of the year and of the one before. */
 export function yearNames(visit: Visit, { year }: Statement): [string, string] {
-  const startsAt = new Date(Date.parse(year.startsAt) - 364 * 86_400_000).toISOString();
+  const startsAt = shift(year.startsAt, -364 * 86_400_000);
   return [nameOfYear(visit, year), nameOfYear(visit, { startsAt, endsAt: year.startsAt })];
 }
 
 /** The day of the balance sheet: the last of the year, or today while it runs. */
 export const balanceDay = ({ format }: Visit, { year }: Statement): string =>
-  format.dayAndYear(format.now < year.endsAt ? format.now : lastDayOf(year.endsAt));
+  format.dayAndYear(format.now < year.endsAt ? format.now : lastMomentBefore(year.endsAt));
 
 interface PartProps {
   readonly part: Part;

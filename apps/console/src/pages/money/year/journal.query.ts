@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { groupBy } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { pageOf } from '../../../components';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { billFor } from '../../../parts/money/bill';
@@ -110,9 +110,9 @@ export const openingOf = async (visit: MemberVisit, { id: book }: Book, start: s
   (await visit.query(openingDocument, { book, start })).openingBalances ?? [];
 
 /** The name of an account's group and, if it has one, of its party or joint action. */
-export const namesOf = ({ t }: MemberVisit, { group, party, action }: AccountAmount) => ({
+export const namesOf = ({ t, format }: MemberVisit, { group, party, action }: AccountAmount) => ({
   name: groupName(t, group),
-  of: party ? (party.name ?? t('common.erasedName')) : (action?.title ?? ''),
+  of: party ? format.name(party) : (action?.title ?? ''),
 });
 
 /** Such as "Payment received, Ama's Farm" and "Transfer 17". */

@@ -3,7 +3,7 @@ import { EmptyState, LinkButton, Menu, Notice, PageHeader, Table } from '../../.
 import { sumOf } from '../../../components/table/columns';
 import { formats, type Table as Sheet } from '../../../download';
 import type { PageContent } from '../../../frame';
-import { joinWithCommas } from '../../../texts/join-with-commas';
+import { joinWithCommas } from '../../../texts/join';
 import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
 import { PeriodForm, periodIn } from '../../../parts/pickers/period';
 import type { Book } from '../book';
@@ -98,11 +98,11 @@ function columnsOf(visit: MemberVisit): Parameters<typeof Table<Entry>>[0]['colu
           entry.belongsAt && t('year.belongsTo', { day: format.dayAndYear(entry.belongsAt) }),
         ),
     },
-    date: { label: t('money.columns.date'), value: ({ datedAt }) => ({ at: datedAt }), place: 'brief' },
+    date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }), place: 'brief' },
     debit: { label: t('year.journal.debit'), cell: side((line) => !isCredit(line)), place: 'full' },
     credit: { label: t('year.journal.credit'), cell: side(isCredit), place: 'full' },
     amount: {
-      label: t('money.columns.amount'),
+      label: t('common.amount'),
       value: ({ lines }) => sumOf(lines.filter((line) => !isCredit(line)).map(({ amount }) => amount)),
       place: 'key',
     },

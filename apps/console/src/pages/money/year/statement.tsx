@@ -48,7 +48,7 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
           )}
           <LinkButton href={linkToJournal(visit, book, year)}>{t('year.journal.title')}</LinkButton>
           <LinkButton href={linkToYear(visit, book, 'annual-statement', year, statement.closing?.number)}>
-            {t('year.print')}
+            {t('print.button')}
           </LinkButton>
         </Row>
       </div>

@@ -2,9 +2,9 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
+import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit, Visit } from '../../../visit';
 import { withQuery, type Book } from '../book';
-import { lastDayOf } from '../../../parts/money/bill';
 
 const document = graphql(`
   query FinancialYears($book: ID!) {
@@ -29,7 +29,7 @@ const document = graphql(`
 
 export type Year = NonNullable<ResultOf<typeof document>['financialYears']>[number];
 
-const lastDayIn = ({ format }: Visit, { endsAt }: Year): string => format.field(lastDayOf(endsAt));
+const lastDayIn = ({ format }: Visit, { endsAt }: Year): string => format.field(lastMomentBefore(endsAt));
 
 /** Without a year in the address, it is the present one. `year` is undefined if the book has no such year. */
 export async function yearsOf(visit: MemberVisit, book: Book) {
@@ -41,7 +41,7 @@ export async function yearsOf(visit: MemberVisit, book: Book) {
 
 /** "2026", or "2026/27" for a year that does not end in the calendar year in which it begins. */
 export function nameOfYear({ format }: Visit, { startsAt, endsAt }: Pick<Year, 'startsAt' | 'endsAt'>): string {
-  const [first = '', last = ''] = [startsAt, lastDayOf(endsAt)].map((at) => format.field(at).slice(0, 4));
+  const [first = '', last = ''] = [startsAt, lastMomentBefore(endsAt)].map((at) => format.field(at).slice(0, 4));
   return first === last ? first : `${first}/${last.slice(2)}`;
 }
 

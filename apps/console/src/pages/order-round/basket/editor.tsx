@@ -19,7 +19,7 @@ import { useVisit, VisitContext, useMemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
 import { tiersOf } from '../prices/changes';
 import { comesInCases, isPositive, listPriceOf, packOf } from '../words';
-import { dotted } from '../../../texts/join-with-commas';
+import { joinWithDots } from '../../../texts/join';
 import { priced } from '../../../parts/money/amounts';
 import type { Editing } from './editor.query';
 
@@ -47,14 +47,14 @@ function Line({
     >
       <Hidden values={{ [`${at}.article`]: code, [`else.${at}.quantity`]: line && '0' }} />
       <small>
-        {dotted(
+        {joinWithDots(
           packOf(visit, article),
           step !== '1' && t('round.basket.step', { step: format.quantity({ value: step, unit }) }),
         )}
       </small>
       <small>
         <b>{format.exact(price)}</b>{' '}
-        {dotted(
+        {joinWithDots(
           saving &&
             isPositive(saving) &&
             t('round.basket.less', { amount: format.exact(priced({ ...price, amount: saving })) }),

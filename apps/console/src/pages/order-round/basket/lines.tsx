@@ -26,7 +26,7 @@ export function BasketLines({ lines, ...look }: LinesProps) {
           value: ({ article }) => article.name,
           note: ({ article }) => article.code,
         },
-        price: { label: t('round.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
+        price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
         wanted: {
           label: t('round.wanted'),
           value: (one) => quantityOf(one.quantity, one.article),
@@ -38,7 +38,7 @@ export function BasketLines({ lines, ...look }: LinesProps) {
           value: (one) => quantityOf(one.taken, one.article),
           place: 'brief',
         },
-        amount: { label: t('round.amount'), value: (one) => one.amount, total: true, place: 'key' },
+        amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },
       }}
     />
   );

@@ -5,8 +5,8 @@ import type { Page } from '../../../page';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { less } from '../../../parts/money/amounts';
 import { isCalledOff, Progress } from '../progress';
-import { dotted } from '../../../texts/join-with-commas';
-import { isPositive, momentOf, nameOf } from '../words';
+import { joinWithDots } from '../../../texts/join';
+import { isPositive } from '../words';
 import { draftOf } from './draft';
 import { BasketEditor } from './editor';
 import { editingOf } from './editor.query';
@@ -35,7 +35,7 @@ function SameAsLastTime({ round }: Props) {
     ),
   );
   const wanted = ({ quantity, most, article: { unit } }: (typeof last.lines)[number]) =>
-    dotted(
+    joinWithDots(
       format.quantity({ value: quantity, unit }),
       most !== quantity && t('round.basket.upTo', { most: format.number(most) }),
     );
@@ -67,7 +67,7 @@ function WhatHappensNext({ round }: Props) {
     <Card title={t('round.next.title')}>
       <Checks
         of={[
-          isOpen && { tone: 'good', text: t('round.next.change', { time: momentOf(visit, closesAt) }) },
+          isOpen && { tone: 'good', text: t('round.next.change', { time: format.shortDayAndTime(closesAt) }) },
           deliveryAt &&
             phase !== 'RECEIVED' && { tone: 'good', text: t('round.next.delivery', { day: format.day(deliveryAt) }) },
           pickUp && { tone: 'good', text: t('round.next.pickUp', { place: pickUp }) },
@@ -98,7 +98,7 @@ function Bill({ round: { id, basket } }: Props) {
     <>
       <Stats>
         <Stat label={t('round.basket.yourBill')} value={total} />
-        {saving && <Stat label={t('round.basket.youSaved')} value={saving} isSaved />}
+        {saving && <Stat label={t('common.youSaved')} value={saving} isSaved />}
       </Stats>
       <Card>
         <Facts
@@ -184,8 +184,8 @@ export const memberPage: Page = async (visit, id = '', part) => {
   const start = draftOf((part === 'again' ? lastBasket : basket)?.lines ?? [], format);
   const editing = isEditing ? await editingOf(visit, id, start) : undefined;
   const note = editing
-    ? t('round.basket.orderBy', { time: momentOf(visit, round.closesAt), currency: round.currency })
-    : nameOf(visit, round.supplier);
+    ? t('round.basket.orderBy', { time: format.shortDayAndTime(round.closesAt), currency: round.currency })
+    : format.name(round.supplier);
   const change = mayChange && !editing && (
     <LinkButton href={linkTo('rounds', id, 'basket')} look="primary">
       {t('round.basket.change')}

@@ -17,8 +17,7 @@ import type { Page } from '../../../page';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { isCoordinator, roundsTable } from '../list';
-import { dotted } from '../../../texts/join-with-commas';
-import { nameOf } from '../words';
+import { joinWithDots } from '../../../texts/join';
 import { agreementDocument, versionWith, type Agreement } from './agreement.query';
 import { changesOf, changesTable, ChangeSummary } from './changes';
 import { Interests, type AgreementProps } from './interests';
@@ -44,12 +43,12 @@ async function proposedVersion(
   agreement: NonNullable<ResultOf<typeof agreementDocument>['supplyAgreement']>,
   proposals: Answer['proposals'],
 ) {
-  const { t } = visit;
+  const { t, format } = visit;
   const priceListId = versionWith(agreement, 'PROPOSED')?.priceList?.id;
   if (!priceListId) return null;
   const proposal = proposals?.find(({ subject }) => subject?.id === agreement.id);
   const changes = await changesOf(visit, priceListId);
-  const title = t('round.agreement.proposed', { supplier: nameOf(visit, agreement.supplier) });
+  const title = t('round.agreement.proposed', { supplier: format.name(agreement.supplier) });
   return (
     <>
       {changes && (
@@ -75,7 +74,7 @@ function CurrentTerms({ agreement }: AgreementProps) {
   const used = unlessWithheld(() => agreement.ceiling);
   return (
     <Card
-      title={t('round.terms.title')}
+      title={t('common.terms')}
       note={t('round.withoutTax')}
       action={priceList && <a href={linkTo('rounds', priceList.id)}>{t('round.agreement.prices')}</a>}
     >
@@ -111,10 +110,9 @@ function Versions({ agreement }: AgreementProps) {
         {evidence.path && <a href={evidence.path}>{t('round.propose.offer')}</a>}
       </>
     ),
-    note: dotted(
-      nameOf(visit, one.proposedBy),
-      approvedBy.length > 0 &&
-        t('round.agreement.approvedBy', { names: format.list(approvedBy.map((person) => nameOf(visit, person))) }),
+    note: joinWithDots(
+      format.name(one.proposedBy),
+      approvedBy.length > 0 && t('round.agreement.approvedBy', { names: format.list(approvedBy.map(format.name)) }),
       one.rejection,
     ),
   }));
@@ -126,12 +124,12 @@ function Versions({ agreement }: AgreementProps) {
 }
 
 export const agreementPage: Page = async (visit, id = '', part) => {
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const answer = await visit.query(agreementDocument, { id });
   const agreement = answer.supplyAgreement;
   if (!agreement) return undefined;
   if (part) return part === 'open' ? openPage(visit, agreement) : undefined;
-  const title = nameOf(visit, agreement.supplier);
+  const title = format.name(agreement.supplier);
   const actions = isCoordinator(visit) && (
     <>
       <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>
@@ -148,7 +146,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
     <>
       <PageHeader
         title={title}
-        note={dotted(t('round.agreement.title'), agreement.code)}
+        note={joinWithDots(t('round.agreement.title'), agreement.code)}
         badge={<StatusBadge agreement={agreement} />}
         back={[linkTo('rounds', 'prices'), t('round.prices.title')]}
         actions={actions}

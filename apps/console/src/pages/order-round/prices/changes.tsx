@@ -4,7 +4,7 @@ import { graphql } from '../../../api/graphql';
 import { Badge, BeforeAndAfter, pageOf, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
-import { dotted } from '../../../texts/join-with-commas';
+import { joinWithDots } from '../../../texts/join';
 import { listPriceOf, packOf } from '../words';
 import { priced } from '../../../parts/money/amounts';
 
@@ -96,7 +96,7 @@ export function ChangeSummary({ of: changes }: { readonly of: Summary }) {
 
 /** "from 8: 90.00" for each lower price. */
 export const tiersOf = ({ t, format }: Visit, { tiers }: Article): string =>
-  dotted(
+  joinWithDots(
     ...tiers
       .slice(1)
       .map(({ from, unitPrice }) =>
@@ -109,7 +109,7 @@ function detailsOf(visit: Visit, article: Article | null): string | undefined {
   const { t, format } = visit;
   if (!article) return undefined;
   const alone = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
-  return dotted(
+  return joinWithDots(
     packOf(visit, article),
     `${t('round.sum.tax')} ${format.percent(article.taxRate)}`,
     tiersOf(visit, article),

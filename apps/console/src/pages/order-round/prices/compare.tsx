@@ -3,8 +3,7 @@ import { graphql } from '../../../api/graphql';
 import { Badge, Card, Checkbox, Notice, PageHeader, Row, SelectField, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
-import { dotted } from '../../../texts/join-with-commas';
-import { momentOf, nameOf } from '../words';
+import { joinWithDots } from '../../../texts/join';
 import { allPriceLists } from './list';
 
 const roundsDocument = graphql(`
@@ -72,10 +71,10 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
       hasDownload
       columns={{
         list: {
-          label: t('round.supplier'),
-          value: (one) => nameOf(visit, one.priceList?.supplier),
+          label: t('common.supplier'),
+          value: (one) => format.name(one.priceList?.supplier),
           href: (one) => linkTo('rounds', one.priceList!.id),
-          note: (one) => dotted(momentOf(visit, one.priceList!.importedAt), lacking(one.missingArticles)),
+          note: (one) => joinWithDots(format.shortDayAndTime(one.priceList!.importedAt), lacking(one.missingArticles)),
         },
         goods: { label: t('round.sum.goods'), value: (one) => one.goods, place: 'brief' },
         freight: {
@@ -96,7 +95,7 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
 }
 
 export const comparisonPage: Page = async (visit) => {
-  const { t, linkTo, address } = visit;
+  const { t, format, linkTo, address } = visit;
   const lists = (await allPriceLists(visit))
     .sort((a, b) => b.importedAt.localeCompare(a.importedAt))
     .slice(0, mostOffered);
@@ -122,13 +121,13 @@ export const comparisonPage: Page = async (visit) => {
             <legend>{t('round.prices.lists')}</legend>
             {lists.map(({ id, supplier, importedAt }) => (
               <Checkbox name="list" value={id} checked={ids.includes(id)}>
-                {dotted(nameOf(visit, supplier), momentOf(visit, importedAt))}
+                {joinWithDots(format.name(supplier), format.shortDayAndTime(importedAt))}
               </Checkbox>
             ))}
           </fieldset>
           <SelectField name="round" label={t('round.compare.quantities')} options={quantities} value={roundId ?? ''} />
           <Row>
-            <button class="primary">{t('round.compare.submit')}</button>
+            <button class="primary">{t('common.compare')}</button>
           </Row>
         </form>
       </Card>

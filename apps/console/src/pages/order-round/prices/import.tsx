@@ -75,7 +75,7 @@ export const importPage: Page = async (visit) => {
   const [title, preview] = [t('round.import.title'), await previewOf(visit)];
   const addSupplier = (
     <LinkButton href={linkTo('people', 'suppliers')} look="primary">
-      {t('round.import.addSupplier')}
+      {t('common.addSupplier')}
     </LinkButton>
   );
   const body = (
@@ -118,7 +118,7 @@ function ListForm({ fault }: { readonly fault: string | undefined }) {
         />
         <LongTextField name="text" label={t('round.import.text')} required={false} />
         <Row>
-          <button class="primary">{t('people.import.preview')}</button>
+          <button class="primary">{t('common.preview')}</button>
         </Row>
       </PreviewForm>
     </Card>
@@ -148,7 +148,7 @@ function ImportForm({ suppliers, content, chosen, hidden }: ImportProps) {
           <Hidden values={{ ...content, ...fieldsOf(chosen), ...inputOf(chosen) }} />
           <SelectByName
             name="supplierId"
-            label={t('round.supplier')}
+            label={t('common.supplier')}
             of={suppliers}
             value={address.searchParams.get('supplier') ?? undefined}
           />

@@ -2,7 +2,6 @@
 import type { ResultOf } from 'gql.tada';
 import { maySend } from '../../../api/mutations';
 import { Card, FormWithReason } from '../../../components';
-import { nameOf } from '../words';
 import type { agreementDocument } from './agreement.query';
 import { useMemberVisit } from '../../../visit';
 
@@ -12,7 +11,7 @@ export interface AgreementProps {
 
 export function Interests({ agreement }: AgreementProps) {
   const visit = useMemberVisit();
-  const { t, who } = visit;
+  const { t, format, who } = visit;
   const { id: agreementId, interests } = agreement;
   const mayState = maySend(agreement, 'stateSupplierInterest');
   if (!mayState && interests.length === 0) return null;
@@ -21,7 +20,7 @@ export function Interests({ agreement }: AgreementProps) {
       {interests.map(({ person, reason }) => (
         <div>
           <p>
-            <b>{nameOf(visit, person)}</b> {reason}
+            <b>{format.name(person)}</b> {reason}
           </p>
           {person?.id !== who.me?.person?.id && maySend(agreement, 'endSupplierInterest') && (
             <FormWithReason

@@ -5,7 +5,6 @@ import { Badge, EmptyState, LinkButton, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { RoundsHeader } from '../list';
-import { momentOf, nameOf } from '../words';
 import { StatusBadge } from './agreement';
 import { allAgreements, versionWith } from './agreement.query';
 
@@ -33,7 +32,7 @@ export const allPriceLists = async ({ query }: MemberVisit) =>
   (await allOf(async (after) => (await query(document, { after })).priceLists)).filter((one) => one.isComplete);
 
 export const pricesPage: Page = async (visit) => {
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const [agreements, lists] = await Promise.all([allAgreements(visit), allPriceLists(visit)]);
   const statusOf = (id: string) =>
     agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === id)?.status;
@@ -48,12 +47,12 @@ export const pricesPage: Page = async (visit) => {
           rows={agreements}
           columns={{
             supplier: {
-              label: t('round.supplier'),
-              value: (one) => nameOf(visit, one.supplier),
+              label: t('common.supplier'),
+              value: (one) => format.name(one.supplier),
               href: (one) => linkTo('rounds', one.id),
               note: (one) => one.code,
             },
-            status: { label: t('round.status'), cell: (one) => <StatusBadge agreement={one} />, place: 'key' },
+            status: { label: t('common.status'), cell: (one) => <StatusBadge agreement={one} />, place: 'key' },
             ceiling: {
               label: t('round.terms.ceiling'),
               value: (one) => versionWith(one, 'CURRENT')?.terms.ceiling,
@@ -73,19 +72,19 @@ export const pricesPage: Page = async (visit) => {
         sort="-importedAt"
         columns={{
           supplier: {
-            label: t('round.supplier'),
-            value: (one) => nameOf(visit, one.supplier),
+            label: t('common.supplier'),
+            value: (one) => format.name(one.supplier),
             href: (one) => linkTo('rounds', one.id),
           },
           status: {
-            label: t('round.status'),
+            label: t('common.status'),
             cell: (one) => <Badge>{t(`round.version.${statusOf(one.id) ?? 'NONE'}`)}</Badge>,
             place: 'key',
           },
           importedAt: {
             label: t('round.prices.imported'),
             value: (one) => ({ at: one.importedAt }),
-            cell: (one) => momentOf(visit, one.importedAt),
+            cell: (one) => format.shortDayAndTime(one.importedAt),
             place: 'brief',
           },
           articles: { label: t('round.articles'), value: (one) => one.articleCount, place: 'brief' },

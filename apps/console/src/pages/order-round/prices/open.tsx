@@ -4,7 +4,6 @@ import { graphql } from '../../../api/graphql';
 import { Card, DateTimeField, Field, Form, PageHeader, SelectByName } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { nameOf, typedMoment } from '../words';
 import type { Agreement } from './agreement.query';
 
 const document = graphql(`
@@ -40,24 +39,24 @@ export function OpenAsUsual({ agreement }: { readonly agreement: Agreement }) {
 }
 
 export async function openPage(visit: MemberVisit, agreement: Agreement): Promise<PageContent> {
-  const { t, linkTo, query } = visit;
+  const { t, format, linkTo, query } = visit;
   const { closesAt, deliveryAt, pickUp, cluster } = agreement.nextRound;
   const clusters = await allOf(async (after) => (await query(document, { after })).clusters);
   const [title, back] = [t('round.open.title'), linkTo('rounds', agreement.id)];
   const body = (
     <>
-      <PageHeader title={title} back={[back, nameOf(visit, agreement.supplier)]} />
+      <PageHeader title={title} back={[back, format.name(agreement.supplier)]} />
       <Card>
         <Form {...formFor(visit, agreement, clusters.length > 1 ? {} : { clusterId: cluster?.id })} cancel={back}>
           <Field name="title" label={t('round.open.name')} hint={t('round.open.nameHint')} />
           {clusters.length > 1 && (
             <SelectByName name="clusterId" label={t('round.open.cluster')} of={clusters} value={cluster?.id} />
           )}
-          <DateTimeField name="closesAt" label={t('round.deadline')} value={typedMoment(visit, closesAt)} required />
+          <DateTimeField name="closesAt" label={t('round.deadline')} value={format.timeField(closesAt)} required />
           <DateTimeField
             name="deliveryAt"
             label={t('round.open.deliveryAt')}
-            value={deliveryAt ? typedMoment(visit, deliveryAt) : undefined}
+            value={deliveryAt ? format.timeField(deliveryAt) : undefined}
           />
           <Field
             name="pickUp"

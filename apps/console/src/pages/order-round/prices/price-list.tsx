@@ -5,8 +5,8 @@ import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
 import { isCoordinator } from '../list';
-import { dotted } from '../../../texts/join-with-commas';
-import { listPriceOf, momentOf, nameOf } from '../words';
+import { joinWithDots } from '../../../texts/join';
+import { listPriceOf } from '../words';
 import { priced } from '../../../parts/money/amounts';
 import { allAgreements } from './agreement.query';
 import { changesOf, changesTable, ChangeSummary, tiersOf } from './changes';
@@ -73,21 +73,21 @@ export async function articlesTable(visit: MemberVisit, id: string) {
           value: (one) => one.priceAlone && priced(one.priceAlone),
           place: 'brief',
         },
-        price: { label: t('round.price'), value: listPriceOf, note: (one) => tiersOf(visit, one), place: 'key' },
+        price: { label: t('common.price'), value: listPriceOf, note: (one) => tiersOf(visit, one), place: 'key' },
       }}
     />
   );
 }
 
 export const priceListPage: Page = async (visit, id = '', part) => {
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const { priceList } = await visit.query(document, { id });
   if (!priceList?.supplier) return undefined;
   const { supplier, articleCount, importedAt } = priceList;
   const agreement = (await allAgreements(visit)).find((one) => one.supplier?.id === supplier.id);
   if (part) return part === 'propose' ? proposePage(visit, id, supplier, agreement) : undefined;
   const changes = await changesOf(visit, id);
-  const title = t('round.prices.of', { supplier: nameOf(visit, supplier) });
+  const title = t('round.prices.of', { supplier: format.name(supplier) });
   const actions = (
     <>
       {agreement && <LinkButton href={linkTo('rounds', agreement.id)}>{t('round.agreement.title')}</LinkButton>}
@@ -98,9 +98,9 @@ export const priceListPage: Page = async (visit, id = '', part) => {
       )}
     </>
   );
-  const note = dotted(
+  const note = joinWithDots(
     t('round.articleCount', { count: articleCount }),
-    `${t('round.prices.imported')} ${momentOf(visit, importedAt)}`,
+    `${t('round.prices.imported')} ${format.shortDayAndTime(importedAt)}`,
   );
   const body = (
     <>

@@ -16,7 +16,6 @@ import {
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Terms } from '../fields.query';
-import { nameOf } from '../words';
 import { versionWith, type Agreement } from './agreement.query';
 
 export function TermsFacts({ terms }: { readonly terms: Terms }) {
@@ -24,7 +23,7 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
   return (
     <Facts
       of={[
-        [t('round.terms.expiresAt'), format.lastDay(terms.expiresAt)],
+        [t('common.validUntil'), format.lastDay(terms.expiresAt)],
         [t('round.terms.ceiling'), format.money(terms.ceiling)],
         [t('round.terms.minimumOrder'), terms.minimumOrder && format.money(terms.minimumOrder)],
         [t('round.sum.freight'), format.money(terms.freight)],
@@ -32,7 +31,7 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
         [t('round.terms.freightTaxRate'), format.percent(terms.freightTaxRate)],
         [t('round.terms.freightBy'), t(`round.terms.by.${terms.freightBy}`)],
         [t('round.terms.fillFrom'), format.percent(terms.fillFrom)],
-        [t('round.terms.payment'), t(`round.terms.pay.${terms.payment}`)],
+        [t('common.paymentTerms'), t(`round.terms.pay.${terms.payment}`)],
         terms.paidAhead && [t('round.terms.paidAhead'), t('round.terms.yes')],
         terms.paidAhead && terms.waivedForGoodRecord && [t('change.field.waivedForGoodRecord'), t('round.terms.yes')],
       ]}
@@ -65,14 +64,14 @@ function TermsFields({ terms }: { readonly terms: Terms | undefined }) {
       <DateField
         name="terms.expiresAt"
         sentMoment="end"
-        label={t('round.terms.expiresAt')}
+        label={t('common.validUntil')}
         value={format.field(new Date(lastMoment).toISOString())}
         required
       />
       <MoneyField {...money('freight')} label={t('round.terms.freight')} hint={t('round.terms.freightHint')} required />
       <SelectField
         name="terms.payment"
-        label={t('round.terms.payment')}
+        label={t('common.paymentTerms')}
         options={payments}
         value={terms?.payment ?? 'IN_30_DAYS'}
       />
@@ -117,7 +116,7 @@ export function proposePage(
   supplier: { readonly id: string; readonly name: string | null },
   agreement: Agreement | undefined,
 ): PageContent {
-  const { t, linkTo, who } = visit;
+  const { t, format, linkTo, who } = visit;
   const [title, back] = [t('round.propose.title'), linkTo('rounds', priceListId)];
   const version = agreement && (versionWith(agreement, 'CURRENT') ?? agreement.versions[0]);
   const values = { priceListId, supplierId: supplier.id, code: agreement?.code };
@@ -126,7 +125,7 @@ export function proposePage(
       <PageHeader
         title={title}
         note={t('round.propose.about', { currency: who.association!.currency })}
-        back={[back, t('round.prices.of', { supplier: nameOf(visit, supplier) })]}
+        back={[back, t('round.prices.of', { supplier: format.name(supplier) })]}
       />
       <Card>
         <Form

@@ -4,7 +4,6 @@ import { unlessWithheld } from '../../../api/withheld';
 import { Badge, Card, EmptyState, Table, type Column } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { Send } from '../../../parts/members/send';
-import { momentOf, nameOf } from '../words';
 import { partOf, tabOf } from './head';
 import { PlaceOrder } from './place-order';
 import { answersIn, roundFor, type StaffRound } from './query';
@@ -12,8 +11,10 @@ import type { MemberVisit } from '../../../visit';
 
 type Answer = Awaited<ReturnType<typeof answersIn>>[number];
 
-function memberColumns(visit: MemberVisit, round: StaffRound): Record<'member' | 'status', Column<Answer>> {
-  const { t, linkTo } = visit;
+function memberColumns(
+  { t, format, linkTo }: MemberVisit,
+  round: StaffRound,
+): Record<'member' | 'status', Column<Answer>> {
   const statusOf = ({ status, paperWaits, isPaidAhead, waived }: Answer) => {
     if (paperWaits) return { text: t('round.answer.paper'), tone: 'wait' } as const;
     if (status === 'FILLED' && isPaidAhead !== null)
@@ -24,13 +25,13 @@ function memberColumns(visit: MemberVisit, round: StaffRound): Record<'member' |
   };
   return {
     member: {
-      label: t('round.member'),
-      value: (one) => nameOf(visit, one.enterprise),
+      label: t('common.member'),
+      value: (one) => format.name(one.enterprise),
       href: (one) => linkTo('rounds', round.id, 'members', one.enterprise!.id),
       note: (one) => one.leftOutReason,
     },
     status: {
-      label: t('round.status'),
+      label: t('common.status'),
       value: (one) => statusOf(one).text,
       cell: (one) => <Badge tone={statusOf(one).tone}>{statusOf(one).text}</Badge>,
       place: 'brief',
@@ -40,7 +41,7 @@ function memberColumns(visit: MemberVisit, round: StaffRound): Record<'member' |
 
 /** Shows the order without the ticked baskets, before it is placed. */
 async function withoutTicked(visit: MemberVisit, round: StaffRound, ticked: readonly Answer[]): Promise<PageContent> {
-  const leftOut = ticked.map(({ enterprise }) => ({ id: enterprise!.id, name: nameOf(visit, enterprise) }));
+  const leftOut = ticked.map(({ enterprise }) => ({ id: enterprise!.id, name: visit.format.name(enterprise) }));
   const smaller = (await roundFor(
     visit,
     round.id,
@@ -98,10 +99,10 @@ export async function basketsPage(visit: MemberVisit, round: StaffRound): Promis
 }
 
 export async function silentPage(visit: MemberVisit, round: StaffRound): Promise<PageContent> {
-  const { t, linkAs, address } = visit;
+  const { t, format, linkAs, address } = visit;
   const rows = await answersIn(visit, round.id, 'NO_ANSWER');
   const link = new URL(linkAs(undefined, 'rounds', round.id), address).href;
-  const text = t('round.remind.text', { title: round.title, time: momentOf(visit, round.closesAt), link });
+  const text = t('round.remind.text', { title: round.title, time: format.shortDayAndTime(round.closesAt), link });
   return tabOf(
     visit,
     round,

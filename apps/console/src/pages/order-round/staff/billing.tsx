@@ -21,7 +21,7 @@ export function BillingCard({ round }: StaffProps) {
   const submit = billedAt ? t('round.bill.again') : t('round.bill.submit', { amount: format.money(billing.total) });
   return (
     <Card
-      title={t(billing.isBilled ? 'round.figures.billed' : 'round.steps.billRound.title')}
+      title={t(billing.isBilled ? 'round.figures.billed' : 'step.billRound.title')}
       note={!billing.isBilled && t(billedAt ? 'round.bill.correction' : 'round.bill.about')}
     >
       <Facts of={parts} total={[t('round.sum.total'), format.money(billing.total)]} />
@@ -39,7 +39,7 @@ export function BillingCard({ round }: StaffProps) {
         )}
         {billedAt && keepsBooks(visit) && (
           <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">
-            {t('round.bill.invoices')}
+            {t('money.memberInvoices')}
           </LinkButton>
         )}
       </Row>
@@ -87,11 +87,11 @@ function SupplierInvoices({ round }: StaffProps) {
         columns={{
           number: { label: t('invoices.number'), value: nameOf, href: (one) => one.evidence.path ?? undefined },
           status: {
-            label: t('round.status'),
+            label: t('common.status'),
             cell: ({ status }) => <Badge tone={tones[status]}>{t(`round.invoice.status.${status}`)}</Badge>,
             place: 'brief',
           },
-          day: { label: t('round.invoice.day'), value: (one) => ({ at: one.invoicedAt }), place: 'brief' },
+          day: { label: t('common.date'), value: (one) => ({ at: one.invoicedAt }), place: 'brief' },
           total: { label: t('round.sum.total'), value: (one) => one.total, place: 'key' },
         }}
       />

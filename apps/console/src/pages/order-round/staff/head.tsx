@@ -4,8 +4,8 @@ import { maySend, type Mutation } from '../../../api/mutations';
 import { LinkButton, Menu, PageHeader, present, Stat, Stats, Tabs } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isCalledOff, Progress } from '../progress';
-import { dotted } from '../../../texts/join-with-commas';
-import { isPositive, nameOf } from '../words';
+import { joinWithDots } from '../../../texts/join';
+import { isPositive } from '../words';
 import type { StaffProps, StaffRound } from './query';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 
@@ -20,7 +20,7 @@ function Figures({ round: { order, billing, orderedAt, terms, billedAt } }: Staf
     t('round.figures.minimum', { goods: format.exact(order.goods), minimum: format.exact(terms.minimumOrder) });
   const saved = saving && (
     <Stat
-      label={t(billedAt ? 'round.figures.saved' : 'round.figures.willSave')}
+      label={t(billedAt ? 'saving.membersSaved' : 'round.figures.willSave')}
       value={saving}
       note={!billing && t('round.basket.beforeCosts')}
       isSaved
@@ -59,7 +59,7 @@ function Actions({ round }: StaffProps) {
   ]);
   return (
     <>
-      {more.length > 0 && <Menu label={t('round.more')}>{more}</Menu>}
+      {more.length > 0 && <Menu label={t('common.more')}>{more}</Menu>}
       {phase === 'OPEN' && maySend(round, 'changeRoundDeadline') && (
         <LinkButton href={linkTo('rounds', id, 'meeting')} icon="people">
           {t('round.meeting.title')}
@@ -79,11 +79,10 @@ function Actions({ round }: StaffProps) {
   );
 }
 
-export function tabOf(visit: MemberVisit, round: StaffRound, content: ComponentChildren): PageContent {
-  const { t, linkTo } = visit;
+export function tabOf({ t, format, linkTo }: MemberVisit, round: StaffRound, content: ComponentChildren): PageContent {
   const { id, title, reference, phase, order, billing } = round;
   const tabs = [
-    { href: linkTo('rounds', id), label: t('round.overview') },
+    { href: linkTo('rounds', id), label: t('common.overview') },
     { href: linkTo('rounds', id, 'baskets'), label: t('round.baskets'), count: order?.basketCount },
     phase === 'OPEN' && { href: linkTo('rounds', id, 'no-answer'), label: t('round.answer.NO_ANSWER') },
     billing && { href: linkTo('rounds', id, 'billing'), label: t('round.billing') },
@@ -92,7 +91,7 @@ export function tabOf(visit: MemberVisit, round: StaffRound, content: ComponentC
     <>
       <PageHeader
         title={title}
-        note={dotted(title !== reference && reference, nameOf(visit, round.supplier), round.pickUp)}
+        note={joinWithDots(title !== reference && reference, format.name(round.supplier), round.pickUp)}
         back={[linkTo('rounds'), t('navigation.to.rounds')]}
         actions={<Actions round={round} />}
       />

@@ -31,7 +31,7 @@ function DocumentFields({ round }: StaffProps) {
   const isCredit = Boolean(invoiceOf(round));
   return (
     <>
-      <Field name="number" label={t(isCredit ? 'round.credit.number' : 'round.invoice.number')} size={16} required />
+      <Field name="number" label={t(isCredit ? 'round.credit.number' : 'common.invoiceNumber')} size={16} required />
       <MoneyField
         name="total"
         currency={round.currency}
@@ -42,12 +42,7 @@ function DocumentFields({ round }: StaffProps) {
       />
       <EvidenceField label={t('round.invoice.paper')} required />
       <div class="inline">
-        <DateField
-          name="invoicedAt"
-          sentMoment="start"
-          label={t('round.invoice.day')}
-          value={format.field(format.now)}
-        />
+        <DateField name="invoicedAt" sentMoment="start" label={t('common.date')} value={format.field(format.now)} />
         {!isCredit && <DateField name="dueAt" sentMoment="end" label={t('round.invoice.dueAt')} />}
       </div>
     </>
@@ -61,7 +56,7 @@ export function InvoiceForm({ round }: StaffProps) {
   if (!billing) return null;
   return (
     <Card
-      title={t('round.steps.recordRoundInvoice.title')}
+      title={t('step.recordRoundInvoice.title')}
       note={t('round.invoice.expected', { amount: format.money(billing.supplierTotal) })}
       action={<a href={linkTo('rounds', id, 'invoice')}>{t('round.invoice.differs')}</a>}
     >
@@ -103,22 +98,22 @@ function Lines({ round }: StaffProps) {
       columns={{
         article: { label: t('round.article'), value: (one) => one.article.name, note: agreed },
         quantity: {
-          label: t('round.quantity'),
+          label: t('common.quantity'),
           cell: (one) => (
             <>
               <Hidden values={{ [`lines.${lines.indexOf(one)}.article`]: one.article.code }} />
               <NumberField
-                {...field(one, 'quantity', t('round.quantity'))}
+                {...field(one, 'quantity', t('common.quantity'))}
                 value={format.typed(stated(one).quantity)}
               />
             </>
           ),
         },
         price: {
-          label: t('round.price'),
+          label: t('common.price'),
           cell: (one) => (
             <MoneyField
-              {...field(one, 'unitPrice', t('round.price'))}
+              {...field(one, 'unitPrice', t('common.price'))}
               currency={round.currency}
               value={format.typed(stated(one).unitPrice.amount)}
             />
@@ -142,7 +137,7 @@ export function invoicePage(visit: MemberVisit, round: StaffRound): PageContent 
   return partOf(
     visit,
     round,
-    { title: t(credits ? 'round.credit.title' : 'round.steps.recordRoundInvoice.title') },
+    { title: t(credits ? 'round.credit.title' : 'step.recordRoundInvoice.title') },
     <MutationForm
       mutation="recordRoundInvoice"
       values={{ roundId: id, credits }}

@@ -16,7 +16,7 @@ import {
 import type { PageContent } from '../../../frame';
 import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
-import { listPriceOf, nameOf, packOf } from '../words';
+import { listPriceOf, packOf } from '../words';
 import { partOf } from './head';
 import { answersIn, type StaffProps, type StaffRound } from './query';
 
@@ -68,7 +68,7 @@ async function chooser(visit: MemberVisit, { id }: StaffRound, codes: readonly s
         )}
         look="quiet"
       >
-        {t('round.meeting.remove')}
+        {t('common.remove')}
       </LinkButton>
     ) : (
       codes.length < mostColumns && (
@@ -85,7 +85,7 @@ async function chooser(visit: MemberVisit, { id }: StaffRound, codes: readonly s
       hasSearch
       columns={{
         article: { label: t('round.article'), value: (one) => one.name, note: (one) => packOf(visit, one) },
-        price: { label: t('round.price'), value: listPriceOf, place: 'key' },
+        price: { label: t('common.price'), value: listPriceOf, place: 'key' },
         choose: { label: t('round.meeting.add'), cell: button, place: 'end' },
       }}
     />
@@ -129,7 +129,7 @@ function Grid({ round: { id }, members, articles }: GridProps) {
         then: isLong ? address.pathname + address.search : linkTo('rounds', id),
       }}
       columns={{
-        member: { label: t('round.member'), value: (one) => one.name },
+        member: { label: t('common.member'), value: (one) => one.name },
         ...Object.fromEntries(articles.map((one, place) => [`article${place}`, column(one, place)])),
       }}
       buttons={
@@ -161,14 +161,14 @@ function ListToSign({ round, members, articles }: GridProps) {
         rows={members}
         pageSize={Infinity}
         isBare
-        columns={{ member: { label: t('round.member'), value: (one) => one.name }, ...blanks }}
+        columns={{ member: { label: t('common.member'), value: (one) => one.name }, ...blanks }}
       />
     </PrintSheet>
   );
 }
 
 export async function meetingPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
-  const { t, address, query } = visit;
+  const { t, format, address, query } = visit;
   if (round.phase !== 'OPEN' && !visit.refused) return undefined;
   const isShort = round.articles.nodes.length <= mostColumns;
   const named = [...new Set(address.searchParams.get('columns')?.split(/\r?\n/).filter(Boolean))].slice(0, mostColumns);
@@ -180,7 +180,7 @@ export async function meetingPage(visit: MemberVisit, round: StaffRound): Promis
     ({ article }) => article,
   );
   const silent = (await answersIn(visit, round.id, 'NO_ANSWER')).filter(({ paperWaits }) => !paperWaits);
-  const listed = silent.map(({ enterprise }) => ({ id: enterprise!.id, name: nameOf(visit, enterprise) }));
+  const listed = silent.map(({ enterprise }) => ({ id: enterprise!.id, name: format.name(enterprise) }));
   const members = listed
     .sort((a, b) => a.name.localeCompare(b.name, visit.format.language, { numeric: true }))
     .map((one, row) => ({ ...one, row }));
@@ -188,7 +188,7 @@ export async function meetingPage(visit: MemberVisit, round: StaffRound): Promis
   if (address.searchParams.has('paper')) return partOf(visit, round, { title }, <ListToSign {...grid} />);
   const actions = articles.length > 0 && (
     <LinkButton href={withParameter(visit, 'paper', '1')} icon="print">
-      {t('round.meeting.print')}
+      {t('common.listToSign')}
     </LinkButton>
   );
   return partOf(

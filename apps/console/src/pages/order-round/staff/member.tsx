@@ -8,7 +8,7 @@ import { editingOf } from '../basket/editor.query';
 import { BasketLines } from '../basket/lines';
 import type { Basket } from '../fields.query';
 import { isCoordinator } from '../list';
-import { isPositive, nameOf } from '../words';
+import { isPositive } from '../words';
 import { partOf } from './head';
 import { OtherArticles } from './other-articles';
 import { basketDocument, type StaffProps, type StaffRound } from './query';
@@ -71,5 +71,5 @@ export async function memberPage(
     </>
   );
   const back = [linkTo('rounds', round.id, 'baskets'), round.title] as const;
-  return { ...partOf(visit, round, { title: nameOf(visit, basket.enterprise), note, back }, content), isNarrow: true };
+  return { ...partOf(visit, round, { title: format.name(basket.enterprise), note, back }, content), isNarrow: true };
 }

@@ -29,7 +29,7 @@ export function OtherArticles({ title, list, start, articles }: OtherArticlesPro
           ) : (
             <Field name={`${row}.article`} label={t('round.code')} size={10} />
           )}
-          <NumberField name={`${row}.quantity`} label={t('round.quantity')} />
+          <NumberField name={`${row}.quantity`} label={t('common.quantity')} />
         </FieldGroup>
       ))}
     </details>

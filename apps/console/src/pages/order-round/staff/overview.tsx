@@ -15,7 +15,7 @@ import {
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { RoundDecisions } from '../decisions';
-import { comesInCases, isPositive, nameOf, packOf, quantityOf, typedMoment } from '../words';
+import { comesInCases, isPositive, packOf, quantityOf } from '../words';
 import { priced } from '../../../parts/money/amounts';
 import { BillingCard } from './billing';
 import { isViewersStep, tabOf } from './head';
@@ -60,13 +60,13 @@ function Articles({ round: { order, receivedAt, orderedAt, reference } }: StaffP
           value: (one) => one.article.name,
           note: (one) => packOf(visit, one.article),
         },
-        price: { label: t('round.price'), value: (one) => priced(one.unitPrice), place: 'wide-only' },
+        price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'wide-only' },
         wanted: quantity(t('round.wanted'), 'wanted'),
         ordered: quantity(t(orderedAt ? 'round.ordered' : 'round.toOrder'), 'quantity'),
         cases: !orderedAt && { label: t('round.cases.title'), cell: (one) => <Cases line={one} />, place: 'brief' },
         received: receivedAt !== null && quantity(t('round.received'), 'received'),
         taken: receivedAt !== null && quantity(t('round.taken'), 'taken'),
-        amount: { label: t('round.amount'), value: (one) => one.amount, total: true, place: 'key' },
+        amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },
       }}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />
@@ -91,13 +91,13 @@ function NextStep({ round }: StaffProps) {
   return isViewersStep(round, command) ? (
     <StepForm round={round} />
   ) : (
-    <Notice tone="wait">{t(`round.steps.${command}.waits`)}</Notice>
+    <Notice tone="wait">{t(`step.${command}.waits`)}</Notice>
   );
 }
 
 function ChangeRound({ round }: StaffProps) {
   const visit = useMemberVisit();
-  const { t } = visit;
+  const { t, format } = visit;
   const [mayMove, mayCancel] = [maySend(round, 'changeRoundDeadline'), maySend(round, 'cancelOrderRound')];
   const [values, isOpen] = [{ roundId: round.id }, round.phase === 'OPEN'];
   if (!mayMove && !mayCancel) return null;
@@ -122,7 +122,7 @@ function ChangeRound({ round }: StaffProps) {
           <DateTimeField
             name="closesAt"
             label={t('round.deadline')}
-            value={isOpen ? typedMoment(visit, round.closesAt) : undefined}
+            value={isOpen ? format.timeField(round.closesAt) : undefined}
             required
           />
         </FoldedForm>
@@ -135,7 +135,7 @@ function ChangeRound({ round }: StaffProps) {
 export function overviewPage(visit: MemberVisit, round: StaffRound): PageContent {
   const isCounting = round.nextStep?.command === 'recordRoundReceipt' && isViewersStep(round, 'recordRoundReceipt');
   const rejected = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({
-    text: nameOf(visit, enterprise),
+    text: visit.format.name(enterprise),
     note: reason,
     at: proposedAt,
   }));

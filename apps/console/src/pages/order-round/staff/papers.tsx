@@ -8,8 +8,8 @@ import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
 import type { Basket } from '../fields.query';
 import { isCalledOff } from '../progress';
-import { comesInCases, isPositive, nameOf, quantityOf } from '../words';
-import { dotted } from '../../../texts/join-with-commas';
+import { comesInCases, isPositive, quantityOf } from '../words';
+import { joinWithDots } from '../../../texts/join';
 import { priced } from '../../../parts/money/amounts';
 import { partOf } from './head';
 import { OrderSums } from './place-order';
@@ -56,9 +56,9 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
   const [title, lines] = [t('round.purchaseOrder.title'), order.lines.filter(({ quantity }) => isPositive(quantity))];
   const contact = unlessWithheld(() => supplier && { phone: supplier.phone, email: supplier.email }) ?? null;
   const facts = [
-    [t('round.supplier'), nameOf(visit, supplier)],
+    [t('common.supplier'), format.name(supplier)],
     [t('round.delivery'), deliveryAt && format.dayAndYear(deliveryAt)],
-    [t('round.terms.payment'), t(`round.terms.pay.${terms.payment}`)],
+    [t('common.paymentTerms'), t(`round.terms.pay.${terms.payment}`)],
   ] as const;
   return partOf(
     visit,
@@ -85,7 +85,7 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
           article: { label: t('round.article'), value: (one) => one.article.name },
           code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief' },
           quantity: {
-            label: t('round.quantity'),
+            label: t('common.quantity'),
             value: (one) => quantityOf(one.quantity, one.article),
             place: 'brief',
           },
@@ -94,8 +94,8 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
             value: (one) => (comesInCases(one.article) ? Number(one.cases) : null),
             place: 'brief',
           },
-          price: { label: t('round.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
-          amount: { label: t('round.amount'), value: (one) => one.amount, place: 'key' },
+          price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
+          amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
         }}
       />
       <OrderSums order={order} />
@@ -106,9 +106,9 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
 /** Each member signs a slip of its own, and so sees no other member's quantities. */
 function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
   const visit = useMemberVisit();
-  const { t, who } = visit;
-  const name = nameOf(visit, basket.enterprise);
-  const details = dotted(
+  const { t, format, who } = visit;
+  const name = format.name(basket.enterprise);
+  const details = joinWithDots(
     round.reference,
     basket.number !== null && t('round.slips.number', { number: basket.number }),
     round.pickUp,

@@ -19,7 +19,7 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
   const names = format.list(leftOut.map(({ name }) => name));
   return (
     <Card
-      title={t('round.steps.placeRoundOrder.title')}
+      title={t('step.placeRoundOrder.title')}
       note={t(terms.paidAhead ? 'round.place.paidAhead' : 'round.place.about')}
       action={<a href={linkTo('rounds', id, 'baskets')}>{t(names ? 'common.cancel' : 'round.place.leaveOut')}</a>}
     >

@@ -42,7 +42,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
   );
   return (
     <MutationForm mutation="recordRoundReceipt" values={{ roundId: id }} then={linkTo('rounds', id)}>
-      <Card title={t('round.steps.recordRoundReceipt.title')} note={t('round.receipt.about')} footer={footer} isFlush>
+      <Card title={t('step.recordRoundReceipt.title')} note={t('round.receipt.about')} footer={footer} isFlush>
         <Table
           name={t('round.delivery')}
           rows={lines}

@@ -162,13 +162,13 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
         hasDownload
         columns={{
           name: {
-            label: t('programme.all.cluster'),
+            label: t('common.cluster'),
             value: (one) => one.name,
             href: (one) => linkTo('clusters', one.id),
           },
           stage: {
-            label: t('programme.all.stage'),
-            value: (one) => t(`programme.clusterStages.${one.stage}`),
+            label: t('programme.stage.title'),
+            value: (one) => t(`code.${one.stage}`),
             place: 'brief',
           },
           study: {

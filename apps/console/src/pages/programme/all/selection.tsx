@@ -82,7 +82,7 @@ function Ranking(selection: Selection) {
       hasDownload
       columns={{
         name: {
-          label: t('programme.all.cluster'),
+          label: t('common.cluster'),
           value: (one) => `${one.rank}. ${one.cluster!.name}`,
           href: (one) => linkTo('clusters', one.cluster!.id, 'organisation'),
         },

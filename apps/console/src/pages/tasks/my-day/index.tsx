@@ -5,7 +5,7 @@ import type { PageContent } from '../../../frame';
 import { memberOf } from '../../../member';
 import { takesPart, type Visit } from '../../../visit';
 import { dayIn, Totals } from './totals';
-import { toDosOf } from '../../../parts/tasks/to-do';
+import { listToDos } from '../../../parts/tasks/to-do';
 import { toDoFields } from '../../../parts/tasks/to-do.query';
 import { othersTaskFields, OthersTasks, othersTasksIn } from '../of-others';
 
@@ -61,7 +61,7 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
             <Task
               title={name}
               href={member.linkTo()}
-              note={t('myDay.taskCount', { count: toDosOf(member, me?.toDo ?? []).length })}
+              note={t('myDay.taskCount', { count: listToDos(member, me?.toDo ?? []).length })}
             />
           ))}
         </Tasks>

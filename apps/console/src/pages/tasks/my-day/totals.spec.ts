@@ -1,11 +1,11 @@
-import { Formatter } from '../../../texts/formatter';
+import { formatterFor } from '../../../texts/formatter.fixture';
 import type { Visit } from '../../../visit';
 import { dayIn } from './totals';
 
 const visitOf = (day: string, timeZone: string) =>
   ({
     address: new URL(`http://localhost/my-day?day=${day}`),
-    format: new Formatter('en-GB', timeZone, '2026-08-20T08:00:00.000Z'),
+    format: formatterFor('en-GB', timeZone, '2026-08-20T08:00:00.000Z'),
   }) as Visit;
 
 describe('The day that chooses the quarter of the totals', () => {

@@ -60,7 +60,7 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
         pageSize={Infinity}
         columns={{
           name: { label: t('totals.association'), value: ({ name }) => name },
-          members: { label: t('purchase.figures.members'), value: ({ members }) => members, total: true },
+          members: { label: t('common.members'), value: ({ members }) => members, total: true },
           takingPart: { label: t('totals.takingPart'), value: ({ takingPart }) => takingPart, total: true },
           saved: {
             label: t('saving.saved'),

@@ -1,0 +1,82 @@
+// Says what one task is, and on which page it is done.
+import type { MemberVisit } from '../../visit';
+import { questionOf } from '../approvals/proposal';
+import { folders } from '../joint-actions/folders';
+import { pathOf, titleAbout } from './proposal-place';
+import type { Waiting } from './to-do.query';
+
+export interface TaskWords {
+  readonly title: string | undefined;
+  /** The member for which the viewer does it, or the joint action that it is about. */
+  readonly as?: string | null | undefined;
+  /** What a member is asked to do, if the title only names the joint action. */
+  readonly go?: string | undefined;
+  /** The joint action that a bill is for. Pages show it in place of `go`. */
+  readonly about?: string | undefined;
+}
+
+type Description = TaskWords & { readonly path: readonly string[] };
+type Item = Extract<Waiting['subject'], { __typename: 'AccountItem' }>;
+
+/** The title of the joint action, meeting, mark or cluster that a task is about. */
+export function nameSubject({ subject }: Waiting): string | undefined {
+  if (subject?.__typename === 'Booking') return subject.asset?.title;
+  if (subject?.__typename === 'Cluster') return subject.name;
+  return subject && 'title' in subject ? subject.title : undefined;
+}
+
+const clusterTabs: Readonly<Record<string, readonly string[]>> = {
+  recordClusterStudy: ['organisation'],
+  reportFirmFigures: ['firms'],
+};
+
+/**
+ * The texts are found by the task's mutation. What a member is asked to do is `request.<mutation>.action`, below the
+ * subject's title. Any other task is called `step.<mutation>.title`, as its form is.
+ */
+export function describeTask(visit: MemberVisit, task: Waiting): Description | undefined {
+  const { t } = visit;
+  const { command, enterprise, subject } = task;
+  if (subject?.__typename === 'AccountItem') return describeItem(visit, command, subject);
+  const name = nameSubject(task);
+  const request = { title: name, go: enterprise ? t.optional(`request.${command}.action`) : undefined };
+  const words = request.go ? request : { title: t.optional(`step.${command}.title`), as: enterprise?.name ?? name };
+  if (command === 'enterPayments') return { ...words, path: ['money', 'receive'] };
+  if (!subject) return undefined;
+  const { id } = subject;
+  switch (subject.__typename) {
+    case 'Proposal':
+      return { title: t(`approval.question.${questionOf(subject)}`), as: titleAbout(subject), path: pathOf(subject) };
+    case 'Dispute':
+      return { title: t('task.dispute'), as: subject.action?.title, path: ['disputes', id] };
+    case 'Meeting':
+      return { ...request, path: ['meetings', id] };
+    case 'Booking':
+      return { ...words, path: ['equipment', subject.asset?.id ?? ''] };
+    case 'Cluster':
+      return { ...words, path: ['clusters', id, ...(clusterTabs[command!] ?? [])] };
+    case 'Consortium':
+      return { ...words, as: enterprise ? `${enterprise.name}, ${name}` : name, path: ['consortia', id] };
+    default: {
+      const folder = folders[subject.__typename as keyof typeof folders];
+      return folder && { ...words, path: [folder, id] };
+    }
+  }
+}
+
+/** Officers enter payments. Members check their opening balance, and pay their bills. */
+function describeItem({ t, format }: MemberVisit, command: string | null, item: Item): Description {
+  if (command === 'openDispute')
+    return { title: t('task.checkOpening'), go: t('request.openDispute.action'), path: ['money'] };
+  const amount = format.money(item.open);
+  if (command !== 'enterPayments') {
+    const about = item.action?.title ?? item.purpose ?? undefined;
+    return { title: t('task.pay', { amount }), go: t('task.howToPay'), about, path: ['money'] };
+  }
+  const path = ['money', 'items', item.id];
+  const party = item.party?.name;
+  if (item.paymentNotice) return { title: t('task.checkNotice', { member: party ?? '' }), path };
+  // A cost can be recorded without a supplier.
+  const title = party ? t('task.paySupplier', { amount, supplier: party }) : t('task.payCost', { amount });
+  return { title, as: item.action?.title, path };
+}

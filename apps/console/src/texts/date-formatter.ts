@@ -1,0 +1,160 @@
+import { Temporal } from 'temporal-polyfill';
+import { days } from '@jointly/kernel';
+import { writtenDay } from '@jointly/tables';
+import type { Unclear } from '@jointly/console-contract';
+import { cachedFormat } from './cached-format';
+import { lastMomentBefore, shift } from './moments';
+import { unclear } from './typed';
+
+interface Span {
+  readonly start: string;
+  readonly end: string;
+}
+
+/** The part of `Formatter` that writes and reads days and times, in one time zone. */
+export class DateFormatter {
+  constructor(
+    readonly language: string,
+    readonly timeZone: string,
+    readonly now: string,
+  ) {}
+
+  /** "9 February". The year is shown only if it is not the current one. */
+  day(at: string, month: 'long' | 'short' = 'long'): string {
+    const isThisYear = this.date(at, { year: 'numeric' }) === this.date(this.now, { year: 'numeric' });
+    return this.date(at, { day: 'numeric', month, ...(!isThisYear && { year: 'numeric' }) });
+  }
+
+  /** "9 Feb", for tables and badges. */
+  shortDay(at: string): string {
+    return this.day(at, 'short');
+  }
+
+  /** "9 February 2026", for papers that are kept. */
+  dayAndYear(at: string): string {
+    return this.date(at, { day: 'numeric', month: 'long', year: 'numeric' });
+  }
+
+  /** "Monday 9 February" */
+  weekday(at: string): string {
+    return this.date(at, { weekday: 'long', day: 'numeric', month: 'long' });
+  }
+
+  /** "Feb", for charts. */
+  month(at: string): string {
+    return this.date(at, { month: 'short' });
+  }
+
+  /** The name of a day of the week. Monday is 0. */
+  dayOfWeek(place: number): string {
+    const monday = Date.UTC(2024, 0, 1);
+    const name = cachedFormat(Intl.DateTimeFormat, this.language, { timeZone: 'UTC', weekday: 'long' });
+    return name.format(monday + days(place));
+  }
+
+  time(at: string): string {
+    return this.date(at, { hour: 'numeric', minute: '2-digit' });
+  }
+
+  /** "9 February, 17:00" */
+  dayAndTime(at: string): string {
+    return `${this.day(at)}, ${this.time(at)}`;
+  }
+
+  /** "9 Feb, 17:00" */
+  shortDayAndTime(at: string): string {
+    return `${this.shortDay(at)}, ${this.time(at)}`;
+  }
+
+  /** The last day before a deadline. The deadline itself is the first moment after that day. */
+  lastDay(end: string): string {
+    return this.day(lastMomentBefore(end));
+  }
+
+  /** A deadline at midnight is named by its last day, and any other with its time. */
+  deadline(end: string): string {
+    return this.isMidnight(end) ? this.lastDay(end) : this.dayAndTime(end);
+  }
+
+  /** The time at which something ends, with the day if it differs from that of `start`. */
+  end(end: string, start: string): string {
+    return this.day(end) === this.day(start) ? this.time(end) : this.dayAndTime(end);
+  }
+
+  /** "9:00 – 11:00", with the day of the end if it differs from that of the start. */
+  span({ start, end }: Span): string {
+    return `${this.time(start)} – ${this.end(end, start)}`;
+  }
+
+  /** A sentence of the API, with its moments written as people write them. */
+  withMoments(sentence: string): string {
+    return sentence.replace(/(\d{4}-\d\d-\d\dT[\d:.]+Z)(\.?)/g, (_, at: string, stop: string) => {
+      const text = this.dayAndTime(at);
+      // In Spanish, "p.m." ends with a full stop already.
+      return text.endsWith('.') ? text : text + stop;
+    });
+  }
+
+  isMidnight(at: string): boolean {
+    return this.timeField(at).endsWith('T00:00');
+  }
+
+  /** The whole days that are left; 0 on the last day, and -1 once the deadline has passed. */
+  daysLeft(end: string): number {
+    return Math.max(0, Math.ceil((Date.parse(end) - Date.parse(this.now)) / days(1))) - 1;
+  }
+
+  /** A moment that stands for a day such as 2026-02-09: its noon in the association's time zone. */
+  noonOf(day: string): string {
+    return Temporal.PlainDateTime.from(`${day}T12:00`).toZonedDateTime(this.timeZone).toInstant().toString();
+  }
+
+  /** A date in the form that a date field needs. */
+  field(at: string): string {
+    // In Swedish, a date is written as in 2026-02-09.
+    return cachedFormat(Intl.DateTimeFormat, 'sv-SE', { timeZone: this.timeZone }).format(new Date(at));
+  }
+
+  /** The day that is so many days from now, for a date field. */
+  fieldInDays(count: number): string {
+    return this.field(shift(this.now, days(count)));
+  }
+
+  /** A moment in the form that a field for a date and time needs. */
+  timeField(at: string): string {
+    return Temporal.Instant.from(at)
+      .toZonedDateTimeISO(this.timeZone)
+      .toPlainDateTime()
+      .toString({ smallestUnit: 'minute' });
+  }
+
+  /**
+   * A time in the association's time zone. `edge` is `at` for a date with a time. For a day, `start` is its first
+   * moment, and `end` the first moment after it. Browsers without a date picker send the day as it was typed.
+   */
+  moment(text: string, edge: string): string | Unclear {
+    const isIso = /^\d{4}-\d\d-\d\d(T\d\d:\d\d)?$/.test(text);
+    const { day, monthFirst, yearFirst } =
+      isIso || edge === 'at' ? { day: text } : (writtenDay(text, this.language) ?? {});
+    const otherDay = monthFirst ?? yearFirst;
+    if (day && otherDay)
+      return unclear('DAY_IN_TWO_WAYS', {
+        typed: text,
+        one: this.day(this.noonOf(day)),
+        other: this.day(this.noonOf(otherDay)),
+      });
+    try {
+      const moment = Temporal.PlainDateTime.from(day ?? monthFirst ?? text).add({ days: edge === 'end' ? 1 : 0 });
+      return moment.toZonedDateTime(this.timeZone).toInstant().toString();
+    } catch {
+      return unclear('NOT_A_DAY', { typed: text });
+    }
+  }
+
+  private date(at: string, options: Intl.DateTimeFormatOptions): string {
+    const { timeZone } = this;
+    const text = cachedFormat(Intl.DateTimeFormat, this.language, { timeZone, ...options }).format(new Date(at));
+    // French has an ordinal number for the first day of a month only, which the standard formats leave out.
+    return options.month && /^fr\b/.test(this.language) ? text.replace(/\b1 (?=\p{L})/u, '1er ') : text;
+  }
+}

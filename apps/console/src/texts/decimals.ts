@@ -1,0 +1,2 @@
+/** 2 for "85.50". */
+export const countDecimals = (figure: string): number => figure.split('.')[1]?.length ?? 0;
