@@ -9,13 +9,13 @@ export type Jointly = Crowd & {
   readonly directory: string;
 };
 
-const mutation = (verb: string): string =>
-  `mutation ($input: ${verb.replace(/^./, (first) => first.toUpperCase())}Input!) { ${verb}(input: $input) { consistencyToken userErrors { code message } } }`;
+const query = `mutation ($input: RegisterDemandInput!) {
+  registerDemand(input: $input) { consistencyToken userErrors { code message } }
+}`;
 
 /** Every enterprise states its demand once, in a purchase that nobody has yet answered in this round. */
 export function demandLoad(
   { url, token, association, enterpriseIds }: Jointly,
-  verb: string,
   purchaseId: string,
   connections = 64,
 ): Promise<number> {
@@ -30,7 +30,7 @@ export function demandLoad(
       quantity,
       termsVersion: 1,
     };
-    return JSON.stringify({ query: mutation(verb), variables: { input } });
+    return JSON.stringify({ query, variables: { input } });
   };
   return load({
     url: `${url}/graphql`,

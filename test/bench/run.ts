@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { median, type Bench, type Cost, type Figure } from './figures';
 
 // One bench after another, each in its own process, so that none inherits another's heap or warmed-up code.
-// `npm run bench -- append` runs those whose name contains "append". A number after it is the size, and a word is the
+// `npm run bench -- round` runs those whose name contains "round". A number after it is the size, and a word is the
 // part to run, for benches that have them.
 const suffix = '.bench.js';
 const given = process.argv.slice(2);
