@@ -1,4 +1,5 @@
-import type { ChildProcess } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 
 /** What `npm run demo -- --json` prints once it is ready. */
@@ -18,13 +19,17 @@ export interface Ready {
   readonly variables: Readonly<Record<'settledId' | 'underwayId' | 'enterpriseId' | 'assetId', string>>;
 }
 
-export function firstLine({ stdout }: ChildProcess): Promise<[string]> {
-  return new Promise((resolve) => createInterface({ input: stdout! }).once('line', (line) => resolve([line])));
-}
-
-/** Rejects when the process ends, so that a test does not wait for a demonstration that has failed. */
-export function ended(child: ChildProcess): Promise<never> {
-  return new Promise((_, reject) =>
-    child.once('exit', (code) => reject(new Error(`The demonstration ended with ${code}.`))),
-  );
+/** Plays the demonstration in a process of its own. @throws if it ends before it is ready */
+export async function playDemo(settings: object = {}): Promise<{ ready: Ready; stop: () => Promise<unknown> }> {
+  const demo = spawn(process.execPath, ['dist/apps/demo/src/main.js', '--json'], {
+    env: { ...process.env, ...settings },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const ended = once(demo, 'exit');
+  const stop = () => {
+    demo.kill();
+    return ended;
+  };
+  for await (const line of createInterface({ input: demo.stdout })) return { ready: JSON.parse(line) as Ready, stop };
+  throw new Error(`The demonstration ended with ${String(await ended)}.`);
 }

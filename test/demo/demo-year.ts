@@ -1,6 +1,6 @@
 import { GraphQLClient } from '@jointly/terminal';
 import type { Ready } from './demo-process';
-import { enterWith } from '../harness/sign-in';
+import type { Visitor } from './every-page';
 
 interface Member {
   readonly name: string;
@@ -9,8 +9,8 @@ interface Member {
   readonly reliability: { readonly expected: string | null; readonly overdue: number };
 }
 
-/** The tests of the first association's year. They share the demonstration that `demo.spec.ts` plays. */
-export function checkYearOfOilPressers(demo: () => Ready): void {
+/** The tests of the first association's year. They share the demonstration that `demo.slow.spec.ts` plays. */
+export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Visitor): void {
   const ask = (query: string, variables = {}) =>
     // eslint-disable-next-line @typescript-eslint/no-explicit-any -- whatever was asked for
     new GraphQLClient(demo().url, demo().tokens['reop']!['coordinator']!).query<Record<string, any>>(query, variables);
@@ -29,12 +29,7 @@ export function checkYearOfOilPressers(demo: () => Ready): void {
   });
 
   it('shows a new coordinator what was saved, who takes no part, and whom not to give credit', async () => {
-    const entered = await enterWith(demo(), demo().links['coordinator']!.split('/').at(-1)!);
-    const cookie = entered.headers
-      .getSetCookie()
-      .map((one) => one.split(';')[0])
-      .join('; ');
-    const open = async (path: string) => (await fetch(new URL(path, demo().url), { headers: { cookie } })).text();
+    const open = async (path: string) => (await coordinator().open(path)).text();
     const textOf = (html: string) => html.replaceAll(/(<[^>]*>|\s)+/g, ' ');
     const data = await ask('{ savings { realised { saving { amount } } } }');
     const saved = Number(data['savings'][0].realised.saving.amount).toLocaleString('en', { minimumFractionDigits: 2 });

@@ -1,15 +1,17 @@
-import { spawn, type ChildProcess } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { browser, hasBrowser } from '../console/browser/browser';
+import { newPhone } from '../console/browser/chromium';
 import { figuresOfAll } from '../released/totals';
 import { caughtUp } from '../harness/caught-up';
 import { jointly } from '../harness/command-line';
-import { ended, firstLine, type Ready } from './demo-process';
+import { playDemo, type Ready } from './demo-process';
 import { checkYearOfOilPressers } from './demo-year';
-import { figuresAt } from '../journeys/kinds/figures';
-import { enterWith } from '../harness/sign-in';
+import { faultsOf, findPages, visitWith, type Visitor } from './every-page';
+import { figuresAt } from './figures';
 import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
 import { eventsAfter, restoredCopy } from '../harness/starting-over';
+import { step } from '../harness/story';
 
 const root = resolve(__dirname, '../..');
 const examples = join(root, 'docs/examples');
@@ -22,30 +24,25 @@ interface Answer {
 const example = (name: string): string => readFileSync(join(examples, `${name}.graphql`), 'utf8');
 
 describe('The demonstration', () => {
-  let demo: ChildProcess;
-  let ready: Ready;
   const directory = freshDirectory();
+  const readme = readFileSync(join(root, 'README.md'), 'utf8');
+  const [, readmeQuery, readmeAnswer] = /```graphql\n(.*?)```\s*```json\n(.*?)```/s.exec(readme)!;
+  const visitors = new Map<string, Visitor>();
+  let ready: Ready;
+  let stop: () => Promise<unknown>;
+  let firstAnswer: Answer;
 
   beforeAll(async () => {
-    const entry = join(root, 'dist/apps/demo/src/main.js');
     // What is set for an installation of the person's own is not for a demonstration, except where it listens.
-    const env = {
-      ...process.env,
-      TMPDIR: directory,
-      JOINTLY_PORT: '0',
-      JOINTLY_EVENT_STORE_URL: 'esdb://nowhere',
-      JOINTLY_MASTER_KEY: 'x',
-    };
-    demo = spawn(process.execPath, [entry, '--json'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
-    const [line] = await Promise.race([firstLine(demo), ended(demo)]);
-    ready = JSON.parse(line) as Ready;
+    const own = { JOINTLY_PORT: '0', JOINTLY_EVENT_STORE_URL: 'esdb://nowhere', JOINTLY_MASTER_KEY: 'x' };
+    ({ ready, stop } = await playDemo({ TMPDIR: directory, ...own }));
+    // This comes first, as it does for newcomers: figures age until the last event, and tests add events.
+    firstAnswer = await ask(readmeQuery!, coordinator());
+    for (const [role, link] of Object.entries(ready.links)) visitors.set(role, await visitWith(link));
   });
 
   afterAll(async () => {
-    if (demo.exitCode !== null) return;
-    const stopped = ended(demo).catch(() => undefined);
-    demo.kill('SIGTERM');
-    await stopped;
+    await stop();
     rmSync(directory, { recursive: true, force: true });
   });
 
@@ -67,11 +64,8 @@ describe('The demonstration', () => {
     return (await response.json()) as Answer;
   }
 
-  // First, as newcomers do it: figures age until the last event, and the examples below add one.
-  it('answers the query of the README as the README says', async () => {
-    const readme = readFileSync(join(root, 'README.md'), 'utf8');
-    const [, query, answer] = /```graphql\n(.*?)```\s*```json\n(.*?)```/s.exec(readme)!;
-    expect(await ask(query!, coordinator())).toEqual(JSON.parse(answer!));
+  it('answers the query of the README as the README says', () => {
+    expect(firstAnswer).toEqual(JSON.parse(readmeAnswer!));
   });
 
   it('keeps its events, books, phases and indicators when it is restored from a backup', async () => {
@@ -99,7 +93,10 @@ describe('The demonstration', () => {
     expect(phases.get(underway)).toEqual({ phase: 'COMMITTING', endReason: null });
   });
 
-  checkYearOfOilPressers(() => ready);
+  checkYearOfOilPressers(
+    () => ready,
+    () => visitors.get('coordinator')!,
+  );
 
   it('has a machine whose use is in its books: what was used, missed, out of service, earned', async () => {
     const { data } = await ask(example('equipment-statement'), ready.tokens['atuntaqui']!['coordinator']!, {
@@ -243,7 +240,7 @@ describe('The demonstration', () => {
     (one, other) => isBooking(other) - isBooking(one),
   );
 
-  it.each(all as [string, string][])('answers the example %s', async (_name, query) => {
+  async function expectAnswer(query: string): Promise<void> {
     const asDelegate = query.split('\n')[0]!.includes('delegate');
     const { variables, tokens, members } = ready;
     const isShared = /\$assetId|myBookings|hiring/.test(query);
@@ -259,12 +256,27 @@ describe('The demonstration', () => {
       expect(answer.userErrors ?? []).toEqual([]);
       expect(answer.nodes ?? ['something']).not.toEqual([]);
     }
+  }
+
+  it('answers each example of the manual', async () => {
+    for (const [name, query] of all) await step(name!, () => expectAnswer(query!));
   });
 
-  it('has a link for the treasurer of the association that shares a machine', async () => {
-    const code = ready.links['treasurer of members who share a machine']!.split('/').at(-1)!;
-    expect((await enterWith(ready, code)).headers.get('location')).toMatch(/\/atuntaqui$/);
+  it('has a link for the treasurer of the association that shares a machine', () => {
+    expect(visitors.get('treasurer of members who share a machine')!.home.pathname).toBe('/atuntaqui');
   });
+
+  it('has no broken link, and no page with overflow, overlapping text or a fault by axe', async () => {
+    const { pages, brokenLinks } = await findPages([...visitors.values()]);
+    expect(brokenLinks).toEqual([]);
+    expect(pages.length).toBeGreaterThan(50);
+    if (!hasBrowser('the look of the demonstration’s pages')) return;
+    const phone = await newPhone(await browser(), { serviceWorkers: 'block' });
+    await phone.goto(`${ready.url}/enter`);
+    const faults: string[] = [];
+    for (const found of pages) faults.push(...(await faultsOf(phone, found)));
+    expect(faults).toEqual([]);
+  }, 1_800_000);
 
   it('hands out a query that works, and a token for everybody', async () => {
     expect(ready.query).toBe(example('members-savings-and-reliability'));

@@ -1,17 +1,32 @@
 // Follows all links from a person's home page, and looks at each page that differs from those seen before.
 import type { Page } from 'playwright-core';
+import { enterWith } from '../harness/sign-in';
 import { axeFaultsOf, layoutFaultsOf } from '../console/browser/faults';
-
-const widths = [360, 1_280];
 
 /** A page as the server sent it. */
 export interface Found {
   readonly place: string;
-  readonly status: number;
-  /** The page that links to it. */
-  readonly from?: string;
-  /** Only of the first page of each shape. */
-  readonly html?: string;
+  readonly html: string;
+}
+
+/** Somebody who is signed in to the pages. */
+export interface Visitor {
+  readonly home: URL;
+  readonly open: (path: string) => Promise<Response>;
+}
+
+/** Signs in with a link, which works only once. */
+export async function visitWith(link: string): Promise<Visitor> {
+  const { origin } = new URL(link);
+  const { headers } = await enterWith({ url: origin }, link.split('/').at(-1)!);
+  const cookie = headers
+    .getSetCookie()
+    .map((one) => one.split(';')[0])
+    .join('; ');
+  return {
+    home: new URL(headers.get('location')!, origin),
+    open: (path) => fetch(new URL(path, origin), { headers: { cookie, 'accept-language': 'en-US' } }),
+  };
 }
 
 /** Each joint action is opened, since their stages differ. Of other things, such as members, one stands for all. */
@@ -35,26 +50,26 @@ function linksIn(html: string, address: URL, home: URL): URL[] {
     .filter(({ origin, pathname }) => origin === home.origin && `${pathname}/`.startsWith(`${home.pathname}/`));
 }
 
-/**
- * @param page shows the person's home page
- * @param seen the shapes of the pages that were found before, to which those of this person are added
- */
-export async function everyPageFrom(page: Page, seen: Set<string>): Promise<Found[]> {
-  const home = new URL(page.url());
-  const toOpen = new Map([[patternOf(home), { address: home, from: '' }]]);
-  const found: Found[] = [];
-  // The loop also reaches the addresses that it adds.
-  for (const { address, from } of toOpen.values()) {
-    const answer = await page.request.get(address.href);
-    const html = answer.ok() && answer.headers()['content-type']?.includes('html') ? await answer.text() : '';
-    for (const link of linksIn(html, address, home))
-      if (!toOpen.has(patternOf(link))) toOpen.set(patternOf(link), { address: link, from: address.pathname });
-    const shape = html && shapeOf(address, html);
-    const isNew = shape !== '' && !seen.has(shape);
-    if (isNew) seen.add(shape);
-    found.push({ place: address.pathname + address.search, from, status: answer.status(), ...(isNew && { html }) });
+/** The first page of each shape that these people reach, and the links that lead to an error. */
+export async function findPages(visitors: readonly Visitor[]): Promise<{ pages: Found[]; brokenLinks: string[] }> {
+  const byShape = new Map<string, Found>();
+  const brokenLinks: string[] = [];
+  for (const { home, open } of visitors) {
+    const toOpen = new Map([[patternOf(home), { address: home, from: '' }]]);
+    // The loop also reaches the addresses that it adds.
+    for (const { address, from } of toOpen.values()) {
+      const place = address.pathname + address.search;
+      const answer = await open(place);
+      const html = await answer.text();
+      if (!answer.ok) brokenLinks.push(`${place} answers ${answer.status}, and ${from} links to it`);
+      if (!answer.ok || !answer.headers.get('content-type')?.includes('html')) continue;
+      for (const link of linksIn(html, address, home))
+        if (!toOpen.has(patternOf(link))) toOpen.set(patternOf(link), { address: link, from: address.pathname });
+      const shape = shapeOf(address, html);
+      if (!byShape.has(shape)) byShape.set(shape, { place, html });
+    }
   }
-  return found;
+  return { pages: [...byShape.values()], brokenLinks };
 }
 
 /**
@@ -69,14 +84,33 @@ async function show(page: Page, place: string, html: string): Promise<void> {
   });
 }
 
-export async function faultsOf(page: Page, { place, from, status, html }: Found): Promise<string[]> {
-  if (status >= 400) return [`${place} answers ${status}, and ${from} links to it`];
-  if (!html) return [];
-  await show(page, place, html);
-  const faults: string[] = [];
-  for (const width of widths) {
-    const found = [...(await layoutFaultsOf(page, width)), ...(await axeFaultsOf(page))];
-    faults.push(...found.map((fault) => `${place} at ${width} px: ${fault}`));
+/** Runs in the browser. Keeps two rows of each shape in a list, since axe would find the same in all the others. */
+function removeRepeatedRows(): void {
+  for (const list of document.querySelectorAll('tbody, ul, ol, select, datalist')) {
+    const shapes: string[] = [];
+    for (const row of Array.from(list.children)) {
+      const shape = row.outerHTML.match(/<\w+| class="[^"]*"/g)!.join();
+      if (shapes.filter((earlier) => earlier === shape).length === 2) row.remove();
+      else shapes.push(shape);
+    }
   }
-  return faults;
+}
+
+/**
+ * Checks the layout on a laptop and on a phone. axe takes most of the time, so it looks at the laptop only on a home page,
+ * for the wide frame, and where the laptop shows other text than the phone.
+ */
+export async function faultsOf(page: Page, { place, html }: Found): Promise<string[]> {
+  const at = (width: number, faults: string[]) => faults.map((fault) => `${place} at ${width} px: ${fault}`);
+  const shownText = () => page.evaluate(() => document.querySelector('main')?.innerText.replace(/\s/g, ''));
+  await show(page, place, html);
+  const faults = at(1_280, await layoutFaultsOf(page, 1_280));
+  const onLaptop = await shownText();
+  faults.push(...at(360, await layoutFaultsOf(page, 360)));
+  const differsOnLaptop = /^\/\w+$/.test(place) || onLaptop !== (await shownText());
+  await page.evaluate(removeRepeatedRows);
+  faults.push(...at(360, await axeFaultsOf(page)));
+  if (!differsOnLaptop) return faults;
+  await page.setViewportSize({ ...page.viewportSize()!, width: 1_280 });
+  return [...faults, ...at(1_280, await axeFaultsOf(page))];
 }
