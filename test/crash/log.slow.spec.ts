@@ -7,7 +7,7 @@ import { noStream, openSqliteFeed, verifyLog } from '@jointly/event-store';
 import { allOf, exampleAppend, kaffa, purchase, sidama } from '../contract/example-events';
 import { RemoteStore } from './remote-store';
 
-const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 3);
+const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 2);
 const writers = 16;
 
 let directory: string;

@@ -8,7 +8,7 @@ import type { AssociationId } from '@jointly/kernel';
 import { openSqliteFeed, type SequencedEvent } from '@jointly/event-store';
 import { allOf } from '../contract/example-events';
 
-const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 3);
+const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 2);
 
 let directory: string;
 beforeAll(async () => void (directory = await mkdtemp(join(tmpdir(), 'jointly-processes-crash-'))));

@@ -12,7 +12,7 @@ import { readModels } from '@jointly/read-models';
 import { settledPurchases } from '../bench/history';
 import { write } from '../bench/write';
 
-const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 3);
+const rounds = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 2);
 
 let directory: string;
 beforeAll(async () => void (directory = await mkdtemp(join(tmpdir(), 'jointly-crash-'))));

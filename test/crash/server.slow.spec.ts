@@ -100,7 +100,7 @@ test('two servers on one log are killed in turn under 32 writers, and nothing is
         if (answer) {
           acknowledged.push(answer['supplierId'] as string);
           // Leaves processor time for the successor of a killed server, which starts meanwhile.
-          await sleep(250);
+          await sleep(1_000);
           break;
         }
         await sleep(100);

@@ -7,7 +7,10 @@ import { castFor } from '../permissions/cast';
 import { hostileDocuments } from './documents';
 import { hostileRequests, type Hostile } from './requests';
 
-/** Twice what it has in use when it starts: with 10 kB more for each request it would end. */
+/** `npm run soak` sends 10,000. */
+const count = 200 * Number(process.env.JOINTLY_SOAK_ROUNDS ?? 10);
+
+/** Twice what it has in use when it starts: with 10 kB more for each of 10,000 requests it would end. */
 const smallHeap = ['sh', '-c', 'exec "$0" --max-old-space-size=200 dist/apps/api/src/main.js'];
 
 describe('a server that gets abusive requests', () => {
@@ -55,8 +58,8 @@ describe('a server that gets abusive requests', () => {
     expect(body.data ?? body.errors[0].extensions.code).toBeTruthy();
   });
 
-  it('answers 10,000 malformed requests, and honest people between them, without growing', async () => {
-    const requests = fc.sample(hostileRequests(cast.named), { numRuns: 10_000, seed: 12 });
+  it(`answers ${count} malformed requests, and honest people between them, without growing`, async () => {
+    const requests = fc.sample(hostileRequests(cast.named), { numRuns: count, seed: 12 });
     const faults: object[] = [];
     while (requests.length > 0) {
       const some = requests.splice(0, 500);

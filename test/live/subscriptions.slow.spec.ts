@@ -168,8 +168,11 @@ it('A client that offers HTTP/2 still gets an ordinary answer', async () => {
 });
 
 it('Subscribers are told when the server stops', async () => {
-  const heard = (await connect('delegate0@village')).subscribe(tasks);
+  const stopping = await SpawnedServer.here();
+  await found(stopping, 'village', 0, ['coordinator', 'treasurer']);
+  listeners.push(new Listener(stopping.url, await stopping.token('coordinator@village'), 'village'));
+  const heard = listeners[0]!.subscribe(tasks);
   await heard.message();
-  await server.stop();
+  await stopping.stop();
   expect(await heard.ending()).toEqual({ code: 1001, reason: 'This server is stopping. Connect again.' });
 });

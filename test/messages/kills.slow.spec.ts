@@ -6,7 +6,7 @@ import { enterMembers, inviteAll, phoneOf } from './crowd';
 import { Receivers } from './receivers';
 
 const people = 60;
-const kills = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 3);
+const kills = Number(process.env.JOINTLY_SOAK_ROUNDS ?? 2);
 /** A message that is interrupted is tried again after 1, 4, 16 minutes and so on, and given up after a day. */
 const killsPerDay = 5;
 

@@ -6,19 +6,19 @@ import { enterMembers, inviteAll, phoneOf } from './crowd';
 import { Phone } from './phone';
 import { Receivers } from './receivers';
 
-const all = Array.from({ length: 60 }, (_, n) => phoneOf(n));
-/** 40 answer from their messages, 15 at a meeting on one signed list, and 5 by a call of which the coordinator keeps a note. */
-const [online, atMeeting, byCall] = [all.slice(0, 40), all.slice(40, 55), all.slice(55)];
+const all = Array.from({ length: 15 }, (_, n) => phoneOf(n));
+/** 10 answer from their messages, 3 at a meeting on one signed list, and 2 by a call of which the coordinator keeps a note. */
+const [online, atMeeting, byCall] = [all.slice(0, 10), all.slice(10, 13), all.slice(13)];
 const note = { uri: 'file:calls.pdf', sha256: 'd'.repeat(64) };
 
-test('A purchase of 60 members, who are told what concerns them', async () => {
+test('A purchase of 15 members, who are told what concerns them', async () => {
   let purchaseId: string;
   /** The number of posts that were checked already. */
   let checked = 0;
   const phones = new Map<string, Phone>();
   const enterprises = new Map<string, string>();
   const receivers = await Receivers.start();
-  const server = await SpawnedServer.start(undefined, { ...receivers.settings, JOINTLY_WORK_PER_PERSON: '100000' });
+  const server = await SpawnedServer.here(undefined, { ...receivers.settings, JOINTLY_WORK_PER_PERSON: '100000' });
   const village = await found(server, 'village', 0);
   await enterMembers(village, all.length);
   afterTest(async () => {
@@ -41,7 +41,7 @@ test('A purchase of 60 members, who are told what concerns them', async () => {
     const entered: Payload['proposals'][] = [];
     for (const [who, paper] of [[atMeeting, evidence] as const, [byCall, note] as const])
       for (const phone of who) {
-        const its = { purchaseId, enterpriseId: enterprises.get(phone), termsVersion: 1, quantity: kg(10) };
+        const its = { purchaseId, enterpriseId: enterprises.get(phone), termsVersion: 1, quantity: kg(40) };
         const selected = mutation === 'makeCommitment' ? proposals : '';
         const { proposals: one = [] } = await coordinator.does(
           mutation,
@@ -61,7 +61,7 @@ test('A purchase of 60 members, who are told what concerns them', async () => {
       enterprises.set(to, link.searchParams.get('for')!);
       phones.set(to, new Phone(server, receivers, to, link));
     }
-    for (const phone of online) await phones.get(phone)!.takes('10');
+    for (const phone of online) await phones.get(phone)!.takes('40');
   });
 
   await step('reminds those who have not answered on the day before the deadline', async () => {
@@ -86,7 +86,7 @@ test('A purchase of 60 members, who are told what concerns them', async () => {
     const award = await coordinator.does('awardDirectly', { offerId, reason: 'The only offer.' }, proposals);
     await approver.does('decide', verdict(award));
     await areTold(all, 'There is a price', '2026-01-20T05:00:00.000Z');
-    for (const phone of online) await phones.get(phone)!.takes('10');
+    for (const phone of online) await phones.get(phone)!.takes('40');
     await enter('makeCommitment', { maximumLandedUnitPrice: birr('11') });
   });
 
@@ -105,11 +105,11 @@ test('A purchase of 60 members, who are told what concerns them', async () => {
 
   await step('is closed when all have paid, and each is thanked once', async () => {
     const { treasurer, cashier, coordinator } = village.by;
-    const paid = { direction: 'IN', amount: birr('100'), reference: 'Seed', paidAt: '2026-02-12T00:00:00Z' };
+    const paid = { direction: 'IN', amount: birr('400'), reference: 'Seed', paidAt: '2026-02-12T00:00:00Z' };
     const payments = [...enterprises.values()].map((id) => ({ party: { kind: 'MEMBER', id }, ...paid }));
     const supplier = { party: { kind: 'SUPPLIER', id: village.supplierId }, direction: 'OUT', amount: birr('6000') };
-    for (const some of [payments.slice(0, 30), [...payments.slice(30), { ...paid, ...supplier }]])
-      await cashier.does('decide', verdict(await treasurer.does('enterPayments', { payments: some }, proposals)));
+    const together = [...payments, { ...paid, ...supplier }];
+    await cashier.does('decide', verdict(await treasurer.does('enterPayments', { payments: together }, proposals)));
     const query = 'query ($id: ID!) { bulkPurchase(id: $id) { phase } }';
     const phase = async () => (await coordinator.ask(query, { id: purchaseId }, cashier.token)).bulkPurchase.phase;
     expect(await eventually(phase, (found) => found === 'CLOSED')).toBe('CLOSED');

@@ -4,7 +4,13 @@ const config = require('../../jest.config.cjs');
 process.env.JOINTLY_SOAK_ROUNDS ??= '50';
 
 const rootDir = `${__dirname}/../..`;
-const testMatch = ['soak/*.soak.ts', 'crash/*.spec.ts', 'model/*.spec.ts', 'messages/kills.slow.spec.ts'];
+const testMatch = [
+  'soak/*.soak.ts',
+  'crash/*.spec.ts',
+  'model/*.spec.ts',
+  'hostile/*.spec.ts',
+  'messages/kills.slow.spec.ts',
+];
 
 module.exports = {
   ...config,

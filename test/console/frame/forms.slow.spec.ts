@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { Client } from '../../harness/client';
 import { signedIn, type Browsing } from '../../harness/sign-in';
 import type { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { giveRole, type Village } from '../../scenes/village';
 import { releasedServer } from '../../released/release';
 import { crawl, withoutNumbers, type Form } from './crawl';
@@ -10,83 +11,91 @@ let server: SpawnedServer;
 beforeAll(async () => ({ server } = await releasedServer('f4bd5063')));
 afterAll(() => server.discard());
 
-describe('A page for somebody who may not see the accounts', () => {
-  const appoint = async (subject: string, role: object): Promise<Browsing> => {
-    const [coordinator, treasurer] = await Promise.all(
-      ['coordinator', 'treasurer'].map((who) => Client.of(server, who, 'reop')),
-    );
-    const reop = { association: 'reop', by: { coordinator, treasurer } } as Village;
-    return signedIn(server, await giveRole(server, reop, subject, role));
-  };
-  const permit = (scope: object) => ({
-    role: 'AUDITOR',
-    scope: { purpose: 'Grant', ...scope },
-    end: '2027-01-01T00:00:00Z',
+test('People open all pages and send all forms, on the data of a release', async () => {
+  await step('A page for somebody who may not see the accounts', async () => {
+    const appoint = async (subject: string, role: object): Promise<Browsing> => {
+      const [coordinator, treasurer] = await Promise.all(
+        ['coordinator', 'treasurer'].map((who) => Client.of(server, who, 'reop')),
+      );
+      const reop = { association: 'reop', by: { coordinator, treasurer } } as Village;
+      return signedIn(server, await giveRole(server, reop, subject, role));
+    };
+    const permit = (scope: object) => ({
+      role: 'AUDITOR',
+      scope: { purpose: 'Grant', ...scope },
+      end: '2027-01-01T00:00:00Z',
+    });
+
+    for (const [who, role] of [
+      ['an auditor of a period', permit({ start: '2026-01-01T00:00:00Z' })],
+      ['a mediator', { role: 'MEDIATOR' }],
+    ] as const)
+      await step(`says so to ${who}, and shows no empty list or download`, async () => {
+        const open = await appoint(who, role);
+        for (const path of ['/reop/money', '/reop/money?download=csv', '/reop/people/suppliers']) {
+          const page = await open(path);
+          expect([page.status, await page.text()]).toEqual([
+            403,
+            expect.stringContaining('does not allow you to see this'),
+          ]);
+        }
+        const { pages } = await crawl(open, ['/reop']);
+        expect(pages.get('/reop')!.html).not.toContain('href="/reop/money"');
+        expect([...pages].filter(([, { status }]) => status >= 500).map(([path]) => path)).toEqual([]);
+      });
+
+    await step('shows them to an auditor whose permit has no limits', async () => {
+      const { pages } = await crawl(await appoint('an auditor of everything', permit({})), ['/reop']);
+      expect(pages.get('/reop')!.html).not.toContain('You see only what your audit permit covers');
+      expect(pages.get('/reop')!.html).toContain('href="/reop/money"');
+      expect(pages.get('/reop/money/receive')).toEqual({ status: 200, html: expect.stringContaining('Outstanding') });
+      expect([...pages].filter(([, { status }]) => status >= 500).map(([path]) => path)).toEqual([]);
+    });
   });
 
-  it.each([
-    ['an auditor of a period', permit({ start: '2026-01-01T00:00:00Z' })],
-    ['a mediator', { role: 'MEDIATOR' }],
-  ])('says so to %s, and shows no empty list or download', async (who, role) => {
-    const open = await appoint(who, role);
-    for (const path of ['/reop/money', '/reop/money?download=csv', '/reop/people/suppliers']) {
-      const page = await open(path);
-      expect([page.status, await page.text()]).toEqual([
-        403,
-        expect.stringContaining('does not allow you to see this'),
-      ]);
-    }
-    const { pages } = await crawl(open, ['/reop']);
-    expect(pages.get('/reop')!.html).not.toContain('href="/reop/money"');
-    expect([...pages].filter(([, { status }]) => status >= 500).map(([path]) => path)).toEqual([]);
-  });
+  await step('The pages and forms that people reach', async () => {
+    const people = [
+      ...['coordinator', 'treasurer', 'member-1', 'member-11'].map((who) => ['reop', who]),
+      ...['atuntaqui', 'bosawas'].flatMap((place) =>
+        ['coordinator', 'member-1'].map((who) => [place, `${place}-${who}`]),
+      ),
+      ['medina', 'medina-treasurer'],
+    ] as [string, string][];
+    const forms = new Map<string, Form & { readonly open: Browsing }>();
 
-  it('shows them to an auditor whose permit has no limits', async () => {
-    const { pages } = await crawl(await appoint('an auditor of everything', permit({})), ['/reop']);
-    expect(pages.get('/reop')!.html).not.toContain('You see only what your audit permit covers');
-    expect(pages.get('/reop')!.html).toContain('href="/reop/money"');
-    expect(pages.get('/reop/money/receive')).toEqual({ status: 200, html: expect.stringContaining('Outstanding') });
-    expect([...pages].filter(([, { status }]) => status >= 500).map(([path]) => path)).toEqual([]);
-  });
-});
-
-describe('The pages and forms that people reach', () => {
-  const people = [
-    ...['coordinator', 'treasurer', 'member-1', 'member-11'].map((who) => ['reop', who]),
-    ...['atuntaqui', 'bosawas'].flatMap((place) =>
-      ['coordinator', 'member-1'].map((who) => [place, `${place}-${who}`]),
-    ),
-    ['medina', 'medina-treasurer'],
-  ] as [string, string][];
-  const forms = new Map<string, Form & { readonly open: Browsing }>();
-
-  it('are neither withheld nor broken', async () => {
-    const failed: string[] = [];
-    for (const [association, who] of people) {
-      const open = await signedIn(server, await Client.of(server, who, association));
-      const found = await crawl(open, [`/${association}`]);
-      for (const form of found.forms) forms.set(form.kind, { ...form, open });
-      for (const [path, { status }] of found.pages)
-        if (status === 403 || status >= 500) failed.push(`${status} ${who} ${path}`);
-    }
-    expect(failed).toEqual([]);
-    expect(forms.size).toBeGreaterThan(50);
-  });
-
-  it('answer without a fault of the server if any one field is missing', async () => {
-    // A form that is taken can end the session or the rights with which the others are sent.
-    const isLast = ({ kind }: Form): number =>
-      Number(/^(signOut|revokeRole|endMandate|endMember|reportLost)/.test(kind));
-    const failed: string[] = [];
-    for (const { kind, path, fields, open } of [...forms.values()].sort((one, other) => isLast(one) - isLast(other)))
-      for (const missing of new Set(fields.map(([name]) => withoutNumbers(name)))) {
-        const body = new FormData();
-        for (const [name, value] of fields)
-          if (withoutNumbers(name) !== missing) body.append(name, name === 'idempotencyKey' ? randomUUID() : value);
-        const answer = await open(path, body);
-        await answer.arrayBuffer();
-        if (answer.status >= 500) failed.push(`${kind.split(' ')[0]} at ${path} without ${missing}`);
+    await step('are neither withheld nor broken', async () => {
+      const failed: string[] = [];
+      for (const [association, who] of people) {
+        const open = await signedIn(server, await Client.of(server, who, association));
+        const found = await crawl(open, [`/${association}`]);
+        for (const form of found.forms) forms.set(form.kind, { ...form, open });
+        for (const [path, { status }] of found.pages)
+          if (status === 403 || status >= 500) failed.push(`${status} ${who} ${path}`);
       }
-    expect(failed).toEqual([]);
-  }, 600_000);
+      expect(failed).toEqual([]);
+      expect(forms.size).toBeGreaterThan(50);
+    });
+
+    await step('answer without a fault of the server if any one field is missing', async () => {
+      // A form that is taken can end the session or the rights with which the others are sent.
+      const isLast = ({ kind }: Form): number =>
+        Number(/^(signOut|revokeRole|endMandate|endMember|reportLost)/.test(kind));
+      const failed: string[] = [];
+      const tried = new Set<string>();
+      for (const { kind, path, fields, open } of [...forms.values()].sort((one, other) => isLast(one) - isLast(other)))
+        for (const missing of new Set(fields.map(([name]) => withoutNumbers(name)))) {
+          // Forms of one mutation share most of their fields.
+          const attempt = `${kind.split(' ')[0]} ${missing}`;
+          if (tried.has(attempt)) continue;
+          tried.add(attempt);
+          const body = new FormData();
+          for (const [name, value] of fields)
+            if (withoutNumbers(name) !== missing) body.append(name, name === 'idempotencyKey' ? randomUUID() : value);
+          const answer = await open(path, body);
+          await answer.arrayBuffer();
+          if (answer.status >= 500) failed.push(`${kind.split(' ')[0]} at ${path} without ${missing}`);
+        }
+      expect(failed).toEqual([]);
+    });
+  });
 });

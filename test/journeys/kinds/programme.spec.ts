@@ -2,7 +2,8 @@ import { Client, proposals, verdict } from '../../harness/client';
 import { openCocoa } from '../../scenes/cocoa';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
-import { evidence, found, opening, plan } from '../../scenes/village';
+import { statutes } from '../../scenes/statutes';
+import { evidence, found, giveRole, opening, plan } from '../../scenes/village';
 
 test('a cluster’s programme', async () => {
   const server = await SpawnedServer.here();
@@ -30,6 +31,7 @@ test('a cluster’s programme', async () => {
     const commission = { body: 'COMMISSION', seats: [{ stakeholder: 'FINANCE', name: 'Awash Bank' }] };
     await limited.does('seatClusterBody', { clusterId, ...commission });
     expect(await limited.isRefused('seatClusterBody', { clusterId: other, ...commission })).toBe('NOT_PERMITTED');
+    expect(await limited.isRefused('adoptClusterPlan', { clusterId: other, ...plan })).toBe('NOT_PERMITTED');
     const { association } = await by.agent.ask('{ association { roles { role clusters { name } } } }');
     expect(association.roles).toContainEqual({ role: 'CDA', clusters: [{ name: 'Pressers' }] });
   });
@@ -129,5 +131,14 @@ test('a cluster’s programme', async () => {
     expect(await ready()).toEqual([{ members: 1, enterprises: [{ id: stays!.enterpriseId }] }]);
     await by.coordinator.does('adoptClusterPlan', { clusterId, ...plan });
     expect(await ready()).toEqual([]);
+  });
+
+  await step('an agent can also be limited to single joint actions', async () => {
+    const { by, clusterId } = village;
+    const proposal = { clusterId, title: 'Shoes', registrationDueAt: '2027-01-01T00:00:00Z', rules: statutes() };
+    const { consortiumId } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId');
+    await giveRole(server, village, 'supervisor', { role: 'CDA', actionIds: [consortiumId] });
+    const { association } = await by.coordinator.ask('{ association { roles { role actions { title } } } }');
+    expect(association.roles).toContainEqual({ role: 'CDA', actions: [{ title: 'Shoes' }] });
   });
 });

@@ -9,7 +9,7 @@ test('a filter press, from its funding to the surplus that it brings', async () 
   let bookingId: string;
   /** The booking, by its id and whose it is. */
   let use: object;
-  let server = await SpawnedServer.start();
+  let server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);
 
@@ -279,9 +279,9 @@ test('a filter press, from its funding to the surplus that it brings', async () 
     expect(reliability.n).toBeGreaterThanOrEqual(3);
   });
 
-  await step('is all there after the server was killed and started again', async () => {
+  await step('is all there after a restart', async () => {
     const { directory } = server;
-    await server.stop('SIGKILL');
+    await server.stop();
     server = await SpawnedServer.here(directory);
     const member = await Client.of(server, 'delegate0@village', 'village');
     const { myBookings } = await member.ask('query { myBookings(first: 5) { nodes { id status } } }');

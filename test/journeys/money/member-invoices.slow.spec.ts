@@ -5,7 +5,7 @@ import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, kg } from '../../scenes/village';
 
 test('two members buy cheese, get their invoices, and buy again', async () => {
-  const server = await SpawnedServer.start();
+  const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);
   const purchaseId = await cheeseDelivered(server, village);

@@ -1,24 +1,10 @@
-import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { demanded } from '../../scenes/tender';
-import { birr, evidence, found, kg, opening, type Village } from '../../scenes/village';
+import { eventually, moveClock, proposals, verdict } from '../harness/client';
+import { SpawnedServer } from '../harness/spawned-server';
+import { afterTest, step } from '../harness/story';
+import { demanded } from '../scenes/tender';
+import { birr, evidence, found, kg, opening } from '../scenes/village';
 
-describe('a client pages, sorts and filters lists', () => {
-  let server: SpawnedServer;
-  let village: Village;
-  let treasurer: Client;
-  beforeAll(async () => {
-    server = await SpawnedServer.here();
-    village = await found(server, 'village', 3);
-    const { coordinator } = village.by;
-    treasurer = village.by.treasurer;
-    await coordinator.does('correctEntry', { id: village.members[0]!.enterpriseId, name: 'Zebra' });
-    await billed(await demanded(village));
-    for (const title of ['Évian', 'Bags']) await coordinator.does('openBulkPurchase', { ...opening(village), title });
-    treasurer.token = coordinator.token;
-  });
-  afterAll(() => server.discard());
-
+test('a client pages, sorts and filters lists', async () => {
   /** The members buy 100, 200 and 300 kg at 1 birr, and get their bills. */
   async function billed(purchaseId: string): Promise<void> {
     const { by, members, supplierId } = village;
@@ -51,7 +37,17 @@ describe('a client pages, sorts and filters lists', () => {
     return { values: nodes.flatMap(Object.values) as unknown[], ...pageInfo };
   };
 
-  it.each([
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const { coordinator } = village.by;
+  const treasurer = village.by.treasurer;
+  await coordinator.does('correctEntry', { id: village.members[0]!.enterpriseId, name: 'Zebra' });
+  await billed(await demanded(village));
+  for (const title of ['Évian', 'Bags']) await coordinator.does('openBulkPurchase', { ...opening(village), title });
+  treasurer.token = coordinator.token;
+
+  for (const [list, args] of [
     ['enterprises', ''],
     ['enterprises', 'byName: true'],
     ['enterprises', 'search: "presser"'],
@@ -67,32 +63,33 @@ describe('a client pages, sorts and filters lists', () => {
     ['accountItems', 'orderBy: PARTY, descending: true'],
     ['accountItems', 'orderBy: DUE'],
     ['allProposals', 'statuses: [ACCEPTED]'],
-  ])('gets the same %s from the end as from the start, one by one (%s)', async (list, args) => {
-    const { values: all } = await page(list, `first: 100 ${args}`, 'id');
-    const [forward, backward]: [unknown[], unknown[]] = [[], []];
-    for (let after = '', more = true; more;) {
-      const one = await page(list, `first: 1 ${after} ${args}`, 'id');
-      expect(one.hasPreviousPage).toBe(forward.length > 0);
-      forward.push(...one.values);
-      [after, more] = [`after: "${one.endCursor}"`, one.hasNextPage];
-    }
-    for (let before = '', more = true; more;) {
-      const one = await page(list, `last: 2 ${before} ${args}`, 'id');
-      expect(one.hasNextPage).toBe(backward.length > 0);
-      backward.unshift(...one.values);
-      [before, more] = [`before: "${one.startCursor}"`, one.hasPreviousPage];
-    }
-    expect(all.length).toBeGreaterThan(1);
-    expect({ forward, backward }).toEqual({ forward: all, backward: all });
-  });
+  ] as const)
+    await step(`gets the same ${list} from the end as from the start, one by one (${args})`, async () => {
+      const { values: all } = await page(list, `first: 100 ${args}`, 'id');
+      const [forward, backward]: [unknown[], unknown[]] = [[], []];
+      for (let after = '', more = true; more;) {
+        const one = await page(list, `first: 1 ${after} ${args}`, 'id');
+        expect(one.hasPreviousPage).toBe(forward.length > 0);
+        forward.push(...one.values);
+        [after, more] = [`after: "${one.endCursor}"`, one.hasNextPage];
+      }
+      for (let before = '', more = true; more;) {
+        const one = await page(list, `last: 2 ${before} ${args}`, 'id');
+        expect(one.hasNextPage).toBe(backward.length > 0);
+        backward.unshift(...one.values);
+        [before, more] = [`before: "${one.startCursor}"`, one.hasPreviousPage];
+      }
+      expect(all.length).toBeGreaterThan(1);
+      expect({ forward, backward }).toEqual({ forward: all, backward: all });
+    });
 
-  it('gets what lies between two cursors', async () => {
+  await step('gets what lies between two cursors', async () => {
     const { startCursor, endCursor } = await page('jointActions', 'first: 3', 'title');
     const between = await page('jointActions', `first: 3, after: "${startCursor}", before: "${endCursor}"`, 'title');
     expect(between.values).toEqual(['Évian']);
   });
 
-  it('sorts by title and by name, and continues after a released cursor', async () => {
+  await step('sorts by title and by name, and continues after a released cursor', async () => {
     expect((await page('jointActions', 'first: 9, orderBy: TITLE', 'title')).values).toEqual([
       'Bags',
       'Évian',
@@ -108,7 +105,7 @@ describe('a client pages, sorts and filters lists', () => {
     expect(rest.values).toEqual(['Presser 2', 'Zebra']);
   });
 
-  it('finds who owes most, and who is late', async () => {
+  await step('finds who owes most, and who is late', async () => {
     const fields = 'name owed { open { amount } overdue { amount } }';
     const owed = (open: string, overdue: string) => ({ open: { amount: open }, overdue: { amount: overdue } });
     const { values } = await page('enterprises', 'first: 2, only: OWING, orderBy: OWED, descending: true', fields);
@@ -129,7 +126,7 @@ describe('a client pages, sorts and filters lists', () => {
     expect(late.values).toEqual([{ amount: '300.00' }]);
   });
 
-  it('is refused as a member to sort or filter by the figures of competitors', async () => {
+  await step('is refused as a member to sort or filter by the figures of competitors', async () => {
     const { by } = village.members[1]!;
     for (const args of [
       'orderBy: OWED',
@@ -145,7 +142,7 @@ describe('a client pages, sorts and filters lists', () => {
     expect(enterprises.nodes).toEqual([{ owed: null }, { owed: { open: { amount: '200.00' } } }, { owed: null }]);
   });
 
-  it('gets the results of a period as a treasurer, and not as a member or an inspector', async () => {
+  await step('gets the results of a period as a treasurer, and not as a member or an inspector', async () => {
     const query = '{ results(start: "2026-01-01T00:00:00Z", end: "2026-07-01T00:00:00Z") { tookPart { k n } } }';
     expect(await treasurer.ask(query)).toEqual({ results: { tookPart: { k: 0, n: 3 } } });
     for (const by of [village.members[1]!.by, village.by.inspector]) {
@@ -154,7 +151,7 @@ describe('a client pages, sorts and filters lists', () => {
     }
   });
 
-  it('is told to give a size', async () => {
+  await step('is told to give a size', async () => {
     const { body } = await treasurer.send('{ clusters { totalCount } }');
     expect(body.errors[0].message).toBe('Give first or last, from 1 to 100.');
   });

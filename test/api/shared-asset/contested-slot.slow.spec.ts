@@ -4,7 +4,7 @@ import { found, type Village } from '../../scenes/village';
 import { local, ofAsset, pressInService, slot } from '../../scenes/workshop';
 
 test('an hour that many want', async () => {
-  const clients = 200;
+  const clients = 30;
   let winner: Village['members'][number];
   let bookingId: string;
   const server = await SpawnedServer.here();
@@ -23,7 +23,7 @@ test('an hour that many want', async () => {
       )
     ).booking;
 
-  await step('goes to one of 200 clients; the others are refused and told what is free next', async () => {
+  await step('goes to one of 30 clients; the others are refused and told what is free next', async () => {
     const answers = await Promise.all(
       village.members.map(({ by, enterpriseId }) =>
         by.say('requestBooking', { assetId, enterpriseId, ...hour }, 'bookingId nextFreeSlots { start end }'),

@@ -1,7 +1,8 @@
 import { CommandExecutor, LogUnreachable } from '@jointly/event-store';
-import { eventually, moveClock, proposals, verdict } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { evidence, found } from '../../scenes/village';
+import { eventually, moveClock, proposals, verdict } from '../harness/client';
+import { SpawnedServer } from '../harness/spawned-server';
+import { afterTest } from '../harness/story';
+import { evidence, found } from '../scenes/village';
 
 describe('A list of members', () => {
   let server: SpawnedServer;
@@ -153,6 +154,9 @@ describe('A list of members', () => {
   });
 
   it('gives a new mandate to a person whose mandate has expired', async () => {
+    // It moves the clock, so it has a server of its own.
+    const server = await SpawnedServer.here();
+    afterTest(() => server.discard());
     const { by, members } = await found(server, 'guder', 1);
     const enterpriseId = members[0]!.enterpriseId;
     const { personId } = await by.coordinator.does('registerPerson', { person: { name: 'Sara' } }, 'personId');

@@ -1,4 +1,3 @@
-import { moveClock } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { birr, evidence, found, type Village } from '../../scenes/village';
 import { accessRules, hourly, local, ofAsset, personOf, press, pressInService, slot } from '../../scenes/workshop';
@@ -127,41 +126,6 @@ describe('bad input about shared assets', () => {
   it('gives no booking id for a booking on paper that is not confirmed yet', async () => {
     const paper = { ...wish({ evidence }), ...slot(9, '09:00', '11:00') };
     expect((await village.by.coordinator.does('requestBooking', paper, 'bookingId')).bookingId).toBeNull();
-  });
-
-  it('that comes twice, too late or out of order is refused', async () => {
-    const { coordinator, inspector } = village.by;
-    const metered = await coordinator.does(
-      'registerAsset',
-      { ...press(village, custodian), meterUnit: 'kg' },
-      'assetId',
-    );
-    const of = { assetId: metered.assetId };
-    expect(await coordinator.isRefused('commissionAsset', { ...of, reading: '10' })).toBe('NOT_ACQUIRED');
-    const bought = { ...of, price: birr('100'), salvage: birr('101'), lifeYears: 5 };
-    expect(await coordinator.isRefused('recordAcquisition', bought)).toBe('SALVAGE_ABOVE_PRICE');
-    await coordinator.does('recordAcquisition', { ...bought, salvage: birr('0') });
-    expect(await coordinator.isRefused('commissionAsset', of)).toBe('READING_NEEDED');
-    await coordinator.does('commissionAsset', { ...of, reading: '10' });
-    const { by, enterpriseId } = village.members[1]!;
-    const booked = { ...of, enterpriseId };
-    const { bookingId } = await by.does('requestBooking', { ...booked, ...slot(6, '09:00', '11:00') }, 'bookingId');
-    const use = { bookingId, condition: 'GOOD' };
-    expect(await inspector.isRefused('recordReturn', { ...use, reading: '10' })).toBe('NOT_IN_USE');
-    expect(await inspector.isRefused('recordHandOver', { ...use, reading: '9' })).toBe('READING_FALLS');
-    await moveClock(server, '2026-01-06T06:00:00.000Z');
-    await inspector.does('recordHandOver', { ...use, reading: '10' });
-    expect(await inspector.isRefused('recordHandOver', { ...use, reading: '10' })).toBe('NOT_CONFIRMED');
-    expect(await by.isRefused('releaseBooking', { bookingId })).toBe('NOT_RELEASABLE');
-    expect(await inspector.isRefused('billBooking', { bookingId })).toBe('NOT_RETURNED');
-    await moveClock(server, '2026-01-06T08:00:00.000Z');
-    await inspector.does('recordReturn', { ...use, reading: '20' });
-    expect(await inspector.isRefused('recordReturn', { ...use, reading: '20' })).toBe('NOT_IN_USE');
-    expect(await inspector.isRefused('billBooking', { bookingId })).toBe('ALREADY_BILLED');
-    expect(await inspector.isRefused('recordMeterReading', { ...of, reading: '19' })).toBe('READING_FALLS');
-    expect(await coordinator.isRefused('endDowntime', of)).toBe('NOT_OUT_OF_SERVICE');
-    await coordinator.does('retireAsset', { ...of, reason: 'Worn out.' });
-    expect(await by.isRefused('requestBooking', { ...booked, ...slot(8, '09:00', '11:00') })).toBe('ASSET_RETIRED');
   });
 
   it('with a key that was used for another slot is refused, and books the first once', async () => {

@@ -21,7 +21,7 @@ const statusOf = `query ($id: ID!) {
   }
 }`;
 
-test('other commands on shared assets', async () => {
+test('Members and officers use the other commands of a shared asset', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3);

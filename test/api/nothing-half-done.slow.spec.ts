@@ -1,6 +1,6 @@
-import { Client } from '../../harness/client';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { evidence, found, type Village } from '../../scenes/village';
+import { Client } from '../harness/client';
+import { SpawnedServer } from '../harness/spawned-server';
+import { evidence, found, type Village } from '../scenes/village';
 
 describe('A mutation of several steps that is refused at one of them leaves nothing', () => {
   let server: SpawnedServer;

@@ -1,7 +1,8 @@
 import { caughtUp } from '../../harness/caught-up';
 import { type Client } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
+import { expectSoundLog } from '../../harness/command-line';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
 import { evidence, found, type Village } from '../../scenes/village';
 
 const up = (count: number) => Array.from({ length: count }, (_, n) => n);
@@ -35,12 +36,11 @@ const reachedBy = async (by: Client): Promise<string[]> =>
 const endsAt = '2030-01-01T00:00:00Z';
 const few = ['coordinator', 'treasurer'] as const;
 
-describe('Montenegro', () => {
-  let village: Village;
+test('Montenegro selects clusters for its strategy', async () => {
+  const village = await found(server, 'montenegro', 1, few);
   const clusters: string[] = [];
 
-  it('ranks 17 mapped clusters by weighted criteria, and needs a reason to pass one over', async () => {
-    village = await found(server, 'montenegro', 1, few);
+  await step('ranks 17 mapped clusters by weighted criteria, and needs a reason to pass one over', async () => {
     const { coordinator } = village.by;
     await coordinator.does('setSelectionCriteria', {
       criteria: [
@@ -75,7 +75,7 @@ describe('Montenegro', () => {
     expect(await member!.by.isRefused('selectClusters', departing)).toBe('NOT_PERMITTED');
   });
 
-  it('has 15 diagnostics with buyers’ demand, which one strategy adds up', async () => {
+  await step('has 15 diagnostics with buyers’ demand, which one strategy adds up', async () => {
     const { coordinator } = village.by;
     const chosen = clusters.slice(0, 15);
     await coordinator.does('selectClusters', { clusterIds: chosen, evidence });
@@ -106,6 +106,7 @@ describe('Montenegro', () => {
     expect(await ofCluster(coordinator, chosen[0]!, 'study { demand { buyer product requirements } }')).toEqual({
       study: { demand },
     });
+    await expectSoundLog(server, 'montenegro');
   });
 });
 
@@ -136,6 +137,7 @@ it('Samara twins with Slovenia: a club of 43 and 3 joint ventures', async () => 
     null,
     null,
   ]);
+  await expectSoundLog(server, 'samara');
 });
 
 it('South Africa trains 15 brokers, 9 of them women, who write 10 diagnostics and plans and lead later trainings', async () => {
@@ -168,12 +170,5 @@ it('South Africa trains 15 brokers, 9 of them women, who write 10 diagnostics an
   }));
   await by.coordinator.does('adoptProgrammeStrategy', { title: 'Emerging farmers', endsAt, targets });
   expect(await reachedBy(by.coordinator)).toEqual(['15', '10', '10']);
-});
-
-it('an audit finds no fault in any of them', async () => {
-  for (const association of ['montenegro', 'samara', 'southafrica']) {
-    const file = `${server.directory}/${association}.ndjson`;
-    await jointly(server.directory, ['audit', 'export', association, '--to', file]);
-    expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
-  }
+  await expectSoundLog(server, 'southafrica');
 });

@@ -1,9 +1,9 @@
 import { strToU8, zipSync } from 'fflate';
-import { caughtUp } from '../../harness/caught-up';
-import { cheeseDelivered } from '../../scenes/cheese';
-import { agreed, opened } from '../../scenes/mill';
-import { SpawnedServer } from '../../harness/spawned-server';
-import { found, opening, type Village } from '../../scenes/village';
+import { caughtUp } from '../harness/caught-up';
+import { cheeseDelivered } from '../scenes/cheese';
+import { agreed, opened } from '../scenes/mill';
+import { SpawnedServer } from '../harness/spawned-server';
+import { found, opening, type Village } from '../scenes/village';
 
 let server: SpawnedServer;
 let village: Village;

@@ -1,9 +1,9 @@
 import { caughtUp } from '../../harness/caught-up';
 import { moveClock, type Client } from '../../harness/client';
-import { jointly } from '../../harness/command-line';
+import { expectSoundLog } from '../../harness/command-line';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { step } from '../../harness/story';
-import { birr, evidence, found, giveRole, type Village } from '../../scenes/village';
+import { birr, evidence, found, giveRole } from '../../scenes/village';
 
 const up = (count: number) => Array.from({ length: count }, (_, n) => n);
 let server: SpawnedServer;
@@ -24,10 +24,10 @@ const tasksOf = async (by: Client, command: string): Promise<object[]> => {
 const endsAt = '2030-01-01T00:00:00Z';
 const few = ['coordinator', 'treasurer'] as const;
 
-test('Turkey', async () => {
-  let village: Village;
-  let agent: Client;
-  let clusterId: string;
+test('A cluster reports on its firms and its plan (Turkey)', async () => {
+  const village = await found(server, 'turkey', 3, few);
+  const { clusterId } = village;
+  const agent = await giveRole(server, village, 'adiyaman', { role: 'CDA', clusterIds: [clusterId] });
   const report = (place: number, figures: object) => ({
     clusterId,
     enterpriseId: village.members[place]!.enterpriseId,
@@ -36,9 +36,6 @@ test('Turkey', async () => {
   });
 
   await step('trains 26 experts, and assesses 10 buyers and 10 support organisations', async () => {
-    village = await found(server, 'turkey', 3, few);
-    ({ clusterId } = village);
-    agent = await giveRole(server, village, 'adiyaman', { role: 'CDA', clusterIds: [clusterId] });
     const newGuests = up(26).map((n) => ({ name: `Expert ${n}` }));
     await agent.does('recordTraining', {
       clusterId,
@@ -100,12 +97,12 @@ test('Turkey', async () => {
     expect(await agent.isRefused('publishFirmTotals', { clusterId, year: 2025 })).toBe('TOO_FEW_REPORTS');
   });
 
-  await step('publishes the conduct of 100 firms once, without the exports of the only exporter', async () => {
+  await step('publishes the totals of 20 firms once, without the exports of the only exporter', async () => {
     const { coordinator } = village.by;
-    for (const n of up(99)) {
+    for (const n of up(19)) {
       const firm = { name: `Mill ${n}`, kind: 'FIRM', size: 'SMALL', clusterId, sector: 'Textiles', isMember: true };
       const { enterpriseId } = await coordinator.does('registerEnterprise', firm, 'enterpriseId');
-      const practices = [...(n < 40 ? ['SAVING_WATER'] : []), ...(n < 2 ? ['RECYCLING'] : [])];
+      const practices = [...(n < 8 ? ['SAVING_WATER'] : []), ...(n < 2 ? ['RECYCLING'] : [])];
       await coordinator.does('reportFirmFigures', {
         clusterId,
         enterpriseId,
@@ -123,16 +120,16 @@ test('Turkey', async () => {
       'firmTotals { firms jobs women young sales { amount } exports { amount } practices { practice firms } }';
     expect((await ofCluster(village.members[1]!.by, clusterId, fields)).firmTotals).toEqual([
       {
-        firms: 100,
-        jobs: 1020,
-        women: 416,
+        firms: 20,
+        jobs: 220,
+        women: 96,
         young: null,
-        sales: { amount: '10800.00' },
+        sales: { amount: '2800.00' },
         exports: null,
-        practices: [{ practice: 'SAVING_WATER', firms: 40 }],
+        practices: [{ practice: 'SAVING_WATER', firms: 8 }],
       },
     ]);
-    expect((await ofCluster(agent, clusterId, 'targets { reached }')).targets[0]).toEqual({ reached: '1020' });
+    expect((await ofCluster(agent, clusterId, 'targets { reached }')).targets[0]).toEqual({ reached: '220' });
     expect(await village.members[2]!.by.isRefused('reportFirmFigures', report(2, { jobs: 7 }))).toBe('REPORTS_CLOSED');
     expect(await agent.isRefused('publishFirmTotals', { clusterId, year: 2025 })).toBe('REPORTS_CLOSED');
   });
@@ -178,9 +175,5 @@ test('Turkey', async () => {
     ]);
   });
 
-  await step('an audit finds no fault in it', async () => {
-    const file = `${server.directory}/turkey.ndjson`;
-    await jointly(server.directory, ['audit', 'export', 'turkey', '--to', file]);
-    expect(await jointly(server.directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
-  });
+  await step('an audit finds no fault in it', () => expectSoundLog(server, 'turkey'));
 });

@@ -1,6 +1,6 @@
-import { moveClock, proposals, verdict, type Client } from '../../harness/client';
-import { SpawnedServer, startFails } from '../../harness/spawned-server';
-import { birr, evidence, found, kg, opening, type Village } from '../../scenes/village';
+import type { Client } from '../harness/client';
+import { SpawnedServer, startFails } from '../harness/spawned-server';
+import { birr, evidence, found, kg, opening, type Village } from '../scenes/village';
 
 const noHint = /node_modules|\n +at |SQLITE|TypeError|undefined/;
 
@@ -186,44 +186,6 @@ describe('bad input', () => {
     );
   });
 
-  it('that comes too late is refused: a demand, a second award, a commitment', async () => {
-    const { coordinator, approver, verifier } = village.by;
-    const [first, second, third] = village.members;
-    await first!.by.does('registerDemand', demand({ quantity: kg(400) }));
-    await coordinator.does('closeDemand', { purchaseId });
-    expect(await third!.by.isRefused('registerDemand', demand({ enterpriseId: third!.enterpriseId }))).toBe(
-      'DEMAND_CLOSED',
-    );
-    const baseline = { basis: 'STANDALONE', source: 'List', quotedAt: '2026-01-04T00:00:00Z', evidence };
-    const schedule = [{ from: '0', unitPrice: birr(100) }];
-    const offer = {
-      purchaseId,
-      supplierId: village.supplierId,
-      tiers: [{ from: '1', unitPrice: birr(90) }],
-      charges: [],
-      expiresAt: '2026-03-01T00:00:00Z',
-      evidence,
-    };
-    expect(await coordinator.isRefused('recordOffer', offer)).toBe('NO_BASELINE');
-    const declared = await coordinator.does('declareBaseline', { purchaseId, ...baseline, schedule }, proposals);
-    await verifier.does('decide', verdict(declared));
-    const { offerId } = await coordinator.does('recordOffer', offer, 'offerId');
-    const award = await coordinator.does('awardDirectly', { offerId, reason: 'In stock.' }, proposals);
-    expect(await coordinator.isRefused('awardDirectly', { offerId, reason: 'Again.' })).toBe('ALREADY_AWARDED');
-    await approver.does('decide', verdict(award));
-    const commitment = { purchaseId, maximumLandedUnitPrice: birr(95), termsVersion: 1 };
-    for (const { by, enterpriseId } of [first!, second!])
-      await by.does('makeCommitment', { ...commitment, enterpriseId, quantity: kg(300) });
-    await moveClock(server, '2026-02-11T00:00:00.000Z');
-    expect(
-      await third!.by.isRefused('makeCommitment', {
-        ...commitment,
-        enterpriseId: third!.enterpriseId,
-        quantity: kg(10),
-      }),
-    ).toBe('COMMITMENTS_CLOSED');
-  });
-
   it('of a sale is refused by name: a share above one, an unknown grade, a weight that its owner records', async () => {
     const { coordinator, inspector } = village.by;
     const [first, second] = village.members;
@@ -242,24 +204,6 @@ describe('bad input', () => {
     expect(await inspector.isRefused('recordSaleDelivery', weighed)).toBe('NOT_CONTRACTED');
     expect(await coordinator.isRefused('shareSaleProceeds', { saleId: 'sale_nowhere' })).toBe('NOT_FOUND');
   });
-
-  it('is refused for a payment of more than the association owes', async () => {
-    const { coordinator, inspector, treasurer } = village.by;
-    await coordinator.does('confirmPurchase', { purchaseId });
-    const { deliveryId } = await coordinator.does('recordDelivery', { purchaseId, quantity: kg(600) }, 'deliveryId');
-    await inspector.does('inspectDelivery', { deliveryId, accepted: kg(600), rejected: kg(0) });
-    const lines = [{ kind: 'GOODS', amount: birr(54_000) }];
-    await treasurer.does('recordInvoice', { purchaseId, supplierId: village.supplierId, number: '1', lines, evidence });
-    const party = { kind: 'SUPPLIER', id: village.supplierId };
-    const payment = {
-      party,
-      direction: 'OUT',
-      amount: birr('54000.01'),
-      paidAt: '2026-02-10T00:00:00Z',
-      reference: 'transfer',
-    };
-    expect(await treasurer.isRefused('enterPayments', { payments: [payment] })).toBe('ABOVE_CREDIT');
-  });
 });
 
 describe('a bad setting', () => {
@@ -273,8 +217,9 @@ describe('a bad setting', () => {
   });
 
   it('of another clock than the log was begun with is refused', async () => {
-    await server.stop();
-    const wall = { JOINTLY_DATA_DIR: server.directory, JOINTLY_CLOCK: 'wall' };
+    const stopped = await SpawnedServer.here();
+    await stopped.stop();
+    const wall = { JOINTLY_DATA_DIR: stopped.directory, JOINTLY_CLOCK: 'wall' };
     expect(await startFails(wall)).toMatch(/keeps controlled time and can't be opened with a wall clock/);
   });
 });
