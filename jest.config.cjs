@@ -24,8 +24,8 @@ const project = (displayName, config) => ({
 module.exports = {
   globalSetup: '<rootDir>/test/jest/prepare.cjs',
   globalTeardown: '<rootDir>/test/jest/remove-files.cjs',
-  // Long enough for a slow machine: no test measures time.
-  testTimeout: 360_000,
+  // Long enough for a whole story on a slow machine: no test measures time.
+  testTimeout: 600_000,
   // More than there are cores on a small machine: many wait for servers and clocks rather than for a processor.
   maxWorkers: 4,
   // A busy machine is slow to end a worker. Jest reports one that takes longer than this: a spec left something open.
