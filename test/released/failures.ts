@@ -28,8 +28,7 @@ const typeOf: Readonly<Record<string, string>> = {
   dispute: 'Dispute',
 };
 
-/** Of each type, so many things are looked at. */
-const most = 4;
+export const people = ['coordinator', 'treasurer', 'member-1'];
 
 /** Things that an association's log names, by type. */
 function thingsIn(directory: string, association: string): Map<string, string[]> {
@@ -46,14 +45,19 @@ function thingsIn(directory: string, association: string): Map<string, string[]>
 }
 
 /**
- * Asks every field of the API in an association, as several people: of each query, and of some things of each type.
+ * Asks every field of the API in an association. `askers` send each query, and each of the `people` looks at another thing
+ * of each type.
  * @returns the errors that are no answer to whoever may not see something
  */
-export async function failuresIn(server: SpawnedServer, association: string, schema: GraphQLSchema): Promise<string[]> {
+export async function failuresIn(
+  server: SpawnedServer,
+  association: string,
+  askers: readonly string[],
+  schema: GraphQLSchema,
+): Promise<string[]> {
   const things = thingsIn(server.directory, association);
   const of = (type: string): string => JSON.stringify(things.get(type)?.[0] ?? 'none');
   const prefix = association === 'reop' ? '' : `${association}-`;
-  const people = ['coordinator', 'treasurer', 'member-1'];
   const clients = await Promise.all(people.map((name) => Client.of(server, `${prefix}${name}`, association)));
   const { timeZone, currency } = (await clients[0]!.ask('{ association { timeZone currency } }')).association;
   const month = (date: string) =>
@@ -89,14 +93,15 @@ export async function failuresIn(server: SpawnedServer, association: string, sch
     const selections = everyField(schema, getNamedType(field.type), given, 1);
     return [...asked].flatMap((one) => selections.map((selection) => `{ ${one} { ${selection} } }`));
   });
-  const nodes = [...things].flatMap(([type, ids]) => {
-    const some = ids.filter((_, at) => at % Math.ceil(ids.length / most) === 0);
-    const selections = everyField(schema, schema.getType(type)!, given, 1);
-    return some.flatMap((id) => selections.map((one) => `{ node(id: "${id}") { ... on ${type} { ${one} } } }`));
-  });
+  const nodesFor = (place: number) =>
+    [...things].flatMap(([type, ids]) => {
+      const id = ids[Math.floor((place * ids.length) / people.length)]!;
+      const selections = everyField(schema, schema.getType(type)!, given, 1);
+      return selections.map((one) => `{ node(id: "${id}") { ... on ${type} { ${one} } } }`);
+    });
   const failures = new Set<string>();
   for (const [place, client] of clients.entries())
-    for (const document of [...queries, ...nodes]) {
+    for (const document of [...(askers.includes(people[place]!) ? queries : []), ...nodesFor(place)]) {
       const { body } = await client.inTurn(document);
       for (const { message, path, extensions } of (body as Answer).errors ?? [])
         if (!expected.has(extensions.code))

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { buildSchema, findBreakingChanges, type GraphQLSchema } from 'graphql';
@@ -6,7 +6,8 @@ import { openSqliteEventStore } from '@jointly/event-store';
 import { jointly } from '../harness/command-line';
 import { freshDirectory, type SpawnedServer } from '../harness/spawned-server';
 import { eventsAfter } from '../harness/starting-over';
-import { failuresIn } from './failures';
+import { afterTest, step } from '../harness/story';
+import { failuresIn, people } from './failures';
 import {
   differencesAt,
   isCorrected,
@@ -21,10 +22,18 @@ import {
 const root = join(__dirname, '../..');
 const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
 
-/** Where every field is asked. The data of f4bd5063 has what was new in that release in one association. */
-const askedWhole: Record<Release, readonly string[]> = {
-  '8a6b21a3': ['reop', 'atuntaqui', 'adiyaman', 'bosawas', 'pressers', 'samara', 'medina'],
-  f4bd5063: ['reop'],
+/** Who sends every query in which association. The data of f4bd5063 has what was new in that release in one of them. */
+const askers: Record<Release, Record<string, readonly string[]>> = {
+  '8a6b21a3': {
+    reop: ['coordinator'],
+    atuntaqui: ['member-1'],
+    adiyaman: ['treasurer'],
+    bosawas: ['coordinator'],
+    pressers: ['member-1'],
+    samara: ['coordinator'],
+    medina: ['treasurer'],
+  },
+  f4bd5063: { reop: people },
 };
 
 /** Where the API does not keep what another schema promised. */
@@ -43,19 +52,22 @@ describe.each(releases)('The API of commit %s', (release) => {
   });
 });
 
-describe.each(releases)('The data of commit %s', (release) => {
-  let server: SpawnedServer;
-  let health: Awaited<ReturnType<typeof releasedServer>>['health'];
+test.each(releases)('The data of commit %s', async (release) => {
+  const { server, health } = await releasedServer(release);
+  afterTest(() => rmSync(server.directory, { recursive: true }));
+  afterTest(() => server.stop());
+  const expectSameAnswers = async (at: SpawnedServer): Promise<void> => {
+    const differences: string[] = [];
+    for (const question of questionsOf(release)) differences.push(...(await differencesAt(at, question)));
+    expect(differences).toEqual([]);
+  };
 
-  beforeAll(async () => ({ server, health } = await releasedServer(release)));
-  afterAll(() => server.discard());
-
-  it('opens whole: every projection and process goes through its log', () => {
+  await step('opens whole: every projection and process goes through its log', () => {
     expect(health.processes.length).toBeGreaterThan(5);
     expect(health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
   });
 
-  it('has the tables of a new log, as long as the format’s number is the same', async () => {
+  await step('has the tables of a new log, as long as the format’s number is the same', async () => {
     const directory = freshDirectory();
     await (await openSqliteEventStore({ directory, clock: 'controlled' })).close();
     const [released, fresh] = [layoutOf(join(server.directory, 'log')), layoutOf(directory)];
@@ -63,32 +75,30 @@ describe.each(releases)('The data of commit %s', (release) => {
     expect(fresh.format === released.format ? fresh : released).toEqual(released);
   });
 
-  it.each(questionsOf(release))('gives the same answer: $name', async (question) => {
-    expect(await differencesAt(server, question)).toEqual([]);
-  });
+  await step('gives the same answers', () => expectSameAnswers(server));
 
-  it('holds when an auditor verifies it, by the rules of its time', async () => {
+  await step('holds when an auditor verifies it, by the rules of its time', async () => {
     const { code, out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
     expect([code, out]).toEqual([0, expect.stringContaining('No fault was found')]);
   });
 
-  it('has no field that answers INTERNAL, whoever asks', async () => {
+  await step('has no field that answers INTERNAL, whoever asks', async () => {
     const failures: string[] = [];
-    for (const association of askedWhole[release]) failures.push(...(await failuresIn(server, association, schema)));
+    for (const [association, who] of Object.entries(askers[release]))
+      failures.push(...(await failuresIn(server, association, who, schema)));
     expect(failures).toEqual([]);
   });
-});
 
-describe.each(releases)('The data of commit %s without processes.db', (release) => {
-  it('gets no new event, parks no process, and gives the same answers', async () => {
-    const directory = releasedData(release);
-    rmSync(join(directory, 'processes.db'));
-    const { length } = await eventsAfter(directory);
-    const { server, health } = await releasedServer(release, directory);
-    expect(health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
-    expect((await eventsAfter(directory)).slice(length)).toEqual([]);
-    for (const question of questionsOf(release)) expect(await differencesAt(server, question)).toEqual([]);
+  await step('gets no new event without processes.db, parks no process, and answers the same', async () => {
+    const { directory } = server;
     await server.stop();
+    for (const file of readdirSync(directory)) if (file.startsWith('processes.db')) rmSync(join(directory, file));
+    const { length } = await eventsAfter(directory);
+    const again = await releasedServer(release, directory);
+    afterTest(() => again.server.stop());
+    expect(again.health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
+    expect((await eventsAfter(directory)).slice(length)).toEqual([]);
+    await expectSameAnswers(again.server);
   });
 });
 

@@ -1,17 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { Client } from '../../harness/client';
 import { signedIn, type Browsing } from '../../harness/sign-in';
-import type { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
+import { afterTest, step } from '../../harness/story';
 import { giveRole, type Village } from '../../scenes/village';
 import { releasedServer } from '../../released/release';
 import { crawl, withoutNumbers, type Form } from './crawl';
 
-let server: SpawnedServer;
-beforeAll(async () => ({ server } = await releasedServer('f4bd5063')));
-afterAll(() => server.discard());
-
 test('People open all pages and send all forms, on the data of a release', async () => {
+  const { server } = await releasedServer('f4bd5063');
+  afterTest(() => server.discard());
+
   await step('A page for somebody who may not see the accounts', async () => {
     const appoint = async (subject: string, role: object): Promise<Browsing> => {
       const [coordinator, treasurer] = await Promise.all(
