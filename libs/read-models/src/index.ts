@@ -15,7 +15,7 @@ export * from './network';
 export * from './order-round';
 export * from './history';
 export * from './invoices';
-export { firstPage, mapPage, reversed, type Page, type PageRequest } from './paging';
+export { firstPage, mapPage, reversed, wholeList, type Page, type PageRequest } from './paging';
 export * from './proposals';
 export * from './quality-mark';
 export * from './read-models';

@@ -18,11 +18,17 @@ export interface Page<Entry> {
   readonly entries: readonly Entry[];
   readonly hasNextPage: boolean;
   /** The number of entries on all pages, if it is cheap to count. */
-  readonly total?: number;
+  readonly total?: number | null;
 }
 
 /** The same page of a list whose order is the opposite. */
-export const reversed = (page: PageRequest): PageRequest => ({ ...page, backward: !page.backward });
+export const reversed = <Request extends Pick<PageRequest, 'backward'>>(page: Request): Request => ({
+  ...page,
+  backward: !page.backward,
+});
+
+/** For lists that are read whole, such as the members. None is expected to be this long. */
+export const wholeList: PageRequest = { first: 100_000 };
 
 /** The first entries of a list. To know whether more follow, read one more than the page has. */
 export const firstPage = <Entry>(found: readonly Entry[], first: number): Page<Entry> => ({

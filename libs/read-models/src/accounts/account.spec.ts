@@ -17,8 +17,8 @@ import {
 import { days, later, systemActor, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '../read-models';
 import { sealed, lookAt } from '../testing/look-at';
-import { balanceSheetOf, resultsOf } from './balance-sheet';
-import { standingOf } from './documents';
+import { buildBalanceSheet, sumResultsByAction } from './balance-sheet';
+import { standingAt } from './documents';
 import type { ItemFilter } from './conditions';
 
 const [first, second] = [memberId(1), memberId(2)];
@@ -90,13 +90,13 @@ describe('A debt', () => {
     const dueAt = later(story.world.now, days(30));
     const [due] = await itemsOf(story, { party: first, open: true });
     expect(due).toMatchObject({ kind: 'CHARGE', open: etb(9_500), dueAt, settledAt: null, inFavourOf: 'ASSOCIATION' });
-    expect([standingOf(due!, dueAt), standingOf(due!, later(dueAt, 1))]).toEqual(['DUE', 'OVERDUE']);
+    expect([standingAt(due!, dueAt), standingAt(due!, later(dueAt, 1))]).toEqual(['DUE', 'OVERDUE']);
 
     const paidAt = story.wait(33).world.now;
     const paid = idIn(story.pay(first, 9_500_00), 'itemId');
     expect(await itemsOf(story, { party: first, open: true })).toEqual([]);
     const [settled] = await itemsOf(story, { party: first });
-    expect([settled!.settledAt, standingOf(settled!, paidAt)]).toEqual([paidAt, 'SETTLED']);
+    expect([settled!.settledAt, standingAt(settled!, paidAt)]).toEqual([paidAt, 'SETTLED']);
 
     story.reverse(first, paid);
     expect(await itemsOf(story, { open: true, party: first })).toMatchObject([
@@ -199,7 +199,7 @@ describe('The books of an association', () => {
 
   it('give a balanced balance sheet for any date', async () => {
     const sheet = async (until: Instant) =>
-      balanceSheetOf(await read((accounts) => accounts.balances({ until })), 'ETB');
+      buildBalanceSheet(await read((accounts) => accounts.balances({ until })), 'ETB');
     const nothing = etb(0);
     const others = { unshared: nothing, tax: nothing, grants: nothing, reserves: nothing, capital: etb(600_000) };
     expect(await sheet(tomorrow(20))).toEqual({
@@ -222,7 +222,7 @@ describe('The books of an association', () => {
 
   it('tell what each joint action earned and cost in a period', async () => {
     const inPeriod = async (from: Instant, until: Instant) =>
-      resultsOf(await read((accounts) => accounts.balances({ from, until })));
+      sumResultsByAction(await read((accounts) => accounts.balances({ from, until })));
     const of = { actionId: filterPressId };
     expect(await inPeriod(tomorrow(0), tomorrow(20))).toEqual([{ ...of, income: etb(2_000), costs: etb(0) }]);
     expect(await inPeriod(tomorrow(20), february)).toEqual([{ ...of, income: etb(0), costs: etb(300) }]);

@@ -2,7 +2,7 @@
 import { idSchema } from '@jointly/domain';
 import { addMoney, days, described, groupBy, money, moneySchema, type Instant } from '@jointly/kernel';
 import { defineDocument, type DocumentOf } from '../document';
-import { standingOf, type ItemDocument } from './documents';
+import { standingAt, type ItemDocument } from './documents';
 
 export const agedDebtShape = defineDocument('AgedDebt', 'What one party owes, by the days that it is overdue.', {
   partyId: described(idSchema, 'The member or the supplier. Null for what is on the book’s own account.'),
@@ -21,7 +21,7 @@ export interface AgedDebt extends DocumentOf<typeof agedDebtShape> {
 const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] as const;
 
 function classifyAge(item: ItemDocument, at: Instant): (typeof ages)[number] {
-  if (standingOf(item, at) !== 'OVERDUE') return 'notDue';
+  if (standingAt(item, at) !== 'OVERDUE') return 'notDue';
   return ages[Math.ceil((Date.parse(at) - Date.parse(item.dueAt!)) / days(30))] ?? 'over90Days';
 }
 

@@ -43,7 +43,7 @@ export type BalanceSheet = DocumentOf<typeof balanceSheetShape>;
  * Groups the accounts by their names, such as `bank`, `party:…` or `asset:…`. Debts and capital have negative balances,
  * so their sign is changed.
  */
-export function balanceSheetOf(accounts: readonly LedgerDocument[], currency: Currency): BalanceSheet {
+export function buildBalanceSheet(accounts: readonly LedgerDocument[], currency: Currency): BalanceSheet {
   const sum = (name: RegExp, among = accounts): number =>
     sumBy(among, ({ account, balance }) => (name.test(account) ? balance.minor : 0));
   const debit = (minor: number): Money => money(minor, currency);
@@ -75,7 +75,7 @@ export const resultShape = defineDocument(
 export type IncomeAndCosts = DocumentOf<typeof resultShape>;
 
 /** Returns income and costs for each joint action, from the changes of the accounts within a period. */
-export function resultsOf(accounts: readonly LedgerDocument[]): IncomeAndCosts[] {
+export function sumResultsByAction(accounts: readonly LedgerDocument[]): IncomeAndCosts[] {
   const results = new Map<string | null, IncomeAndCosts>();
   for (const { account, balance } of accounts) {
     // Such as `cost:<kind>:<id>`.

@@ -245,13 +245,13 @@ export const areRemindersPaused = ({ paymentNotice }: ItemDocument, now: Instant
   now < (paymentNotice?.pauseEndsAt ?? '');
 
 /** The status of an item at a point in time. */
-export const standingOf = ({ open, dueAt, disputeId }: ItemDocument, asOf: Instant): ItemStanding => {
+export const standingAt = ({ open, dueAt, disputeId }: ItemDocument, asOf: Instant): ItemStanding => {
   if (open.minor === 0) return 'SETTLED';
   return dueAt !== null && dueAt < asOf && disputeId === null ? 'OVERDUE' : 'DUE';
 };
 
 /** What is open of a bill in another currency, at the rate at which it was recorded. */
-export function foreignOpenOf({ kind, foreignAmount, worth, open }: ItemDocument) {
+export function openInForeignCurrency({ kind, foreignAmount, worth, open }: ItemDocument) {
   if (kind !== 'INVOICE' || !foreignAmount) return {};
   const minor = new Decimal(foreignAmount.minor).times(open.minor).div(worth!).round().toNumber();
   return { foreignOpen: money(minor, foreignAmount.currency) };

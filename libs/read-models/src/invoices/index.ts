@@ -1,3 +1,3 @@
 export { billingDetailsShape, memberInvoiceShape, type BillingDetails, type MemberInvoiceDocument } from './documents';
 export { memberInvoices } from './projection';
-export { InvoiceQueries } from './queries';
+export { InvoiceQueries, type InvoiceFilter } from './queries';

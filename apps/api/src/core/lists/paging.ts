@@ -3,10 +3,16 @@ import { connection, decodeCursor, encodeCursor, type Connection } from '../grap
 import { Fault } from '../http/fault';
 import type { PageArgs } from '../fields/general.args';
 
-export const invalidCursor = ({ backward }: PageArgs): Fault => {
+/**
+ * A cursor has the event number of an entry and, in a sorted list, its key. Without a key, the number is the key.
+ * @throws Fault for an invalid cursor
+ */
+export function readCursor({ after, backward }: PageArgs): [since: number, key: string | number | null] {
+  const [since, key = since] = decodeCursor(after!) ?? [];
+  if (typeof since === 'number') return [since, key === '' ? null : key!];
   const field = backward ? 'before' : 'after';
-  return new Fault('BAD_USER_INPUT', `${field} must be a cursor of this list.`, 200, { field });
-};
+  throw new Fault('BAD_USER_INPUT', `${field} must be a cursor of this list.`, 200, { field });
+}
 
 /**
  * Converts the arguments of a page for a read model. There, `after` is the number of the event by which the list is
@@ -14,37 +20,25 @@ export const invalidCursor = ({ backward }: PageArgs): Fault => {
  */
 export function pageRequest(args: PageArgs): PageRequest {
   const page = { first: args.first, ...(args.backward && { backward: true }) };
-  if (!args.after) return page;
-  const [since] = decodeCursor(args.after) ?? [];
-  if (typeof since !== 'number') throw invalidCursor(args);
-  return { ...page, after: since };
+  return args.after ? { ...page, after: readCursor(args)[0] } : page;
 }
 
-/** A page of entries that are in memory, ordered by `since`. */
-export function pageAmong<Entry extends { readonly since: number }>(
-  all: readonly Entry[],
-  args: PageArgs,
+/** One page out of the same page of several lists, which have the same order. */
+export function mergePages<Entry>(
+  pages: readonly Page<Entry>[],
+  { first, backward }: PageArgs,
+  compare: (one: Entry, other: Entry) => number,
 ): Page<Entry> {
-  const { first, after, backward } = pageRequest(args);
-  const sign = backward ? -1 : 1;
-  const rest = all.filter(({ since }) => after === undefined || sign * (since - after) > 0);
-  return firstPage(
-    rest.sort((one, other) => sign * (one.since - other.since)),
-    first,
-  );
+  const all = pages.flatMap(({ entries }) => entries).sort(compare);
+  const { entries, hasNextPage } = firstPage(backward ? all.reverse() : all, first);
+  return { entries, hasNextPage: hasNextPage || pages.some((page) => page.hasNextPage) };
 }
 
 /** Converts a read model's page to a connection. `nodeOf` can convert its entries. */
 export const connectionOf = <Entry extends { readonly since: number }, Node = Entry>(
-  { entries, hasNextPage, total = null }: Found<Entry>,
+  { entries, hasNextPage, total = null }: Page<Entry>,
   nodeOf: (entry: Entry) => Node = (entry) => entry as unknown as Node,
 ): Connection<Node> => ({
   ...connection(entries, hasNextPage, ({ since }) => encodeCursor([since]), nodeOf),
   totalCount: total,
 });
-
-interface Found<Entry> {
-  readonly entries: readonly Entry[];
-  readonly hasNextPage: boolean;
-  readonly total?: number | null;
-}

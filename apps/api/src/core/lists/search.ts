@@ -1,4 +1,5 @@
 // Searches names as people type them.
+import { firstPage } from '@jointly/read-models';
 import type { Connection } from '../graphql/types/connection';
 import type { PageArgs } from '../fields/general.args';
 import { connectionOf } from './paging';
@@ -85,8 +86,7 @@ export async function matchingPage<Node extends { readonly since: number }>(
   for (let seen = 0; seen < most; seen += entriesAtOnce) {
     const { nodes, pageInfo } = await list({ first: entriesAtOnce, after: from, backward });
     for (const node of nodes) if (found.length <= first && (await fits(node))) found.push(node);
-    if (found.length > first || !pageInfo.hasNextPage)
-      return connectionOf({ entries: found.slice(0, first), hasNextPage: found.length > first });
+    if (found.length > first || !pageInfo.hasNextPage) return connectionOf(firstPage(found, first));
     from = pageInfo.endCursor;
   }
   const page = connectionOf({ entries: found, hasNextPage: true });

@@ -1,10 +1,11 @@
-// Sorts a list on request. Names are sealed and figures are computed, so this happens in memory.
+// Sorts and pages lists in memory. SQL can't do it where names are sealed or figures are computed.
 import { countryOf } from '@jointly/contacts';
 import type { ReadModels } from '@jointly/installation';
-import { connection, decodeCursor, encodeCursor, type Connection } from '../graphql/types/connection';
+import { firstPage, mapPage, type Page } from '@jointly/read-models';
+import { connection, encodeCursor, type Connection } from '../graphql/types/connection';
 import { Fault } from '../http/fault';
 import type { SortedPageArgs } from '../fields/general.args';
-import { invalidCursor } from './paging';
+import { readCursor } from './paging';
 
 /** Null if an entry has no such value. Numbers are whole. */
 type Key = string | number | null;
@@ -19,54 +20,66 @@ export interface Order<Entry> {
 }
 
 /** The most entries that are read for one sorted page. */
-export const maxSorted = 5_000;
+const maxSorted = 5_000;
 
-export const tooLongToSort = (): Fault =>
-  new Fault('BAD_USER_INPUT', `Only ${maxSorted} entries can be sorted. Add a filter, or leave out orderBy.`, 200, {
-    field: 'orderBy',
-  });
+/** Reads a whole list in order to sort it. @throws Fault BAD_USER_INPUT if it is too long */
+export async function readToSort<Entry>(
+  read: (page: { readonly first: number }) => Promise<Page<Entry>>,
+): Promise<readonly Entry[]> {
+  const { entries, hasNextPage } = await read({ first: maxSorted });
+  if (!hasNextPage) return entries;
+  const message = `Only ${maxSorted} entries can be sorted. Add a filter, or leave out orderBy.`;
+  throw new Fault('BAD_USER_INPUT', message, 200, { field: 'orderBy' });
+}
 
+/** Entries are compared by their values, and then by when they appeared. */
 interface Place {
   readonly since: number;
   readonly value: Key;
 }
 
-/** One page of these entries in this order. Entries with the same value are in the order in which they appeared. */
-export function sortedPage<Entry extends { readonly since: number }>(
-  entries: readonly Entry[],
+type Listed = { readonly since: number };
+
+/** A page of entries that are in memory. Without an order, they are in the order in which they appeared. */
+export function pageAmong<Entry extends Listed>(
+  all: readonly Entry[],
+  args: SortedPageArgs,
+  order?: Order<Entry>,
+): Page<Entry> {
+  const toPlace = (since: number, key: Key): Place => {
+    if (!order || key === null) return { since, value: null };
+    return { since, value: order.nameOf ? (order.nameOf(key) ?? null) : key };
+  };
+  const compare = comparePlaces(args, order?.nameOf && new Intl.Collator(order.language, { numeric: true }));
+  const start = args.after ? toPlace(...readCursor(args)) : undefined;
+  const rest = all
+    .map((entry) => ({ entry, place: toPlace(entry.since, order?.keyOf(entry) ?? null) }))
+    .filter(({ place }) => !start || compare(place, start) > 0)
+    .sort((one, other) => compare(one.place, other.place));
+  return mapPage(firstPage(rest, args.first), ({ entry }) => entry);
+}
+
+/** The same for clients, with the order's key in each cursor. */
+export function sortedPage<Entry extends Listed>(
+  all: readonly Entry[],
   order: Order<Entry>,
   args: SortedPageArgs,
 ): Connection<Entry> {
-  const { keyOf, nameOf } = order;
-  const compare = comparison(order, args);
-  const placeOf = (since: number, key: Key): Place => ({
-    since,
-    value: nameOf && key !== null ? (nameOf(key) ?? null) : key,
-  });
-  const start = args.after ? placeOf(...readCursor(args)) : undefined;
-  const rest = entries
-    .map((entry) => ({ entry, ...placeOf(entry.since, keyOf(entry)) }))
-    .filter((place) => !start || compare(place, start) > 0)
-    .sort(compare);
-  const cursorOf = ({ entry, since }: (typeof rest)[number]) => encodeCursor([since, keyOf(entry) ?? '']);
-  const page = connection(rest.slice(0, args.first), rest.length > args.first, cursorOf, ({ entry }) => entry);
-  return { ...page, totalCount: entries.length };
+  const { entries, hasNextPage } = pageAmong(all, args, order);
+  const toCursor = (entry: Entry): string => encodeCursor([entry.since, order.keyOf(entry) ?? '']);
+  return { ...connection(entries, hasNextPage, toCursor, (entry) => entry), totalCount: all.length };
 }
 
-/** Released cursors of the list by name have no key. There, the key is `since`. */
-function readCursor(args: SortedPageArgs): [since: number, key: Key] {
-  const [since, key = since] = decodeCursor(args.after!) ?? [];
-  if (typeof since !== 'number') throw invalidCursor(args);
-  return [since, key === '' ? null : key!];
-}
-
-function comparison({ nameOf, language }: Order<never>, { descending, backward }: SortedPageArgs) {
-  const collator = nameOf && new Intl.Collator(language, { numeric: true });
-  const byValue = (a: string | number, b: string | number): number =>
-    collator ? collator.compare(String(a), String(b)) : Number(a > b) - Number(a < b);
-  const forward = ({ value: a, since }: Place, { value: b, since: other }: Place): number =>
-    Number(a === null) - Number(b === null) ||
-    (descending ? -1 : 1) * ((a !== null && b !== null && byValue(a, b)) || since - other);
+function comparePlaces({ descending, backward }: SortedPageArgs, collator: Intl.Collator | undefined) {
+  const compareValues = (a: Key, b: Key): number => {
+    if (a === null || b === null) return 0;
+    return collator ? collator.compare(String(a), String(b)) : Number(a > b) - Number(a < b);
+  };
+  const forward = (one: Place, other: Place): number => {
+    const nullsLast = Number(one.value === null) - Number(other.value === null);
+    const ascending = compareValues(one.value, other.value) || one.since - other.since;
+    return nullsLast || (descending ? -ascending : ascending);
+  };
   return backward ? (one: Place, other: Place) => forward(other, one) : forward;
 }
 

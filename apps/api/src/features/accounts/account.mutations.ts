@@ -17,8 +17,8 @@ import { itemShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import type { PayloadField } from '../../core/commands/payload';
 import type { Part } from '../../core/commands/parts';
-import { changedItems } from './account.fields';
 import { enterPayments } from './enter-payments.mutations';
+import { changedItems } from './item.queries';
 
 const items: PayloadField = {
   field: 'items',

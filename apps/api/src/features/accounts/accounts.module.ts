@@ -7,20 +7,28 @@ import { RegisterTasks } from '../joint-actions/to-do.queries';
 import { PapersModule } from '../papers/papers.module';
 import { accountMutations } from './account.mutations';
 import * as accountFields from './account.fields';
-import { itemsShownTo } from './account.fields';
 import * as bankComparisonFields from './bank-comparison.fields';
 import * as bankRowsFields from './bank-rows.fields';
 import * as cashBookFields from './cash-book.fields';
 import * as itemListFields from './item-list.fields';
+import * as openItemsFields from './open-items.fields';
 import { findBillsToPay, findPaymentsToCheck } from './tasks';
 import { findPaymentsToEnter } from './to-enter';
+import { itemsShownTo } from './item.queries';
 
 /** Debts and payments, and the bank’s lists of them. */
 @Module({
   imports: [PapersModule],
   providers: [
     ...accountMutations,
-    ...collectFields(accountFields, bankComparisonFields, bankRowsFields, cashBookFields, itemListFields),
+    ...collectFields(
+      accountFields,
+      bankComparisonFields,
+      bankRowsFields,
+      cashBookFields,
+      itemListFields,
+      openItemsFields,
+    ),
   ],
 })
 @RegisterEntities({

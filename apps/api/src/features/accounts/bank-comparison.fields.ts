@@ -5,13 +5,16 @@ import { idSchema } from '@jointly/domain';
 import { described, InvalidMoney, money, moneySchema, nullable, parseMoney } from '@jointly/kernel';
 import { accounts, defineDocument, directory, moneyAccountSchema, type MoneyAccount } from '@jointly/read-models';
 import { compare, referenceOf, withoutPairs, type BankList } from '@jointly/bank-statements';
+import { sumBy } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DecimalText } from '../../core/graphql/types/scalars';
 import { Fault } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { inBook } from './account.fields';
-import { BankRowsArgs, currencyFor, listIn } from './bank-rows.fields';
-import { bookedUntil } from './booked-movements';
+
+import { readBookedMovements } from './booked-movements';
+import { requireBookCurrency, readBankList } from './read-bank-list';
+import { BankRowsArgs } from './bank-list.args';
+import { inBook } from './book.args';
 
 const day = (says: string) => described(Type.String(), `${says}, such as "2027-01-18".`);
 const amount = described(moneySchema, 'Above zero if money came in, below zero if it went out.');
@@ -30,7 +33,7 @@ const lineShape = defineDocument('UnlistedCashBookLine', 'A line of the cash boo
 });
 
 /** The most rows or lines that are returned. */
-const most = 200;
+const maxListed = 200;
 
 const comparisonShape = defineDocument(
   'BankComparison',
@@ -42,9 +45,12 @@ const comparisonShape = defineDocument(
     listBalance: nullable(moneySchema, 'The closing balance. Null if the statement has none, and none was given.'),
     bookBalance: described(moneySchema, 'The balance of the cash book at the end of the last day.'),
     difference: nullable(moneySchema, '`listBalance` less `bookBalance`. Null without `listBalance`.'),
-    onlyInList: described(Type.Array(rowShape), `The rows that the cash book lacks, ${most} at most.`),
+    onlyInList: described(Type.Array(rowShape), `The rows that the cash book lacks, ${maxListed} at most.`),
     onlyInListTotal: described(moneySchema, 'The sum of all such rows.'),
-    onlyInBook: described(Type.Array(lineShape), `The lines of these days that the statement lacks, ${most} at most.`),
+    onlyInBook: described(
+      Type.Array(lineShape),
+      `The lines of these days that the statement lacks, ${maxListed} at most.`,
+    ),
     onlyInBookTotal: described(moneySchema, 'The sum of all such lines.'),
     earlier: nullable(
       moneySchema,
@@ -69,7 +75,7 @@ class ComparisonArgs extends BankRowsArgs {
 }
 
 /** @throws Fault BAD_USER_INPUT */
-function balanceIn(text: string | undefined, currency: string): number | undefined {
+function parseBalance(text: string | undefined, currency: string): number | undefined {
   try {
     return text === undefined ? undefined : parseMoney(text, currency).minor;
   } catch (error) {
@@ -78,7 +84,7 @@ function balanceIn(text: string | undefined, currency: string): number | undefin
   }
 }
 
-const movementsOf = ({ rows }: BankList, currency: string) =>
+const toMovements = ({ rows }: BankList, currency: string) =>
   rows.map((row) => {
     const { minor } = parseMoney(row.amount, currency);
     return {
@@ -97,34 +103,35 @@ export const bankComparison = defineField('Query', 'bankComparison', {
   cost: 2_000,
   waitsFor: [accounts, directory],
   answer: async (viewer, args, models) => {
-    const currency = await currencyFor(viewer, args.book, models);
-    const list = await listIn(args, currency);
+    const currency = await requireBookCurrency(viewer, args.book, models);
+    const list = await readBankList(args, currency);
     if (list.rows.length === 0 || list.rows.some((row) => row.currency)) return null;
-    const rows = movementsOf(list, currency);
+    const rows = toMovements(list, currency);
     const days = rows.map((row) => row.day).sort();
+    const [firstDay, lastRowDay] = [days[0]!, days.at(-1)!];
     // A balance from before the last row is not the closing one.
-    const stated = !args.closingBalance && list.closing && list.closing.day >= days.at(-1)! ? list.closing : undefined;
+    const stated = !args.closingBalance && list.closing && list.closing.day >= lastRowDay ? list.closing : undefined;
     const account = args.account ?? (list.isOfMessages ? 'MOBILE' : 'BANK');
-    const period = { account, firstDay: days[0]!, lastDay: stated?.day ?? days.at(-1)! };
-    const booked = await bookedUntil(models, { ...inBook(args), ...period });
-    const listBalance = balanceIn(args.closingBalance ?? stated?.amount, currency);
+    const period = { account, firstDay, lastDay: stated?.day ?? lastRowDay };
+    const booked = await readBookedMovements(models, { ...inBook(args), ...period });
+    const listBalance = parseBalance(args.closingBalance ?? stated?.amount, currency);
     const difference = listBalance === undefined ? undefined : listBalance - booked.balance;
-    const { onlyInList, onlyInBook, earlier } = compare(rows, booked.lines, period.firstDay, difference);
+    const { onlyInList, onlyInBook, earlier } = compare(rows, booked.lines, firstDay, difference);
     const notEntered = new Set(withoutPairs(onlyInList, booked.waiting).rows);
-    const shown = (minor: number | undefined) => (minor === undefined ? null : money(minor, currency));
-    const total = (all: readonly { minor: number }[]) => shown(all.reduce((sum, { minor }) => sum + minor, 0));
+    const toMoney = (minor: number | undefined) => (minor === undefined ? null : money(minor, currency));
+
     return {
       ...period,
-      listBalance: shown(listBalance),
-      bookBalance: shown(booked.balance),
-      difference: shown(difference),
+      listBalance: toMoney(listBalance),
+      bookBalance: toMoney(booked.balance),
+      difference: toMoney(difference),
       onlyInList: onlyInList
-        .slice(0, most)
-        .map((row) => ({ ...row, amount: shown(row.minor), isWaiting: !notEntered.has(row) })),
-      onlyInListTotal: total(onlyInList),
-      onlyInBook: onlyInBook.slice(0, most).map((line) => ({ ...line, amount: shown(line.minor) })),
-      onlyInBookTotal: total(onlyInBook),
-      earlier: shown(earlier),
+        .slice(0, maxListed)
+        .map((row) => ({ ...row, amount: toMoney(row.minor), isWaiting: !notEntered.has(row) })),
+      onlyInListTotal: toMoney(sumBy(onlyInList, ({ minor }) => minor)),
+      onlyInBook: onlyInBook.slice(0, maxListed).map((line) => ({ ...line, amount: toMoney(line.minor) })),
+      onlyInBookTotal: toMoney(sumBy(onlyInBook, ({ minor }) => minor)),
+      earlier: toMoney(earlier),
     };
   },
 });

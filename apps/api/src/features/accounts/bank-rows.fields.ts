@@ -1,42 +1,18 @@
 // The API’s query that reads a bank statement and suggests what each payment is for.
-import { ArgsType, ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { MaxLength } from 'class-validator';
 import { idSchema, paymentDirectionSchema } from '@jointly/domain';
-import { currencyDigits, moneySchema, nullable, parseMoney, described, enumSchema, type Money } from '@jointly/kernel';
+import { currencyDigits, moneySchema, nullable, parseMoney, described, enumSchema } from '@jointly/kernel';
 import { accounts, directory, itemShape, defineDocument } from '@jointly/read-models';
-import type { ReadModels } from '@jointly/installation';
-import { limits, UnreadableTable } from '@jointly/tables';
-import {
-  AmbiguousList,
-  bankColumns,
-  bankMeanings,
-  matchBankRows,
-  readList,
-  referenceOf,
-  type BankList,
-  type BankRow,
-} from '@jointly/bank-statements';
-import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
-import { atBook, inBook, itemAt } from './account.fields';
-import { knownForRows } from './known-for-rows';
-import { checkedChoices, ChoicesArg, listColumnShape } from '../../core/fields/list-choices';
+import { UnreadableTable } from '@jointly/tables';
+import { bankColumns, bankMeanings, matchBankRows, referenceOf } from '@jointly/bank-statements';
+import { readKnownForRows } from './known-for-rows';
+import { checkedChoices, listColumnShape } from '../../core/fields/list-choices';
 import { Fault } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { association } from '../parties/association.fields';
-import type { Viewer } from '../../core/rights/viewer';
-
-const dayOrderSchema = enumSchema('DayOrder', 'The order of day and month in a list.', {
-  DAY_FIRST: '"02/03/2027" is 2 March.',
-  MONTH_FIRST: '"02/03/2027" is 3 February.',
-  YEAR_FIRST: '"27-03-02" is 2 March.',
-});
-const decimalMarkSchema = enumSchema('DecimalMark', 'The decimal mark in a list.', {
-  DOT: '"1.250" is one and a quarter.',
-  COMMA: '"1,250" is one and a quarter.',
-});
-
-type DayOrderName = (typeof dayOrderSchema)['static'];
+import { requireBookCurrency, readBankList } from './read-bank-list';
+import { BankListArgs, BankRowsArgs } from './bank-list.args';
+import { inBook } from './book.args';
+import { itemAt } from './item.queries';
 
 const unreadRow = defineDocument('UnreadBankRow', 'A row of a bank statement that was not read as a payment.', {
   row: described(
@@ -83,70 +59,6 @@ const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the i
   notRead: described(Type.Array(unreadRow), 'The rows that were not read. They are listed in the first entry only.'),
 });
 
-const tooLongMessage = 'must have 20 million characters at most';
-
-@ArgsType()
-class BankListArgs {
-  @Arg(String, 'The bank statement: a copied or saved table, messages about mobile money, CAMT.053, MT940 or OFX.')
-  @MaxLength(limits.bytes, { message: tooLongMessage })
-  text!: string;
-
-  @OptionalArg(ID, 'The book, by the id of a registered consortium. Absent for the association’s own.')
-  book?: string | null;
-
-  @ChoicesArg()
-  choices?: object | null;
-}
-
-@ArgsType()
-export class BankRowsArgs extends BankListArgs {
-  @OptionalArg(dayOrderSchema, 'Required only if the list does not show it.')
-  dayOrder?: DayOrderName | null;
-
-  @OptionalArg(decimalMarkSchema, 'Required only if the list does not show it.')
-  decimalMark?: 'DOT' | 'COMMA' | null;
-}
-
-/** What to answer if a list can be read in several ways. */
-const questions = {
-  DAY_ORDER: 'The list does not show whether the day or the month comes first. Set `dayOrder`.',
-  DECIMAL_MARK: 'The list does not show its decimal mark. Set `decimalMark`.',
-  COLUMNS:
-    'It is not clear which column has the day of booking, the amounts received or those paid out. Say so in `choices`.',
-} as const;
-
-/** Reads the list. @throws Fault BAD_USER_INPUT if it can't be read, or can be read in several ways */
-export async function listIn(
-  { text, dayOrder, decimalMark, choices }: BankRowsArgs,
-  currency: string,
-): Promise<BankList> {
-  const answers = {
-    ...checkedChoices(choices, bankMeanings),
-    dayOrder: dayOrder ?? undefined,
-    decimalMark: decimalMark ? ({ DOT: '.', COMMA: ',' } as const)[decimalMark] : undefined,
-  };
-  try {
-    return await readList({ text, books: { currency, decimals: currencyDigits(currency) }, answers });
-  } catch (error) {
-    if (error instanceof UnreadableTable)
-      throw new Fault('BAD_USER_INPUT', error.message, 200, { reason: error.reason });
-    if (!(error instanceof AmbiguousList)) throw error;
-    const { question, example } = error;
-    throw new Fault('BAD_USER_INPUT', `${questions[question]} The list says: ${example}`, 200, { question, example });
-  }
-}
-
-/** Rows without a currency are in that of the association's books. */
-const moneyOf = ({ amount, currency }: BankRow, bookCurrency: string): Money =>
-  parseMoney(amount, currency ?? bookCurrency);
-
-/** The currency of the books, for those who keep them. @throws Fault FORBIDDEN */
-export async function currencyFor(viewer: Viewer, book: BankListArgs['book'], models: ReadModels): Promise<string> {
-  if (!(await atBook(viewer, book)).seesMembers)
-    throw new Fault('FORBIDDEN', 'Only people who keep the books can use bank statements.');
-  return (await association.answer(viewer, {}, models)).currency;
-}
-
 export const readBankRows = defineField('Query', 'bankRows', {
   description: 'Suggests what each payment on a bank statement is for. This query enters nothing.',
   type: [bankRow],
@@ -154,8 +66,8 @@ export const readBankRows = defineField('Query', 'bankRows', {
   cost: 1_000,
   waitsFor: [accounts, directory],
   answer: async (viewer, args, models): Promise<object[]> => {
-    const currency = await currencyFor(viewer, args.book, models);
-    const { rows, unread, isOfMessages: isMessage = false } = await listIn(args, currency);
+    const currency = await requireBookCurrency(viewer, args.book, models);
+    const { rows, unread, isOfMessages: isMessage = false } = await readBankList(args, currency);
     if (rows.length === 0 && unread.length > 0)
       throw new Fault(
         'BAD_USER_INPUT',
@@ -163,11 +75,12 @@ export const readBankRows = defineField('Query', 'bankRows', {
         200,
         unread[0]!.reason === 'UNKNOWN_STATUS' ? { reason: 'UNKNOWN_STATUS' } : {},
       );
-    // What the rows are compared with, and the open items by their ids.
-    const { known, items } = await knownForRows(models, rows, inBook(args).book);
+
+    const { known, items } = await readKnownForRows(models, rows, inBook(args).book);
     const itemAsOfNow = itemAt(models.clock.now());
     return matchBankRows(rows, known).map(({ certainty, itemIds, partyId = null }, index) => {
-      const { day, direction, text } = rows[index]!;
+      const row = rows[index]!;
+      const { day, direction, text } = row;
       return {
         day,
         direction,
@@ -175,8 +88,8 @@ export const readBankRows = defineField('Query', 'bankRows', {
         isMessage,
         certainty,
         partyId,
-        amount: moneyOf(rows[index]!, currency),
-        reference: referenceOf(rows[index]!),
+        amount: parseMoney(row.amount, row.currency ?? currency),
+        reference: referenceOf(row),
         items: itemIds.map((id) => itemAsOfNow(items.get(id)!)),
         notRead: index === 0 ? unread : [],
       };
@@ -191,7 +104,7 @@ export const readBankColumns = defineField('Query', 'bankColumns', {
   cost: 1_000,
   waitsFor: [directory],
   answer: async (viewer, { text, choices, book }, models) => {
-    const currency = await currencyFor(viewer, book, models);
+    const currency = await requireBookCurrency(viewer, book, models);
     const books = { currency, decimals: currencyDigits(currency) };
     // `bankRows` says why a list can't be read.
     return bankColumns(text, books, checkedChoices(choices, bankMeanings)).catch((error: unknown) => {

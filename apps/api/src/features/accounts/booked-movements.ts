@@ -1,6 +1,6 @@
 // Collects what the cash book has for the days of a bank statement.
 import { Temporal } from 'temporal-polyfill';
-import type { Instant } from '@jointly/kernel';
+import { instant } from '@jointly/kernel';
 import type { ItemDocument, MoneyAccount } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { dayAfter, daysApart } from '@jointly/bank-statements';
@@ -19,13 +19,13 @@ const mostLines = 20_000;
  * The balance at the end of the last day, the lines from a week before the first day, and the payments that wait for a
  * second person. @throws Fault BAD_USER_INPUT if these days have too many lines
  */
-export async function bookedUntil(models: ReadModels, asked: Asked) {
+export async function readBookedMovements(models: ReadModels, asked: Asked) {
   const { accounts, directory } = models;
   const { firstDay, lastDay, ...where } = asked;
   const { timeZone } = (await directory.association())!;
-  const startOf = (day: string) =>
-    new Date(Temporal.PlainDate.from(day).toZonedDateTime(timeZone).epochMilliseconds).toISOString() as Instant;
-  const [datedFrom, datedUntil] = [startOf(dayAfter(firstDay, -daysApart)), startOf(dayAfter(lastDay, 1))];
+  const startOfDay = (day: string) => instant(Temporal.PlainDate.from(day).toZonedDateTime(timeZone).epochMilliseconds);
+  const datedFrom = startOfDay(dayAfter(firstDay, -daysApart));
+  const datedUntil = startOfDay(dayAfter(lastDay, 1));
   const page = await accounts.cashBook({ first: mostLines }, { ...where, datedFrom, datedUntil });
   if (page.hasNextPage)
     throw new Fault(

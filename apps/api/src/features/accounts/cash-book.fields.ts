@@ -1,6 +1,6 @@
 // The API’s queries for the cash book, and for debts by their age.
-import { ArgsType, ID } from '@nestjs/graphql';
-import type { Instant } from '@jointly/kernel';
+import { ArgsType } from '@nestjs/graphql';
+import { ifSet, type Instant } from '@jointly/kernel';
 import {
   accounts,
   agedDebts,
@@ -15,12 +15,15 @@ import { DateTime } from '../../core/graphql/types/scalars';
 import { Fault } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageAmong, pageRequest } from '../../core/lists/paging';
-import { atBook, forbiddenBooks, inBook } from './account.fields';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { pageAmong } from '../../core/lists/sorting';
+
+import { BookArg, toStoredBook, inBook } from './book.args';
+import { requireBookkeeper } from './book-rights';
 
 @ArgsType()
 class BookPageArgs extends PageArgs {
-  @OptionalArg(ID, 'The book, by the id of a registered consortium. Absent for the association’s own.')
+  @BookArg()
   book?: string | null;
 }
 
@@ -44,8 +47,8 @@ export const cashBook = defineField('Query', 'cashBook', {
   cost: 200,
   waitsFor: [accounts],
   answer: async (viewer, args, models) => {
-    if (!(await atBook(viewer, args.book)).seesMembers) throw forbiddenBooks();
-    const request = { ...inBook(args), ...(args.account && { account: args.account }) };
+    await requireBookkeeper(viewer, args.book);
+    const request = { ...inBook(args), ...ifSet({ account: args.account }) };
     return connectionOf(await models.accounts.cashBook(pageRequest(args), request));
   },
 });
@@ -60,8 +63,8 @@ export const debtsByAge = defineField('Query', 'debtsByAge', {
   cost: 500,
   waitsFor: [accounts],
   answer: async (viewer, args, models) => {
-    if (!(await atBook(viewer, args.book)).seesMembers) throw forbiddenBooks();
-    const only = { book: inBook(args).book ?? null, open: true, inFavourOf: 'ASSOCIATION' } as const;
+    await requireBookkeeper(viewer, args.book);
+    const only = { book: toStoredBook(args.book), open: true, inFavourOf: 'ASSOCIATION' } as const;
     const { entries, hasNextPage } = await models.accounts.items({ first: mostAged }, only);
     if (hasNextPage) throw new Fault('BAD_USER_INPUT', `More than ${mostAged} bills are open. Use accountItems.`);
     const all = agedDebts(entries, models.clock.now());

@@ -1,31 +1,33 @@
-// The list of account items, with its orders and filters, and what a member owes.
+// The list of account items, with its orders and filters.
 import { ArgsType, ID } from '@nestjs/graphql';
-import { associationBook } from '@jointly/domain';
-import { described, money, moneySchema, type Instant } from '@jointly/kernel';
+import { ifSet, type Instant } from '@jointly/kernel';
 import {
   accounts,
-  defineDocument,
-  directory,
-  enterpriseShape,
   itemKindSchema,
   itemShape,
   itemSideSchema,
   itemStatusSchema,
+  wholeList,
+  mapPage,
+  reversed,
   type ItemDocument,
   type ItemFilter,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { pick, uniq } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { Fault, notFound } from '../../core/http/fault';
-import { SortedPageArgs } from '../../core/fields/general.args';
+import { SortedPageArgs, type PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
-import { languageOf, maxSorted, sortedPage, tooLongToSort, type Order } from '../../core/lists/sorting';
+import { languageOf, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
-import { atBook, itemAt, type Item } from './account.fields';
+import { toStoredBook } from './book.args';
+import { keepsBook, seesAccount } from './book-rights';
+import { itemAt, type Item } from './item.queries';
 
 const itemOrders = {
   RECORDED: 'By when they were first recorded.',
@@ -81,76 +83,47 @@ export const accountItems = defineField('Query', 'accountItems', {
   args: ItemsArgs,
   waitsFor: [accounts],
   answer: async (viewer, args, models): Promise<Connection<Item>> => {
-    await checkRight(viewer, args);
+    await requireAccess(viewer, args);
+    const { orderBy, descending, partyId } = args;
     const now = models.clock.now();
-    const read = (page: Parameters<typeof pageRequest>[0]) =>
-      models.accounts.items(pageRequest(page), filterOf(args, now));
-    const { orderBy, descending, backward, partyId } = args;
-    if (!orderBy) return connectionOf(await read(args), itemAt(now));
+    const read = async (page: PageArgs) =>
+      mapPage(await models.accounts.items(pageRequest(page), toFilter(args, now)), itemAt(now));
+    if (!orderBy) return connectionOf(await read(args));
+    // The read model has the items in the order of recording. Sorting those of one party by its name changes nothing.
     if (orderBy === 'RECORDED' || (orderBy === 'PARTY' && partyId))
-      return connectionOf(await read({ ...args, backward: !backward !== !descending }), itemAt(now));
-    const { entries, hasNextPage } = await read({ first: maxSorted });
-    if (hasNextPage) throw tooLongToSort();
-    const order = orderBy === 'PARTY' ? await byParty(models) : { keyOf: keys[orderBy] };
-    return sortedPage<Item>(entries.map(itemAt(now)), order, args);
+      return connectionOf(await read(descending ? reversed(args) : args));
+    const all = await readToSort(read);
+    return sortedPage<Item>(all, orderBy === 'PARTY' ? await byPartyName(models) : { keyOf: sortKeys[orderBy] }, args);
   },
 });
 
-async function checkRight(viewer: Viewer, { partyId, book }: ItemsArgs): Promise<void> {
-  const viewerInBook = await atBook(viewer, book);
-  if (!partyId && !viewerInBook.seesMembers)
+async function requireAccess(viewer: Viewer, { partyId, book }: ItemsArgs): Promise<void> {
+  if (partyId && !(await seesAccount(viewer, partyId, book))) throw notFound('account');
+  if (!partyId && !(await keepsBook(viewer, book)))
     throw new Fault(
       'FORBIDDEN',
       'Only people who keep the books can see all accounts. Name an enterprise that you act for.',
     );
-  if (partyId && !(await viewerInBook.sees(partyId))) throw notFound('account');
 }
 
-const filterOf = (args: ItemsArgs, now: Instant): ItemFilter => ({
-  ...(args.partyId && { party: args.partyId }),
-  // In this read model, null is the association's own book.
-  ...(args.book && { book: args.book === associationBook ? null : args.book }),
-  ...(typeof args.open === 'boolean' && { open: args.open }),
+const toFilter = (args: ItemsArgs, now: Instant): ItemFilter => ({
+  ...ifSet(pick(args, ['open', 'status', 'inFavourOf', 'actionId'])),
+  ...ifSet({ party: args.partyId, datedFrom: args.periodStartsAt, datedUntil: args.periodEndsAt }),
+  ...(args.book && { book: toStoredBook(args.book) }),
   ...(args.overdue && { overdueAt: now }),
-  ...(args.status && { status: args.status }),
-  ...(args.inFavourOf && { inFavourOf: args.inFavourOf }),
-  ...(args.kinds?.length && { kinds: [...new Set(args.kinds)] }),
-  ...(args.actionId && { actionId: args.actionId }),
-  ...(args.periodStartsAt && { datedFrom: args.periodStartsAt }),
-  ...(args.periodEndsAt && { datedUntil: args.periodEndsAt }),
+  ...(args.kinds?.length && { kinds: uniq(args.kinds) }),
 });
 
-const keys = {
-  DATE: ({ datedAt }: ItemDocument) => datedAt,
-  DUE: ({ dueAt }: ItemDocument) => dueAt,
-  AMOUNT: ({ amount }: ItemDocument) => amount.minor,
-  OPEN: ({ open }: ItemDocument) => open.minor,
+const sortKeys = {
+  DATE: ({ datedAt }: Item) => datedAt,
+  DUE: ({ dueAt }: Item) => dueAt,
+  AMOUNT: ({ amount }: Item) => amount.minor,
+  OPEN: ({ open }: Item) => open.minor,
 };
 
-async function byParty(models: ReadModels): Promise<Order<ItemDocument>> {
-  const all = { first: 100_000 };
-  const lists = [await models.directory.enterprises(all), await models.directory.suppliers(all)];
+async function byPartyName(models: ReadModels): Promise<Order<Item>> {
+  const lists = [await models.directory.enterprises(wholeList), await models.directory.suppliers(wholeList)];
   const names = new Map<unknown, string | null>();
   for (const { entries } of lists) for (const { id, name } of entries) names.set(id, models.name(name));
-  const language = await languageOf(models);
-  return { keyOf: ({ partyId }) => partyId, nameOf: (id) => names.get(id), language };
+  return { keyOf: ({ partyId }) => partyId, nameOf: (id) => names.get(id), language: await languageOf(models) };
 }
-
-const owedShape = defineDocument('Owed', 'What a member owes to the association’s own book.', {
-  open: described(moneySchema, 'The open amounts of all its bills. Its credit is not deducted.'),
-  overdue: described(moneySchema, 'The part that is overdue and not disputed.'),
-});
-
-/** What an enterprise owes to the association's own book. Null for viewers who may not see its account. */
-export const owedBy = defineField(enterpriseShape, 'owed', {
-  description: 'What it owes now. Only for coordinators, treasurers and its delegates.',
-  type: owedShape,
-  nullable: true,
-  waitsFor: [accounts, directory],
-  answer: async (viewer, { id }, models) => {
-    if (!(await viewer.sees(id))) return null;
-    const [{ open = 0, overdue = 0 } = {}] = await models.accounts.owed(models.clock.now(), id);
-    const { currency } = (await models.directory.association())!;
-    return { open: money(open, currency), overdue: money(overdue, currency) };
-  },
-});

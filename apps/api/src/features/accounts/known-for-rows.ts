@@ -1,6 +1,6 @@
 // Collects what an association knows about the payments on a bank statement.
 import { paymentReferenceOf } from '@jointly/domain';
-import { formatMoney, type Instant } from '@jointly/kernel';
+import { formatMoney, days, instant } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { referencesIn, type BankRow, type Bill, type Known } from '@jointly/bank-statements';
@@ -18,10 +18,10 @@ const owedKinds: readonly ItemDocument['kind'][] = ['INVOICE', 'CREDIT', 'ADVANC
 const rememberedDays = 400;
 
 /** Returns what the rows are compared with, and the open items by their ids. */
-export async function knownForRows(models: ReadModels, rows: readonly BankRow[], book?: string) {
+export async function readKnownForRows(models: ReadModels, rows: readonly BankRow[], book?: string) {
   const { directory, accounts, clock } = models;
-  const first = rows.map(({ day }) => day).reduce((one, other) => (one < other ? one : other), clock.now());
-  const since = new Date(Date.parse(first) - rememberedDays * 86_400_000).toISOString() as Instant;
+  const firstDay = rows.map(({ day }) => day).reduce((one, other) => (one < other ? one : other), clock.now());
+  const since = instant(Date.parse(firstDay) - days(rememberedDays));
   // `book: null` is the association's own book.
   const { entries } = await accounts.items(allEntries, { open: true, book: book ?? null });
   const owedItems = entries.filter(({ inFavourOf, kind }) => inFavourOf === 'ASSOCIATION' || owedKinds.includes(kind));
@@ -32,7 +32,7 @@ export async function knownForRows(models: ReadModels, rows: readonly BankRow[],
   const delegates = await delegatesIn(models);
   const { timeZone } = (await directory.association())!;
   // Swedish dates have the form "2027-01-18".
-  const days = new Intl.DateTimeFormat('sv-SE', { timeZone });
+  const dayFormat = new Intl.DateTimeFormat('sv-SE', { timeZone });
   const payments = await accounts.payments(since, book);
   const known: Known = {
     items: owedItems.map(({ id, partyId, inFavourOf, open: left }) => ({
@@ -47,7 +47,7 @@ export async function knownForRows(models: ReadModels, rows: readonly BankRow[],
     ],
     payments: payments.map(({ partyId, paidAt, amount, inFavourOf, reference }) => ({
       partyId,
-      day: days.format(new Date(paidAt!)),
+      day: dayFormat.format(new Date(paidAt!)),
       amount: formatMoney(amount),
       // A payment by a party is an item in its favour, so this money came in. With debts it is the other way round.
       direction: inFavourOf === 'PARTY' ? 'IN' : 'OUT',

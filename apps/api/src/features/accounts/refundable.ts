@@ -3,6 +3,7 @@ import { associationBook, bookOf, type BookingStatus, type BulkPurchasePhase } f
 import type { EnterpriseId } from '@jointly/kernel';
 import type { ItemDocument, ParticipantDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { sumBy } from 'es-toolkit';
 import { filterAsync } from '../../core/queries/filter-async';
 import { searchLimit } from '../joint-actions/tasks';
 
@@ -64,7 +65,7 @@ async function hasUnbilledBooking(enterprise: EnterpriseId, models: ReadModels) 
 /** Whether the member will get a bill for its part in a purchase underway. */
 function isStillBilled({ response, demand, commitment, allocations }: ParticipantDocument, phase: BulkPurchasePhase) {
   // After a wrong invoice was taken back, nothing is charged until the right one is recorded.
-  const charged = allocations.reduce((sum, { amount }) => sum + amount.minor, 0);
+  const charged = sumBy(allocations, ({ amount }) => amount.minor);
   if (charged !== 0 || response === 'DECLINED') return false;
   return commitment ? commitment.status === 'BINDING' : demand !== null && untilOrder.includes(phase);
 }

@@ -1,5 +1,5 @@
 import type { FindTasks } from '../joint-actions/tasks';
-import { myObligations } from './account.fields';
+import { myObligations } from './open-items.fields';
 
 /** What the viewer's enterprises owe and do not dispute. */
 export const findBillsToPay: FindTasks = async ({ viewer, models }) =>

@@ -1,5 +1,6 @@
 import { days, later, type Instant } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
+import { partition } from 'es-toolkit';
 import type { TaskSearch, ToDo } from '../joint-actions/tasks';
 import { refundable } from './refundable';
 
@@ -21,25 +22,26 @@ export async function findPaymentsToEnter({ viewer, models }: TaskSearch): Promi
     models.accounts.items(firstPage, { book: null, open: true, inFavourOf: 'PARTY' }),
     models.accounts.items(firstPage, { book: null, status: 'ENTERED' }),
   ]);
-  /**
-   * Whether its payment was entered already, or the item is a payment that was reported as wrong. Both then wait for
-   * another person's confirmation. A payment that names no item is known by its party and amount.
-   */
-  const isEntered = (item: ItemDocument): boolean =>
-    entered.entries.some(
-      ({ partyId, amount, undoesId, settlesId, furtherBillIds }) =>
-        [undoesId ?? settlesId, ...furtherBillIds].includes(item.id) ||
-        (settlesId === null && partyId === item.partyId && amount.minor === item.open.minor),
-    );
-  const itemsToEnter = [...toReceive.entries, ...toPay.entries].filter((item) => !isEntered(item));
-  const bills = itemsToEnter.filter(isSuppliersBill);
-  const others = itemsToEnter.filter((item) => !isSuppliersBill(item));
+
+  const itemsToEnter = [...toReceive.entries, ...toPay.entries].filter(
+    (item) => !entered.entries.some((entry) => isEntryFor(entry, item)),
+  );
+  const [bills, others] = partition(itemsToEnter, isSuppliersBill);
   const refunds = await refundable(others, models);
   return [
     ...bills.filter(({ disputeId }) => disputeId === null).map(taskFor),
     ...dueByAction(others, later(models.clock.now(), ahead)),
     ...refunds.map(taskFor),
   ];
+}
+
+/** Whether an unconfirmed entry pays or reverses the item. A payment that names no item is known by its party and amount. */
+function isEntryFor(
+  { partyId, amount, undoesId, settlesId, furtherBillIds }: ItemDocument,
+  item: ItemDocument,
+): boolean {
+  if ([undoesId ?? settlesId, ...furtherBillIds].includes(item.id)) return true;
+  return settlesId === null && partyId === item.partyId && amount.minor === item.open.minor;
 }
 
 const isSuppliersBill = ({ kind, partyId, inFavourOf }: ItemDocument): boolean =>

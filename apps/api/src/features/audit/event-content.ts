@@ -13,7 +13,7 @@ import {
   type TypedValue,
 } from '@jointly/domain';
 import { formatFigure, systemActor, type Instant, type Money, type RecordedEvent } from '@jointly/kernel';
-import { itemKindOf, topicOf } from '@jointly/read-models';
+import { classifyItem, topicOf } from '@jointly/read-models';
 import { labelOf } from '../proposals/change-shapes';
 import type { Names } from './names';
 
@@ -105,7 +105,7 @@ const itemNames: Readonly<Record<string, string>> = {
 /** The event has a sign and a few kinds, where a treasurer has words. */
 function itemSummary(event: RecordedEvent, nameOf: (id: string) => string): string {
   const { type, data } = event as RecordedEvent<Extract<AccountEvent, { type: 'ItemEntered' | 'ItemPosted' }>>;
-  const kind = itemKindOf(data);
+  const kind = classifyItem(data);
   const name = itemNames[kind] ?? kind.toLowerCase().replace('_', '-');
   const amount = formatFigure(absoluteAmount(data.amount));
   const account = data.party.kind === 'BOOK' ? '' : ` on the account of ${nameOf(data.party.id)}`;

@@ -9,6 +9,7 @@ import {
   directory,
   eventTopicSchema,
   history,
+  wholeList,
   type EventFilter,
   type EventTopic,
 } from '@jointly/read-models';
@@ -115,7 +116,6 @@ export function permittedScope(viewer: Viewer): VisibleScope {
 }
 
 const mostSubjects = 200;
-const allMembers = { first: 100_000 };
 
 const subjects = (description: string) => described(Type.Array(subjectShape), description);
 
@@ -159,7 +159,7 @@ export const auditSubjects = defineField('Query', 'auditSubjects', {
 async function subjectsOf(scope: VisibleScope, models: ReadModels) {
   const { events } = models.history;
   const actions = (await events.titled()).filter((one) => isJointAction(one) && isNamedBy(scope, one));
-  const members = scope.actions ? [] : (await models.directory.enterprises(allMembers)).entries;
+  const members = scope.actions ? [] : (await models.directory.enterprises(wholeList)).entries;
   const { start, end } = scope;
   const actors = await Promise.all((scope.actions ?? [undefined]).map((about) => events.actors({ about, start, end })));
   const byName = (all: { id: string; name: string | null }[]) =>

@@ -11,7 +11,7 @@ import {
 import { factsOfFigure, foldFacts, folds, reliability, reliabilityRules } from '@jointly/indicators';
 import { parseStreamId, type EnterpriseId, type Instant, type StreamId } from '@jointly/kernel';
 import {
-  balanceSheetOf,
+  buildBalanceSheet,
   PastFigures,
   type LedgerDocument,
   type Page,
@@ -83,7 +83,7 @@ export function books({ models }: VisibleLog): Replayed {
       const { currency } = (await models.directory.association())!;
       const open = new Set(both.flat().flatMap(({ account, balance }) => (balance.minor === 0 ? [] : account)));
       const stateOf = (balances: readonly LedgerDocument[]) => ({
-        ...balanceSheetOf(balances, currency),
+        ...buildBalanceSheet(balances, currency),
         accounts: new Map(balances.filter(({ account }) => open.has(account)).map(accountRow)),
       });
       return [stateOf(both[0]), stateOf(both[1])];

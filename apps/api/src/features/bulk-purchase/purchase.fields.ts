@@ -29,9 +29,10 @@ import { notFound } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
-import { connectionOf, pageAmong, pageRequest } from '../../core/lists/paging';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
+import { pageAmong } from '../../core/lists/sorting';
 
 const waitsFor = [bulkPurchases];
 

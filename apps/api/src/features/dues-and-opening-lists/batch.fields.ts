@@ -1,30 +1,25 @@
 // Runs of dues and opening lists, for people who keep the book.
-import { associationBook } from '@jointly/domain';
 import { money } from '@jointly/kernel';
-import { accounts, batches, batchLineShape, batchShape, type BatchDocument } from '@jointly/read-models';
+import { accounts, batches, batchLineShape, batchShape, wholeList, type BatchDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { MoneyObject } from '../../core/graphql/types/money';
 import { defineField } from '../../core/fields/define-field';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
-import { atBook, forbiddenBooks } from '../accounts/account.fields';
-import { BatchBookArgs } from './batch.args';
-
-/** The book as read models name it: null for the association's own. @throws Fault FORBIDDEN */
-export async function bookKeptBy(viewer: Viewer, book: string | null = null): Promise<string | null> {
-  if (!(await atBook(viewer, book)).seesMembers) throw forbiddenBooks();
-  return book === associationBook ? null : book;
-}
+import { BookArgs, toStoredBook } from '../accounts/book.args';
+import { keepsBook, requireBookkeeper } from '../accounts/book-rights';
 
 export const batchesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  filterAsync(await models.batches.byIds(ids), async ({ bookId }) => (await atBook(viewer, bookId)).seesMembers);
+  filterAsync(await models.batches.byIds(ids), ({ bookId }) => keepsBook(viewer, bookId));
 
 const batchesOfKind = (kind: BatchDocument['kind']) =>
   defineQuery({
     waitsFor: [batches],
-    answer: async (viewer, { book }: { readonly book?: string | null }, models): Promise<BatchDocument[]> =>
-      models.batches.inBook(await bookKeptBy(viewer, book), kind),
+    answer: async (viewer, { book }: BookArgs, models): Promise<BatchDocument[]> => {
+      await requireBookkeeper(viewer, book);
+      return models.batches.inBook(toStoredBook(book), kind);
+    },
   });
 
 export const linesOfBatch = defineField(batchShape, 'lines', {
@@ -39,7 +34,7 @@ export const linesOfBatch = defineField(batchShape, 'lines', {
 async function owedByBatch(book: string | null, models: ReadModels) {
   const only = { book, open: true, inFavourOf: 'ASSOCIATION', kinds: ['DUES', 'JOINING_FEE', 'OPENING'] } as const;
   const owed = new Map<string | undefined, number>();
-  for (const { batchId, open } of (await models.accounts.items({ first: 100_000 }, only)).entries)
+  for (const { batchId, open } of (await models.accounts.items(wholeList, only)).entries)
     owed.set(batchId, (owed.get(batchId) ?? 0) + open.minor);
   return owed;
 }
@@ -59,13 +54,13 @@ export const openOfBatch = defineField(batchShape, 'open', {
 export const duesRuns = defineField('Query', 'duesRuns', {
   description: 'The runs of dues in a book, the latest first, 500 at most.',
   type: [batchShape],
-  args: BatchBookArgs,
+  args: BookArgs,
   ...batchesOfKind('DUES'),
 });
 
 export const openingLists = defineField('Query', 'openingLists', {
   description: 'The opening lists of a book, the latest first, 500 at most.',
   type: [batchShape],
-  args: BatchBookArgs,
+  args: BookArgs,
   ...batchesOfKind('OPENING_LIST'),
 });

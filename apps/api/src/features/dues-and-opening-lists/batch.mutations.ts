@@ -13,10 +13,11 @@ import {
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
+import { omit } from 'es-toolkit';
 import { mutation } from '../../core/commands/mutation';
 import type { RunOptions } from '../../core/commands/mutations.service';
 import { defineQuery } from '../../core/queries/query';
-import { atBook } from '../accounts/account.fields';
+import { keepsBook } from '../accounts/book-rights';
 import { duesOfMembers } from './dues-preview.fields';
 
 /** The stream of a book's batches has the id of the book. */
@@ -25,7 +26,7 @@ const createdId: NonNullable<RunOptions['created']> = (command, stream) =>
 const creates = ['batchId', createdId] as const;
 
 /** The server finds out what each member owes. */
-const { charges: _, ...terms } = ProposeDues.input.properties;
+const terms = omit(ProposeDues.input.properties, ['charges']);
 
 interface List {
   readonly book?: string;
@@ -37,7 +38,7 @@ const lineOfUnknownParty = defineQuery({
   waitsFor: [directory],
   latest: true,
   answer: async (viewer, { book, lines }: List, models) => {
-    if (!(await atBook(viewer, book)).seesMembers) return { place: -1 };
+    if (!(await keepsBook(viewer, book))) return { place: -1 };
     const ids = lines.flatMap(({ party }) => party?.id ?? []);
     const known = {
       MEMBER: await models.directory.enterprisesById(ids),
@@ -52,7 +53,7 @@ const lineOfUnknownParty = defineQuery({
 });
 
 /** The book follows from the id of the batch. */
-const { book: __, ...reversal } = ReverseBatch.input.properties;
+const reversal = omit(ReverseBatch.input.properties, ['book']);
 
 /** Another person decides on each of these, with the mutation `decide`. */
 export const batchMutations = [

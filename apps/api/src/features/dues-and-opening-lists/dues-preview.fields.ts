@@ -21,16 +21,16 @@ import {
   nullable,
   type Instant,
 } from '@jointly/kernel';
-import { consortia, defineDocument, directory } from '@jointly/read-models';
+import { consortia, defineDocument, directory, wholeList } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { sortBy, sumBy } from 'es-toolkit';
 import { Arg } from '../../core/fields/arg-decorators';
 import { domainData, inputPartOf } from '../../core/graphql/types/input';
 import { Fault } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
-import { atBook } from '../accounts/account.fields';
-import { bookKeptBy } from './batch.fields';
-import { BatchBookArgs } from './batch.args';
+import { BookArgs, toStoredBook } from '../accounts/book.args';
+import { keepsBook, requireBookkeeper } from '../accounts/book-rights';
 
 const memberShape = defineDocument('DuesOfMember', 'What a run of dues would charge one member.', {
   enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
@@ -52,16 +52,14 @@ const duesPreviewShape = defineDocument('DuesPreview', 'What a run of dues would
 });
 
 /** The present members of the association or, in a consortium's book, the holders of its shares. */
-async function payersIn(book: string | null, models: ReadModels): Promise<DuesPayer[]> {
+async function findPayers(book: string | null, models: ReadModels): Promise<DuesPayer[]> {
   const holders = book === null ? undefined : await models.consortia.holdersSince(book);
   const enterprises = holders
     ? await models.directory.enterprisesById([...holders.keys()])
-    : (await models.directory.enterprises({ first: 100_000 }, { membership: 'MEMBER' })).entries;
-  return enterprises
-    .toSorted((one, other) => one.since - other.since)
-    .map(({ id, size, kind, clusterId, memberships }) => {
-      return { id, size, kind, clusterId, joinedAt: (holders?.get(id) ?? memberships[0]!.start) as Instant };
-    });
+    : (await models.directory.enterprises(wholeList, { membership: 'MEMBER' })).entries;
+  return sortBy(enterprises, ['since']).map(({ id, size, kind, clusterId, memberships }) => {
+    return { id, size, kind, clusterId, joinedAt: (holders?.get(id) ?? memberships[0]!.start) as Instant };
+  });
 }
 
 /** Empty for people who do not keep the book. */
@@ -69,17 +67,20 @@ export const duesOfMembers = defineQuery({
   waitsFor: [directory, consortia],
   latest: true,
   answer: async (viewer, { book, ...terms }: DuesTerms & { readonly book?: string | undefined }, models) => {
-    if (!(await atBook(viewer, book)).seesMembers) return [];
+    if (!(await keepsBook(viewer, book))) return [];
     const { state } = await models.load<Batches>(batchStream(viewer.association, book));
-    return duesFor(terms, await payersIn(book ?? null, models), state);
+    return duesFor(terms, await findPayers(book ?? null, models), state);
   },
 });
 
-function previewOf(found: ReturnType<typeof duesFor>, currency: string) {
-  const total = found.flatMap(({ charges }) => charges).reduce((sum, { amount }) => sum + amount.minor, 0);
+function toPreview(found: ReturnType<typeof duesFor>, currency: string) {
+  const total = sumBy(
+    found.flatMap(({ charges }) => charges),
+    ({ amount }) => amount.minor,
+  );
   const members = found.map(({ memberId: enterpriseId, charges, withoutDues = null }) => {
-    const amountOf = (wanted: string) => charges.find(({ kind }) => kind === wanted)?.amount ?? null;
-    return { enterpriseId, dues: amountOf('DUES'), joiningFee: amountOf('JOINING_FEE'), withoutDues };
+    const findAmount = (wanted: string) => charges.find(({ kind }) => kind === wanted)?.amount ?? null;
+    return { enterpriseId, dues: findAmount('DUES'), joiningFee: findAmount('JOINING_FEE'), withoutDues };
   });
   return { total: money(total, currency), members };
 }
@@ -89,7 +90,7 @@ const termsSchema = named('DuesTerms', 'The period and the amounts of a run of d
 const TermsInput = inputPartOf(termsSchema, 'terms');
 
 @ArgsType()
-class PreviewArgs extends BatchBookArgs {
+class PreviewArgs extends BookArgs {
   @Arg(TermsInput, 'The run, as `proposeDues` takes it.')
   @Allow()
   terms!: object;
@@ -102,13 +103,14 @@ export const duesPreview = defineField('Query', 'duesPreview', {
   cost: 1_000,
   waitsFor: duesOfMembers.waitsFor,
   answer: async (viewer, args, models) => {
-    const book = (await bookKeptBy(viewer, args.book)) ?? undefined;
+    await requireBookkeeper(viewer, args.book);
+    const book = toStoredBook(args.book) ?? undefined;
     const terms = domainData(termsSchema, args.terms) as unknown as DuesTerms;
     const { currency } = (await models.directory.association())!;
     const amounts = [...terms.rates.map(({ amount }) => amount), terms.joiningFee];
     const [malformed] = inputRefusals(termsSchema, terms);
     if (malformed || amounts.some((amount) => amount && amount.currency !== currency))
       throw new Fault('BAD_USER_INPUT', malformed?.message ?? `All amounts must be in ${currency}.`);
-    return previewOf(await duesOfMembers.answer(viewer, { ...terms, book }, models), currency);
+    return toPreview(await duesOfMembers.answer(viewer, { ...terms, book }, models), currency);
   },
 });

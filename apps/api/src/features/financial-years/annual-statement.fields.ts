@@ -2,7 +2,7 @@
 import { associationBook, type AccountClass, type FinancialYear } from '@jointly/domain';
 import type { SavingsFigure } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { earliest, instant, money, type Instant } from '@jointly/kernel';
+import { earliest, instant, money, subtractMoney, type Instant } from '@jointly/kernel';
 import {
   annualStatementShape,
   balancesOfYear,
@@ -10,7 +10,7 @@ import {
   cutsOfClosing,
   cutsOfYear,
   facts,
-  sectionOf,
+  buildSection,
   type AnnualStatement,
   type Balances,
   type CashCount,
@@ -19,24 +19,31 @@ import {
   type YearCuts,
 } from '@jointly/read-models';
 import { Temporal } from 'temporal-polyfill';
+import { sumBy } from 'es-toolkit';
 import { notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { bookFor, describeAccount, describeYear, waitsFor, yearEndingAt, type Book } from './book-years';
+import { requireBook, describeAccount, describeYear, waitsFor, yearEndingAt, type Book } from './book-years';
 import { AnnualStatementArgs } from './year.args';
 
 export const balancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
   balancesOfYear(await queries.balances(opening), await queries.balances(closing));
 
-export function sectionsOf({ currency }: Book, balances: Balances, before: Balances = new Map()) {
-  const section = (accountClass: AccountClass) => sectionOf(accountClass, balances, before, currency);
+export function buildSections({ currency }: Book, balances: Balances, before: Balances = new Map()) {
+  const section = (accountClass: AccountClass) => buildSection(accountClass, balances, before, currency);
   const [income, expenses] = [section('INCOME'), section('EXPENSE')];
-  const surplusIn = (year: 'total' | 'previousTotal') => money(income[year].minor - expenses[year].minor, currency);
-  const sheet = { assets: section('ASSET'), liabilities: section('LIABILITY'), funds: section('EQUITY') };
-  return { income, expenses, surplus: surplusIn('total'), previousSurplus: surplusIn('previousTotal'), ...sheet };
+  return {
+    income,
+    expenses,
+    surplus: subtractMoney(income.total, expenses.total),
+    previousSurplus: subtractMoney(income.previousTotal, expenses.previousTotal),
+    assets: section('ASSET'),
+    liabilities: section('LIABILITY'),
+    funds: section('EQUITY'),
+  };
 }
 
 /** Compares a count with the books. Those of a closed year are the books at its closing. */
-export async function cashCountOf(book: Book, closing: ProposedClosing & Partial<Closing>): Promise<CashCount> {
+export async function compareCashCount(book: Book, closing: ProposedClosing & Partial<Closing>): Promise<CashCount> {
   const { countedAt, cashCounted: counted, proposedById: countedById, note, evidence, sequence = null } = closing;
   const nextDay = Temporal.Instant.from(countedAt).toZonedDateTimeISO(book.rule.timeZone).add({ days: 1 }).startOfDay();
   const until = instant(nextDay.epochMilliseconds);
@@ -45,27 +52,35 @@ export async function cashCountOf(book: Book, closing: ProposedClosing & Partial
   return { countedAt, counted, inBooks, difference, countedById, note, evidence };
 }
 
-/** @param moments the start of the year before, and the start and the end of the year */
+/**
+ * What members saved in the year and in the year before, by hard and by soft baselines.
+ * @param moments the start of the year before, and the start and the end of the year
+ */
 async function savedBetween(book: Book, moments: readonly Instant[], { indicators }: ReadModels) {
   const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
   const figures = await indicators.overTime(
     scope,
     moments.map((at) => earliest(at, book.now)),
   );
-  const counts = ({ basis, currency }: SavingsFigure) => basis !== 'CAMPAIGN_SALES' && currency === book.currency;
+  const counted = ({ basis, currency }: SavingsFigure) => basis !== 'CAMPAIGN_SALES' && currency === book.currency;
   return ['HARD', 'SOFT'].flatMap((savingClass) => {
     const [earlier = 0, start = 0, end = 0] = figures.map(({ savings }) =>
-      savings
-        .filter((one) => one.class === savingClass && counts(one))
-        .reduce((sum, { realised }) => sum + (realised?.saving.minor ?? 0), 0),
+      sumBy(
+        savings.filter((one) => one.class === savingClass && counted(one)),
+        ({ realised }) => realised?.saving.minor ?? 0,
+      ),
     );
-    const [amount, previous] = [money(end - start, book.currency), money(start - earlier, book.currency)];
-    return end === start && start === earlier ? [] : [{ isHard: savingClass === 'HARD', amount, previous }];
+    if (end === start && start === earlier) return [];
+    return {
+      isHard: savingClass === 'HARD',
+      amount: money(end - start, book.currency),
+      previous: money(start - earlier, book.currency),
+    };
   });
 }
 
 /** The closing with this number, or else the one that holds. @throws Fault NOT_FOUND */
-export function closingOf(
+export function findClosing(
   { years, closed }: Book,
   { startsAt }: FinancialYear,
   number?: number | null,
@@ -84,9 +99,9 @@ export const annualStatement = defineField('Query', 'annualStatement', {
   cost: 2_000,
   waitsFor: [...waitsFor, facts],
   answer: async (viewer, args, models): Promise<AnnualStatement> => {
-    const book = await bookFor(viewer, args, models);
+    const book = await requireBook(viewer, args, models);
     const asked = yearEndingAt(book, args.yearEndsAt);
-    const closing = closingOf(book, asked, args.number);
+    const closing = findClosing(book, asked, args.number);
     const year = closing ?? asked;
     const cuts = closing ? cutsOfClosing(closing) : cutsOfYear(year, book.years);
     const earlier = cutsBefore(cuts, book.rule, book.years);
@@ -95,8 +110,8 @@ export const annualStatement = defineField('Query', 'annualStatement', {
     return {
       year: describeYear(book, year),
       closing,
-      cashCount: counted && (await cashCountOf(book, counted)),
-      ...sectionsOf(book, balances, await balancesBetween(book, earlier)),
+      cashCount: counted && (await compareCashCount(book, counted)),
+      ...buildSections(book, balances, await balancesBetween(book, earlier)),
       membersSaved: await savedBetween(book, [earlier.opening.until, year.startsAt, year.endsAt], models),
       lateEntryCount: await book.queries.countLate(cuts),
       accounts: [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency))),

@@ -22,32 +22,33 @@ import {
 } from '@jointly/read-models';
 import { Fault } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
-import type { WholeBookArgs } from './year.args';
+import { type BookArgs, toStoredBook } from '../accounts/book.args';
+import { requireBookkeeper } from '../accounts/book-rights';
 
 export const waitsFor = [accounts, directory, proposals];
 
 export type Book = Awaited<ReturnType<typeof readBook>>;
 
 /** @throws Fault FORBIDDEN */
-export async function bookFor(viewer: Viewer, { book }: WholeBookArgs, models: ReadModels): Promise<Book> {
-  if (!(await viewer.withRightsIn(book ?? associationBook)).seesMembers)
-    throw new Fault('FORBIDDEN', 'Only people who keep the books can see this.');
-  return readBook(viewer, book ?? associationBook, models);
+export async function requireBook(viewer: Viewer, { book }: BookArgs, models: ReadModels): Promise<Book> {
+  await requireBookkeeper(viewer, book);
+  return readBook(book ?? associationBook, models);
 }
 
 /** Checks no rights. */
-export async function readBook({ association }: Pick<Viewer, 'association'>, id: string, models: ReadModels) {
-  const queries = models.accounts.yearsOfBook(id === associationBook ? null : id);
+export async function readBook(id: string, models: ReadModels) {
+  const queries = models.accounts.yearsOfBook(toStoredBook(id));
   const [years, settings] = await Promise.all([queries.years(), models.directory.association()]);
   const { timeZone, rules, currency } = settings!;
-  const [rule, closed] = [{ timeZone, rules }, standingClosings(years)];
-  const yearOf = (at: Instant): FinancialYear => financialYearOf(at, rule, closed);
-  return { id, association, queries, years, closed, rule, currency, now: models.clock.now(), yearOf };
+  const rule = { timeZone, rules };
+  const closed = standingClosings(years);
+  const yearAt = (at: Instant): FinancialYear => financialYearOf(at, rule, closed);
+  return { id, queries, years, closed, rule, currency, now: models.clock.now(), yearAt };
 }
 
 /** The year that ends then; without a time, the present one. @throws Fault BAD_USER_INPUT */
-export function yearEndingAt({ yearOf, now, years }: Book, endsAt?: Instant | null): FinancialYear {
-  const year = yearOf(endsAt ? momentBefore(endsAt) : now);
+export function yearEndingAt({ yearAt, now, years }: Book, endsAt?: Instant | null): FinancialYear {
+  const year = yearAt(endsAt ? momentBefore(endsAt) : now);
   if (!endsAt || year.endsAt === endsAt) return year;
   // The rule may have changed since a year was reopened.
   const former = years.closings.findLast((closing) => closing.endsAt === endsAt);
@@ -70,7 +71,7 @@ export function describeYear({ years, closed, now }: Book, { startsAt, endsAt }:
   };
 }
 
-export const numberOf = ({ years }: Book, group: AccountGroup): string =>
+export const accountNumber = ({ years }: Book, group: AccountGroup): string =>
   years.numbers[group] ?? defaultAccountNumbers[group];
 
 export function describeAccount(book: Book, account: string, amount: Money): AccountAmount {
@@ -78,5 +79,5 @@ export function describeAccount(book: Book, account: string, amount: Money): Acc
   const [name, id = null, actionId = null] = account.split(':');
   const accountClass = group === 'SUPPLIERS' ? 'LIABILITY' : classInStatement(account);
   const partyId = name === 'party' && group !== 'OTHER_PARTIES' ? id : null;
-  return { account, group, number: numberOf(book, group), class: accountClass, partyId, actionId, amount };
+  return { account, group, number: accountNumber(book, group), class: accountClass, partyId, actionId, amount };
 }

@@ -9,8 +9,8 @@ import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
 import { defineDocument } from '@jointly/read-models';
 import { LRUCache } from 'lru-cache';
 import { defineField } from '../../core/fields/define-field';
-import { closingOf } from './annual-statement.fields';
-import { bookFor, waitsFor, yearEndingAt } from './book-years';
+import { findClosing } from './annual-statement.fields';
+import { requireBook, waitsFor, yearEndingAt } from './book-years';
 import { AnnualStatementArgs } from './year.args';
 
 const closingCheckpointShape = defineDocument(
@@ -46,10 +46,11 @@ export const closingCheckpoint = defineField('Query', 'closingCheckpoint', {
   cost: 500,
   waitsFor,
   answer: async (viewer, args, models) => {
-    const book = await bookFor(viewer, args, models);
-    const closing = closingOf(book, yearEndingAt(book, args.yearEndsAt), args.number);
+    const book = await requireBook(viewer, args, models);
+    const closing = findClosing(book, yearEndingAt(book, args.yearEndsAt), args.number);
     if (!closing) return null;
-    const [{ association }, { sequence: size }] = [viewer, closing];
+    const { association } = models;
+    const size = closing.sequence;
     const { logId, restoreEpoch: epoch } = models.log.identity;
     const key = [logId, epoch, association, size].join(' ');
     const tree = { size, root: await roots.forceFetch(key, { context: () => rootAt(size, models) }) };

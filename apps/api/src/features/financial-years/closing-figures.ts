@@ -1,9 +1,10 @@
 // What closed years add to the changes of a proposal. It follows from other streams, so no event contains it.
-import { accountingDateOf, associationBook, bookOfCommand, listChanges, type FieldChange } from '@jointly/domain';
+import { accountingDateOf, bookOfCommand, listChanges, type FieldChange } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
 import { cutsOfYear, standingClosings } from '@jointly/read-models';
-import { balancesBetween, cashCountOf, sectionsOf } from './annual-statement.fields';
+import { toStoredBook } from '../accounts/book.args';
+import { balancesBetween, compareCashCount, buildSections } from './annual-statement.fields';
 import { readBook } from './book-years';
 
 /** @param event one that opened a proposal that still waits */
@@ -14,19 +15,21 @@ export async function closingFigures(event: RecordedEvent, models: ReadModels): 
 
 /** The day on which an entry will count, if its own year is closed. */
 async function firstOpenDay(event: RecordedEvent, { accounts }: ReadModels): Promise<FieldChange[]> {
-  const book = bookOfCommand(event.data);
-  const years = await accounts.yearsOfBook(book === associationBook ? null : book).years();
+  const years = await accounts.yearsOfBook(toStoredBook(bookOfCommand(event.data))).years();
   const firstOpenAt = standingClosings(years).at(-1)?.endsAt;
   return firstOpenAt && accountingDateOf(event) < firstOpenAt ? listChanges({}, { firstOpenAt }, {}) : [];
 }
 
 /** The year's totals and the cash in the books, as they are now. */
 async function totalsOfYear(event: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
-  const book = await readBook(event, bookOfCommand(event.data), models);
+  const book = await readBook(bookOfCommand(event.data), models);
   const { proposed } = book.years;
   if (!proposed || proposed.yearChangeId !== event.data['yearChangeId']) return [];
-  const { inBooks: cashInBooks, difference: cashDifference } = await cashCountOf(book, proposed);
-  const { income, expenses, surplus } = sectionsOf(book, await balancesBetween(book, cutsOfYear(proposed, book.years)));
+  const { inBooks: cashInBooks, difference: cashDifference } = await compareCashCount(book, proposed);
+  const { income, expenses, surplus } = buildSections(
+    book,
+    await balancesBetween(book, cutsOfYear(proposed, book.years)),
+  );
   const totals = { yearIncome: income.total, yearExpenses: expenses.total, yearSurplus: surplus };
   return listChanges({}, { cashInBooks, cashDifference, ...totals }, {});
 }

@@ -3,8 +3,9 @@ import { bookOf, isMoneyAccount } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { money, type Instant } from '@jointly/kernel';
 import { bulkPurchases, cutsOfYear, orderRounds, unfinishedShape, type UnfinishedWork } from '@jointly/read-models';
+import { sortBy, sum } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
-import { bookFor, waitsFor, yearEndingAt, type Book } from './book-years';
+import { requireBook, waitsFor, yearEndingAt, type Book } from './book-years';
 import { FinancialYearArgs } from './year.args';
 
 /** The most proposals, purchases or rounds that are read. */
@@ -41,33 +42,26 @@ export const unfinishedWork = defineField('Query', 'unfinishedWork', {
   cost: 500,
   waitsFor: [...waitsFor, bulkPurchases, orderRounds],
   answer: async (viewer, args, models): Promise<UnfinishedWork[]> => {
-    const book = await bookFor(viewer, args, models);
+    const book = await requireBook(viewer, args, models);
     const year = yearEndingAt(book, args.yearEndsAt);
+    const toWork = (kind: UnfinishedWork['kind'], count: number, minor: number): UnfinishedWork => ({
+      kind,
+      count,
+      amount: money(minor, book.currency),
+    });
+    const summarize = (kind: UnfinishedWork['kind'], amounts: readonly number[]) =>
+      toWork(kind, amounts.length, sum(amounts));
     const balances = [...(await book.queries.posted(cutsOfYear(year, book.years).closing))];
-    const balancesThat = (isListed: (account: string, minor: number) => boolean): number[] =>
-      balances.flatMap(([account, minor]) => (isListed(account, minor) ? Math.abs(minor) : []));
-    const summed = (kind: UnfinishedWork['kind'], all: readonly number[]) => {
-      return { kind, count: all.length, minor: all.reduce((sum, minor) => sum + minor, 0) };
-    };
-    const found = [
-      ...(await book.queries.unfinishedItems(year.endsAt)),
-      summed('UNAPPROVED_INVOICES', await waitingInvoices(book, models)),
-      summed(
-        'UNSHARED_COSTS',
-        balancesThat((account) => account.startsWith('action:')),
-      ),
-      summed(
-        'NEGATIVE_MONEY',
-        balancesThat((account, minor) => isMoneyAccount(account) && minor < 0),
-      ),
-    ].map(({ kind, count, minor }): UnfinishedWork => ({ kind, count, amount: money(minor, book.currency) }));
-    const unbilled = {
-      kind: 'UNINVOICED_ORDERS',
-      count: await countUnbilled(book, year.endsAt, models),
-      amount: null,
-    } as const;
-    return [...found, unbilled]
-      .filter(({ count }) => count > 0)
-      .sort((one, other) => kinds.indexOf(one.kind) - kinds.indexOf(other.kind));
+    const unshared = balances.flatMap(([account, minor]) => (account.startsWith('action:') ? Math.abs(minor) : []));
+    const overdrawn = balances.flatMap(([account, minor]) => (isMoneyAccount(account) && minor < 0 ? -minor : []));
+    const items = await book.queries.unfinishedItems(year.endsAt);
+    const all: UnfinishedWork[] = [
+      ...items.map(({ kind, count, minor }) => toWork(kind, count, minor)),
+      summarize('UNAPPROVED_INVOICES', await waitingInvoices(book, models)),
+      summarize('UNSHARED_COSTS', unshared),
+      summarize('NEGATIVE_MONEY', overdrawn),
+      { kind: 'UNINVOICED_ORDERS', count: await countUnbilled(book, year.endsAt, models), amount: null },
+    ];
+    return sortBy(all, [({ kind }) => kinds.indexOf(kind)]).filter(({ count }) => count > 0);
   },
 });

@@ -1,19 +1,11 @@
-// The API’s queries on financial years.
-import { ArgsType, ID, Int } from '@nestjs/graphql';
+import { ArgsType, Int } from '@nestjs/graphql';
 import type { Instant } from '@jointly/kernel';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
-
-export const theBook = 'The book, by the id of a registered consortium. Absent for the association’s own.';
-
-@ArgsType()
-export class WholeBookArgs {
-  @OptionalArg(ID, theBook)
-  book?: string | null;
-}
+import { BookArgs } from '../accounts/book.args';
 
 @ArgsType()
-export class FinancialYearArgs extends WholeBookArgs {
+export class FinancialYearArgs extends BookArgs {
   @OptionalArg(DateTime, 'The year, by the first moment after it. Absent for the present year.')
   yearEndsAt?: Instant | null;
 }

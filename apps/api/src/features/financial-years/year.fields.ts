@@ -1,5 +1,5 @@
 // The years of a book, its journal and its account numbers.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ArgsType } from '@nestjs/graphql';
 import { accountGroups, momentBefore } from '@jointly/domain';
 import { earliest, money, type Instant } from '@jointly/kernel';
 import {
@@ -17,8 +17,8 @@ import { DateTime } from '../../core/graphql/types/scalars';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
-import { bookFor, describeAccount, describeYear, numberOf, waitsFor } from './book-years';
-import { theBook, WholeBookArgs } from './year.args';
+import { BookArg, BookArgs } from '../accounts/book.args';
+import { requireBook, describeAccount, describeYear, accountNumber, waitsFor } from './book-years';
 
 /** A mistyped date must not make a list of centuries. */
 const maxYears = 50;
@@ -27,24 +27,24 @@ const maxYears = 50;
 export const financialYears = defineField('Query', 'financialYears', {
   description: 'The financial years of a book, from the present one back to its first entry, 50 at most.',
   type: [financialYearShape],
-  args: WholeBookArgs,
+  args: BookArgs,
   cost: 100,
   waitsFor,
   answer: async (viewer, args, models): Promise<FinancialYearDocument[]> => {
-    const book = await bookFor(viewer, args, models);
+    const book = await requireBook(viewer, args, models);
     const { closings, waiting } = book.years;
     const proposed = [...closings, ...(waiting ? [waiting] : [])].map(({ endsAt }) => momentBefore(endsAt));
     const first = proposed.reduce(earliest, (await book.queries.firstDate()) ?? book.now);
-    const years = [book.yearOf(book.now)];
+    const years = [book.yearAt(book.now)];
     while (years.at(-1)!.startsAt > first && years.length < maxYears)
-      years.push(book.yearOf(momentBefore(years.at(-1)!.startsAt)));
+      years.push(book.yearAt(momentBefore(years.at(-1)!.startsAt)));
     return years.map((year) => describeYear(book, year));
   },
 });
 
 @ArgsType()
 class JournalArgs extends PageArgs {
-  @OptionalArg(ID, theBook)
+  @BookArg()
   book?: string | null;
 
   @OptionalArg(DateTime, 'Only entries with this accounting date or a later one.')
@@ -62,7 +62,7 @@ export const journal = defineField('Query', 'journal', {
   cost: 200,
   waitsFor,
   answer: async (viewer, { periodStartsAt = null, periodEndsAt = null, ...args }, models) => {
-    const book = await bookFor(viewer, args, models);
+    const book = await requireBook(viewer, args, models);
     const page = await book.queries.journal(periodStartsAt, periodEndsAt, pageRequest(args));
     // Counting reads the whole period, so only the first page does it.
     const total = args.after ? null : await book.queries.journalLength(periodStartsAt, periodEndsAt);
@@ -76,7 +76,7 @@ export const journal = defineField('Query', 'journal', {
 });
 
 @ArgsType()
-class OpeningBalancesArgs extends WholeBookArgs {
+class OpeningBalancesArgs extends BookArgs {
   @OptionalArg(DateTime, 'The start of the period. Absent for that of the present year.')
   periodStartsAt?: Instant | null;
 }
@@ -90,9 +90,9 @@ export const openingBalances = defineField('Query', 'openingBalances', {
   cost: 500,
   waitsFor,
   answer: async (viewer, args, models): Promise<AccountAmount[]> => {
-    const book = await bookFor(viewer, args, models);
-    const until = args.periodStartsAt ?? book.yearOf(book.now).startsAt;
-    const beforeYear = await book.queries.balancesCounting(book.yearOf(until).startsAt);
+    const book = await requireBook(viewer, args, models);
+    const until = args.periodStartsAt ?? book.yearAt(book.now).startsAt;
+    const beforeYear = await book.queries.balancesCounting(book.yearAt(until).startsAt);
     const balances = balancesOfYear(beforeYear, await book.queries.balancesCounting(until));
     return [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency)));
   },
@@ -102,10 +102,10 @@ export const openingBalances = defineField('Query', 'openingBalances', {
 export const accountNumbers = defineField('Query', 'accountNumbers', {
   description: 'The number of each group of accounts in a book’s journal.',
   type: [accountNumberShape],
-  args: WholeBookArgs,
+  args: BookArgs,
   waitsFor,
   answer: async (viewer, args, models) => {
-    const book = await bookFor(viewer, args, models);
-    return accountGroups.map((group) => ({ group, number: numberOf(book, group) }));
+    const book = await requireBook(viewer, args, models);
+    return accountGroups.map((group) => ({ group, number: accountNumber(book, group) }));
   },
 });

@@ -12,7 +12,7 @@ import {
   type Reliability,
 } from '@jointly/indicators';
 import { described, earliest, instantSchema, latest, nullable, type EnterpriseId, type Instant } from '@jointly/kernel';
-import { defineDocument, directory, facts, type LogTime, type Scope } from '@jointly/read-models';
+import { defineDocument, directory, facts, wholeList, type LogTime, type Scope } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { JointAction } from '../../core/graphql/types/interfaces';
@@ -20,7 +20,6 @@ import { DateTime } from '../../core/graphql/types/scalars';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import { association } from '../parties/association.fields';
 import { clusterOf, scopeOf } from '../programme/programme.fields';
-import { allEnterprises } from '../programme/tie.fields';
 import { inspect } from '../../core/rights/inspect';
 import { Fault, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
@@ -128,7 +127,7 @@ export const participationRate = defineField('Query', 'participationRate', {
     const permitted = await scopeFor(viewer, { clusterId: clusterId ?? null }, models);
     const from = permitted.start ? latest(start, permitted.start) : start;
     const until = momentFor(viewer, { asOf: end })!;
-    const members = clusterId && (await models.directory.enterprises(allEnterprises, { clusterId })).entries;
+    const members = clusterId && (await models.directory.enterprises(wholeList, { clusterId })).entries;
     const among = members ? members.map(({ id }) => id) : undefined;
     return (await models.indicators.participationRate({ from, until }, among)).figure;
   },

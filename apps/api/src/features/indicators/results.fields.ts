@@ -2,6 +2,7 @@
 import { ArgsType, ID } from '@nestjs/graphql';
 import { periodResultsShape, type PeriodResults } from '@jointly/indicators';
 import type { Instant } from '@jointly/kernel';
+import { wholeList } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { Fault } from '../../core/http/fault';
@@ -9,7 +10,6 @@ import { defineField } from '../../core/fields/define-field';
 import { monthEndsIn, periodIn } from '../../core/lists/period';
 import { association } from '../parties/association.fields';
 import { clusterOf, scopeOf } from '../programme/programme.fields';
-import { allEnterprises } from '../programme/tie.fields';
 import { participation } from './indicators.fields';
 
 const maxYears = 20;
@@ -42,7 +42,7 @@ export const results = defineField('Query', 'results', {
     const period = periodIn({ start, end }, maxYears * 366);
     if (clusterId) await clusterOf(clusterId, models);
     const { timeZone, currency } = await association.answer(viewer, {}, models);
-    const { entries } = await models.directory.enterprises(allEnterprises, clusterId ? { clusterId } : {});
+    const { entries } = await models.directory.enterprises(wholeList, clusterId ? { clusterId } : {});
     const members = entries
       .filter(({ memberships }) =>
         memberships.some((span) => span.start < end && (span.end === null || span.end >= end)),

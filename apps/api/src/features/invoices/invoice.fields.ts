@@ -9,22 +9,23 @@ import {
   memberInvoiceShape,
   type BillingDetails,
   type MemberInvoiceDocument,
+  type InvoiceFilter,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { ifSet } from '@jointly/kernel';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
-import { Fault } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { filterAsync } from '../../core/queries/filter-async';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
-
-const theBook = 'The book, by the id of a registered consortium. Absent for the association’s own.';
+import { BookArg, BookArgs } from '../accounts/book.args';
+import { requireBookkeeper } from '../accounts/book-rights';
 
 @ArgsType()
 class InvoicesArgs extends PageArgs {
-  @OptionalArg(ID, theBook)
+  @BookArg()
   book?: string | null;
 
   @OptionalArg(ID, 'Only those of this joint action, in whichever book it is.')
@@ -42,19 +43,22 @@ export const invoiceList = defineField('Query', 'memberInvoices', {
   args: InvoicesArgs,
   cost: 200,
   waitsFor: [memberInvoices, directory],
-  answer: async (person, args, models): Promise<Connection<MemberInvoiceDocument>> => {
-    const { actionId, enterpriseId } = args;
-    const book = args.book ?? associationBook;
-    const viewer = await person.withRightsIn(actionId ?? book);
-    const isAsked = (id: string): boolean => id === (enterpriseId ?? id);
-    const members = viewer.seesMembers
-      ? (enterpriseId ?? undefined)
-      : (await viewer.ownEnterprises(models.directory)).filter(isAsked);
-    const isInOneBook = viewer.seesMembers || Boolean(args.book);
-    const only = { ...(actionId ? { actionId } : isInOneBook && { book }), enterpriseId: members };
-    return connectionOf(await models.memberInvoices.list(pageRequest(args), only));
-  },
+  answer: async (viewer, args, models): Promise<Connection<MemberInvoiceDocument>> =>
+    connectionOf(await models.memberInvoices.list(pageRequest(args), await toFilter(viewer, args, models))),
 });
+
+/** Limits the arguments to what the viewer may see. */
+async function toFilter(
+  viewer: Viewer,
+  { actionId, book, enterpriseId }: InvoicesArgs,
+  models: ReadModels,
+): Promise<InvoiceFilter> {
+  const { seesMembers } = await viewer.withRightsIn(actionId ?? book ?? associationBook);
+  const where = actionId ? { actionId } : ifSet({ book: seesMembers ? (book ?? associationBook) : book });
+  if (seesMembers) return { ...where, ...ifSet({ enterpriseId }) };
+  const own = await viewer.ownEnterprises(models.directory);
+  return { ...where, enterpriseId: enterpriseId ? own.filter((id) => id === enterpriseId) : own };
+}
 
 /** The invoices with these ids that the viewer may see. */
 export async function invoicesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
@@ -74,22 +78,14 @@ export const buyerDetails = defineField(enterpriseShape, 'buyerDetails', {
     ((await viewer.sees(id)) && (await models.memberInvoices.details(id))) || null,
 });
 
-@ArgsType()
-class SellerArgs {
-  @OptionalArg(ID, theBook)
-  book?: string | null;
-}
-
 /** For people who keep the book. Members find the same on their invoices. @throws Fault FORBIDDEN */
 export const sellerDetails = defineField('Query', 'sellerDetails', {
   description: 'What the next invoice of a book states about the seller.',
   type: billingDetailsShape,
-  args: SellerArgs,
+  args: BookArgs,
   waitsFor: [memberInvoices],
-  answer: async (viewer, args, models): Promise<BillingDetails | null> => {
-    const book = args.book ?? associationBook;
-    if (!(await viewer.withRightsIn(book)).seesMembers)
-      throw new Fault('FORBIDDEN', 'Only people who keep the books can see this.');
-    return (await models.memberInvoices.details(book)) ?? null;
+  answer: async (viewer, { book }, models): Promise<BillingDetails | null> => {
+    await requireBookkeeper(viewer, book);
+    return (await models.memberInvoices.details(book ?? associationBook)) ?? null;
   },
 });

@@ -1,6 +1,7 @@
 import { ArgsType, ID } from '@nestjs/graphql';
 import type { Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
+import { reversed } from '@jointly/read-models';
 import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
@@ -10,10 +11,10 @@ import { Fault } from '../../core/http/fault';
 import { type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
 import { eventAt } from '../../core/queries/event-at';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf } from '../../core/lists/paging';
+import { connectionOf, mergePages } from '../../core/lists/paging';
 import { limitedToPermit } from '../../core/rights/permit';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
-import { languageOf, maxSorted, sortedPage, tooLongToSort, type Order } from '../../core/lists/sorting';
+import { languageOf, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionStageSchema, type ActionStage, type Kind, type Listed } from './kind';
 import { kindOf, kinds, stageOf, readModelsOfKinds } from './kinds';
@@ -61,12 +62,11 @@ export const jointActions = defineField('Query', 'jointActions', {
   cost: 100,
   waitsFor: [readModelsOfKinds()],
   answer: async (viewer, args, models): Promise<Connection<Listed>> => {
-    const { orderBy, descending, backward } = args;
-    if (!orderBy) return newestFirst(viewer, args, args, models);
-    if (orderBy === 'OPENED')
-      return newestFirst(viewer, args, { ...args, backward: !backward !== !!descending }, models);
-    const { nodes, pageInfo } = await newestFirst(viewer, args, { first: maxSorted }, models);
-    if (pageInfo.hasNextPage) throw tooLongToSort();
+    const { orderBy, descending } = args;
+    const read = (page: PageArgs) => newestFirst(viewer, args, page, models);
+    if (!orderBy) return connectionOf(await read(args));
+    if (orderBy === 'OPENED') return connectionOf(await read(descending ? args : reversed(args)));
+    const all = await readToSort(read);
     const order: Order<Listed> =
       orderBy === 'DUE'
         ? { keyOf: (action) => kindOf(action.id).dueAt?.(action as never) ?? null }
@@ -75,7 +75,7 @@ export const jointActions = defineField('Query', 'jointActions', {
             nameOf: String,
             language: await languageOf(models),
           };
-    return sortedPage(await withinPermit(viewer, nodes, models), order, args);
+    return sortedPage(await withinPermit(viewer, all, models), order, args);
   },
 });
 
@@ -120,14 +120,14 @@ async function newestFirst(viewer: Viewer, only: JointActionsArgs, page: PageArg
       };
       // `Infinity` removes the limit on entries read, so that each list fills the page if it can. The next page
       // begins after the last entry shown, whichever list it is from, and would skip entries that were not read.
-      const found = await matchingPage(list, page, fits, Infinity);
-      return { ...found, nodes: found.nodes.map((action) => ({ __typename: kind.type, ...action })) };
+      const { nodes, pageInfo } = await matchingPage(list, page, fits, Infinity);
+      return {
+        entries: nodes.map((action) => ({ __typename: kind.type, ...action })),
+        hasNextPage: pageInfo.hasNextPage,
+      };
     }),
   );
-  const found = lists.flatMap(({ nodes }) => nodes).sort((one, other) => other.since - one.since);
-  if (page.backward) found.reverse();
-  const hasNextPage = found.length > page.first || lists.some(({ pageInfo }) => pageInfo.hasNextPage);
-  return connectionOf<Listed>({ entries: found.slice(0, page.first), hasNextPage });
+  return mergePages<Listed>(lists, page, (one, other) => other.since - one.since);
 }
 
 export const stage = defineField(JointAction, 'stage', {

@@ -17,9 +17,10 @@ import { notFound } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
-import { connectionOf, pageAmong, pageRequest } from '../../core/lists/paging';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
+import { pageAmong } from '../../core/lists/sorting';
 
 /** Queries wait until these read models include what the client wrote before. */
 const waitsFor = [jointSales, directory];

@@ -3,8 +3,9 @@ import type { ReadModels } from '@jointly/installation';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageAmong } from '../../core/lists/paging';
+import { connectionOf } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
+import { pageAmong } from '../../core/lists/sorting';
 
 /** Everybody in an association may know the leaders of its networks. */
 export const networksShownTo = async (_viewer: Viewer, ids: readonly string[], models: ReadModels) =>

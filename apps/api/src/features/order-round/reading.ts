@@ -13,9 +13,10 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/types/connection';
 import type { PageArgs } from '../../core/fields/general.args';
-import { connectionOf, pageAmong } from '../../core/lists/paging';
+import { connectionOf } from '../../core/lists/paging';
 import { matchesSearch } from '../../core/lists/search';
 import type { Viewer } from '../../core/rights/viewer';
+import { pageAmong } from '../../core/lists/sorting';
 import type { ArticlesArgs } from './round.args';
 
 export interface Loaded {

@@ -34,7 +34,7 @@ import { defineFields } from '../../core/fields/define-fields';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { defineQuery } from '../../core/queries/query';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
-import { languageOf, maxSorted, sortedPage, tooLongToSort } from '../../core/lists/sorting';
+import { languageOf, sortedPage, readToSort } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
 import { enterpriseOrders } from './enterprise-list.fields';
 
@@ -203,8 +203,7 @@ export const suppliers = defineField('Query', 'suppliers', {
 });
 
 async function suppliersByName(args: SuppliersArgs, models: ReadModels) {
-  const { entries, hasNextPage } = await models.directory.suppliers({ first: maxSorted });
-  if (hasNextPage) throw tooLongToSort();
+  const entries = await readToSort((page) => models.directory.suppliers(page));
   const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
   const found = entries.filter(({ since }) => matchesSearch(args.search, names.get(since)!));
   const language = await languageOf(models);

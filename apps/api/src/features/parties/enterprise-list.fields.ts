@@ -7,6 +7,7 @@ import {
   enterpriseShape,
   facts,
   membershipSchema,
+  wholeList,
   type EnterpriseDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -37,9 +38,6 @@ const enterpriseFilters = {
   OVERDUE: 'They owe something that is overdue.',
   NOT_TAKEN_PART: 'They have never met an obligation in a joint action.',
 };
-
-/** More enterprises than one association has. */
-const allEntries = { first: 100_000 };
 
 const EnterpriseFilter = enumType('EnterpriseFilter', 'What is true of some enterprises.', enterpriseFilters);
 
@@ -86,7 +84,7 @@ export const enterprises = defineField('Query', 'enterprises', {
 
 async function sorted(viewer: Viewer, args: EnterprisesArgs, models: ReadModels) {
   const { clusterId, membership, search, only } = args;
-  const { entries } = await models.directory.enterprises(allEntries);
+  const { entries } = await models.directory.enterprises(wholeList);
   const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
   const delegates = search && viewer.seesMembers ? await delegatesIn(models) : undefined;
   const figures = only && (await figuresOf(viewer, only, models));

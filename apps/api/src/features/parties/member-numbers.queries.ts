@@ -1,5 +1,5 @@
 import type { EnterpriseId } from '@jointly/kernel';
-import { directory, type EnterpriseDocument } from '@jointly/read-models';
+import { directory, wholeList, type EnterpriseDocument } from '@jointly/read-models';
 import { defineQuery } from '../../core/queries/query';
 
 /** The next member number: one more than the highest in the register, such as 13 after "M-12". Gaps are not filled. */
@@ -15,7 +15,7 @@ export const memberNumberFor = defineQuery({
   // The answer must include the last registration, so that the next enterprise gets another number.
   latest: true,
   answer: async (_viewer, id: EnterpriseId, { directory }): Promise<string> => {
-    const { entries } = await directory.enterprises({ first: 100_000 });
+    const { entries } = await directory.enterprises(wholeList);
     return entries.find((one) => one.id === id)?.memberNumber ?? `M-${nextMemberNumber(entries)}`;
   },
 });

@@ -10,6 +10,7 @@ import {
   directory,
   facts,
   history,
+  wholeList,
   type EnterpriseDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -95,18 +96,15 @@ const shuffled = (ids: readonly EnterpriseId[]): EnterpriseId[] =>
     .sort((one, other) => (one.at < other.at ? -1 : 1))
     .map(({ id }) => id);
 
-/** One page with all enterprises, since no association has this many. */
-export const allEnterprises = { first: 100_000 };
-
 const membersOf = (clusterId: string, models: ReadModels) =>
-  models.directory.enterprises(allEnterprises, { clusterId, membership: 'MEMBER' });
+  models.directory.enterprises(wholeList, { clusterId, membership: 'MEMBER' });
 
 const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
   memberships.some(({ start, end }) => start <= at && (end === null || at < end));
 
 /** How many enterprises of a cluster were members at each of these moments, how many were linked, and in how many joint actions they acted without an agent. */
 export async function membersOverTime(clusterId: string, moments: readonly Instant[], models: ReadModels) {
-  const { entries } = await models.directory.enterprises(allEnterprises, { clusterId });
+  const { entries } = await models.directory.enterprises(wholeList, { clusterId });
   const all = await models.ties.all();
   const ids = new Set<string>(entries.map(({ id }) => id));
   const ofCluster = all.filter(({ parties }) => parties.some((one) => ids.has(one)));

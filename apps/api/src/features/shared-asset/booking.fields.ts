@@ -12,7 +12,7 @@ import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../../core/queries/filter-async';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { connectionOf, pageRequest, mergePages } from '../../core/lists/paging';
 import { defineQuery } from '../../core/queries/query';
 import { visibleParts } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
@@ -132,11 +132,7 @@ async function bookingPage(
   const pages = await Promise.all(
     whose.map((who) => models.bookings.bookings(pageRequest(paged), { ...who, ...only })),
   );
-  const found = pages.flatMap(({ entries }) => entries).sort(byTime);
-  if (paged.backward) found.reverse();
-  const entries = found.slice(0, paged.first);
-  const hasNextPage = found.length > paged.first || pages.some((each) => each.hasNextPage);
-  return connectionOf({ entries, hasNextPage });
+  return connectionOf(mergePages(pages, paged, byTime));
 }
 
 const byTime = (a: BookingDocument, b: BookingDocument): number =>

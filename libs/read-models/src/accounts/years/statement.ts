@@ -71,7 +71,7 @@ function sumByRow(accountClass: AccountClass, balances: Balances): Map<string, n
 }
 
 /** One class of accounts, with the year before beside it. */
-export function sectionOf(
+export function buildSection(
   accountClass: AccountClass,
   year: Balances,
   before: Balances,

@@ -14,7 +14,7 @@ import { lookAt } from '../../testing/look-at';
 import type { AccountQueries } from '../queries';
 import { standingClosings } from './closings';
 import { cutsOfClosing, cutsOfYear } from './cuts';
-import { balancesOfYear, sectionOf } from './statement';
+import { balancesOfYear, buildSection } from './statement';
 
 const member = memberId(1);
 /** The first moment of a year in Addis Ababa. */
@@ -100,7 +100,7 @@ it('A statement shows the fee of a purchase as income, although it is posted to 
     accounts.yearsOfBook().balances({ until: startOf(2027), sequence: null }),
   );
   expect(story.balance('reserve')).toBeLessThan(0);
-  const { rows } = sectionOf('INCOME', balances, new Map(), 'ETB');
+  const { rows } = buildSection('INCOME', balances, new Map(), 'ETB');
   expect(rows).toMatchObject([{ group: 'ACTION_FEES', amount: { minor: -story.balance('reserve') } }]);
   expect([...balances.values()].reduce((sum, minor) => sum + minor)).toBe(0);
 });
@@ -111,7 +111,7 @@ it('A statement shows contributions to a campaign as income, and capital in an a
     ['grant:campaign:campaign_1', -70],
     ['capital:sharedAsset:asset_1', -5],
   ]);
-  const rowsOf = (section: 'INCOME' | 'EQUITY') => sectionOf(section, balances, new Map(), 'ETB').rows;
+  const rowsOf = (section: 'INCOME' | 'EQUITY') => buildSection(section, balances, new Map(), 'ETB').rows;
   expect(rowsOf('INCOME')).toMatchObject([{ group: 'ACTION_INCOME', actionId: 'campaign_1', amount: { minor: 100 } }]);
   expect(rowsOf('EQUITY')).toMatchObject([{ group: 'CAPITAL', amount: { minor: 5 } }]);
 });

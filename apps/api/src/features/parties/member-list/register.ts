@@ -1,6 +1,6 @@
 // The register of enterprises, as a list of members is compared with it.
 import { legalIdentityStream, type LegalIdentityState } from '@jointly/domain';
-import type { EnterpriseDocument, MandateDocument, PersonDocument } from '@jointly/read-models';
+import { wholeList, type EnterpriseDocument, type MandateDocument, type PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { plain } from '../../../core/lists/search';
 import { hasEnded } from '../has-ended';
@@ -46,7 +46,7 @@ export interface Register {
 
 export async function registerOf(models: ReadModels): Promise<Register> {
   const { association } = models;
-  const { entries } = await models.directory.enterprises({ first: 100_000 });
+  const { entries } = await models.directory.enterprises(wholeList);
   const people = new Map((await models.directory.people()).map((one) => [one.id, delegateOf(one, models)]));
   const mandates = indexed(await models.directory.mandates(), ({ enterpriseId }) => [enterpriseId]);
   const peopleOf = (id: string, fits: (mandate: MandateDocument) => boolean) =>

@@ -1,0 +1,41 @@
+import { ArgsType } from '@nestjs/graphql';
+import { MaxLength } from 'class-validator';
+import { enumSchema } from '@jointly/kernel';
+import { limits } from '@jointly/tables';
+import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
+import { ChoicesArg } from '../../core/fields/list-choices';
+import { BookArg } from './book.args';
+
+const dayOrderSchema = enumSchema('DayOrder', 'The order of day and month in a list.', {
+  DAY_FIRST: '"02/03/2027" is 2 March.',
+  MONTH_FIRST: '"02/03/2027" is 3 February.',
+  YEAR_FIRST: '"27-03-02" is 2 March.',
+});
+const decimalMarkSchema = enumSchema('DecimalMark', 'The decimal mark in a list.', {
+  DOT: '"1.250" is one and a quarter.',
+  COMMA: '"1,250" is one and a quarter.',
+});
+
+const tooLongMessage = 'must have 20 million characters at most';
+
+@ArgsType()
+export class BankListArgs {
+  @Arg(String, 'The bank statement: a copied or saved table, messages about mobile money, CAMT.053, MT940 or OFX.')
+  @MaxLength(limits.bytes, { message: tooLongMessage })
+  text!: string;
+
+  @BookArg()
+  book?: string | null;
+
+  @ChoicesArg()
+  choices?: object | null;
+}
+
+@ArgsType()
+export class BankRowsArgs extends BankListArgs {
+  @OptionalArg(dayOrderSchema, 'Required only if the list does not show it.')
+  dayOrder?: (typeof dayOrderSchema)['static'] | null;
+
+  @OptionalArg(decimalMarkSchema, 'Required only if the list does not show it.')
+  decimalMark?: 'DOT' | 'COMMA' | null;
+}

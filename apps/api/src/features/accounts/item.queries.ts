@@ -1,0 +1,51 @@
+// Account items as the API shows them.
+import { isPrepayment, paymentReferenceOf } from '@jointly/domain';
+import type { CommandId, Instant } from '@jointly/kernel';
+import {
+  accounts,
+  openInForeignCurrency,
+  standingAt,
+  type ItemDocument,
+  type ItemStanding,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { filterAsync } from '../../core/queries/filter-async';
+import { defineQuery } from '../../core/queries/query';
+import type { Viewer } from '../../core/rights/viewer';
+import { seesAccount } from './book-rights';
+
+export interface Item extends ItemDocument {
+  /** Whether its amount is due, overdue or settled. Its `status` says whether the item counts yet. */
+  readonly standing: ItemStanding;
+  readonly paymentReference: string | null;
+  readonly isPrepayment: boolean;
+}
+
+/** An item as it is shown at a point in time. */
+export const itemAt =
+  (now: Instant) =>
+  (item: ItemDocument): Item => ({
+    ...item,
+    ...openInForeignCurrency(item),
+    standing: standingAt(item, now),
+    paymentReference: item.inFavourOf === 'ASSOCIATION' ? paymentReferenceOf(item.id) : null,
+    isPrepayment: isPrepayment(item.id),
+  });
+
+/** The items with these ids that the viewer may see. */
+export async function itemsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Item[]> {
+  const found = await models.accounts.itemsById(ids);
+  const visible = await filterAsync(found, ({ partyId, bookId }) => seesAccount(viewer, partyId, bookId));
+  return visible.map(itemAt(models.clock.now()));
+}
+
+const maxChangedItems = 1000;
+
+/** Everything that a mutation changed on its account. A person who may change an account may see it. */
+export const changedItems = defineQuery({
+  waitsFor: [accounts],
+  answer: async (_viewer, { changedBy }: { readonly changedBy: CommandId }, models): Promise<Item[]> => {
+    const { entries } = await models.accounts.items({ first: maxChangedItems }, { changedBy });
+    return entries.map(itemAt(models.clock.now()));
+  },
+});
