@@ -161,6 +161,13 @@ module.exports = {
       to: { path: '^apps/api/src/', pathNot: '^apps/api/src/(core|features)/' },
     },
     {
+      name: 'proposals-without-shared-assets',
+      comment: 'A kind adds its own fields to a proposal, as shared-asset does with the corrected use.',
+      severity: 'error',
+      from: { path: '^apps/api/src/features/proposals/' },
+      to: { path: '^apps/api/src/features/shared-asset/' },
+    },
+    {
       name: 'no-cycle-between-features',
       comment: 'What two features need of each other belongs in one of them, or is registered.',
       severity: 'error',

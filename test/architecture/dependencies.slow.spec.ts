@@ -64,6 +64,7 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
   ],
   ['core-without-features', 'apps/api/src/core/a.ts', "import type {} from '../features/upper/inner';"],
   ['feature-without-the-application', 'apps/api/src/features/root/a.ts', "import '../../inner';"],
+  ['proposals-without-shared-assets', 'apps/api/src/features/proposals/a.ts', "import '../shared-asset/inner';"],
   // No file is in a cycle here, only the two folders.
   ['no-cycle-between-features', 'apps/api/src/features/one/a.ts', "import '../other/inner';"],
   ['components-without-parts', 'apps/console/src/components/a.ts', "import '../parts/inner';"],
@@ -116,6 +117,7 @@ const props: Readonly<Record<string, string>> = {
   'libs/kernel/src/g.ts': "import type {} from './f';",
   'apps/api/src/core/inner.ts': 'export const inner = 1;',
   'apps/api/src/features/upper/inner.ts': 'export const inner = 1;',
+  'apps/api/src/features/shared-asset/inner.ts': 'export const inner = 1;',
   'apps/api/src/features/lower/inner.ts': 'export const inner = 1;',
   'apps/api/src/features/one/inner.ts': 'export const inner = 1;',
   'apps/api/src/features/other/inner.ts': "import '../one/inner';",

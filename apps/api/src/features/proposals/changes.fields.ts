@@ -86,7 +86,7 @@ async function withoutOthers(changes: readonly FieldChange[], viewer: Viewer, mo
 type Entry = { readonly [Field in 'name' | 'title' | 'phone' | 'email']?: SealedAt | string | null };
 
 /** The things that the changes name, by their ids. Contacts come from the register, since they were filtered before. */
-async function entriesIn(changes: readonly FieldChange[], viewer: Viewer, models: ReadModels) {
+async function findNamedEntries(changes: readonly FieldChange[], viewer: Viewer, models: ReadModels) {
   const values = changes.flatMap(({ before, after }) => [...before, ...after]);
   const named = values.flatMap(({ type, value }) => (type === 'REFERENCE' ? (value as string) : []));
   const registered = values.flatMap(({ value }) => (value instanceof EntryDetail ? value.id : []));
@@ -102,9 +102,9 @@ const fieldOfType = { TIME: 'at', MONEY: 'money', UNIT_PRICE: 'unitPrice', QUANT
 
 /** Makes the function that gives values the form of the API. It leaves out contacts that somebody does not have. */
 async function formatterFor(changes: readonly FieldChange[], event: RecordedEvent, viewer: Viewer, models: ReadModels) {
-  const entries = await entriesIn(changes, viewer, models);
+  const entries = await findNamedEntries(changes, viewer, models);
   const open = (text: Entry['name']) => (typeof text === 'string' ? text : models.name(text ?? null));
-  const contentOf = ({ type, value }: TypedValue): object | undefined => {
+  const toContent = ({ type, value }: TypedValue): object | undefined => {
     if (type in fieldOfType) return { [fieldOfType[type as keyof typeof fieldOfType]]: value };
     if (isSealed(value)) return { text: open(sealedAt(value, event)) };
     if (value instanceof EntryDetail) {
@@ -118,7 +118,7 @@ async function formatterFor(changes: readonly FieldChange[], event: RecordedEven
   };
   return (values: readonly TypedValue[]): ChangeValue[] =>
     values.flatMap((one) => {
-      const content = contentOf(one);
+      const content = toContent(one);
       return content ? [{ field: one.field, label: labelOf(one.field), type: one.type, ...content }] : [];
     });
 }

@@ -53,13 +53,13 @@ const input = Type.Object({
 type Decision = Static<typeof decision>;
 
 /** What decisions need of the read models. */
-async function lookUp(ask: Ask, decisions: readonly Decision[]) {
+async function loadKnown(ask: Ask, decisions: readonly Decision[]) {
   const ids = decisions.map(({ proposalId }) => proposalId);
   const proposals = await ask(proposalsById, ids);
   return { proposals, confirmsContacts: await ask(seesContacts, {}) };
 }
 
-type Known = Awaited<ReturnType<typeof lookUp>>;
+type Known = Awaited<ReturnType<typeof loadKnown>>;
 
 /**
  * Decides on one proposal. It sends the command that approves or rejects this kind of proposal, and the rules of that
@@ -107,22 +107,22 @@ export const decide = defineMutation(
     cost: 2_000,
     async resolve({ idempotencyKey, decisions }: Envelope & Static<typeof input>, { run }): Promise<Answer> {
       const areIndependent = decisions.every(isOnMandate);
-      const idOf = ({ proposalId }: Decision) => proposalId;
+      const getId = ({ proposalId }: Decision) => proposalId;
       let knownOfAll: Promise<Known> | undefined;
       const knownFor = (one: Decision, ask: Ask) =>
-        areIndependent ? (knownOfAll ??= lookUp(ask, decisions)) : lookUp(ask, [one]);
+        areIndependent ? (knownOfAll ??= loadKnown(ask, decisions)) : loadKnown(ask, [one]);
       const list = {
         field: 'decisions',
         items: decisions,
         idempotencyKey,
-        nameOf: idOf,
-        groupOf: areIndependent ? idOf : () => 'all',
+        nameOf: getId,
+        groupOf: areIndependent ? getId : () => 'all',
       };
       const { answer } = await carryOutEach(list, (one, itemEnvelope, inputPath) => {
         const handle: MutationHandler = async (work) => decideOnOne(work, one, await knownFor(one, work.ask));
         return run(itemEnvelope, { ...one }, handle, { within: inputPath });
       });
-      return { ...answer, decidedOn: decisions.map(idOf) };
+      return { ...answer, decidedOn: decisions.map(getId) };
     },
   },
 );
