@@ -4,9 +4,18 @@ import { takePapersOf } from './evidence';
 
 type Input = Readonly<Record<string, unknown>>;
 
+export interface WithId {
+  readonly id: string;
+}
+
+/** One page of a list. */
+export interface Nodes<Node> {
+  readonly nodes: readonly Node[];
+}
+
 /** The answer of a mutation whose proposal another person has to decide on. */
 export interface Proposing {
-  readonly proposals: readonly { readonly id: string }[];
+  readonly proposals: readonly WithId[];
 }
 /** The selection for the ids of the proposals. */
 export const proposalSelection = 'proposals { id }';
@@ -46,20 +55,31 @@ export class Actor {
     return (await this.do<Record<string, string>>(mutation, input, id))[id]!;
   }
 
-  /** Sends a mutation that needs a second person, and has `other` approve it. @throws Refused, Failure */
-  async propose(mutation: string, input: Input, other: Actor): Promise<void> {
-    await other.decide(await this.do<Proposing>(mutation, input, proposalSelection));
+  /**
+   * Sends a mutation that needs a second person, and has `other` approve it. If it gives rights to `holder`, `other` also
+   * enters how that person signs in.
+   * @throws Refused, Failure
+   */
+  async propose(mutation: string, input: Input, other: Actor, holder?: Actor): Promise<void> {
+    const proposed = await this.do<Proposing>(mutation, input, proposalSelection);
+    await other.decide(proposed, { login: holder && { subject: holder.subject } });
   }
 
-  /** Approves the proposals of somebody else's mutation, or rejects them with a reason. @throws Refused, Failure */
-  decide({ proposals }: Proposing, reason?: string): Promise<Payload> {
-    const verdict = reason === undefined ? 'FOR' : 'AGAINST';
-    return this.do('decide', { decisions: proposals.map(({ id: proposalId }) => ({ proposalId, verdict, reason })) });
+  /** Approves the proposals of somebody else's mutation, unless `decision` has another verdict. @throws Refused, Failure */
+  decide({ proposals }: Proposing, decision: Input = {}): Promise<Payload> {
+    return this.do('decide', {
+      decisions: proposals.map(({ id }) => ({ proposalId: id, verdict: 'FOR', ...decision })),
+    });
   }
 
   /** The id of this person. @throws Failure */
   async person(): Promise<string> {
-    return (await this.ask<{ me: { person: { id: string } } }>('{ me { person { id } } }')).me.person.id;
+    return (await this.read<{ person: WithId }>('{ me { person { id } } }')).person.id;
+  }
+
+  /** The value of the only root field of a query. @throws Failure */
+  async read<Value>(document: string, variables: Input = {}): Promise<Value> {
+    return Object.values(await this.ask<Record<string, Value>>(document, variables))[0]!;
   }
 
   /** @throws Failure */

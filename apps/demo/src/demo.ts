@@ -7,7 +7,7 @@ import { isCaughtUp, silent, terminalProgress, type Progress } from '@jointly/te
 import type { Actor } from './actor';
 import { announcement, announcementAsJson, guestsOf, type Played } from './announcement';
 import { ServerClock } from './clock';
-import { actorFactory, foundAssociation, type Cast } from './founding';
+import { actorFactory, foundAssociation, scenePlayer, type Cast } from './founding';
 import { linksInto } from './links';
 import { eventually } from './play/questions';
 import { foundConsortia } from './play/consortium/story';
@@ -79,10 +79,11 @@ async function playOn(url: string, directory: string, progress: Progress): Promi
   const casting = actorFactory(url, await openLocalIssuer(directory));
   const { token: operatorToken } = await casting(oilProducers.association.id, 'operator');
   const clock = await ServerClock.of(url, operatorToken);
-  const consortia = await foundConsortia(casting, clock, progress);
+  const playScene = scenePlayer(casting, clock, progress);
+  const consortia = await foundConsortia(playScene);
   const mark = await markShoes(consortia.guarantees.cast, clock, progress);
   await clock.passTo(sharingBegins);
-  const equipment = await shareEquipment(casting, clock, progress);
+  const equipment = await shareEquipment(playScene, clock);
   const saleId = await sellCocoa(equipment.nursery.cast, clock, progress);
   const campaignId = await goToFair(equipment.cuttingTable.cast, clock, progress);
   await clock.passTo(purchasesBegin);

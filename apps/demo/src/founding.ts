@@ -1,11 +1,12 @@
 // Founds the associations of the demonstration.
 import type { LocalIssuer } from '@jointly/privacy';
 import type { Progress } from '@jointly/terminal';
-import { Actor, inParallel } from './actor';
+import { Actor, inParallel, type Proposing } from './actor';
 import { paper } from './evidence';
 import type { OilPresser } from './story/oil-pressers';
 import type { SupplierKey } from './story/association';
 import { offices, type AssociationPlan, type MemberPlan, type Office } from './story/plan';
+import type { ServerClock } from './clock';
 
 /** A member enterprise with its delegate. */
 export type Member<Plan extends MemberPlan = MemberPlan> = Plan & {
@@ -66,21 +67,32 @@ export async function foundAssociation<Plan extends MemberPlan, Supplier extends
   };
 }
 
+/** What a part of the story needs: its people, and the server's clock. */
+export interface Scene<People extends Cast = Cast> {
+  readonly cast: People;
+  readonly clock: ServerClock;
+  /** Moves the progress bar. */
+  readonly step: () => void;
+}
+
 /**
  * Plays a part of the story in an association of its own, and shows a progress bar with this title: one step for
  * each member, and `steps` more.
  */
-export const sceneFor =
-  (casting: ActorFactory, progress: Progress) =>
-  async <Made extends object>(
-    plan: AssociationPlan,
-    title: string,
-    steps: number,
-    play: (cast: Cast) => Promise<Made>,
-  ): Promise<Made & { readonly cast: Cast }> => {
+export type PlayScene = <Made extends object>(
+  plan: AssociationPlan,
+  title: string,
+  steps: number,
+  play: (scene: Scene) => Promise<Made>,
+) => Promise<Made & { readonly cast: Cast }>;
+
+export const scenePlayer =
+  (casting: ActorFactory, clock: ServerClock, progress: Progress): PlayScene =>
+  async (plan, title, steps, play) => {
+    const step = (): void => progress.step();
     progress.begin(title, plan.members.length + steps);
-    const cast = await foundAssociation(plan, casting, () => progress.step());
-    const made = await play(cast);
+    const cast = await foundAssociation(plan, casting, step);
+    const made = await play({ cast, clock, step });
     progress.end();
     return { cast, ...made };
   };
@@ -156,7 +168,6 @@ async function admitAll<Plan extends MemberPlan>(
   return members;
 }
 
-interface Entered {
+interface Entered extends Proposing {
   readonly enterpriseId: string;
-  readonly proposals: readonly { readonly id: string }[];
 }

@@ -2,18 +2,10 @@ import type { Progress } from '@jointly/terminal';
 import { inParallel } from '../actor';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
-import type { Cast } from '../founding';
+import type { Cast, Scene } from '../founding';
 import { budget, costs, fair, granted, orders, paidAfterwards, pledged } from '../story/fair';
 import { pay } from './payments';
-import { eventually } from './questions';
-
-interface Item {
-  readonly party: { readonly id: string } | null;
-  readonly inFavourOf: string;
-  readonly open: { readonly amount: string; readonly currency: string };
-}
-const openItems =
-  '{ accountItems(open: true, first: 50) { nodes { party { id } inFavourOf open { amount currency } } } }';
+import { eventually, readOpenItems } from './questions';
 
 /**
  * Garment makers go to a fair together. The municipality pays its part afterwards, and the chamber advances it.
@@ -67,23 +59,22 @@ export async function goToFair(cast: Cast, clock: ServerClock, progress: Progres
  * With `amount`, it waits for an open item of exactly this amount.
  */
 async function settle(
-  { cast, clock }: { readonly cast: Cast; readonly clock: ServerClock },
+  { cast, clock }: Pick<Scene, 'cast' | 'clock'>,
   ids: readonly (string | undefined)[],
   amount?: string,
 ): Promise<void> {
   const items = await eventually('not everybody is charged for the fair', async () => {
-    const { accountItems } = await cast.by.treasurer.ask<{ accountItems: { nodes: Item[] } }>(openItems);
-    const theirs = accountItems.nodes.filter(({ party, open }) => {
-      return party && ids.includes(party.id) && (!amount || open.amount === amount);
-    });
+    const theirs = (await readOpenItems(cast)).filter(
+      ({ party, open }) => party && ids.includes(party.id) && (!amount || open.amount === amount),
+    );
     return new Set(theirs.map(({ party }) => party!.id)).size === ids.length ? theirs : undefined;
   });
   const payments = items.map(({ party, inFavourOf, open }) => ({
     party: { kind: party!.id.startsWith('supplier') ? 'SUPPLIER' : 'MEMBER', id: party!.id },
     direction: inFavourOf === 'PARTY' ? 'OUT' : 'IN',
     amount: open,
-    paidAt: clock.now,
+
     reference: fair.title,
   }));
-  await pay(cast, payments);
+  await pay({ cast, clock }, payments);
 }

@@ -1,5 +1,5 @@
 import type { Progress } from '@jointly/terminal';
-import { proposalSelection, inParallel, type Actor, type Proposing } from '../actor';
+import { proposalSelection, inParallel, type Actor, type Proposing, type Nodes } from '../actor';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
 import type { Cast, Member } from '../founding';
@@ -45,12 +45,8 @@ export async function markShoes(cast: Cast, clock: ServerClock, progress: Progre
   await clock.pass(21);
   await coordinator.decide(await recordAudit(verifier, maker, found.mended));
   progress.end();
-  return { markId, code: await codeOf(coordinator, markId) };
+  const { holders } = await coordinator.read<{ holders: Nodes<{ code: string }> }>(firstHolder, { id: markId });
+  return { markId, code: holders.nodes[0]!.code };
 }
 
-const holders = 'query Holders($id: ID!) { qualityMark(id: $id) { holders(first: 1) { nodes { code } } } }';
-
-async function codeOf(by: Actor, id: string): Promise<string> {
-  const { qualityMark } = await by.ask<{ qualityMark: { holders: { nodes: { code: string }[] } } }>(holders, { id });
-  return qualityMark.holders.nodes[0]!.code;
-}
+const firstHolder = 'query Holders($id: ID!) { qualityMark(id: $id) { holders(first: 1) { nodes { code } } } }';

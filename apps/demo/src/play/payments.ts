@@ -2,33 +2,51 @@
 import { groupBy, instant } from '@jointly/kernel';
 import { afterDays, type ServerClock } from '../clock';
 import { paper } from '../evidence';
-import type { Cast, Member } from '../founding';
+import type { Cast, Member, Scene } from '../founding';
 import { daysLate } from '../story/habits';
-import type { Owed } from './questions';
+import { eventually, type Owed, type Money } from './questions';
+import type { WithId } from '../actor';
 
 export interface Payment {
   readonly party: { readonly kind: string; readonly id: string | undefined };
   readonly direction: string;
-  readonly amount: Owed['open'];
+  readonly amount: Money;
   readonly reference: string;
   readonly obligationId?: string;
   readonly advanceFor?: object;
 }
 
-/** Records a list of payments: the cashier enters it, and the treasurer confirms it. */
-export async function pay({ by: { cashier, treasurer } }: Pick<Cast, 'by'>, payments: readonly object[]) {
-  await cashier.propose('enterPayments', { payments }, treasurer);
+/** Records today's payments: the cashier enters them, and the treasurer confirms them. */
+export function pay(
+  { cast: { by }, clock }: Pick<Scene, 'cast' | 'clock'>,
+  payments: readonly Payment[],
+  evidence?: object,
+): Promise<void> {
+  const rows = payments.map((payment) => ({ ...payment, paidAt: clock.now, evidence }));
+  return by.cashier.propose('enterPayments', { payments: rows }, by.treasurer);
 }
 
 /** Records today's payments, with the bank's list as their paper. */
-export function payByBank(cast: Cast, { now }: ServerClock, payments: readonly Payment[]): Promise<void> {
+export function payByBank(cast: Cast, clock: ServerClock, payments: readonly Payment[]): Promise<void> {
   const lines = payments.map(({ direction, amount, reference }) => `${direction}  ${amount.amount}  ${reference}`);
-  const evidence = paper(`Bank statement of ${now.slice(0, 10)}`, ...lines);
-  return pay(
-    cast,
-    payments.map((payment) => ({ ...payment, paidAt: now, evidence })),
-  );
+  return pay({ cast, clock }, payments, paper(`Bank statement of ${clock.now.slice(0, 10)}`, ...lines));
 }
+
+const ownCharges = '{ myObligations { id action { id } open { amount currency } } }';
+
+/** The payments that settle a member's charges for a joint action. Waits until it has `count` charges. */
+export const paymentsDueFrom = (
+  { by, enterpriseId, name }: Member,
+  actionId: string,
+  count: number,
+): Promise<Payment[]> =>
+  eventually(`${name} is not charged`, async () => {
+    const charges = await by.read<(Owed & { action: WithId | null })[]>(ownCharges);
+    const payments = charges
+      .filter(({ action }) => action?.id === actionId)
+      .map((charge) => settling({ ...charge, party: { id: enterpriseId } }, 'MEMBER', name));
+    return payments.length >= count ? payments : undefined;
+  });
 
 /** How many bills each member has had. */
 const billed = new WeakMap<Member, number>();

@@ -1,18 +1,12 @@
 // A member leaves, neighbours elect a leader, and an auditor is invited.
 import { instant } from '@jointly/kernel';
-import { proposalSelection, type Actor, type Proposing } from '../actor';
+import type { Actor } from '../actor';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
 import type { ActorFactory, Cast, Member } from '../founding';
 import { auditor, leaver, network } from '../story/habits';
 
 const named = ({ members }: Cast, name: string): Member => members.find((one) => one.name === name)!;
-
-/** The approver has asked the person how they sign in. */
-const approveFor = ({ subject }: Actor, { proposals }: Proposing, approver: Actor) =>
-  approver.do('decide', {
-    decisions: proposals.map(({ id }) => ({ proposalId: id, verdict: 'FOR', login: { subject } })),
-  });
 
 export function planLeaving(cast: Cast, clock: ServerClock): void {
   const leaving = { enterpriseId: named(cast, leaver.name).enterpriseId, reason: leaver.reason };
@@ -28,7 +22,7 @@ export async function electLeader(cast: Cast, clock: ServerClock): Promise<Membe
   const leader = members[0]!;
   const evidence = paper(`Minutes of the ${network.name}`, `${leader.delegate} was elected as leader for one year.`);
   const election = { networkId, personId: await leader.by.person(), scopes: ['COMMIT'], end: clock.in(365), evidence };
-  await approveFor(leader.by, await coordinator.do<Proposing>('electLeader', election, proposalSelection), verifier);
+  await coordinator.propose('electLeader', election, verifier, leader.by);
   return leader;
 }
 
@@ -37,7 +31,6 @@ export async function inviteAuditor({ plan, by }: Cast, clock: ServerClock, cast
   const invited = await casting(plan.association.id, 'auditor');
   const permit = { role: 'AUDITOR', scope: { purpose: auditor.purpose }, end: clock.in(90) };
   const person = { name: auditor.name, login: { subject: invited.subject } };
-  const proposed = await by.coordinator.do<Proposing>('grantRole', { ...permit, person }, proposalSelection);
-  await approveFor(invited, proposed, by.treasurer);
+  await by.coordinator.propose('grantRole', { ...permit, person }, by.treasurer, invited);
   return invited;
 }

@@ -1,7 +1,7 @@
-import { proposalSelection, inParallel, type Proposing } from '../actor';
+import { inParallel } from '../actor';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
-import type { OilCast } from '../founding';
+import type { OilCast, Scene } from '../founding';
 import type { SupplierKey } from '../story/association';
 import type { PurchasePlan, Tier } from '../story/purchases';
 import { birr, isMember, kilograms, responding, schedule, unit, wanted, type PurchaseInPlay } from './purchase';
@@ -14,13 +14,9 @@ const commitmentDays = 35;
  * Plays a purchase from its opening to the approved award: members state their demand, the price of buying alone is
  * verified, and an offer is accepted.
  */
-export async function pool(
-  plan: PurchasePlan,
-  cast: OilCast,
-  clock: ServerClock,
-  step: () => void,
-): Promise<PurchaseInPlay> {
-  const play = { plan, cast, clock, step, purchaseId: await open(plan, cast, clock) };
+export async function pool(plan: PurchasePlan, scene: Scene<OilCast>): Promise<PurchaseInPlay> {
+  const { cast, clock } = scene;
+  const play = { ...scene, plan, purchaseId: await open(plan, cast, clock) };
   await invite(play);
   await clock.pass(3);
   await respond(play);
@@ -35,9 +31,9 @@ export async function pool(
   return play;
 }
 
-async function open(plan: PurchasePlan, { by, clusterId }: OilCast, clock: ServerClock): Promise<string> {
+function open(plan: PurchasePlan, { by, clusterId }: OilCast, clock: ServerClock): Promise<string> {
   const { title, item: name, minimumQuantity, minimumMembers } = plan;
-  const opened = await by.coordinator.do<{ purchaseId: string }>(
+  return by.coordinator.create(
     'openBulkPurchase',
     {
       clusterId,
@@ -63,7 +59,6 @@ async function open(plan: PurchasePlan, { by, clusterId }: OilCast, clock: Serve
     },
     'purchaseId',
   );
-  return opened.purchaseId;
 }
 
 async function invite({ cast, clock, purchaseId }: PurchaseInPlay): Promise<void> {
@@ -95,19 +90,15 @@ const inWords = (tiers: readonly Tier[]): string[] =>
 
 async function agreeOnBaseline({ plan, cast, clock, purchaseId }: PurchaseInPlay): Promise<void> {
   const { agent, verifier } = cast.by;
-  const declared = await agent.do<Proposing>(
-    'declareBaseline',
-    {
-      purchaseId,
-      basis: 'STANDALONE',
-      schedule: schedule(plan.alone),
-      source: 'Price lists of three retailers in Addis Ababa',
-      quotedAt: clock.in(-2),
-      evidence: paper('Prices of three retailers in Addis Ababa', plan.item, ...inWords(plan.alone)),
-    },
-    proposalSelection,
-  );
-  await verifier.decide(declared);
+  const baseline = {
+    purchaseId,
+    basis: 'STANDALONE',
+    schedule: schedule(plan.alone),
+    source: 'Price lists of three retailers in Addis Ababa',
+    quotedAt: clock.in(-2),
+    evidence: paper('Prices of three retailers in Addis Ababa', plan.item, ...inWords(plan.alone)),
+  };
+  await agent.propose('declareBaseline', baseline, verifier);
 }
 
 async function award({ plan, cast, clock, purchaseId }: PurchaseInPlay): Promise<void> {

@@ -1,19 +1,14 @@
 import { Decimal } from '@jointly/kernel';
 import type { ServerClock } from '../clock';
-import type { Member, OilCast } from '../founding';
+import type { Member, OilCast, Scene } from '../founding';
 import { oilProducers } from '../story/association';
 import { bystanders, leaver } from '../story/habits';
 import type { OilPresser } from '../story/oil-pressers';
 import type { PurchasePlan, Tier } from '../story/purchases';
 
-/** A purchase in the story: its plan, its people, its clock and its id. */
-export interface PurchaseInPlay {
+export interface PurchaseInPlay extends Scene<OilCast> {
   readonly plan: PurchasePlan;
-  readonly cast: OilCast;
-  readonly clock: ServerClock;
   readonly purchaseId: string;
-  /** Moves the progress bar. */
-  readonly step: () => void;
 }
 
 export const { currency } = oilProducers.association;

@@ -4,12 +4,11 @@ import { Decimal } from '@jointly/kernel';
 import { Failure } from '@jointly/terminal';
 import type { Cast } from '../founding';
 import type { PurchaseInPlay } from './purchase';
+import type { Nodes, WithId } from '../actor';
 
-/** A member's charge for the purchase. */
-export interface Charge {
-  readonly id: string;
-  readonly amount: { readonly amount: string; readonly currency: string };
-  readonly dueAt: string;
+export interface Money {
+  readonly amount: string;
+  readonly currency: string;
 }
 
 /** The ordered quantity in kg and the price in birr per kg. */
@@ -24,32 +23,15 @@ const contract = `query Contract($id: ID!) {
   }
 }`;
 
-export async function contractOf({ cast, purchaseId }: PurchaseInPlay): Promise<Contract> {
-  const { bulkPurchase } = await cast.by.coordinator.ask<{
-    bulkPurchase: { confirmation: { quantity: { value: string }; unitPrice: { amount: string } } };
+export async function readContract({ cast, purchaseId }: PurchaseInPlay): Promise<Contract> {
+  const { confirmation } = await cast.by.coordinator.read<{
+    confirmation: { quantity: { value: string }; unitPrice: Money };
   }>(contract, { id: purchaseId });
-  const { quantity, unitPrice } = bulkPurchase.confirmation;
-  return { quantity: quantity.value, unitPrice: unitPrice.amount };
-}
-
-export const ownCharges = `query Obligations {
-  myObligations {
-    id
-    action { id }
-    amount { amount currency }
-    open { amount currency }
-    dueAt
-  }
-}`;
-
-export interface OwnCharge extends Charge {
-  /** The part that is neither paid nor credited. */
-  readonly open: Charge['amount'];
-  readonly action: { readonly id: string } | null;
+  return { quantity: confirmation.quantity.value, unitPrice: confirmation.unitPrice.amount };
 }
 
 const open = `query Open($actionId: ID) {
-  accountItems(open: true, actionId: $actionId, first: 60) {
+  accountItems(open: true, actionId: $actionId, first: 100) {
     nodes {
       id
       party { id }
@@ -63,31 +45,35 @@ const open = `query Open($actionId: ID) {
 /** What a party owes for a joint action, or is owed. */
 export interface Owed {
   readonly id: string;
-  readonly party: { readonly id: string } | null;
+  readonly party: WithId | null;
   readonly inFavourOf: string;
-  readonly open: Charge['amount'];
+  readonly open: Money;
   readonly dueAt: string;
 }
 
+/** The open items of the association, or of one joint action. */
+export const readOpenItems = async ({ by }: Cast, actionId?: string): Promise<readonly Owed[]> =>
+  (await by.treasurer.read<Nodes<Owed>>(open, { actionId })).nodes;
+
 /** The open bills of a joint action, by member and supplier. Waits until `isComplete`, since bills follow a moment later. */
 export const owedFor = (
-  { by }: Cast,
+  cast: Cast,
   actionId: string,
   isComplete: (owed: readonly Owed[]) => boolean,
 ): Promise<ReadonlyMap<string, Owed>> =>
   eventually(`not everybody is billed for ${actionId}`, async () => {
-    const { nodes } = (await by.treasurer.ask<{ accountItems: { nodes: Owed[] } }>(open, { actionId })).accountItems;
+    const nodes = await readOpenItems(cast, actionId);
     return isComplete(nodes) ? new Map(nodes.map((item) => [item.party?.id ?? '', item])) : undefined;
   });
 
-const sumOf = (items: readonly Owed[]): Decimal => Decimal.sum(0, ...items.map((item) => item.open.amount));
+export const totalOpen = (items: readonly Owed[]): Decimal => Decimal.sum(0, ...items.map((item) => item.open.amount));
 
 export const owedByMembers = (owed: readonly Owed[]): Decimal =>
-  sumOf(owed.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'));
+  totalOpen(owed.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'));
 
 /** Whether the members' bills add up to the supplier's price: what it is still owed, and what it was paid in advance. */
 export function isShared(owed: readonly Owed[], advance = '0'): boolean {
-  const toSupplier = sumOf(owed).minus(owedByMembers(owed));
+  const toSupplier = totalOpen(owed).minus(owedByMembers(owed));
   return toSupplier.gt(0) && owedByMembers(owed).eq(toSupplier.plus(advance));
 }
 

@@ -3,7 +3,8 @@ import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
 import type { Cast } from '../founding';
 import { baskets, pickUp, priceList, terms, wholesaler } from '../story/supplies';
-import type { Owed } from './questions';
+import type { Money } from './questions';
+import type { Proposing } from '../actor';
 
 /**
  * The shoemakers agree on a wholesaler's prices. Their first round is billed. The second is open, and the first member
@@ -49,7 +50,7 @@ export async function agree(
       .slice(1)
       .filter(([, article]) => article)
       .map((row) => `${row[1]}: ${row[rows[0]!.indexOf(column)]}`);
-  const proposed = await coordinator.do<{ agreementId: string; proposals: { id: string }[] }>(
+  const proposed = await coordinator.do<Proposing & { agreementId: string }>(
     'proposeSupplyTerms',
     {
       supplierId,
@@ -83,11 +84,11 @@ export async function placeOrder({ by: { coordinator } }: Cast, roundId: string)
 export async function receiveAndBill({ by }: Cast, roundId: string, supplier: string, number: string): Promise<void> {
   const { inspector, treasurer } = by;
   await inspector.do('recordRoundReceipt', { roundId });
-  const { orderRound } = await treasurer.ask<{ orderRound: { billing: { supplierTotal: Owed['open'] } } }>(
+  const { billing } = await treasurer.read<{ billing: { supplierTotal: Money } }>(
     'query Total($id: ID!) { orderRound(id: $id) { billing { supplierTotal { amount currency } } } }',
     { id: roundId },
   );
-  const total = orderRound.billing.supplierTotal;
+  const total = billing.supplierTotal;
   const evidence = paper(`Invoice ${number}`, supplier, `Total: ${total.amount} ${total.currency}`);
   await treasurer.do('recordRoundInvoice', { roundId, number, total, evidence });
   await treasurer.do('billRound', { roundId });

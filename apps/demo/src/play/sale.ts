@@ -1,24 +1,21 @@
 import { sumBy } from 'es-toolkit';
 import { Decimal } from '@jointly/kernel';
 import type { Progress } from '@jointly/terminal';
-import { inParallel } from '../actor';
+import { inParallel, type Nodes, type WithId } from '../actor';
 import type { ServerClock } from '../clock';
 import { paper } from '../evidence';
-import type { Cast, Member } from '../founding';
+import type { Cast, Member, Scene } from '../founding';
 import { harvest, saleTerms, type Grade } from '../story/cocoa';
 import { pay } from './payments';
-import { eventually } from './questions';
+import { eventually, readOpenItems, totalOpen, type Money } from './questions';
 
 const kilograms = (value: number) => ({ value: value.toFixed(0), unit: 'kg' });
 const cordobas = (amount: string) => ({ amount, currency: 'NIO' });
 const prices = (of: Readonly<Record<Grade, string>>) =>
   Object.entries(of).map(([grade, amount]) => ({ grade, unitPrice: cordobas(amount) }));
 
-interface SaleInPlay {
-  readonly cast: Cast;
-  readonly clock: ServerClock;
+interface SaleInPlay extends Scene {
   readonly saleId: string;
-  readonly step: () => void;
 }
 
 /** Two networks sell their cocoa to one exporter. One delivers less than it promised, and one lot is rejected. */
@@ -37,7 +34,7 @@ export async function sellCocoa(cast: Cast, clock: ServerClock, progress: Progre
   await clock.pass(8);
   await receive(play);
   await treasurer.propose('shareSaleProceeds', { saleId }, verifier);
-  await payOut(play, await creditsOf(play, advances));
+  await payOut(play, await awaitCredits(play, advances));
   progress.end();
   return saleId;
 }
@@ -89,8 +86,8 @@ async function collect(play: SaleInPlay): Promise<Credits> {
       }
       step();
     });
-  const credits = await creditsOf(play);
-  const parts = await partsIn(play);
+  const credits = await awaitCredits(play);
+  const parts = await readParts(play);
   for (const { name, families, part: deliveredShare, rejected } of harvest)
     for (const grade of ['fermented', 'ordinary'] as const) {
       const ids = new Set(families.map(({ place }) => cast.members[place]!.enterpriseId));
@@ -111,41 +108,30 @@ async function collect(play: SaleInPlay): Promise<Credits> {
 type Credits = ReadonlyMap<string, Decimal>;
 
 interface Part {
-  readonly enterprise: { readonly id: string };
-  readonly credited: { readonly amount: string };
+  readonly enterprise: WithId;
+  readonly credited: Money;
   readonly deliveries: readonly { readonly id: string; readonly grade: string }[];
 }
 
-const partsOf = `query Parts($id: ID!) {
+const partsQuery = `query Parts($id: ID!) {
   jointSale(id: $id) { parts(first: 50) { nodes { enterprise { id } credited { amount } deliveries { id grade } } } }
 }`;
 
-async function partsIn({ cast, saleId }: SaleInPlay): Promise<readonly Part[]> {
-  const { jointSale } = await cast.by.coordinator.ask<{ jointSale: { parts: { nodes: Part[] } } }>(partsOf, {
-    id: saleId,
-  });
-  return jointSale.parts.nodes;
+async function readParts({ cast, saleId }: SaleInPlay): Promise<readonly Part[]> {
+  const { parts } = await cast.by.coordinator.read<{ parts: Nodes<Part> }>(partsQuery, { id: saleId });
+  return parts.nodes;
 }
-
-interface Item {
-  readonly party: { readonly id: string } | null;
-  readonly inFavourOf: string;
-  readonly open: { readonly amount: string };
-}
-const openItems = '{ accountItems(open: true, first: 100) { nodes { party { id } inFavourOf open { amount } } } }';
 
 /**
  * What members are still owed after they were `paid` a part of it. Waits until it is on their accounts, which takes a
  * moment on a busy machine.
  */
-const creditsOf = (play: SaleInPlay, paid: Credits = new Map()): Promise<Credits> =>
+const awaitCredits = (play: SaleInPlay, paid: Credits = new Map()): Promise<Credits> =>
   eventually('not every family is credited its cocoa', async () => {
-    const { accountItems } = await play.cast.by.treasurer.ask<{ accountItems: { nodes: Item[] } }>(openItems);
-    const owed = (id: string): Decimal => {
-      const own = accountItems.nodes.filter(({ party, inFavourOf }) => party?.id === id && inFavourOf === 'PARTY');
-      return Decimal.sum(0, ...own.map(({ open }) => open.amount));
-    };
-    const parts = await partsIn(play);
+    const items = await readOpenItems(play.cast);
+    const owed = (id: string): Decimal =>
+      totalOpen(items.filter(({ party, inFavourOf }) => party?.id === id && inFavourOf === 'PARTY'));
+    const parts = await readParts(play);
     const credits = parts.map(({ enterprise, credited }) => {
       return [enterprise.id, new Decimal(credited.amount).minus(paid.get(enterprise.id) ?? 0)] as const;
     });
@@ -157,18 +143,15 @@ async function payOut({ cast, clock, step }: SaleInPlay, credits: Credits): Prom
   const payments = [...credits].map(([id, amount]) => {
     step();
     const owed = { party: { kind: 'MEMBER', id }, direction: 'OUT', amount: cordobas(amount.toFixed(2)) };
-    return { ...owed, paidAt: clock.now, reference: `Cocoa, ${named.get(id)!.name}` };
+    return { ...owed, reference: `Cocoa, ${named.get(id)!.name}` };
   });
-  await pay(cast, payments);
+  await pay({ cast, clock }, payments);
 }
-
-const owes = `query Owes($id: ID!) { accountItems(open: true, first: 50, partyId: $id) { nodes { open { amount } } } }`;
 
 /** The exporter pays for the lots that it accepted. */
 async function receive({ cast, clock }: SaleInPlay): Promise<void> {
   const id = cast.suppliers['exporter'];
-  const { accountItems } = await cast.by.treasurer.ask<{ accountItems: { nodes: Pick<Item, 'open'>[] } }>(owes, { id });
-  const amount = cordobas(Decimal.sum(...accountItems.nodes.map(({ open }) => open.amount)).toFixed(2));
-  const payment = { party: { kind: 'SUPPLIER', id }, direction: 'IN', amount };
-  await pay(cast, [{ ...payment, paidAt: clock.now, reference: 'Cocoa of the first harvest' }]);
+  const bills = (await readOpenItems(cast)).filter(({ party }) => party?.id === id);
+  const payment = { party: { kind: 'SUPPLIER', id }, direction: 'IN', amount: cordobas(totalOpen(bills).toFixed(2)) };
+  await pay({ cast, clock }, [{ ...payment, reference: 'Cocoa of the first harvest' }]);
 }

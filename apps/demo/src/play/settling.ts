@@ -1,7 +1,7 @@
 import { Decimal } from '@jointly/kernel';
 import { paper } from '../evidence';
 import { payByBank, payInTime, settling } from './payments';
-import { contractOf, isShared, owedByMembers, owedFor, type Owed } from './questions';
+import { readContract, isShared, owedByMembers, owedFor, type Owed } from './questions';
 import { birr, kilograms, type PurchaseInPlay } from './purchase';
 
 /**
@@ -12,7 +12,7 @@ export async function settle(play: PurchaseInPlay): Promise<void> {
   const { cast, clock, plan, purchaseId } = play;
   await cast.by.coordinator.do('confirmPurchase', { purchaseId });
   if (plan.advance) await payAhead(play, plan.advance);
-  const contract = await contractOf(play);
+  const contract = await readContract(play);
   const accepted = await receive(play, new Decimal(contract.quantity));
   await clock.pass(2);
   const invoiceId = await invoice(play, accepted, contract.unitPrice);
@@ -65,7 +65,7 @@ async function receive({ plan, cast, clock, purchaseId }: PurchaseInPlay, ordere
  * Records the supplier's invoice for the accepted goods and the freight. Each member is charged its part. Returns the
  * invoice's id.
  */
-async function invoice({ plan, cast, clock, purchaseId }: PurchaseInPlay, kg: Decimal, price: string): Promise<string> {
+function invoice({ plan, cast, clock, purchaseId }: PurchaseInPlay, kg: Decimal, price: string): Promise<string> {
   const goods = kg.times(price);
   const number = `${plan.supplier.toUpperCase()}-${clock.now.slice(0, 10)}`;
   const lines = [
@@ -73,7 +73,7 @@ async function invoice({ plan, cast, clock, purchaseId }: PurchaseInPlay, kg: De
     `Freight: ${plan.freight} birr`,
     `Total: ${goods.plus(plan.freight).toFixed(2)} birr`,
   ];
-  const recorded = await cast.by.treasurer.do<{ invoiceId: string }>(
+  return cast.by.treasurer.create(
     'recordInvoice',
     {
       purchaseId,
@@ -87,7 +87,6 @@ async function invoice({ plan, cast, clock, purchaseId }: PurchaseInPlay, kg: De
     },
     'invoiceId',
   );
-  return recorded.invoiceId;
 }
 
 /** The supplier reduces its invoice, which reduces what each member owes. */

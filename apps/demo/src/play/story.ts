@@ -33,7 +33,7 @@ export async function play(cast: OilCast, clock: ServerClock, progress: Progress
   ): Promise<string> => {
     progress.begin(plan.title, steps);
     await clock.passTo(morningOf(plan.opensOn));
-    const purchase = await pool(plan, cast, clock, () => progress.step());
+    const purchase = await pool(plan, { cast, clock, step: () => progress.step() });
     await clock.pass(2);
     await act(purchase);
     progress.end();

@@ -1,14 +1,12 @@
 import { Failure } from '@jointly/terminal';
-import type { Actor } from '../actor';
+import type { Actor, WithId } from '../actor';
 import type { SupplierKey } from '../story/association';
 import type { Bid, Tier } from '../story/purchases';
 import { currency, type PurchaseInPlay } from './purchase';
 
 interface Asked {
-  readonly bulkPurchase: {
-    readonly tender: { readonly invited: readonly { readonly link: string }[] };
-    readonly offers: readonly { readonly id: string; readonly supplier: { readonly id: string } }[];
-  };
+  readonly tender: { readonly invited: readonly { readonly link: string }[] };
+  readonly offers: readonly (WithId & { readonly supplier: WithId })[];
 }
 
 const biddingDays = 8;
@@ -23,7 +21,7 @@ const question =
 export async function tender(play: PurchaseInPlay, rivals: object): Promise<void> {
   const { plan, cast, clock, purchaseId } = play;
   const { coordinator, approver } = cast.by;
-  const ask = async (who: Actor) => (await who.ask<Asked>(question, { id: purchaseId })).bulkPurchase;
+  const ask = (who: Actor) => who.read<Asked>(question, { id: purchaseId });
   // The bid of the winner is the offer in the plan.
   const bids = Object.entries<Bid | undefined>({ [plan.supplier]: undefined, ...rivals });
   const invitation = {

@@ -1,19 +1,12 @@
 import { days, later, type Instant } from '@jointly/kernel';
-import type { ServerClock } from '../../clock';
-import { inParallel } from '../../actor';
+import { inParallel, type Nodes, type WithId } from '../../actor';
 import { paper } from '../../evidence';
-import type { Cast, Member } from '../../founding';
+import type { Member, Scene } from '../../founding';
 import { statutes } from '../../story/consortia';
-import { payByBank } from '../payments';
-import { eventually, ownCharges, type OwnCharge } from '../questions';
+import { payByBank, paymentsDueFrom } from '../payments';
 
-/** A consortium in the story: its founders and the server's clock, which counts in days. */
-export interface ConsortiumInPlay {
-  readonly cast: Cast;
-  readonly clock: ServerClock;
+export interface ConsortiumInPlay extends Scene {
   readonly consortiumId: string;
-  /** Moves the progress bar. */
-  readonly step: () => void;
 }
 
 interface Plan {
@@ -23,12 +16,8 @@ interface Plan {
 }
 
 /** Founds a consortium: it is proposed, signed by all members for one share each, founded, registered and paid for. */
-export async function foundConsortium(
-  cast: Cast,
-  clock: ServerClock,
-  step: () => void,
-  { rules, ...plan }: Plan,
-): Promise<ConsortiumInPlay> {
+export async function foundConsortium(scene: Scene, { rules, ...plan }: Plan): Promise<ConsortiumInPlay> {
+  const { cast, clock, step } = scene;
   const { coordinator } = cast.by;
   const proposal = { clusterId: cast.clusterId, registrationDueAt: clock.in(400), rules: statutes(rules), ...plan };
   const consortiumId = await coordinator.create('proposeConsortium', proposal, 'consortiumId');
@@ -51,7 +40,7 @@ export async function foundConsortium(
     registrationNumber,
     evidence: paper('Extract of the register'),
   });
-  const play = { cast, clock, consortiumId, step };
+  const play = { ...scene, consortiumId };
   await collectAll(play);
   // After one day, all payments have reached the consortium.
   await clock.pass(1);
@@ -60,19 +49,15 @@ export async function foundConsortium(
 
 /** Every founder pays for its share. */
 async function collectAll({ cast, clock, consortiumId, step }: ConsortiumInPlay): Promise<void> {
-  const payments = await inParallel(cast.members, async ({ by, enterpriseId, name }) => {
-    const charge = await eventually(`${name} does not owe its share`, async () => {
-      const { myObligations } = await by.ask<{ myObligations: OwnCharge[] }>(ownCharges);
-      return myObligations.find(({ action }) => action?.id === consortiumId);
-    });
+  const payments = await inParallel(cast.members, async (member) => {
+    const [payment] = await paymentsDueFrom(member, consortiumId, 1);
     step();
-    const party = { kind: 'MEMBER', id: enterpriseId };
-    return { party, direction: 'IN', amount: charge.open, obligationId: charge.id, reference: name };
+    return payment!;
   });
   await payByBank(cast, clock, payments);
 }
 
-const agendaOf = `query Agenda($id: ID!) {
+const agendaQuery = `query Agenda($id: ID!) {
   consortium(id: $id) {
     meetings(first: 1) { nodes { items { id } } }
   }
@@ -86,10 +71,10 @@ export async function meet(play: ConsortiumInPlay, title: string, agenda: readon
   const endsAt = later(startsAt, days(1) / 12);
   await cast.by.coordinator.do('callMeeting', { consortiumId, title, startsAt, endsAt, agenda, ...otherFields });
   await clock.passTo(startsAt);
-  const { consortium } = await cast.by.coordinator.ask<{
-    consortium: { meetings: { nodes: { items: { id: string }[] }[] } };
-  }>(agendaOf, { id: consortiumId });
-  return { endsAt, items: consortium.meetings.nodes[0]!.items.map(({ id }) => id) };
+  const { meetings } = await cast.by.coordinator.read<{ meetings: Nodes<{ items: WithId[] }> }>(agendaQuery, {
+    id: consortiumId,
+  });
+  return { endsAt, items: meetings.nodes[0]!.items.map(({ id }) => id) };
 }
 
 /** Each of these members casts its own ballot. */

@@ -1,10 +1,9 @@
-import type { Progress } from '@jointly/terminal';
-import type { ServerClock } from '../../clock';
-import { sceneFor, type Cast, type ActorFactory, type Member } from '../../founding';
+import type { Cast, Member, PlayScene, Scene } from '../../founding';
 import { paper } from '../../evidence';
 import { carParts, founders, shoemakers } from '../../story/consortia';
 import { accessRules, register } from '../equipment/asset';
 import { foundConsortium, meet, report, vote } from './consortium';
+import type { WithId } from '../../actor';
 
 /** An association and the consortium that its members founded. */
 export interface Founded {
@@ -15,32 +14,21 @@ export interface Founded {
 export type Consortia = Readonly<Record<'company' | 'board' | 'guarantees', Founded>>;
 
 /** A company votes on its refinery, an association elects its board, and shoemakers pay for the debt of one of them. */
-export async function foundConsortia(
-  casting: ActorFactory,
-  clock: ServerClock,
-  progress: Progress,
-): Promise<Consortia> {
-  const step = (): void => progress.step();
-  const scene = sceneFor(casting, progress);
+export async function foundConsortia(playScene: PlayScene): Promise<Consortia> {
   // The numbers are the steps of the progress bar, without those for admitting the members.
   return {
-    company: await scene(founders, 'Oil pressers found a company', 162, async (cast) => ({
-      consortiumId: await company(cast, clock, step),
-    })),
-    board: await scene(carParts, 'Suppliers of car parts elect their board', 82, async (cast) => ({
-      consortiumId: await board(cast, clock, step),
-    })),
-    guarantees: await scene(shoemakers, 'Shoemakers guarantee each other’s debts', 29, async (cast) => ({
-      consortiumId: await guarantee(cast, clock, step),
-    })),
+    company: await playScene(founders, 'Oil pressers found a company', 162, company),
+    board: await playScene(carParts, 'Suppliers of car parts elect their board', 82, board),
+    guarantees: await playScene(shoemakers, 'Shoemakers guarantee each other’s debts', 29, guarantee),
   };
 }
 
 const birr = (amount: string) => ({ amount, currency: 'ETB' });
 
 /** Founds a company with a capital of 1,000,000 birr. After a fifth of it is lost, one founder leaves. */
-async function company(cast: Cast, clock: ServerClock, step: () => void): Promise<string> {
-  const play = await foundConsortium(cast, clock, step, {
+async function company(scene: Scene): Promise<Founded> {
+  const { cast, clock } = scene;
+  const play = await foundConsortium(scene, {
     title: 'Right Edible Oil Producers plc',
     rulePackId: 'ethiopia_plc',
     rules: { SHARE_PRICE: '20000' },
@@ -75,12 +63,13 @@ async function company(cast: Cast, clock: ServerClock, step: () => void): Promis
   await report(play, yearly.items[0]!, [38, 2, 0], chair);
   await leaver.by.do('leaveConsortium', { consortiumId, enterpriseId: leaver.enterpriseId });
   await clock.pass(30);
-  return consortiumId;
+  return play;
 }
 
 /** Elects three people, each by a separate vote. */
-async function board(cast: Cast, clock: ServerClock, step: () => void): Promise<string> {
-  const play = await foundConsortium(cast, clock, step, {
+async function board(scene: Scene): Promise<Founded> {
+  const { cast, clock } = scene;
+  const play = await foundConsortium(scene, {
     title: 'Association of car part suppliers, Samara',
     rules: { SHARE_PRICE: '5000' },
   });
@@ -96,7 +85,7 @@ async function board(cast: Cast, clock: ServerClock, step: () => void): Promise<
     await vote(play, itemId, cast.members.slice(12 + place, 16), 'AGAINST');
   }
   await clock.passTo(endsAt);
-  return play.consortiumId;
+  return play;
 }
 
 const francs = (amount: string) => ({ amount, currency: 'XOF' });
@@ -108,9 +97,10 @@ const issued = `query Issued($id: ID!) {
 }`;
 
 /** A guarantee fund of 10,000,000 francs. One member can't repay 900,000 to the bank; 70 % of it are covered. */
-async function guarantee(cast: Cast, clock: ServerClock, step: () => void): Promise<string> {
+async function guarantee(scene: Scene): Promise<Founded> {
+  const { cast, clock } = scene;
   const rules = { SHARE_PRICE: '1000000', GUARANTEES_UP_TO: '5' };
-  const play = await foundConsortium(cast, clock, step, { title: 'Mutuelle de garantie de la Médina', rules });
+  const play = await foundConsortium(scene, { title: 'Mutuelle de garantie de la Médina', rules });
   const { consortiumId } = play;
   const { enterpriseId } = cast.members[2]!;
   const debt = { enterpriseId, supplierId: cast.suppliers['bank'], amount: francs('900000'), part: '7/10' };
@@ -120,14 +110,12 @@ async function guarantee(cast: Cast, clock: ServerClock, step: () => void): Prom
   await clock.passTo(meeting.endsAt);
   await clock.pass(120);
   const { coordinator } = cast.by;
-  const { consortium } = await coordinator.ask<{ consortium: { guarantees: { id: string }[] } }>(issued, {
-    id: consortiumId,
-  });
+  const { guarantees } = await coordinator.read<{ guarantees: WithId[] }>(issued, { id: consortiumId });
   const claim = {
-    guaranteeId: consortium.guarantees[0]!.id,
+    guaranteeId: guarantees[0]!.id,
     debt: francs('900000'),
     evidence: paper('Claim of the bank'),
   };
   await coordinator.do('callGuarantee', claim);
-  return consortiumId;
+  return play;
 }

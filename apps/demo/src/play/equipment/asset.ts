@@ -1,18 +1,19 @@
 import { instant, type Instant } from '@jointly/kernel';
 import { proposalSelection, type Proposing } from '../../actor';
-import type { ServerClock } from '../../clock';
-import type { Cast, Member } from '../../founding';
-import { pay } from '../payments';
-import { eventually, ownCharges, type OwnCharge } from '../questions';
+import type { Cast, Member, Scene } from '../../founding';
+import { pay, paymentsDueFrom } from '../payments';
 
-/** A shared asset in the story: its association, the clock, and the UTC offset of its time zone. */
-export interface AssetInPlay {
-  readonly cast: Cast;
-  readonly clock: ServerClock;
+export interface AssetInPlay extends Scene {
   readonly assetId: string;
+  /** The UTC offset of the asset's time zone. */
   readonly offset: string;
-  /** Moves the progress bar. */
-  readonly step: () => void;
+}
+
+/** An association and the assets that it shares. */
+export interface Sharing {
+  readonly cast: Cast;
+  /** The assets' ids by name. */
+  readonly assets: Readonly<Record<string, string>>;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -44,6 +45,11 @@ export async function register(cast: Cast, asset: Fields, by = cast.by.coordinat
   return by.create('registerAsset', { clusterId: cast.clusterId, custodians, ...asset }, 'assetId');
 }
 
+/** Records the price of hiring the same elsewhere, which the verifier checks. */
+export function declareHireRate({ cast: { by }, clock }: Scene, rate: Fields): Promise<void> {
+  return by.agent.propose('declareHireBaseline', { basis: 'HIRE_RATE', quotedAt: clock.in(-7), ...rate }, by.verifier);
+}
+
 /** Converts a day and a local time, such as "03-10" and "08:00", to an instant. */
 export const at = ({ offset }: Pick<AssetInPlay, 'offset'>, day: string, time: string): Instant =>
   instant(`2025-${day}T${time}:00${offset}`);
@@ -58,9 +64,11 @@ export async function book(play: AssetInPlay, member: Member, when: When): Promi
   return (await request(play, member, when)).bookingId;
 }
 
-interface When {
+export interface When {
   readonly start: Instant;
   readonly end: Instant;
+  /** Joins the waitlist if the time is taken. */
+  readonly orWait?: boolean;
 }
 
 /** Requests a booking. The answer includes the proposal if somebody has to approve it. */
@@ -87,34 +95,21 @@ export async function use(
   { cast, clock, step }: AssetInPlay,
   bookingId: string,
   when: When,
-  readings: readonly [string, string] | undefined,
+  readings?: readonly [string, string],
 ): Promise<void> {
   const { inspector } = cast.by;
-  const readingAt = (place: 0 | 1) => (readings ? { reading: readings[place] } : {});
+
   await clock.passTo(when.start);
-  await inspector.do('recordHandOver', { bookingId, condition: 'GOOD', ...readingAt(0) });
+  await inspector.do('recordHandOver', { bookingId, condition: 'GOOD', reading: readings?.[0] });
   await clock.passTo(when.end);
-  await inspector.do('recordReturn', { bookingId, condition: 'GOOD', ...readingAt(1) });
+  await inspector.do('recordReturn', { bookingId, condition: 'GOOD', reading: readings?.[1] });
   step();
 }
 
-/** All these members pay what they owe for the asset. The map has the number of charges of each. */
-export async function collect(play: AssetInPlay, debtors: ReadonlyMap<Member, number>): Promise<void> {
-  for (const [member, count] of debtors) {
-    for (const charge of await chargesOf(play, member, count)) await payFor(play, member, charge);
+/** Each of these members pays what it owes for the asset, once it has `count` charges. */
+export async function collect(play: AssetInPlay, members: readonly Member[], count = 1): Promise<void> {
+  for (const member of members) {
+    for (const payment of await paymentsDueFrom(member, play.assetId, count)) await pay(play, [payment]);
     play.step();
   }
-}
-
-const chargesOf = ({ assetId }: AssetInPlay, { by, name }: Member, count: number): Promise<OwnCharge[]> =>
-  eventually(`${name} is not charged`, async () => {
-    const { myObligations } = await by.ask<{ myObligations: OwnCharge[] }>(ownCharges);
-    const own = myObligations.filter(({ action }) => action?.id === assetId);
-    return own.length >= count ? own : undefined;
-  });
-
-async function payFor({ cast, clock }: AssetInPlay, { enterpriseId, name }: Member, charge: OwnCharge): Promise<void> {
-  const party = { kind: 'MEMBER', id: enterpriseId };
-  const owed = { direction: 'IN', amount: charge.open, obligationId: charge.id };
-  await pay(cast, [{ party, ...owed, paidAt: clock.now, reference: name }]);
 }

@@ -1,9 +1,21 @@
 import { days, later } from '@jointly/kernel';
-import { proposalSelection, type Proposing } from '../../actor';
+import type { Nodes, WithId } from '../../actor';
 import { paper } from '../../evidence';
-import type { ServerClock } from '../../clock';
-import type { Cast, Member } from '../../founding';
-import { accessRules, at, book, collect, register, slot, use, workdays, type AssetInPlay } from './asset';
+import type { Member, Scene } from '../../founding';
+import {
+  accessRules,
+  at,
+  book,
+  collect,
+  register,
+  slot,
+  use,
+  workdays,
+  declareHireRate,
+  type AssetInPlay,
+  type Sharing,
+  type When,
+} from './asset';
 
 const offset = '-05:00';
 const dollars = (amount: string) => ({ amount, currency: 'USD' });
@@ -15,8 +27,9 @@ export const cuttingTableSteps = 17;
  * Garment makers use a machine of the chamber for three weeks. It is booked, waited for, missed, broken down, read
  * wrongly and corrected, billed and paid.
  */
-export async function shareCuttingTable(cast: Cast, clock: ServerClock, step: () => void): Promise<string> {
-  const play = { cast, clock, offset, step, assetId: await prepare(cast, clock) };
+export async function shareCuttingTable(scene: Scene): Promise<Sharing> {
+  const { cast, clock } = scene;
+  const play = { ...scene, offset, assetId: await prepare(scene) };
   const [imbabura, norte, natabuela, andrade, roque, punto] = cast.members as [
     Member,
     Member,
@@ -32,7 +45,7 @@ export async function shareCuttingTable(cast: Cast, clock: ServerClock, step: ()
 
   const weekly = await everyMonday(play, imbabura, monday);
   const released = await book(play, norte, tuesday);
-  const promoted = await waitFor(play, punto, tuesday);
+  const promoted = await book(play, punto, { ...tuesday, orWait: true });
   const midweek = await book(play, natabuela, wednesday);
   const missed = await book(play, roque, slot(play, '03-13', '08:00', '10:00'));
   await book(play, andrade, friday);
@@ -54,13 +67,14 @@ export async function shareCuttingTable(cast: Cast, clock: ServerClock, step: ()
   await use(play, await book(play, andrade, instead), instead, ['1251.5', '1254']);
   await use(play, weekly[2]!, slot(play, '03-24', '08:00', '12:00'), ['1254', '1257.6']);
   await costs(play);
-  // How often each member was charged.
-  await collect(play, new Map([[imbabura, 2], [punto, 1], [natabuela, 1], [andrade, 1]])); // prettier-ignore
-  return play.assetId;
+  await collect(play, [imbabura], 2);
+  await collect(play, [punto, natabuela, andrade]);
+  return { cast, assets: { 'the cutting table': play.assetId } };
 }
 
-async function prepare(cast: Cast, clock: ServerClock): Promise<string> {
-  const { coordinator, agent, verifier } = cast.by;
+async function prepare(scene: Scene): Promise<string> {
+  const { cast, clock } = scene;
+  const { coordinator } = cast.by;
   const assetId = await register(cast, {
     title: 'Automatic cutting table',
     kind: 'EQUIPMENT',
@@ -81,20 +95,13 @@ async function prepare(cast: Cast, clock: ServerClock): Promise<string> {
     noShowFee: dollars('10.00'),
     lateReleaseFee: dollars('5.00'),
   });
-  const declared = await agent.do<Proposing>(
-    'declareHireBaseline',
-    {
-      assetId,
-      basis: 'HIRE_RATE',
-      per: 'METER',
-      rate: dollars('22'),
-      source: 'Price lists of two cutting services in Ibarra',
-      quotedAt: clock.in(-7),
-      evidence: paper('Price lists of cutting services'),
-    },
-    proposalSelection,
-  );
-  await verifier.decide(declared);
+  await declareHireRate(scene, {
+    assetId,
+    per: 'METER',
+    rate: dollars('22'),
+    source: 'Price lists of two cutting services in Ibarra',
+    evidence: paper('Price lists of cutting services'),
+  });
   return assetId;
 }
 
@@ -106,11 +113,7 @@ async function excuse({ cast }: AssetInPlay, { by, enterpriseId }: Member, booki
   const { coordinator, treasurer, agent, verifier } = cast.by;
   for (const mediator of [agent, verifier]) {
     const role = { personId: await mediator.person(), role: 'MEDIATOR' };
-    const given = await coordinator.do<Proposing>('grantRole', role, proposalSelection);
-    // Whoever confirms a role also enters the login of the person who gets it.
-    const login = { subject: mediator.subject };
-    const decisions = given.proposals.map(({ id: proposalId }) => ({ proposalId, verdict: 'FOR', login }));
-    await treasurer.do('decide', { decisions });
+    await coordinator.propose('grantRole', role, treasurer, mediator);
   }
   const claim = {
     enterpriseId,
@@ -133,7 +136,7 @@ const ownBookings = `query OwnBookings($id: ID!) {
 async function everyMonday(
   { assetId }: AssetInPlay,
   { by, enterpriseId }: Member,
-  first: ReturnType<typeof slot>,
+  first: When,
 ): Promise<readonly string[]> {
   const series = {
     assetId,
@@ -144,21 +147,10 @@ async function everyMonday(
     onConflict: 'REFUSE',
   };
   const seriesId = await by.create('requestRecurringBooking', series, 'seriesId');
-  const { sharedAsset } = await by.ask<{
-    sharedAsset: { bookings: { nodes: { id: string; series: { id: string } | null }[] } };
-  }>(ownBookings, { id: assetId });
-  return sharedAsset.bookings.nodes.filter(({ series }) => series?.id === seriesId).map(({ id }) => id);
-}
-
-async function waitFor(
-  { assetId, step }: AssetInPlay,
-  { by, enterpriseId }: Member,
-  when: ReturnType<typeof slot>,
-): Promise<string> {
-  const wish = { assetId, enterpriseId, ...when };
-  const bookingId = await by.create('requestBooking', { ...wish, orWait: true }, 'bookingId');
-  step();
-  return bookingId;
+  const { bookings } = await by.read<{ bookings: Nodes<WithId & { series: WithId | null }> }>(ownBookings, {
+    id: assetId,
+  });
+  return bookings.nodes.filter(({ series }) => series?.id === seriesId).map(({ id }) => id);
 }
 
 const lastReading = `query LastReading($id: ID!) {
@@ -168,10 +160,8 @@ const lastReading = `query LastReading($id: ID!) {
 /** Corrects the wrong reading, and with it the bill. */
 async function correct({ assetId, cast, step }: AssetInPlay, reading: string): Promise<void> {
   const { inspector } = cast.by;
-  const { sharedAsset } = await inspector.ask<{ sharedAsset: { readings: { nodes: { id: string }[] } } }>(lastReading, {
-    id: assetId,
-  });
-  const readingId = sharedAsset.readings.nodes[0]!.id;
+  const { readings } = await inspector.read<{ readings: Nodes<WithId> }>(lastReading, { id: assetId });
+  const readingId = readings.nodes[0]!.id;
   await inspector.do('correctMeterReading', { readingId, reading, reason: 'A 1 was read as an 8' });
   step();
 }

@@ -1,8 +1,17 @@
-import { proposalSelection, type Proposing } from '../../actor';
 import { paper } from '../../evidence';
-import type { ServerClock } from '../../clock';
-import type { Cast, Member } from '../../founding';
-import { accessRules, collect, register, request, slot, use, workdays, type AssetInPlay } from './asset';
+import type { Member, Scene } from '../../founding';
+import {
+  accessRules,
+  collect,
+  register,
+  request,
+  slot,
+  use,
+  workdays,
+  declareHireRate,
+  type AssetInPlay,
+  type Sharing,
+} from './asset';
 
 const offset = '+03:00';
 const lira = (amount: string) => ({ amount, currency: 'TRY' });
@@ -14,8 +23,9 @@ export const engineerSteps = 11;
  * Four firms share the time of an engineer. Bookings are requested, approved or declined, and billed by the hour. The
  * surplus is shared.
  */
-export async function shareEngineer(cast: Cast, clock: ServerClock, step: () => void): Promise<string> {
-  const play = { cast, clock, offset, step, assetId: await prepare(cast, clock) };
+export async function shareEngineer(scene: Scene): Promise<Sharing> {
+  const { cast } = scene;
+  const play = { ...scene, offset, assetId: await prepare(scene) };
   const [firat, nemrut, kahta, perre] = cast.members as [Member, Member, Member, Member];
   const visits = [
     { member: firat, when: slot(play, '04-01', '09:00', '12:00') },
@@ -26,10 +36,9 @@ export async function shareEngineer(cast: Cast, clock: ServerClock, step: () => 
   for (const { member, when } of visits) requested.push({ when, ...(await request(play, member, when)) });
   const refused = await request(play, perre, slot(play, '04-04', '09:00', '12:00'));
   for (const visit of requested) await cast.by.coordinator.decide(visit);
-  await cast.by.coordinator.decide(refused, 'The engineer teaches on that day');
+  await cast.by.coordinator.decide(refused, { verdict: 'AGAINST', reason: 'The engineer teaches on that day' });
 
-  // `undefined`, since there is no meter to read.
-  for (const { bookingId, when } of requested) await use(play, bookingId, when, undefined);
+  for (const { bookingId, when } of requested) await use(play, bookingId, when);
   const salary = {
     assetId: play.assetId,
     category: 'OPERATOR',
@@ -39,14 +48,14 @@ export async function shareEngineer(cast: Cast, clock: ServerClock, step: () => 
   };
   // The amount is above the limit that one person may record alone.
   await cast.by.treasurer.propose('recordAssetCost', salary, cast.by.coordinator);
-  // Each of them has one charge to pay.
-  await collect(play, new Map([[firat, 1], [nemrut, 1], [kahta, 1]])); // prettier-ignore
+  await collect(play, [firat, nemrut, kahta]);
   await shareSurplus(play);
-  return play.assetId;
+  return { cast, assets: { 'the engineer': play.assetId } };
 }
 
-async function prepare(cast: Cast, clock: ServerClock): Promise<string> {
-  const { coordinator, agent, verifier } = cast.by;
+async function prepare(scene: Scene): Promise<string> {
+  const { cast, clock } = scene;
+  const { coordinator } = cast.by;
   const assetId = await register(cast, {
     title: 'Textile engineer of the university, part-time',
     kind: 'SPECIALIST',
@@ -67,20 +76,13 @@ async function prepare(cast: Cast, clock: ServerClock): Promise<string> {
     member: lira('900'),
     nonMember: lira('1400'),
   });
-  const declared = await agent.do<Proposing>(
-    'declareHireBaseline',
-    {
-      assetId,
-      basis: 'HIRE_RATE',
-      per: 'HOUR',
-      rate: lira('2200'),
-      source: 'Offers of two consultants in Gaziantep',
-      quotedAt: clock.in(-7),
-      evidence: paper('Offers of consultants'),
-    },
-    proposalSelection,
-  );
-  await verifier.decide(declared);
+  await declareHireRate(scene, {
+    assetId,
+    per: 'HOUR',
+    rate: lira('2200'),
+    source: 'Offers of two consultants in Gaziantep',
+    evidence: paper('Offers of consultants'),
+  });
   return assetId;
 }
 

@@ -1,8 +1,7 @@
 import { paper } from '../../evidence';
 import { inParallel } from '../../actor';
-import type { ServerClock } from '../../clock';
-import type { Cast, Member } from '../../founding';
-import { accessRules, at, book, collect, register, slot, use, type AssetInPlay } from './asset';
+import type { Cast, Scene } from '../../founding';
+import { accessRules, at, book, collect, register, slot, use, type AssetInPlay, type Sharing } from './asset';
 
 const offset = '-06:00';
 const cordobas = (amount: string) => ({ amount, currency: 'NIO' });
@@ -11,19 +10,14 @@ const plants = (value: string) => ({ value, unit: 'plant' });
 /** The steps of the progress bar, without those for admitting the members. */
 export const nurserySteps = 36;
 
-const oneChargeEach = ({ members }: Cast): ReadonlyMap<Member, number> => new Map(members.map((member) => [member, 1]));
-
 /** Families found, own and use a nursery and its tools together. */
-export async function shareNursery(
-  cast: Cast,
-  clock: ServerClock,
-  step: () => void,
-): Promise<{ readonly nursery: string; readonly tools: string }> {
-  const play = { cast, clock, offset, step, assetId: await propose(cast) };
+export async function shareNursery(scene: Scene): Promise<Sharing> {
+  const { cast } = scene;
+  const play = { ...scene, offset, assetId: await propose(cast) };
   await fund(play);
   await own(play);
   await raiseSeedlings(play);
-  return { nursery: play.assetId, tools: await lendTools(cast, clock, step) };
+  return { cast, assets: { 'the nursery': play.assetId, 'the tools': await lendTools(scene) } };
 }
 
 const propose = (cast: Cast): Promise<string> =>
@@ -54,7 +48,7 @@ async function fund(play: AssetInPlay): Promise<void> {
   });
   await clock.pass(2);
   await coordinator.do('closeFunding', { actionId: assetId });
-  await collect(play, oneChargeEach(cast));
+  await collect(play, cast.members);
 }
 
 async function own({ assetId, cast }: AssetInPlay): Promise<void> {
@@ -97,11 +91,12 @@ async function raiseSeedlings(play: AssetInPlay): Promise<void> {
   });
   await clock.passTo(at(play, '04-24', '17:30'));
   await coordinator.do('completeRun', { runId, occurredAt: clock.now, cost: cordobas('28750.00') });
-  await collect(play, oneChargeEach(cast));
+  await collect(play, cast.members);
 }
 
 /** Tools are free of charge, but it is recorded who has them and when they are back. */
-async function lendTools(cast: Cast, clock: ServerClock, step: () => void): Promise<string> {
+async function lendTools(scene: Scene): Promise<string> {
+  const { cast } = scene;
   const { coordinator } = cast.by;
   const assetId = await register(cast, {
     title: 'Grafting tools and sprayers',
@@ -112,11 +107,11 @@ async function lendTools(cast: Cast, clock: ServerClock, step: () => void): Prom
   const given = { price: cordobas('0.00'), salvage: cordobas('0.00'), lifeYears: 5 };
   await coordinator.do('recordAcquisition', { assetId, ...given });
   await coordinator.do('commissionAsset', { assetId });
-  const play = { cast, clock, offset, step, assetId };
+  const play = { ...scene, offset, assetId };
   const [first, second] = cast.members;
   const days = [slot(play, '04-28', '07:00', '16:00'), slot(play, '04-29', '07:00', '16:00')] as const;
   const bookings = [await book(play, first!, days[0]), await book(play, second!, days[1])] as const;
-  // Without readings, since tools have no meter.
-  for (const place of [0, 1] as const) await use(play, bookings[place], days[place], undefined);
+
+  for (const place of [0, 1] as const) await use(play, bookings[place], days[place]);
   return assetId;
 }
