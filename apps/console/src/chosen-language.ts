@@ -6,6 +6,7 @@ import { unavailableBy } from './api/unavailable';
 import { sentTo } from './sent-to';
 import { Formatter } from './texts/formatter';
 import type { Visit } from './visit';
+import { readerFor } from './forms/reader';
 
 const year = 31_536_000;
 
@@ -40,7 +41,7 @@ async function recordLanguage(server: Server, language: string): Promise<void> {
   const unavailable = unavailableBy(errors);
   if (unavailable) throw unavailable;
   for (const one of (data as Stopped)?.myMessages?.stopped ?? []) form.append('stopped', one);
-  await server.act('chooseMessages', form, new Formatter(translatorFor(language), 'UTC', server.now).reading);
+  await server.act('chooseMessages', form, readerFor(new Formatter(translatorFor(language), 'UTC', server.now)));
 }
 
 /** The answer to a link or a button that chooses a language. A link can record nothing, so a cookie notes the choice. */

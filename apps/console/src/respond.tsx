@@ -4,7 +4,7 @@ import { routeOf, type Server, type ConsoleApp, type RouteName } from '@jointly/
 import { downloadResponse, fileResponse, formats, type Format, type Table } from './download';
 import { asUnavailable } from './api/unavailable';
 import { Withheld } from './api/withheld';
-import { brokenForm, textIn } from './form-text';
+import { brokenForm, textIn } from './forms/form-text';
 import { renderPage, type PageContent } from './frame';
 import { asset } from './look/assets';
 import { memberOf } from './member';
@@ -26,10 +26,10 @@ import { Formatter } from './texts/formatter';
 import { countOfTasks } from './parts/tasks/own';
 import { markingSent, sentSheetsIn } from './sent-sheets';
 import { sentTo } from './sent-to';
-import { mutationsFor, sendForm } from './send-form';
-import { withAllSelected } from './rows';
+import { findMutation, sendForm } from './forms/send-form';
+import { withAllSelected } from './forms/requests';
 import { sectionsFor } from './components/shell/sections';
-import { doneIn, forgettingDone, sayingDone } from './done';
+import { doneIn, forgettingDone, sayingDone } from './forms/done';
 import { takesPart, type MemberVisit, type Visit } from './visit';
 import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
@@ -110,7 +110,7 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   if (form?.has('sentSheet')) return markingSent(member, form);
   // The field `do` names the mutation, and `then` the next page. A form can also be sent with the button `ask`, which
   // only asks for a price. Then no mutation is sent.
-  const mutation = form?.has('ask') ? undefined : mutationsFor(member).find((one) => one === form?.get('do'));
+  const mutation = form && !form.has('ask') ? findMutation(member, form) : undefined;
   const sent = form && mutation ? await sendForm(server, member, form, mutation) : undefined;
   // A secret is shown in this answer, since a redirect would have to keep it somewhere.
   const secret = sent?.secret;

@@ -1,7 +1,7 @@
 // Stands in for a page that the server can't show yet.
 import type { Unavailable } from './api/unavailable';
-import { Card, LongTextField, Meter, Notice, PageHeader, Row, Stack } from './components';
-import { keepingDone } from './done';
+import { Card, Field, Meter, Notice, PageHeader, Row, Stack } from './components';
+import { keepingDone } from './forms/done';
 import { renderPage } from './frame';
 import { useVisit, type Visit } from './visit';
 
@@ -33,7 +33,14 @@ export function waitingPage(visit: Visit & Sent, { isLate, percent }: Unavailabl
           )}
           {reloads && <p>{t('waiting.reloads')}</p>}
           {secret && (
-            <LongTextField name="secret" label={t('keys.secret.label')} hint={t('keys.secret.hint')} value={secret} />
+            <Field
+              name="secret"
+              type="textarea"
+              label={t('keys.secret.label')}
+              hint={t('keys.secret.hint')}
+              value={secret}
+              required
+            />
           )}
           {isUnfinished && <SendAgain form={form} />}
         </Stack>

@@ -1,7 +1,8 @@
 // Forms that send a whole object, or whose fields decide where money is booked, as a browser would send them.
 import { h, type ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { requestsIn } from './rows';
+import { MutationForm } from './components';
+import { requestsIn } from './forms/requests';
 import { VisitContext } from './visit';
 import { Revise } from './pages/programme/revise';
 import { TariffFields } from './pages/shared-asset/tariff';
@@ -30,7 +31,9 @@ it('The form for a price keeps the meter, the price for non-members, the minimum
   };
   const asset = { currency: 'ETB', meterUnit: 'kWh', tariffs: [tariff], rules: { cutOffHours: 24 } };
   const amounts = Object.entries(prices).map(([name, amount]) => [`${name}.amount`, amount] as const);
-  expect(sent(rendered(h(TariffFields, { asset: asset as never })))).toMatchObject({
+  expect(
+    sent(rendered(h(MutationForm, { mutation: 'setTariff' }, h(TariffFields, { asset: asset as never })))),
+  ).toMatchObject({
     basis: 'METER',
     ...Object.fromEntries(amounts),
   });

@@ -33,10 +33,12 @@ export interface Expected {
 
 /** Reads what people type. */
 export interface FieldReader {
-  /** Reads a figure as people write it, and returns decimal text. */
-  decimal(text: string, expected: Expected): string | Unclear;
+  /** Reads a figure as people write it, and returns decimal text. `within` is the input type that has the field. */
+  decimal(text: string, expected: Expected, within: string): string | Unclear;
   /** The first moment of a day (`edge` is "start") or of the day after it ("end"), or a time as it is given ("at"). */
   moment(day: string, edge: string): string | Unclear;
+  /** Whether a row of a list says nothing although something was filled in. `type` is the row's input type. */
+  isBlank(row: unknown, type: string): boolean;
 }
 
 export interface Answer {
@@ -56,7 +58,7 @@ export interface Sent {
   readonly createdId?: string | null | undefined;
   /** The secret of a new key. It is shown once, in the answer to the form. */
   readonly secret?: string | null | undefined;
-  /** Whether a second person has to approve it. That is unknown while the read model of proposals is late. */
+  /** Whether a proposal in the answer waits for a second person. That is unknown while the read model of proposals is late. */
   readonly awaitsApproval?: boolean | 'unknown';
   /** How many members a list added and changed. */
   readonly listed?: Readonly<Record<'entered' | 'updated', number>> | null;

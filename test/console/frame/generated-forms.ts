@@ -1,15 +1,10 @@
 // The forms under "More actions", for joint actions that have every part, and filled in with made-up values.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { buildSchema, graphql } from 'graphql';
 import { declaredCommands, type Declared } from '../../../apps/console/src/api/declared';
-import { inputsOf } from '../../../apps/console/src/pages/actions/declaration';
+import { forms } from '../../../apps/console/src/api/forms.generated';
 import { noMore, shown, visitBy } from '../../../apps/console/src/shown-pages.fixture';
 import { parse, type Element } from '../driver/dom';
 import { chosenFiles } from '../driver/form';
 import { paper } from '../driver';
-
-const schema = buildSchema(readFileSync(join(__dirname, '../../../schema.graphql'), 'utf8'));
 
 const [at, amount] = ['2026-01-02T08:00:00Z', { amount: '10.00', currency: 'ETB' }];
 const listOf = (node: object) => ({ nodes: [node], pageInfo: noMore });
@@ -51,13 +46,9 @@ const notAsked = ['fundingId', 'undoes', 'bookingId'];
 
 /** The form as a coordinator gets it, and the names of the command's fields. */
 export async function formOf(command: Declared): Promise<{ form: Element; fields: string[] }> {
-  const node = { ...parts, __typename: '' };
-  const query = async (source: string, variableValues: never) =>
-    source.includes('__type(') ? (await graphql({ schema, source, variableValues })).data : { node, ...parties };
-  const visit = visitBy(['COORDINATOR'], undefined, { query });
-  const fields = (await inputsOf(visit, command)).map(({ name }) => name);
-  const [type, id] = kindOf(command, fields);
-  node.__typename = type;
+  const fields = forms[command].map(({ name }) => name);
+  const [__typename, id] = kindOf(command, fields);
+  const visit = visitBy(['COORDINATOR'], () => ({ node: { ...parts, __typename }, ...parties }));
   const html = await shown(visit, 'actions', id, command);
   return {
     form: [...parse(html).querySelectorAll('form')][0]!,

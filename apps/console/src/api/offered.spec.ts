@@ -1,13 +1,17 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { translatorFor } from '@jointly/languages';
-import { buildSchema, graphql } from 'graphql';
-import { inputsOf, type Input } from '../pages/actions/declaration';
-import { codeInWords, labelOf } from '../pages/actions/inputs';
+import { buildSchema } from 'graphql';
+import { findLabel } from '../components';
+import { codeInWords } from '../pages/actions/inputs';
 import { declaredCommands } from './declared';
-import { mutations } from './mutations';
+import { forms } from './forms.generated';
+import type { InputField } from './input-field';
+import { hasForm } from './mutations';
 
-const schema = buildSchema(readFileSync(join(__dirname, '../../../../schema.graphql'), 'utf8'));
+const root = join(__dirname, '../../../..');
+const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
 
 /** The mutations that no page offers, by the reason. Remove a name when a page offers it. */
 const withoutPage: Readonly<Record<string, string>> = {
@@ -19,37 +23,27 @@ const withoutPage: Readonly<Record<string, string>> = {
   'It keeps a law for many consortia; in the pages, founders write its rules into their statutes': 'writeRulePack',
 };
 
-const source = readdirSync(join(__dirname, '..'), { recursive: true, encoding: 'utf8' })
-  .filter((file) => /^(pages|parts|components).*(?<!\.spec)\.tsx?$/.test(file))
-  .map((file) => readFileSync(join(__dirname, '..', file), 'utf8'))
-  .join();
-
-it('Every mutation is offered by a page, or is listed with the reason why not', () => {
-  const offered = new Set<string>([
-    ...mutations.filter((name) => new RegExp(`\\b${name}\\b`).test(source)),
-    ...declaredCommands,
-  ]);
-  const missing = Object.keys(schema.getMutationType()!.getFields()).filter((name) => !offered.has(name));
-  expect(missing.sort()).toEqual(
-    Object.values(withoutPage)
-      .flatMap((names) => names.match(/\w+/g) ?? [])
-      .sort(),
-  );
+it('Every mutation has a form, or is closed to browsers and listed with the reason', () => {
+  const closed = Object.keys(schema.getMutationType()!.getFields()).filter((name) => !hasForm(name));
+  const listed = Object.values(withoutPage).flatMap((names) => names.split(' '));
+  expect(closed.sort()).toEqual(listed.sort());
 });
 
-it('Every field and option of a form that is made from a declaration has a label', async () => {
-  const visit = {
-    t: translatorFor('en'),
-    query: async (source: string, variableValues: never) => (await graphql({ schema, source, variableValues })).data,
-  };
+it('The list of forms is what `npm run generated` writes from the pages and the schema', () => {
+  const written = execFileSync(process.execPath, ['apps/console/write-forms.mjs', '--print'], { cwd: root });
+  expect(readFileSync(join(__dirname, 'forms.generated.ts'), 'utf8')).toBe(written.toString());
+}, 60_000);
+
+it('Every field and option of a rare command has a label', () => {
+  const t = translatorFor('en');
   const filledByPage =
     /^(action|asset|campaign|consortium|mark|purchase|sale|funding)Id$|^(termsVersion|undoes|bookingId)$/;
-  const unlabelled = (input: Input): string[] => [
-    ...(filledByPage.test(input.name) || labelOf(visit, input) ? [] : [input.name]),
-    ...input.codes.filter((code) => !codeInWords(visit, code)),
-    ...(input.type === 'EvidenceInput' ? [] : input.fields.flatMap(unlabelled)),
+  const unlabelled = ({ name, type, codes = [], fields = [] }: InputField): string[] => [
+    ...(filledByPage.test(name) || findLabel(t, name) ? [] : [name]),
+    ...codes.filter((code) => !codeInWords({ t }, code)),
+    ...(type === 'EvidenceInput' ? [] : fields.flatMap(unlabelled)),
   ];
-  const inputs = (await Promise.all(declaredCommands.map((command) => inputsOf(visit as never, command)))).flat();
+  const inputs = declaredCommands.flatMap((command) => forms[command]);
   expect(inputs.length).toBeGreaterThan(declaredCommands.length);
   expect(inputs.flatMap(unlabelled)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // The card on which a second person decides. It shows who asks, all that takes effect, and the papers.
 import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
-import { Field } from './fields';
+import { Input } from './input';
 import { isRefused, MutationForm } from './form';
 import { Icon } from './icon';
 import { present, Stack, type Some, type WithChildren } from './layout';
@@ -143,13 +143,13 @@ function Decision({
       <MutationForm {...formFor('FOR')} done={t('decision.approved')} {...(needsLogin && { class: 'form' })}>
         {needsLogin && (
           <>
-            <Field
+            <Input
               name="decisions.0.login.subject"
               label={t('decision.login')}
               hint={t('decision.loginHelp')}
               required
             />
-            <Field
+            <Input
               name="decisions.0.login.issuer"
               label={t('decision.issuer')}
               hint={t('decision.issuerHelp')}
@@ -162,7 +162,7 @@ function Decision({
       <details class="reject" open={isRefused(visit, formFor('AGAINST'))}>
         <summary class="btn danger">{t('decision.reject')}</summary>
         <MutationForm {...formFor('AGAINST')} class="inline" done={t('decision.rejected')}>
-          <Field name="decisions.0.reason" label={t('common.reason')} required />
+          <Input name="decisions.0.reason" label={t('common.reason')} required />
           <button class="danger">{t('decision.rejectRequest')}</button>
         </MutationForm>
       </details>

@@ -1,52 +1,6 @@
-// Fields in which people choose.
+// Checkboxes, and groups of fields.
 import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
-import { Labelled, useField, type LabelProps } from './fields';
-
-interface ChoiceProps extends LabelProps {
-  /** The texts by the values that are sent. */
-  readonly options: Readonly<Record<string, string>>;
-}
-
-export const SelectField = ({ options, ...props }: ChoiceProps) => (
-  <Labelled
-    {...props}
-    control={(attributes, chosen) => (
-      <select {...attributes}>
-        {Object.entries(options).map(([key, word]) => (
-          <option value={key} selected={key === chosen}>
-            {word}
-          </option>
-        ))}
-      </select>
-    )}
-  />
-);
-
-type Things = readonly { readonly id: string; readonly name: string | null }[] | undefined;
-
-/** A list to choose one thing from, by its name. */
-export function SelectByName({ of, ...props }: LabelProps & { readonly of: Things }) {
-  const { format } = useVisit();
-  const options = format.namesById(of ?? []);
-  return <SelectField {...props} options={options} />;
-}
-
-/** A few options, all in view. */
-export function RadioField({ options, ...props }: ChoiceProps) {
-  const { notes, value } = useField(props);
-  return (
-    <fieldset>
-      <legend>{props.label}</legend>
-      {notes}
-      {Object.entries(options).map(([key, word]) => (
-        <label class="choice">
-          <input type="radio" name={props.name} value={key} checked={key === value} required={props.required} /> {word}
-        </label>
-      ))}
-    </fieldset>
-  );
-}
 
 interface TickProps {
   readonly name: string;

@@ -3,9 +3,9 @@ import { randomUUID } from 'node:crypto';
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../api/mutations';
 import { leavesOutcomeOpen } from '../api/unavailable';
-import { textIn } from '../form-text';
+import { textIn } from '../forms/form-text';
 import { VisitContext, useVisit, type Visit } from '../visit';
-import { ReasonField } from './fields';
+import { MutationContext, ReasonField } from './input';
 import { LinkButton, Row } from './layout';
 
 export interface MutationFormProps {
@@ -39,7 +39,9 @@ export function MutationForm({ mutation, values = {}, then, done, children, ...p
       <Hidden
         values={{ do: mutation, idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, ...values }}
       />
-      <VisitContext.Provider value={visitOfThisForm}>{children}</VisitContext.Provider>
+      <VisitContext.Provider value={visitOfThisForm}>
+        <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
+      </VisitContext.Provider>
     </form>
   );
 }

@@ -6,6 +6,7 @@ export * from './fields';
 export * from './figures';
 export * from './form';
 export * from './icon';
+export * from './input';
 export * from './layout';
 export * from './print-sheet';
 export * from './status';

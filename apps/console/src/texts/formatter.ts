@@ -31,12 +31,6 @@ export class Formatter extends DateFormatter {
     super(t.locale, timeZone, now);
   }
 
-  /** Turns what people typed into values for the API, or says why it is unclear. */
-  readonly reading = {
-    decimal: (text: string, asked: Expected) => this.read(text, asked),
-    moment: (day: string, edge: string) => this.moment(day, edge),
-  };
-
   inZone(timeZone: string): Formatter {
     return new Formatter(this.t, timeZone, this.now);
   }

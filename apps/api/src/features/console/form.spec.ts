@@ -15,11 +15,10 @@ const read = async (fields: Readonly<Record<string, string>>) => {
   const form = new FormData();
   for (const [name, value] of Object.entries(fields)) form.append(name, value);
   return inputOf(schema.getType('Order') as GraphQLInputObjectType, form, {
-    decimal: (text, asked) =>
-      text === '?'
-        ? { code: 'UNCLEAR', message: '', values: [] }
-        : `${text} ${JSON.stringify(asked)}`.replace(/^0 .*/, '0'),
+    decimal: (text, asked, within) =>
+      text === '?' ? { code: 'UNCLEAR', message: '', values: [] } : `${text} ${JSON.stringify(asked)} in ${within}`,
     moment: (day, edge) => (day === '?' ? { code: 'NO_DAY', message: '', values: [] } : `${edge} of ${day}`),
+    isBlank: (row, type) => type === 'OfferChargeInput' && JSON.stringify(row).includes('"amount":"0 '),
     keep: () => Promise.reject(new Error('No paper is sent here.')),
   });
 };
@@ -36,8 +35,8 @@ describe('A form', () => {
     });
     expect(unclear).toEqual([]);
     expect(input).toMatchObject({
-      parts: [{ value: '1,250 {"unit":"kg","isPrice":false}', unit: 'kg' }],
-      price: { amount: '3 {"currency":"ETB","isPrice":true}' },
+      parts: [{ value: '1,250 {"unit":"kg"} in Part', unit: 'kg' }],
+      price: { amount: '3 {"currency":"ETB"} in UnitPriceInput' },
       dueAt: 'end of 2027-01-18',
       title: '1.250',
     });
@@ -48,7 +47,7 @@ describe('A form', () => {
     expect(input).toEqual({ title: 'Seed', parts: [] });
   });
 
-  it('omits a cost of zero', async () => {
+  it('omits the rows that the console calls blank', async () => {
     const form = { 'charges.0.kind': 'FREIGHT', 'charges.1.kind': 'OTHER', 'charges.1.amount.amount': '5' };
     const { input } = await read({ ...form, 'charges.0.amount.amount': '0' });
     expect(input).toMatchObject({ charges: [{ kind: 'OTHER' }] });
@@ -62,7 +61,7 @@ describe('A form', () => {
       'parts.3.value': '5',
       'parts.3.unit': 'kg',
     });
-    expect(input).toMatchObject({ parts: [{ value: '5 {"unit":"kg","isPrice":false}' }] });
+    expect(input).toMatchObject({ parts: [{ value: '5 {"unit":"kg"} in Part' }] });
     expect([unclear[0]!.path, fieldOf('parts.0.value'), fieldOf('title')]).toEqual([
       'parts.1.value',
       'parts.3.value',

@@ -109,16 +109,6 @@ async function valueOf(
   return isRequiredInputField(field) || !isLeftEmpty(type, object) ? object : undefined;
 }
 
-/** Rows of these types with an amount of zero are left out. People write zero for what costs nothing. */
-const costs = ['OfferChargeInput', 'InvoiceLineInput'];
-const isFree = (type: GraphQLInputType, row: unknown): boolean =>
-  costs.includes(getNamedType(type).name) &&
-  Number((row as { readonly amount?: { readonly amount?: string } }).amount?.amount) === 0;
-
-/** A member's row on a list of baskets says nothing if it has no quantity. Without lines, it would empty the basket. */
-const isUnanswered = (type: GraphQLInputType, row: unknown): boolean =>
-  getNamedType(type).name === 'ListedBasketInput' && (row as { readonly lines: readonly unknown[] }).lines.length === 0;
-
 /** Rows that were left empty are left out. */
 async function listOf(
   field: GraphQLInputField,
@@ -133,8 +123,7 @@ async function listOf(
   const values = await Promise.all(
     rows.map(([key, one]) => valueOf(row, type, one, reading, { ...place, path: `${place.path}.${key}` })),
   );
-  const isFilled = (value: unknown): boolean =>
-    value !== undefined && !isFree(type, value) && !isUnanswered(type, value);
+  const isFilled = (value: unknown): boolean => value !== undefined && !reading.isBlank(value, getNamedType(type).name);
   const filledRows = rows.filter((_, index) => isFilled(values[index]));
   for (const [index, [key]] of filledRows.entries()) reading.rows.set(`${place.path}.${index}`, `${place.path}.${key}`);
   return values.filter(isFilled);
@@ -163,21 +152,18 @@ function scalarOf(type: string, filled: string | Tree, reading: FormReading, pla
     reading.unclear.push({ ...read, path: place.path });
     return undefined;
   };
+  const figure = (text: string, expected: Expected) => clear(reading.decimal(text, expected, place.within));
   // A time is sent as a field such as "closesAt.end", with the day as its value, and a share as "rate.percent".
   if (typeof filled !== 'string') {
     const [edge, day] = Object.entries(filled)[0] as [string, string];
-    return clear(edge === 'percent' ? reading.decimal(day, { isPercent: true }) : reading.moment(day, edge));
+    return edge === 'percent' ? figure(day, { isPercent: true }) : clear(reading.moment(day, edge));
   }
   if (type === 'Boolean') return filled === 'true';
-  if (type === 'Int') return Number(clear(reading.decimal(filled, { isWhole: true })));
-  return type === 'Decimal' ? clear(reading.decimal(filled, expectedAt(place))) : filled;
+  if (type === 'Int') return Number(figure(filled, { isWhole: true }));
+  return type === 'Decimal' ? figure(filled, expectedAt(place)) : filled;
 }
 
-function expectedAt({ beside, within }: Place): Expected {
-  const { unit, currency } = beside;
-  return {
-    ...(typeof unit === 'string' && { unit }),
-    ...(typeof currency === 'string' && { currency }),
-    isPrice: within === 'UnitPriceInput',
-  };
-}
+const expectedAt = ({ beside: { unit, currency } }: Place): Expected => ({
+  ...(typeof unit === 'string' && { unit }),
+  ...(typeof currency === 'string' && { currency }),
+});

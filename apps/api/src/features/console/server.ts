@@ -16,7 +16,7 @@ import { userError, type UserError } from '../../core/graphql/types/mutation-pay
 import type { LogExports } from '../log-export/log-exports.service';
 import type { MessagePages } from '../messages/message-pages.service';
 import type { BrowserSessions } from '../sessions/browser-sessions.service';
-import type { Bidding } from '../tender/bidding.service';
+import { bidMutation, type Bidding } from '../tender/bidding.service';
 import { inputOf } from './form';
 
 export interface ConsoleParts {
@@ -158,11 +158,20 @@ function storingOnce(papers: ConsoleParts['papers'], grant: SessionGrant | undef
 const inputTypeOf = (http: FastifyInstance, mutation: string) =>
   http.graphql.schema.getType(`${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`) as GraphQLInputObjectType;
 
-/** The field of a mutation's answer that has the id of what it created, if there is one. */
-const createdIdOf = (http: FastifyInstance, mutation: string): string | undefined => {
+/** The mutation, with all that pages need of its payload. Only some create something, count rows or tell a secret. */
+function documentFor(http: FastifyInstance, mutation: string): string {
   const payload = getNamedType(http.graphql.schema.getMutationType()!.getFields()[mutation]!.type) as GraphQLObjectType;
-  return Object.values(payload.getFields()).find(({ type }) => String(type) === 'ID')?.name;
-};
+  const fields = payload.getFields();
+  const created = Object.values(fields).find(({ type }) => String(type) === 'ID');
+  return `mutation($input: ${inputTypeOf(http, mutation).name}!) {
+    done: ${mutation}(input: $input) {
+      consistencyToken proposals { status } userErrors { code message path values { name text } }
+      ${created ? `createdId: ${created.name}` : ''}
+      ${fields['listed'] ? 'listed { entered updated }' : ''}
+      ${fields['secret'] ? 'secret' : ''}
+    }
+  }`;
+}
 
 /** Sends forms as mutations. */
 const sendingForms =
@@ -181,11 +190,7 @@ const sendingForms =
     if (read instanceof Fault) return { refused: refusedBy(read) };
     const { input, unclear, fieldOf } = read;
     if (unclear.length > 0) return { refused: unclear };
-    // Only this mutation reads a list of members, and returns how many it added and changed.
-    const counts = mutation === 'registerEnterprises' ? 'listed{entered updated}' : '';
-    const created = createdIdOf(http, mutation)?.replace(/^/, 'createdId:') ?? '';
-    const document = `mutation($input:${type.name}!){done:${mutation}(input:$input){consistencyToken ${counts} ${created} ${mutation === 'createProgramKey' ? 'secret' : ''} proposals{status} userErrors{code message path values{name text}}}}`;
-    const { data, errors } = (await ask(document, { input }).catch(incomplete)) as Written;
+    const { data, errors } = (await ask(documentFor(http, mutation), { input }).catch(incomplete)) as Written;
     if (!data)
       return {
         refused: (errors ?? []).map(({ message, extensions: { code } }) => ({ code, message, path: null, values: [] })),
@@ -195,10 +200,10 @@ const sendingForms =
     if (consistencyToken) cookies.noteWrite(consistencyToken);
     return {
       refused,
-      awaitsApproval: mutation !== 'decide' && awaitsApproval(data.done, errors),
+      awaitsApproval: awaitsApproval(data.done, errors),
       createdId,
       secret,
-      listed: counts ? { entered: 0, updated: 0, ...listed } : null,
+      listed: listed === undefined ? null : { entered: 0, updated: 0, ...listed },
     };
   };
 
@@ -230,7 +235,7 @@ type SendBid = (link: BidLink, bid: JsonObject | undefined, scan: Buffer | undef
 const sendingBids =
   (http: FastifyInstance, send: SendBid): Server['bid'] =>
   async (link, form, reading) => {
-    const type = inputTypeOf(http, 'recordOffer');
+    const type = inputTypeOf(http, bidMutation);
     let scan: Buffer | undefined;
     const keep = async (files: readonly File[]) => {
       scan = await paperIn(files);

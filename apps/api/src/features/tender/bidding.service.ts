@@ -38,6 +38,9 @@ interface Invited {
   readonly supplierId: string;
 }
 
+/** A supplier's form has the fields of this mutation, by which officers enter an offer. */
+export const bidMutation = 'recordOffer';
+
 const isId = /^[\w-]{1,80}$/;
 
 /** Receives the sealed bids of suppliers, who have no account and use a link. It never shows a bid. */

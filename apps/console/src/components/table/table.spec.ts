@@ -2,7 +2,7 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Table as Sheet } from '../../download';
 import { visitBy } from '../../shown-pages.fixture';
-import { withAllSelected } from '../../rows';
+import { withAllSelected } from '../../forms/requests';
 import { VisitContext } from '../../visit';
 import type { TableProps } from './list';
 import { pageOf } from './state';

@@ -1,10 +1,11 @@
 // `/actions/<id>`: the rare commands on a joint action, and the form for each of them.
 import { declaredFor, offerOf, type Declared } from '../../api/declared';
+import { forms } from '../../api/forms.generated';
+import type { InputField } from '../../api/input-field';
 import { Card, EmptyState, Form, PageHeader, Task, Tasks } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
 import { isStaff, type MemberVisit } from '../../visit';
-import { inputsOf, type Input } from './declaration';
 import { Inputs } from './inputs';
 import { parties, type Named } from '../../parts/pickers/parties';
 import { partsOf, type Subject } from './pickers';
@@ -26,7 +27,7 @@ interface Offered {
   /** What the page fills in. */
   readonly fixed: Readonly<Record<string, string | number>>;
   /** What the person fills in. */
-  readonly inputs: readonly Input[];
+  readonly inputs: readonly InputField[];
 }
 
 export const actions: Page = async (visit, id, name) => {
@@ -34,10 +35,9 @@ export const actions: Page = async (visit, id, name) => {
   const firm = isStaff(visit) ? undefined : visit.firm;
   const subject = id ? (await visit.query(subjectDocument, { id, firm: firm?.id ?? null })).node : null;
   if (!id || !subject || !('viewerActions' in subject)) return undefined;
-  const all = await Promise.all(
-    declaredFor(subject).map((command) => offer(visit, Object.assign(subject, { id }), command, firm?.id)),
+  const offered = declaredFor(subject).flatMap(
+    (command) => offer(visit, Object.assign(subject, { id }), command, firm?.id) ?? [],
   );
-  const offered = all.filter((one) => one !== undefined);
   const back = [linkTo(kinds[subject.__typename][0], id), subject.title] as const;
   const chosen = offered.find(({ command }) => command === name);
   if (chosen) return formPage(visit, subject, chosen, back);
@@ -59,13 +59,13 @@ export const actions: Page = async (visit, id, name) => {
 };
 
 /** Undefined if the command needs a part, and the joint action has none. */
-async function offer(
+function offer(
   visit: MemberVisit,
   subject: Subject & { id: string },
   command: Declared,
   firmId: string | undefined,
-): Promise<Offered | undefined> {
-  const all = await inputsOf(visit, command);
+): Offered | undefined {
+  const all = forms[command];
   const parts = partsOf(visit, subject);
   const ownId = offerOf(command).isOwn ? firmId : undefined;
   const given: Offered['fixed'] = {
@@ -74,7 +74,7 @@ async function offer(
     ...(ownId && { enterpriseId: ownId }),
     ...('termsVersion' in subject && { termsVersion: subject.termsVersion }),
   };
-  const hasNoChoice = ({ name, type }: Input) => type === 'ID' && !parties[name] && !parts[name]?.length;
+  const hasNoChoice = ({ name, type }: InputField) => type === 'ID' && !parties[name] && !parts[name]?.length;
   // A member who acts for itself signs no paper.
   const open = all.filter(({ name }) => !(name in given) && !(ownId && name === 'evidence'));
   if (open.some((one) => one.isRequired && hasNoChoice(one))) return undefined;
@@ -101,7 +101,7 @@ async function formPage(
   const parts = partsOf(visit, subject);
   // Present custodians stay in the list, whatever else they are.
   const kept = (name: string) => (name === 'custodians' && 'custodians' in subject ? subject.custodians : []);
-  const choicesOf = async ({ name }: Input) => {
+  const choicesOf = async ({ name }: InputField) => {
     const all: readonly Named[] = parts[name] ?? [...kept(name), ...((await parties[name]?.(visit)) ?? [])];
     return [name, format.namesById(all)] as const;
   };

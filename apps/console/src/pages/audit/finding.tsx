@@ -1,6 +1,6 @@
 // One finding, with its events and its notes.
 import { graphql } from '../../api/graphql';
-import { Card, Columns, Form, LongTextField, Notice, PageHeader, Stack, Task, Tasks, Timeline } from '../../components';
+import { Card, Columns, Form, Input, Notice, PageHeader, Stack, Task, Tasks, Timeline } from '../../components';
 import { keepsBooks, useMemberVisit } from '../../visit';
 import { entryFields, linkToEntry, Papers, peopleOf, sentenceOf, type Entry } from './entry-parts';
 import { findingFields, findingInWords, type Finding } from '../../parts/approvals/findings';
@@ -103,7 +103,7 @@ function Answers({ of }: { readonly of: Finding }) {
       {of.notes.length > 0 && !of.isAnswered && <Notice tone="wait">{t('findings.grew')}</Notice>}
       {keepsBooks(visit) && (
         <Form mutation="answerFinding" values={{ findingId: of.id }} submit={t('findings.addNote')}>
-          <LongTextField name="note" label={t('findings.note')} hint={t('findings.noteHint')} required />
+          <Input name="note" type="textarea" label={t('findings.note')} hint={t('findings.noteHint')} />
         </Form>
       )}
     </Card>

@@ -2,7 +2,7 @@
 import type { VariablesOf } from 'gql.tada';
 import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { Card, EmptyState, Field, Hidden, LinkButton, Notice, SelectField, Table } from '../../components';
+import { Card, EmptyState, Field, Hidden, LinkButton, Notice, Table } from '../../components';
 import type { Table as Sheet } from '../../download';
 import { joinWithDots } from '../../texts/join';
 import {
@@ -137,9 +137,9 @@ function Filters({ access, subjects, filter }: FiltersProps) {
       <form class="inline" role="search" aria-label={t('table.filter')}>
         <Hidden values={{ type: filter.type ?? undefined }} />
         <NameSearch of={subjects} />
-        <SelectField name="about" label={t('audit.history.about')} options={about} value={filter.aboutId ?? ''} />
-        <SelectField name="person" label={t('audit.history.person')} options={people} value={chosen('person')} />
-        <SelectField name="kind" label={t('audit.history.kind')} options={kinds} value={chosen('kind')} />
+        <Field name="about" label={t('audit.history.about')} options={about} value={filter.aboutId ?? ''} />
+        <Field name="person" label={t('audit.history.person')} options={people} value={chosen('person')} />
+        <Field name="kind" label={t('audit.history.kind')} options={kinds} value={chosen('kind')} />
         <Field type="date" max="9999-12-31" name="from" label={t('common.periodFrom')} value={chosen('from')} />
         <Field type="date" max="9999-12-31" name="to" label={t('audit.history.to')} value={chosen('to')} />
         <button>{t('table.apply')}</button>

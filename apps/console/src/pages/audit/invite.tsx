@@ -1,16 +1,5 @@
 import { graphql } from '../../api/graphql';
-import {
-  Card,
-  Checkbox,
-  DateField,
-  Field,
-  FieldGroup,
-  Form,
-  PageHeader,
-  SelectField,
-  Stack,
-  Tabs,
-} from '../../components';
+import { Card, Checkbox, FieldGroup, Form, Input, PageHeader, Stack, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { Search } from '../../parts/pickers/search';
@@ -73,16 +62,11 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
           done={t('audit.invite.done')}
         >
           {people ? (
-            <SelectField
-              name="personId"
-              label={t('people.officers.person')}
-              options={{ '': '–', ...people }}
-              required
-            />
+            <Input name="personId" label={t('people.officers.person')} options={{ '': '–', ...people }} required />
           ) : (
             <>
-              <Field name="person.name" label={t('common.name')} size={24} required />
-              <Field name="person.phone" type="tel" label={t('people.phone')} size={20} />
+              <Input name="person.name" size={24} required />
+              <Input name="person.phone" type="tel" label={t('people.phone')} size={20} />
             </>
           )}
           <Scope actions={actions} />
@@ -107,17 +91,17 @@ function Scope({ actions }: { readonly actions: Subjects['actions'] }) {
   const { t, refused } = useVisit();
   return (
     <>
-      <Field
+      <Input
         name="scope.purpose"
         label={t('audit.invite.purpose')}
         hint={t('audit.invite.purposeHelp')}
         size={32}
         required
       />
-      <DateField name="end" sentMoment="end" label={t('audit.invite.until')} required />
+      <Input name="end" day="end" label={t('audit.invite.until')} required />
       <FieldGroup label={t('audit.invite.period')}>
-        <DateField name="scope.start" sentMoment="start" label={t('audit.permit.from')} />
-        <DateField name="scope.end" sentMoment="end" label={t('audit.permit.to')} />
+        <Input name="scope.start" day="start" label={t('audit.permit.from')} />
+        <Input name="scope.end" day="end" label={t('audit.permit.to')} />
       </FieldGroup>
       {actions.length > 0 && (
         <details open={refused?.form.has('scope.actions')}>

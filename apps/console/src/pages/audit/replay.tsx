@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, EmptyState, Field, LinkButton, Notice, Row, SelectField } from '../../components';
+import { Card, EmptyState, Field, LinkButton, Notice, Row } from '../../components';
 import { lastMomentBefore } from '../../texts/moments';
 import { QueryFailed, useMemberVisit, type MemberVisit } from '../../visit';
 import { entryFields, linkToEntry, momentOf, Papers, peopleOf, sentenceOf } from './entry-parts';
@@ -135,7 +135,7 @@ export function ReplayForm({ access, subjects, of, day }: FormProps) {
   return (
     <form class="inline" action={linkTo('audit', 'replay')}>
       <NameSearch of={subjects} />
-      <SelectField name="of" label={t('audit.replay.what')} options={choicesOf(visit, access, subjects)} value={of} />
+      <Field name="of" label={t('audit.replay.what')} options={choicesOf(visit, access, subjects)} value={of} />
       <Field type="date" name="day" label={t('audit.replay.asOf')} value={day} max={format.field(format.now)} />
       <button>{t('common.show')}</button>
     </form>

@@ -1,4 +1,4 @@
-import { DateField, FieldGroup, Hidden, MoneyField, NumberField, QuantityField, SelectField } from '../../components';
+import { FieldGroup, Hidden, Input } from '../../components';
 import { useVisit } from '../../visit';
 import { Prices } from './prices';
 
@@ -15,19 +15,18 @@ export function OfferFields({ currency, unit }: OfferFieldsProps) {
       <Prices name="tiers" rows={4} currency={currency} unit={unit} />
       <FieldGroup label={t('purchase.fields.charges')}>
         <Hidden values={{ 'charges.0.kind': 'FREIGHT', 'charges.1.kind': 'OTHER' }} />
-        <MoneyField name="charges.0.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
-        <MoneyField name="charges.1.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />
+        <Input name="charges.0.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
+        <Input name="charges.1.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />
       </FieldGroup>
       <FieldGroup label={t('common.terms')}>
-        <DateField name="expiresAt" sentMoment="end" label={t('purchase.fields.validUntil')} required />
-        <NumberField name="deliveryDays" label={t('tender.bid.deliveryDays')} size={4} />
-        <SelectField
+        <Input name="expiresAt" day="end" label={t('purchase.fields.validUntil')} />
+        <Input name="deliveryDays" label={t('tender.bid.deliveryDays')} size={4} />
+        <Input
           name="payment"
-          label={t('common.paymentTerms')}
           options={t.labels('tender.bid.paymentTerms', ['ON_DELIVERY', 'BEFORE_LOADING', 'IN_30_DAYS', 'IN_60_DAYS'])}
         />
-        <QuantityField name="minimumOrder" label={t('tender.bid.minimumOrder', { unit })} unit={unit} />
-        <QuantityField name="pack" label={t('tender.bid.pack', { unit })} unit={unit} />
+        <Input name="minimumOrder" label={t('tender.bid.minimumOrder', { unit })} unit={unit} />
+        <Input name="pack" label={t('tender.bid.pack', { unit })} unit={unit} />
       </FieldGroup>
     </>
   );

@@ -1,5 +1,5 @@
 import { graphql } from '../../api/graphql';
-import { DateField, Field, Form } from '../../components';
+import { Form, Input } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { TermsFields, presetTerms } from './terms-fields';
@@ -58,13 +58,13 @@ export async function openAgain(visit: MemberVisit, id: string): Promise<PageCon
       then={linkTo('purchases', '{id}')}
       cancel={back}
     >
-      <Field name="title" label={t('common.name')} value={previous.title} required />
-      <DateField
+      <Input name="title" label={t('common.name')} value={previous.title} required />
+      <Input
         name="demandClosesAt"
-        sentMoment="end"
+        day="end"
         label={t('purchase.open.demandUntil')}
         hint={t('purchase.again.deadlineHint')}
-        value={format.fieldInDays(14)}
+        text={format.fieldInDays(14)}
         required
       />
     </Form>,

@@ -1,4 +1,4 @@
-import { FieldGroup, MoneyField, NumberField, showsNextRow } from '../../components';
+import { FieldGroup, Input, showsNextRow } from '../../components';
 import { useVisit } from '../../visit';
 
 /**
@@ -9,14 +9,14 @@ export function Prices({ name, rows, currency, unit }: { name: string; rows: num
   const { t } = useVisit();
   return Array.from({ length: rows }, (_, row) => (
     <FieldGroup label={t(row === 0 ? 'common.price' : 'purchase.fields.furtherTier')}>
-      <NumberField
+      <Input
         name={`${name}.${row}.from`}
         label={t('purchase.fields.fromQuantity', { unit })}
         value={row === 0 ? '0' : undefined}
         required={row === 0}
         placeholder={showsNextRow}
       />
-      <MoneyField
+      <Input
         name={`${name}.${row}.unitPrice`}
         label={t('common.currencyPerUnit', { currency, unit })}
         currency={currency}

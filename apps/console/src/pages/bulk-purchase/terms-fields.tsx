@@ -1,4 +1,4 @@
-import { Checkbox, DateField, FieldGroup, NumberField, PercentField, QuantityField } from '../../components';
+import { Checkbox, FieldGroup, Input } from '../../components';
 import { useVisit } from '../../visit';
 
 /** Terms that the form does not ask for. Costs that grow with the quantity are shared by quantity, all others equally. */
@@ -20,34 +20,27 @@ export function TermsFields() {
   return (
     <>
       <FieldGroup label={t('purchase.open.minimum')}>
-        <QuantityField
-          name="terms.minimumQuantity"
-          unitFrom="item.unit"
-          label={t('purchase.open.minimumQuantity')}
-          required
-        />
-        <NumberField name="terms.minimumMembers" label={t('purchase.open.minimumMembers')} required />
+        <Input name="terms.minimumQuantity" unitFrom="item.unit" label={t('purchase.open.minimumQuantity')} />
+        <Input name="terms.minimumMembers" label={t('purchase.open.minimumMembers')} />
       </FieldGroup>
       <FieldGroup label={t('purchase.open.deadlines')}>
-        <DateField
+        <Input
           name="terms.demandClosesAt"
-          sentMoment="end"
+          day="end"
           label={t('purchase.open.demandUntil')}
-          value={format.fieldInDays(14)}
-          required
+          text={format.fieldInDays(14)}
         />
-        <DateField
+        <Input
           name="terms.commitmentsCloseAt"
-          sentMoment="end"
+          day="end"
           label={t('purchase.open.orderUntil')}
-          value={format.fieldInDays(28)}
-          required
+          text={format.fieldInDays(28)}
         />
       </FieldGroup>
-      <NumberField name="terms.packSize" label={t('purchase.open.packSize')} hint={t('purchase.open.packSizeHint')} />
+      <Input name="terms.packSize" label={t('purchase.open.packSize')} hint={t('purchase.open.packSizeHint')} />
       <FieldGroup label={t('purchase.open.prepayment')}>
-        <PercentField name="terms.prepayment.share" label={t('purchase.open.prepaymentShare')} />
-        <DateField name="terms.prepayment.dueAt" sentMoment="end" label={t('purchase.open.prepaymentUntil')} />
+        <Input name="terms.prepayment.share" label={t('purchase.open.prepaymentShare')} />
+        <Input name="terms.prepayment.dueAt" day="end" label={t('purchase.open.prepaymentUntil')} />
       </FieldGroup>
       <Checkbox name="terms.prepayment.waivedForGoodRecord">{t('purchase.open.waivedForGoodRecord')}</Checkbox>
     </>

@@ -1,15 +1,5 @@
 import { Decimal } from 'decimal.js';
-import {
-  Badge,
-  Checkbox,
-  EvidenceField,
-  Field,
-  FieldGroup,
-  Meter,
-  MoneyField,
-  showsNextRow,
-  Table,
-} from '../../components';
+import { Badge, Checkbox, FieldGroup, Input, Meter, showsNextRow, Table } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { useVisit } from '../../visit';
 import type { Campaign, CampaignData } from './query';
@@ -74,35 +64,34 @@ const newLines = 12;
 
 /** A new budget replaces the whole of the last one. So the form shows all of that, and begins with its values. */
 export function BudgetFields({ data }: { readonly data: CampaignData }) {
-  const { t, format } = useVisit();
+  const { t } = useVisit();
   const { currency, budget, proposedBudget } = data.campaign!;
   const { lines = [], assets = [] } = proposedBudget ?? budget ?? {};
   const bookable = new Map([...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => [id, title]));
   const rows = Array.from({ length: Math.min(mostLines, lines.length + newLines) }, (_, place) => lines[place]);
-  const typed = (money: Money | null | undefined) => (money ? format.typed(money.amount) : undefined);
   return (
     <>
       {rows.map((line, place) => (
         <FieldGroup label={t('campaign.lineNumber', { number: place + 1 })}>
-          <Field
+          <Input
             name={`lines.${place}.name`}
             label={t('campaign.line')}
             value={line?.name}
             placeholder={showsNextRow}
             required={place === 0}
           />
-          <MoneyField
+          <Input
             name={`lines.${place}.amount`}
             label={t('common.amountIn', { currency })}
             currency={currency}
-            value={typed(line?.amount)}
+            value={line?.amount}
             required={place === 0}
           />
-          <MoneyField
+          <Input
             name={`lines.${place}.alone`}
             label={t('campaign.aloneOptional')}
             currency={currency}
-            value={typed(line?.alone)}
+            value={line?.alone}
           />
         </FieldGroup>
       ))}
@@ -117,7 +106,7 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
           ))}
         </fieldset>
       )}
-      <EvidenceField label={t('campaign.quotes')} required />
+      <Input name="evidence" label={t('campaign.quotes')} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 // The costs of a campaign, and what members sold because of it.
 import { maySend } from '../../api/mutations';
-import { Badge, Card, Form, MoneyField, Table } from '../../components';
+import { Badge, Card, Form, Input, Table } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import { PartLink } from '../../parts/funding/part-link';
 import type { Campaign } from './query';
@@ -68,7 +68,7 @@ export function Sales({ campaign: { sales, salesRule } }: { readonly campaign: C
 
 /** The member reports what it sold because of the campaign. */
 export function SalesReport({ firm, campaign }: { readonly firm: Firm; readonly campaign: Campaign }) {
-  const { t, format } = useVisit();
+  const { t } = useVisit();
   const { id, phase, currency, sales, salesRule } = campaign;
   if (phase === 'PLANNED' || phase === 'FUNDING' || !maySend(campaign, 'reportCampaignSales')) return null;
   const reported = sales.find(({ enterprise }) => enterprise?.id === firm.id)?.amount;
@@ -80,13 +80,7 @@ export function SalesReport({ firm, campaign }: { readonly firm: Firm; readonly 
         submit={t('campaign.reportSales')}
         look="plain"
       >
-        <MoneyField
-          name="amount"
-          label={t('campaign.salesSoFar', { currency })}
-          currency={currency}
-          value={reported && format.typed(reported.amount)}
-          required
-        />
+        <Input name="amount" label={t('campaign.salesSoFar', { currency })} currency={currency} value={reported} />
       </Form>
     </Card>
   );

@@ -1,4 +1,4 @@
-import { Card, Field, Form, LongTextField, PageHeader, SelectByName, Steps } from '../../components';
+import { Card, Form, Input, PageHeader, Steps } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { clustersDocument } from '../../parts/pickers/clusters';
@@ -26,15 +26,16 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
           submit={t('campaign.start.submit')}
           cancel={linkTo('campaigns')}
         >
-          <Field name="title" label={t('common.name')} required />
-          <LongTextField name="purpose" label={t('campaign.start.purpose')} />
-          <LongTextField
+          <Input name="title" label={t('common.name')} />
+          <Input name="purpose" type="textarea" label={t('campaign.start.purpose')} />
+          <Input
             name="salesRule"
+            type="textarea"
             label={t('campaign.start.salesRule')}
             hint={t('campaign.start.salesRuleHelp')}
             value={t('campaign.start.usualSalesRule')}
           />
-          {clusters.length > 1 && <SelectByName name="clusterId" label={t('common.cluster')} of={clusters} />}
+          {clusters.length > 1 && <Input name="clusterId" options={clusters} />}
         </Form>
       </Card>
     </>

@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { Checkbox, EvidenceField, Field, MoneyField, SelectByName, Stack } from '../../components';
+import { Checkbox, Input, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import { CreditorField } from '../../parts/funding/creditor';
 import { isFunded, isOpen, offered } from '../../parts/funding/steps';
@@ -61,10 +61,10 @@ function CostFields({ data }: { readonly data: CampaignData }) {
   const unspent = lines.find(({ name }) => !costs.some(({ line }) => line === name));
   return (
     <>
-      <SelectByName name="line" label={t('campaign.line')} of={lines} value={unspent?.id} />
-      <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} required />
+      <Input name="line" label={t('campaign.line')} options={lines} value={unspent?.id} />
+      <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} />
       <CreditorField suppliers={data.suppliers?.nodes} />
-      <EvidenceField label={t('funding.invoice')} required />
+      <Input name="evidence" label={t('funding.invoice')} />
     </>
   );
 }
@@ -86,7 +86,7 @@ function EndFields({ campaign: { budget, fundings } }: { readonly campaign: Camp
           ))}
         </fieldset>
       )}
-      <Field name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />
+      <Input name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />
     </>
   );
 }

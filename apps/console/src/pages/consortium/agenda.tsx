@@ -1,13 +1,24 @@
-// The agenda of a new meeting. `requestsIn` makes it from the rows named `each.agenda.…` that are ticked or filled in.
-import { Card, Checkbox, CheckboxWithFields, Field, Hidden, showsNextRow, Stack } from '../../components';
+// The agenda of a new meeting. `requestsIn` makes it from the rows named `each.agenda.…` that are chosen.
+import { Card, Checkbox, CheckboxWithFields, Hidden, Input, showsNextRow, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import type { MeetingCallData } from './call.query';
 import { MotionField, motionsIn } from './motion-fields';
+import { defineCheck } from '../../forms/checks';
+import { textIn } from '../../forms/form-text';
 
 const offices = ['CHAIR', 'MANAGER', 'TREASURER', 'BOARD'] as const;
 const freeItems = 10;
 
 const rowAt = (place: number): string => `each.agenda.${place}.`;
+
+/** A free item is chosen by writing it. Its field `ifFilled` has the choice. */
+const filledItems = defineCheck('filledItems', (form) => {
+  for (const [name, choice] of [...form]) {
+    const row = /^(.*)ifFilled$/.exec(name)?.[1];
+    if (row && textIn(form, `${row}text`).trim()) form.set(row, choice);
+  }
+  return form;
+});
 
 /** Elections come after the other decisions, so that a seat that a dismissal frees can be filled. */
 export function Agenda({ of }: { readonly of: MeetingCallData }) {
@@ -18,7 +29,7 @@ export function Agenda({ of }: { readonly of: MeetingCallData }) {
   const afterElections = motions.length + offices.length * delegates.length;
   return (
     <>
-      <Hidden values={{ isOneRequest: 'true' }} />
+      <Hidden values={{ check: filledItems, isOneRequest: 'true' }} />
       <Card title={t('meeting.call.agenda')} note={t('meeting.call.agendaHelp')}>
         <div>
           {motions.map(({ label, values, fields }, place) => (
@@ -39,7 +50,7 @@ export function Agenda({ of }: { readonly of: MeetingCallData }) {
         {Array.from({ length: freeItems }, (_, place) => (
           <fieldset>
             <Hidden values={{ [`${rowAt(afterElections + place)}ifFilled`]: 'subject=RESOLUTION' }} />
-            <Field
+            <Input
               name={`${rowAt(afterElections + place)}text`}
               label={t('meeting.call.freeItem', { number: place + 1 })}
               placeholder={showsNextRow}

@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { Card, DateTimeField, Field, FoldedForm, Form, PageHeader, RadioField, Row, Stack } from '../../components';
+import { Card, FoldedForm, Form, Input, PageHeader, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
@@ -47,13 +47,14 @@ export function MeetingTimes() {
   const { t } = useVisit();
   return (
     <>
-      <Field name="title" label={t('meeting.call.name')} required />
+      <Input name="title" label={t('meeting.call.name')} />
       <Row>
-        <DateTimeField name="startsAt" label={t('meeting.call.begins')} required />
-        <DateTimeField name="endsAt" label={t('meeting.call.ends')} required />
+        <Input name="startsAt" label={t('meeting.call.begins')} />
+        <Input name="endsAt" label={t('meeting.call.ends')} />
       </Row>
-      <RadioField
+      <Input
         name="byTellers"
+        type="radio"
         label={t('meeting.call.votingMethod')}
         value=""
         options={{ '': t('meeting.call.votingMethods.byPhone'), true: t('meeting.call.votingMethods.byTellers') }}

@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Card, EvidenceField, Facts, Field, Form, NumberField, SelectByName, Steps } from '../../components';
+import { Card, Facts, Form, Input, Steps } from '../../components';
 import { keepsBooks, useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
 
@@ -115,16 +115,9 @@ function Sign({ of, members }: FoundingProps) {
           submit={firm ? t('consortium.sign.submit', { firm: firm.name }) : t('consortium.sign.record')}
           look={hasSigned || maySend(of, 'foundConsortium') ? 'plain' : 'primary'}
         >
-          {!firm && <SelectByName name="enterpriseId" label={t('common.member')} of={otherMembers} />}
-          <NumberField
-            name="shares"
-            label={t('common.shares')}
-            hint={isSigning(of.phase) && t('consortium.sign.help')}
-            inputMode="numeric"
-            value="1"
-            required
-          />
-          {!firm && <EvidenceField label={t('equipment.onBehalf.paper')} required />}
+          {!firm && <Input name="enterpriseId" options={otherMembers} />}
+          <Input name="shares" hint={isSigning(of.phase) && t('consortium.sign.help')} inputMode="numeric" value="1" />
+          {!firm && <Input name="evidence" label={t('equipment.onBehalf.paper')} required />}
         </Form>
       )}
       {hasSigned && maySend(of, 'leaveConsortium') && (
@@ -144,8 +137,8 @@ function Register({ id }: { readonly id: string }) {
   return (
     <Card title={t('consortium.register.title')}>
       <Form mutation="registerConsortium" values={{ consortiumId: id }} submit={t('consortium.register.submit')}>
-        <Field name="registrationNumber" label={t('consortium.register.number')} required />
-        <EvidenceField label={t('consortium.register.extract')} required />
+        <Input name="registrationNumber" label={t('consortium.register.number')} required />
+        <Input name="evidence" label={t('consortium.register.extract')} />
       </Form>
     </Card>
   );

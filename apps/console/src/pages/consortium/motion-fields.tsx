@@ -1,5 +1,5 @@
 // The fields of a motion, for an agenda and for a decision of officers.
-import { DateField, Field, MoneyField, SelectByName, SelectField } from '../../components';
+import { Field, Input } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import type { MeetingCallData } from './call.query';
 import { ruleValue } from './statutes';
@@ -98,22 +98,16 @@ export function MotionField({ field, row, of }: MotionFieldProps) {
   const name = `${row}${field}`;
   switch (field) {
     case 'amount':
-      return <MoneyField name={name} label={t('common.amountIn', { currency })} currency={currency} />;
+      return <Input name={name} label={t('common.amountIn', { currency })} currency={currency} />;
     case 'closesAt':
     case 'dueAt':
-      return (
-        <DateField
-          name={name}
-          sentMoment="end"
-          label={t(field === 'dueAt' ? 'meeting.call.until' : 'funding.lastDay')}
-        />
-      );
+      return <Input name={name} day="end" label={t(field === 'dueAt' ? 'meeting.call.until' : 'funding.lastDay')} />;
     case 'part':
-      return <Field name={name} label={t('meeting.call.guaranteedPart')} size={6} />;
+      return <Input name={name} label={t('meeting.call.guaranteedPart')} size={6} />;
     case 'rules':
       return <AmendmentFields row={row} of={of} />;
     default:
-      return <SelectByName name={name} label={t(`meeting.call.about.${field}`)} of={choicesIn(of)[field]} />;
+      return <Input name={name} label={t(`meeting.call.about.${field}`)} options={choicesIn(of)[field] ?? []} />;
   }
 }
 
@@ -128,8 +122,8 @@ function AmendmentFields({ row, of }: Omit<MotionFieldProps, 'field'>) {
   });
   return (
     <>
-      <SelectField name={`${row}with`} label={t('meeting.call.clause')} options={Object.fromEntries(options)} />
-      <Field
+      <Field name={`${row}with`} label={t('meeting.call.clause')} options={Object.fromEntries(options)} />
+      <Input
         name={`${row}rules.0.value`}
         label={t('meeting.call.newValue')}
         hint={t('meeting.call.newValueHelp')}

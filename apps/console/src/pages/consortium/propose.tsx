@@ -1,19 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import {
-  Badge,
-  Card,
-  DateField,
-  Field,
-  Form,
-  Hidden,
-  LinkButton,
-  PageHeader,
-  RadioField,
-  Row,
-  SelectByName,
-  Stack,
-} from '../../components';
+import { Badge, Card, Form, Hidden, Input, LinkButton, PageHeader, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, withParameter, type MemberVisit } from '../../visit';
 import { clustersDocument } from '../../parts/pickers/clusters';
@@ -81,16 +68,13 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
           {/* The choice of the currency for the statutes, with the rate of a foreign one. */}
           <Exchange of={ownCurrency} named={currency} />
           {currency !== ownCurrency && <Hidden values={{ 'exchange.currency': currency }} />}
-          <Field name="title" label={t('common.name')} required />
-          {clusters && clusters.nodes.length > 1 && (
-            <SelectByName name="clusterId" label={t('common.cluster')} of={clusters.nodes} />
-          )}
-          <DateField
+          <Input name="title" label={t('common.name')} />
+          {clusters && clusters.nodes.length > 1 && <Input name="clusterId" options={clusters.nodes} />}
+          <Input
             name="registrationDueAt"
-            sentMoment="end"
+            day="end"
             label={t('consortium.propose.due')}
-            value={format.fieldInDays(daysToRegister)}
-            required
+            text={format.fieldInDays(daysToRegister)}
           />
           <StatutesFields law={law} currency={currency} />
         </Form>
@@ -134,13 +118,14 @@ function StatutesFields({ law, currency }: StatutesProps) {
       <>
         <Hidden values={{ [`rules.${index}.rule`]: rule, [`rules.${index}.clause`]: `art. ${index + 1}` }} />
         {rule === 'VOTES_BY_SHARES' ? (
-          <RadioField
+          <Input
             {...field}
+            type="radio"
             label={label}
             options={{ 0: t('consortium.votes.byMember'), 1: t('consortium.votes.byShare') }}
           />
         ) : (
-          <Field {...field} label={rule === 'SHARE_PRICE' ? `${label} (${currency})` : label} />
+          <Input {...field} label={rule === 'SHARE_PRICE' ? `${label} (${currency})` : label} />
         )}
       </>
     );

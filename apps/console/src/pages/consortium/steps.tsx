@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { EvidenceField, Hidden, Notice, NumberField, Row } from '../../components';
+import { Hidden, Input, Notice, Row } from '../../components';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { MeetingTimes } from './call';
 import { questionOf } from './motion';
@@ -42,17 +42,17 @@ export function Steps({ meeting }: StepsProps) {
               <MeetingTimes />
             </>
           );
-        if (step === 'recordMinutes') return <EvidenceField label={t('meeting.signedMinutes')} required />;
+        if (step === 'recordMinutes') return <Input name="evidence" label={t('meeting.signedMinutes')} />;
         // The fields of `reportVotes`.
         return (
           <>
             <b>{questionOf(visit, uncounted!)}</b>
             <Row>
               {(['votesFor', 'votesAgainst', 'abstained'] as const).map((name) => (
-                <NumberField name={name} label={t(`meeting.counts.${name}`)} inputMode="numeric" size={4} required />
+                <Input name={name} label={t(`meeting.counts.${name}`)} inputMode="numeric" size={4} />
               ))}
             </Row>
-            <EvidenceField label={t('meeting.signedList')} required />
+            <Input name="evidence" label={t('meeting.signedList')} />
           </>
         );
       }}

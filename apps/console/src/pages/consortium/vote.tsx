@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { FoldedForm, Form, MutationForm, Notice, Row, SelectByName } from '../../components';
+import { FoldedForm, Form, Input, MutationForm, Notice, Row } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import type { Item, Meeting } from './query';
 
@@ -88,7 +88,7 @@ export function Proxies({ meeting, firm }: Omit<BallotProps, 'item'>) {
           values={ids}
           submit={t('meeting.proxy.submit', { firm: firm.name })}
         >
-          <SelectByName name="holderId" label={t('meeting.proxy.holder')} of={others} />
+          <Input name="holderId" label={t('meeting.proxy.holder')} options={others} />
         </FoldedForm>
       )}
     </>

@@ -1,6 +1,6 @@
 // What was sent to the buyer, and what selling cost.
 import { maySend } from '../../api/mutations';
-import { EvidenceField, Field, FoldedForm, MoneyField, Table } from '../../components';
+import { FoldedForm, Input, Table } from '../../components';
 import { useVisit } from '../../visit';
 import { totalOf } from './members';
 import type { OfSale, StaffSale } from './staff.query';
@@ -50,7 +50,7 @@ export function Costs({ sale }: OfSale) {
  * somebody shares the proceeds again.
  */
 function Correct({ sale, cost }: { readonly sale: StaffSale; readonly cost: NonNullable<StaffSale['costs']>[number] }) {
-  const { t, format } = useVisit();
+  const { t } = useVisit();
   const { id: saleId, currency } = sale;
   const { id: costId, what, amount, borneBy, supplier } = cost;
   return (
@@ -61,16 +61,15 @@ function Correct({ sale, cost }: { readonly sale: StaffSale; readonly cost: NonN
       submit={t('sale.correctCosts.submit')}
       look="plain"
     >
-      <Field name="what" label={t('sale.fields.costPurpose')} value={what} required />
-      <MoneyField
+      <Input name="what" label={t('sale.fields.costPurpose')} value={what} />
+      <Input
         name="amount"
         label={t('common.amountIn', { currency })}
         hint={t('sale.correctCosts.help')}
         currency={currency}
-        value={format.typed(amount.amount)}
-        required
+        value={amount}
       />
-      <EvidenceField />
+      <Input name="evidence" />
     </FoldedForm>
   );
 }

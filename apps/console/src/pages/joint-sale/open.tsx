@@ -1,4 +1,4 @@
-import { Field, FieldGroup, Form, PercentField, QuantityField } from '../../components';
+import { FieldGroup, Form, Input } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { clustersDocument } from '../../parts/pickers/clusters';
@@ -15,12 +15,12 @@ export async function openSale(visit: MemberVisit): Promise<PageContent> {
       <ItemFields clusters={clusters?.nodes} />
       <FieldGroup label={t('sale.open.grades')}>
         {[1, 2, 3].map((place) => (
-          <Field name={`terms.grades.${place}`} label={`${t('sale.fields.grade')} ${place}`} required={place === 1} />
+          <Input name={`terms.grades.${place}`} label={`${t('sale.fields.grade')} ${place}`} required={place === 1} />
         ))}
       </FieldGroup>
-      <QuantityField name="terms.target" unitFrom="item.unit" label={t('sale.open.target')} required />
-      <PercentField name="terms.advance" label={t('sale.open.advance')} hint={t('sale.open.advanceHint')} />
-      <Field name="terms.priceAlone" label={t('sale.open.priceAlone')} hint={t('sale.open.priceAloneHint')} required />
+      <Input name="terms.target" unitFrom="item.unit" label={t('sale.open.target')} />
+      <Input name="terms.advance" label={t('sale.open.advance')} hint={t('sale.open.advanceHint')} isShare />
+      <Input name="terms.priceAlone" label={t('sale.open.priceAlone')} hint={t('sale.open.priceAloneHint')} />
     </Form>,
   );
 }

@@ -1,4 +1,4 @@
-import { Card, FieldGroup, Form, Hidden, MoneyField, QuantityField } from '../../components';
+import { Card, FieldGroup, Form, Hidden, Input } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import type { Sale } from './query';
 
@@ -9,7 +9,7 @@ interface PromiseProps {
 
 /** The member's promise for each grade. A new promise replaces the earlier one. */
 export function MyPromise({ firm, sale: { id, item, terms, currency, part } }: PromiseProps) {
-  const { t, format } = useVisit();
+  const { t } = useVisit();
   const hasPromised = (part?.promised.length ?? 0) > 0;
   return (
     <Card title={t(hasPromised ? 'sale.myPromise' : 'sale.promise.title')} note={t('sale.promise.terms')}>
@@ -24,19 +24,19 @@ export function MyPromise({ firm, sale: { id, item, terms, currency, part } }: P
           return (
             <FieldGroup label={grade}>
               <Hidden values={{ [`${name}.grade`]: grade }} />
-              <QuantityField
+              <Input
                 name={`${name}.quantity`}
                 label={t('purchase.fields.quantity', { unit: item.unit })}
                 unit={item.unit}
-                value={quantity && format.typed(quantity.value)}
+                value={quantity}
               />
-              <MoneyField
+              <Input
                 name={`${name}.leastPrice`}
                 label={t('sale.promise.minimumPrice', {
                   per: t('common.currencyPerUnit', { currency, unit: item.unit }),
                 })}
                 currency={currency}
-                value={leastPrice ? format.typed(leastPrice.amount) : undefined}
+                value={leastPrice}
               />
             </FieldGroup>
           );

@@ -1,17 +1,5 @@
 import { maySend } from '../../api/mutations';
-import {
-  DateField,
-  Field,
-  MoneyField,
-  SelectByName,
-  SelectField,
-  EvidenceField,
-  QuantityField,
-  ReasonField,
-  Checkbox,
-  Hidden,
-  FieldGroup,
-} from '../../components';
+import { Checkbox, FieldGroup, Hidden, Input, ReasonField } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { Exchange, Rate } from '../../parts/money/exchange';
 import { NextSteps } from '../../parts/tasks/next-steps';
@@ -49,7 +37,7 @@ function Prices({
       {terms.grades.map((grade, place) => (
         <>
           <Hidden values={{ [`prices.${place}.grade`]: grade }} />
-          <MoneyField
+          <Input
             name={`prices.${place}.unitPrice`}
             label={`${grade} (${t('common.currencyPerUnit', { currency, unit: item.unit })})`}
             currency={currency}
@@ -68,14 +56,8 @@ const fields = {
     return (
       <>
         <Prices {...props} />
-        <DateField
-          name="notedAt"
-          sentMoment="start"
-          label={t('purchase.fields.quotedOn')}
-          value={format.field(format.now)}
-          required
-        />
-        <EvidenceField required />
+        <Input name="notedAt" day="start" label={t('purchase.fields.quotedOn')} value={format.now} />
+        <Input name="evidence" />
       </>
     );
   },
@@ -86,20 +68,19 @@ const fields = {
     const buyers = props.data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE');
     return (
       <>
-        <SelectByName name="buyerId" label={t('sale.fields.buyer')} of={buyers} />
+        <Input name="buyerId" options={buyers ?? []} />
         <Exchange of={props.sale.currency} named={currency} />
         <Prices {...props} currency={currency} />
-        <DateField name="deliveryDueAt" sentMoment="end" label={t('sale.fields.deliverUntil')} required />
-        <DateField name="expiresAt" sentMoment="end" label={t('purchase.fields.validUntil')} required />
-        <EvidenceField required />
+        <Input name="deliveryDueAt" day="end" label={t('sale.fields.deliverUntil')} />
+        <Input name="expiresAt" day="end" label={t('purchase.fields.validUntil')} />
+        <Input name="evidence" />
       </>
     );
   },
   proposeSaleContract: ({ sale: { offers } }: StepProps) => {
-    const { t } = useVisit();
     return (
       <>
-        <SelectByName name="buyerId" label={t('sale.fields.buyer')} of={offers.flatMap(({ buyer }) => buyer ?? [])} />
+        <Input name="buyerId" options={offers.flatMap(({ buyer }) => buyer ?? [])} />
         <ReasonField />
       </>
     );
@@ -111,23 +92,13 @@ const fields = {
     const earlier = unsentDeliveries(sale).map((one) => [one.id, deliveryInWords(visit, one)] as const);
     return (
       <>
-        <SelectByName name="enterpriseId" label={t('common.member')} of={data.members} />
-        <SelectByName
-          name="grade"
-          label={t('sale.fields.grade')}
-          of={terms.grades.map((grade) => ({ id: grade, name: grade }))}
-        />
-        <QuantityField name="quantity" label={t('sale.fields.weight', { unit: item.unit })} unit={item.unit} required />
-        <DateField
-          name="weighedAt"
-          sentMoment="start"
-          label={t('sale.fields.weighedOn')}
-          value={format.field(format.now)}
-          required
-        />
-        <EvidenceField label={t('sale.fields.weighingSlip')} required />
+        <Input name="enterpriseId" options={data.members} />
+        <Input name="grade" options={terms.grades.map((grade) => ({ id: grade, name: grade }))} />
+        <Input name="quantity" label={t('sale.fields.weight', { unit: item.unit })} unit={item.unit} />
+        <Input name="weighedAt" day="start" value={format.now} />
+        <Input name="evidence" label={t('sale.fields.weighingSlip')} required />
         {earlier.length > 0 && (
-          <SelectField
+          <Input
             name="corrects"
             label={t('sale.fields.replacesDelivery', { unit: item.unit })}
             options={{ '': t('sale.fields.replacesNothing'), ...Object.fromEntries(earlier) }}
@@ -149,7 +120,7 @@ const fields = {
             </Checkbox>
           ))}
         </fieldset>
-        <Field name="reference" label={t('sale.fields.waybill')} required />
+        <Input name="reference" label={t('sale.fields.waybill')} />
       </>
     );
   },
@@ -161,20 +132,15 @@ const fields = {
     const offeredLots = haveAllResults(sale) ? lots : lots.filter(({ result }) => !result);
     return (
       <>
-        <SelectByName
+        <Input
           name="lotId"
           label={t('sale.fields.lot')}
-          of={offeredLots.map(({ id, reference, grade }) => ({ id, name: `${reference}, ${grade}` }))}
+          options={offeredLots.map(({ id, reference, grade }) => ({ id, name: `${reference}, ${grade}` }))}
         />
-        <QuantityField
-          name="accepted"
-          label={t('purchase.fields.accepted', { unit: item.unit })}
-          unit={item.unit}
-          required
-        />
-        <MoneyField name="deduction" label={t('sale.fields.deduction', { currency })} currency={currency} />
+        <Input name="accepted" label={t('purchase.fields.accepted', { unit: item.unit })} unit={item.unit} required />
+        <Input name="deduction" label={t('sale.fields.deduction', { currency })} currency={currency} />
         {currency !== ownCurrency && <Rate of={ownCurrency} named={currency} />}
-        <EvidenceField required />
+        <Input name="evidence" />
       </>
     );
   },
@@ -182,14 +148,14 @@ const fields = {
     const { t } = useVisit();
     return (
       <>
-        <Field name="what" label={t('sale.fields.costPurpose')} required />
-        <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} required />
-        <SelectByName
+        <Input name="what" label={t('sale.fields.costPurpose')} />
+        <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} />
+        <Input
           name="supplierId"
           label={t('common.owedTo')}
-          of={[{ id: '', name: t('sale.fields.owedToUs') }, ...(data.suppliers?.nodes ?? [])]}
+          options={[{ id: '', name: t('sale.fields.owedToUs') }, ...(data.suppliers?.nodes ?? [])]}
         />
-        <EvidenceField />
+        <Input name="evidence" />
       </>
     );
   },

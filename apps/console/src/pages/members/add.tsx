@@ -1,4 +1,4 @@
-import { Card, EvidenceField, Field, Form, PageHeader, SelectField } from '../../components';
+import { Card, Form, Input, PageHeader } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
 import { allClusters } from '../../parts/pickers/clusters';
@@ -19,20 +19,19 @@ export async function addMember(visit: MemberVisit): Promise<PageContent> {
           submit={t('common.save')}
           done={t('people.members.added')}
         >
-          <Field name="members.0.name" label={t('common.name')} size={32} required />
-          <Field name="members.0.village" label={t('people.village')} size={20} />
-          <Field
+          <Input name="members.0.name" size={32} required />
+          <Input name="members.0.village" label={t('people.village')} size={20} />
+          <Input
             name="members.0.registrationNumber"
             label={t('people.members.registrationNumber')}
             hint={t('people.members.registrationNumberHelp')}
             size={20}
           />
           {/* The first member's sector is also that of the first cluster. */}
-          {clusters.length === 0 && <Field name="sector" label={t('people.members.sector')} size={32} required />}
+          {clusters.length === 0 && <Input name="sector" label={t('people.members.sector')} size={32} required />}
           {clusters.length > 1 && (
-            <SelectField
+            <Input
               name="clusterId"
-              label={t('change.field.clusterId')}
               options={{ '': '–', ...Object.fromEntries(clusters.map(({ id, name }) => [id, name])) }}
               required
             />
@@ -50,9 +49,9 @@ export function DelegateFields() {
   const { t } = useVisit();
   return (
     <>
-      <Field name="members.0.person" label={t('people.members.delegate')} size={32} required />
-      <Field name="members.0.phones" type="tel" label={t('people.phone')} size={20} autocomplete="off" />
-      <EvidenceField label={t('people.members.paper')} required />
+      <Input name="members.0.person" label={t('people.members.delegate')} size={32} required />
+      <Input name="members.0.phones" type="tel" label={t('people.phone')} size={20} autocomplete="off" />
+      <Input name="evidence" label={t('people.members.paper')} />
     </>
   );
 }

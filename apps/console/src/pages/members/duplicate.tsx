@@ -1,7 +1,7 @@
 // Joins a member or a contact person that was entered twice to the entry that stays, and takes that back.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Facts, Field, Form, PageHeader, SelectByName, Stack } from '../../components';
+import { Card, Facts, Field, Form, Input, PageHeader, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { useVisit, type MemberVisit } from '../../visit';
@@ -145,7 +145,7 @@ function SameMember({ own, others, then }: Then & { readonly own: Option; readon
           then={then}
           done={t('people.join.done')}
         >
-          <SelectByName name="originalId" label={t('change.field.originalId')} of={[nothing, ...others]} required />
+          <Input name="originalId" options={[nothing, ...others]} required />
         </Form>
       )}
     </Card>
@@ -164,8 +164,8 @@ function SamePerson({ own, all, then }: Then & { readonly own: readonly Option[]
         done={t('people.join.done')}
         look="plain"
       >
-        <SelectByName name="duplicateId" label={t('change.field.duplicateId')} of={[nothing, ...own]} required />
-        <SelectByName name="originalId" label={t('people.join.personStays')} of={[nothing, ...all]} required />
+        <Input name="duplicateId" options={[nothing, ...own]} required />
+        <Input name="originalId" label={t('people.join.personStays')} options={[nothing, ...all]} required />
       </Form>
     </Card>
   );

@@ -1,5 +1,5 @@
 // What a coordinator can change about a member and its contact persons.
-import { Card, Field, FoldedForm, Form, Notice, Row, SelectField, Stack } from '../../components';
+import { Card, FoldedForm, Form, Input, Notice, Row, Stack } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import { DelegateFields } from './add';
 import { currentMandates } from '../../parts/members/current-mandates';
@@ -24,8 +24,8 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
   return (
     <Card title={t('people.members.manage')}>
       <FoldedForm title={t('common.editDetails')} mutation="correctEntry" values={{ id }} submit={t('common.save')}>
-        <Field name="name" label={t('common.name')} value={name ?? ''} size={32} required />
-        <Field name="village" label={t('people.village')} value={village ?? ''} size={20} />
+        <Input name="name" value={name ?? ''} size={32} required />
+        <Input name="village" label={t('people.village')} value={village ?? ''} size={20} />
       </FoldedForm>
       {/* For a member that is in the register already, this mutation adds the person who acts for it. */}
       <FoldedForm
@@ -45,13 +45,7 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
           submit={t('people.members.endMembership')}
           look="danger"
         >
-          <Field
-            name="reason"
-            label={t('common.reason')}
-            hint={t('people.members.endMembershipHelp')}
-            size={32}
-            required
-          />
+          <Input name="reason" label={t('common.reason')} hint={t('people.members.endMembershipHelp')} size={32} />
         </FoldedForm>
       ) : (
         <Form mutation="admitMember" values={{ enterpriseId: id }} submit={t('people.members.readmit')} look="plain" />
@@ -72,12 +66,8 @@ function Erase({ of }: { readonly of: readonly { readonly id: string; readonly n
   return (
     <FoldedForm title={t('people.erase.title')} mutation="eraseEntry" submit={t('people.erase.submit')} look="danger">
       <Notice tone="bad">{t('people.erase.warning')}</Notice>
-      <SelectField name="id" label={t('common.name')} options={{ '': '–', ...Object.fromEntries(names) }} required />
-      <SelectField
-        name="reason"
-        label={t('common.reason')}
-        options={t.labels('people.erase.reasons', erasureReasons)}
-      />
+      <Input name="id" label={t('common.name')} options={{ '': '–', ...Object.fromEntries(names) }} required />
+      <Input name="reason" label={t('common.reason')} options={t.labels('people.erase.reasons', erasureReasons)} />
     </FoldedForm>
   );
 }
@@ -96,9 +86,9 @@ export function EditPerson({ person, mandate }: PersonProps) {
   if (!person) return remove;
   const { id, name, phone, email } = person;
   const fields = {
-    name: <Field name="name" label={t('common.name')} value={name ?? ''} size={32} required />,
-    phone: <Field name="phone" type="tel" label={t('people.phone')} value={phone ?? ''} size={20} required />,
-    email: <Field name="email" label={t('people.email')} value={email ?? ''} size={24} required />,
+    name: <Input name="name" value={name ?? ''} size={32} required />,
+    phone: <Input name="phone" type="tel" label={t('people.phone')} value={phone ?? ''} size={20} required />,
+    email: <Input name="email" label={t('people.email')} value={email ?? ''} size={24} required />,
   };
   return (
     <details open={refused?.form.get('id') === id}>

@@ -5,9 +5,9 @@ import {
   Card,
   Columns,
   Facts,
-  Field,
   FoldedForm,
   Form,
+  Input,
   LinkButton,
   Notice,
   PageHeader,
@@ -170,9 +170,9 @@ function Plots({ enterprise: { id: enterpriseId, plots } }: Parts) {
           values={{ enterpriseId }}
           submit={t('people.plots.submit')}
         >
-          <Field name="plot" label={t('people.plots.code')} size={8} required />
-          <Field name="latitude" label={t('people.plots.latitude')} size={12} required />
-          <Field name="longitude" label={t('people.plots.longitude')} size={12} required />
+          <Input name="plot" label={t('people.plots.code')} size={8} />
+          <Input name="latitude" label={t('people.plots.latitude')} size={12} required />
+          <Input name="longitude" label={t('people.plots.longitude')} size={12} required />
         </FoldedForm>
       )}
     </Card>

@@ -1,20 +1,7 @@
 // One network: its members and its leader. A coordinator enters both from signed papers.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import {
-  Card,
-  Checkbox,
-  DateField,
-  EmptyState,
-  EvidenceField,
-  FieldGroup,
-  FoldedForm,
-  MoneyField,
-  PageHeader,
-  SelectByName,
-  SelectField,
-  Table,
-} from '../../components';
+import { Card, Checkbox, EmptyState, FieldGroup, FoldedForm, Input, PageHeader, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
@@ -87,7 +74,7 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
           form={{ mutation: 'joinNetwork', values: { networkId: id } }}
           buttons={
             <>
-              <EvidenceField label={t('approval.signedList')} required />
+              <Input name="evidence" label={t('approval.signedList')} required />
               <button class="primary">{t('people.networks.addSelected')}</button>
             </>
           }
@@ -124,12 +111,7 @@ function Changes({ of, members, branches }: ChangesProps) {
         submit={t('people.networks.electSubmit')}
         isOpen={!hasLeader(visit, of)}
       >
-        <SelectField
-          name="personId"
-          label={t('change.field.leader_personId')}
-          options={{ '': '–', ...names }}
-          required
-        />
+        <Input name="personId" label={t('change.field.leader_personId')} options={{ '': '–', ...names }} required />
         <FieldGroup label={t('people.networks.scopes')}>
           {(['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'] as const).map((scope) => (
             <Checkbox name="scopes" value={scope} checked={scope === 'COMMIT'}>
@@ -137,14 +119,14 @@ function Changes({ of, members, branches }: ChangesProps) {
             </Checkbox>
           ))}
         </FieldGroup>
-        <MoneyField
+        <Input
           name="most"
           label={t('people.networks.most', { currency })}
           hint={t('people.networks.mostHelp')}
           currency={currency}
         />
-        <DateField name="end" sentMoment="end" label={t('people.networks.termEnds')} required />
-        <EvidenceField label={t('people.networks.minutes')} required />
+        <Input name="end" day="end" label={t('people.networks.termEnds')} />
+        <Input name="evidence" label={t('people.networks.minutes')} />
       </FoldedForm>
       {hasLeader(visit, of) && (
         <FoldedForm
@@ -163,8 +145,8 @@ function Changes({ of, members, branches }: ChangesProps) {
           submit={t('people.networks.leave')}
           look="danger"
         >
-          <SelectByName name="enterpriseId" label={t('change.field.enterpriseId')} of={members} />
-          <EvidenceField label={t('people.members.paper')} required />
+          <Input name="enterpriseId" options={members} />
+          <Input name="evidence" label={t('people.members.paper')} required />
         </FoldedForm>
       )}
     </Card>

@@ -1,7 +1,7 @@
 // The networks of members that act through an elected leader.
 import { allOf } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { Card, EmptyState, Field, Form, SelectField, Table } from '../../components';
+import { Card, EmptyState, Form, Input, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { MembersHeader } from './header';
@@ -72,11 +72,10 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
       {isCoordinator(visit) && (
         <Card title={t('people.networks.new')}>
           <Form mutation="formNetwork" submit={t('people.networks.add')}>
-            <Field name="name" label={t('common.name')} size={32} required />
+            <Input name="name" size={32} />
             {all.length > 0 && (
-              <SelectField
+              <Input
                 name="parentId"
-                label={t('change.field.parentId')}
                 options={{ '': '–', ...Object.fromEntries(all.map(({ id, name }) => [id, name])) }}
               />
             )}

@@ -1,4 +1,4 @@
-import { EvidenceField, FoldedForm, SelectByName } from '../../components';
+import { FoldedForm, Input } from '../../components';
 import { useVisit } from '../../visit';
 
 /** What a mandate allows if it is not limited. */
@@ -23,11 +23,11 @@ export function OfficerSpeaks({ enterpriseId, officers, speaking }: OfficerSpeak
       mutation="appointDelegate"
       values={{ enterpriseId }}
     >
-      <SelectByName name="personId" label={t('people.officers.officer')} of={others} />
+      <Input name="personId" label={t('people.officers.officer')} options={others} />
       {allScopes.map((scope) => (
         <input type="hidden" name="scopes" value={scope} />
       ))}
-      <EvidenceField label={t('people.members.paper')} required />
+      <Input name="evidence" label={t('people.members.paper')} required />
     </FoldedForm>
   );
 }

@@ -1,18 +1,7 @@
 // The association's suppliers, each with its record and a link to its account.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import {
-  Badge,
-  Card,
-  EmptyState,
-  Field,
-  FieldGroup,
-  Form,
-  pageOf,
-  SelectField,
-  Table,
-  type Column,
-} from '../../components';
+import { Badge, Card, EmptyState, FieldGroup, Form, Input, pageOf, Table, type Column } from '../../components';
 import type { PageContent } from '../../frame';
 import { keepsBooks, isCoordinator, type MemberVisit } from '../../visit';
 import { stakeholdersIn } from '../../parts/members/stakeholders';
@@ -94,9 +83,9 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
         <Card>
           <Form mutation="registerSupplier" submit={t('people.suppliers.add')}>
             <FieldGroup label={t('people.suppliers.new')}>
-              <Field name="name" label={t('common.name')} size={32} required />
-              <Field name="phone" type="tel" label={t('people.phone')} size={20} />
-              <SelectField name="institution" label={t('people.suppliers.institution')} options={stakeholdersIn(t)} />
+              <Input name="name" size={32} />
+              <Input name="phone" type="tel" label={t('people.phone')} size={20} />
+              <Input name="institution" label={t('people.suppliers.institution')} options={stakeholdersIn(t)} />
             </FieldGroup>
           </Form>
         </Card>

@@ -1,4 +1,4 @@
-import { SelectField } from '../../components';
+import { Field } from '../../components';
 import { useVisit } from '../../visit';
 
 export const tills = ['BANK', 'CASH', 'MOBILE'] as const;
@@ -13,11 +13,6 @@ interface TillProps {
 export function TillField({ name, label, value = 'BANK' }: TillProps) {
   const { t } = useVisit();
   return (
-    <SelectField
-      name={name}
-      label={label ?? t('money.till.label')}
-      options={t.labels('money.till', tills)}
-      value={value}
-    />
+    <Field name={name} label={label ?? t('money.till.label')} options={t.labels('money.till', tills)} value={value} />
   );
 }

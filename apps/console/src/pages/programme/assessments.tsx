@@ -1,5 +1,5 @@
 // The parts of a study that are lists of rows: what buyers ask for, and what support institutions can do.
-import { Facts, Field, showsNextRow } from '../../components';
+import { Facts, Input, showsNextRow } from '../../components';
 import { useVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 import type { Cluster } from './query';
@@ -41,10 +41,10 @@ export function AssessmentFields({ study }: Pick<Cluster, 'study'>) {
       {withEmptyRows(rows, 10).map((row, place) => (
         <fieldset class="inline">
           {fields.map((name, column) => (
-            <Field
+            <Input
               name={`${list}.${place}.${name}`}
               label={t(`programme.study.${name}`)}
-              value={row?.[name] ?? undefined}
+              value={row?.[name]}
               {...(column === 0 && { placeholder: showsNextRow })}
             />
           ))}

@@ -1,16 +1,4 @@
-import {
-  Card,
-  DateField,
-  EvidenceField,
-  Facts,
-  Field,
-  FoldedForm,
-  FormWithReason,
-  LongTextField,
-  NumberField,
-  SelectField,
-  showsNextRow,
-} from '../../components';
+import { Card, Facts, FoldedForm, FormWithReason, Input, showsNextRow } from '../../components';
 import { useVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
@@ -81,14 +69,14 @@ function SeatsForm({ seats, values }: FormProps & { readonly seats: Cluster['bod
     >
       {withEmptyRows(seats, 10).map((seat, row) => (
         <fieldset class="inline">
-          <Field
+          <Input
             name={`seats.${row}.name`}
             label={t('programme.bodies.seatHolder')}
-            value={seat?.name ?? undefined}
+            value={seat?.name}
             size={24}
             placeholder={showsNextRow}
           />
-          <SelectField
+          <Input
             name={`seats.${row}.stakeholder`}
             label={t('programme.bodies.stakeholder')}
             options={stakeholdersIn(t)}
@@ -109,23 +97,13 @@ function MinutesForm({ values, seats }: FormProps & { readonly seats: number }) 
       values={values}
       submit={t('programme.bodies.saveMinutes')}
     >
-      <DateField
-        name="heldAt"
-        sentMoment="start"
-        label={t('programme.bodies.metOn')}
-        value={format.field(format.now)}
-        required
-      />
+      <Input name="heldAt" day="start" label={t('programme.bodies.metOn')} value={format.now} />
       <div class="inline">
-        <NumberField name="present" label={t('programme.bodies.present')} />
-        <NumberField
-          name="invited"
-          label={t('programme.bodies.invited')}
-          value={seats > 0 ? String(seats) : undefined}
-        />
+        <Input name="present" label={t('programme.bodies.present')} />
+        <Input name="invited" label={t('programme.bodies.invited')} value={seats > 0 ? seats : undefined} />
       </div>
-      <LongTextField name="decided" label={t('programme.bodies.decisions')} />
-      <EvidenceField required />
+      <Input name="decided" type="textarea" label={t('programme.bodies.decisions')} />
+      <Input name="evidence" />
     </FoldedForm>
   );
 }

@@ -1,15 +1,4 @@
-import {
-  Badge,
-  Card,
-  DateField,
-  EvidenceField,
-  Field,
-  FoldedForm,
-  SelectByName,
-  SelectField,
-  Task,
-  Tasks,
-} from '../../components';
+import { Badge, Card, FoldedForm, Input, Task, Tasks } from '../../components';
 import { PaperLink } from './paper-link';
 import type { Programme } from './query';
 import { useVisit } from '../../visit';
@@ -35,10 +24,10 @@ export function Duties({ data: { cluster, suppliers }, isPlanner }: DutiesProps)
       values={{ clusterId }}
       submit={t('programme.duties.submit')}
     >
-      <SelectByName name="supplierId" label={t('programme.plan.responsible')} of={partners} />
-      <Field name="task" label={t('programme.plan.activityName')} size={32} required />
-      <DateField name="dueAt" sentMoment="end" label={t('programme.plan.dueOn')} required />
-      <EvidenceField required />
+      <Input name="supplierId" label={t('programme.plan.responsible')} options={partners} />
+      <Input name="task" label={t('programme.plan.activityName')} size={32} />
+      <Input name="dueAt" day="end" label={t('programme.plan.dueOn')} />
+      <Input name="evidence" />
     </FoldedForm>
   );
   const settle = (dutyId: string, outcome: string) => (
@@ -48,13 +37,13 @@ export function Duties({ data: { cluster, suppliers }, isPlanner }: DutiesProps)
       values={{ clusterId, dutyId }}
       submit={t('programme.duties.save')}
     >
-      <SelectField
+      <Input
         name="outcome"
         label={t('programme.duties.outcomeLabel')}
         options={t.labels('programme.duties.outcomes', ['OPEN', 'KEPT', 'MISSED', 'WITHDRAWN'])}
         value={outcome}
       />
-      <EvidenceField />
+      <Input name="evidence" />
     </FoldedForm>
   );
   return (

@@ -1,13 +1,4 @@
-import {
-  Card,
-  DateField,
-  EvidenceField,
-  Field,
-  FoldedForm,
-  FormWithReason,
-  NumberField,
-  SelectField,
-} from '../../components';
+import { Card, FoldedForm, FormWithReason, Input } from '../../components';
 import { PaperLink } from './paper-link';
 import type { Cluster, Plan } from './query';
 import { useMemberVisit } from '../../visit';
@@ -49,24 +40,18 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
         submit={t('programme.figures.submit')}
       >
         {names.length > 0 ? (
-          <SelectField
+          <Input
             name="name"
             label={t('programme.figures.name')}
             options={Object.fromEntries(names) as Record<string, string>}
           />
         ) : (
-          <Field name="name" label={t('programme.figures.name')} required />
+          <Input name="name" label={t('programme.figures.name')} />
         )}
-        <NumberField name="value" label={t('programme.figures.value')} required />
-        <DateField
-          name="countedAt"
-          sentMoment="start"
-          label={t('programme.figures.countedOn')}
-          value={format.field(format.now)}
-          required
-        />
-        <Field name="method" label={t('programme.figures.method')} size={32} required />
-        <EvidenceField required />
+        <Input name="value" label={t('programme.figures.value')} />
+        <Input name="countedAt" day="start" label={t('programme.figures.countedOn')} value={format.now} />
+        <Input name="method" label={t('programme.figures.method')} size={32} />
+        <Input name="evidence" />
       </FoldedForm>
     </Card>
   );

@@ -1,19 +1,5 @@
 // Figures by firm: a member's report of a year, the reports so far, and the published totals.
-import {
-  Card,
-  Checkbox,
-  Columns,
-  EvidenceField,
-  Facts,
-  FoldedForm,
-  Form,
-  MoneyField,
-  Notice,
-  NumberField,
-  SelectByName,
-  Table,
-  Tabs,
-} from '../../components';
+import { Card, Checkbox, Columns, Facts, FoldedForm, Form, Input, Notice, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, withParameter, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
@@ -37,19 +23,19 @@ const practices = [
 ] as const;
 
 function ReportFields({ report }: { readonly report?: FirmReport | undefined }) {
-  const { t, format, who } = useMemberVisit();
+  const { t, who } = useMemberVisit();
   const { currency } = who.association!;
   return (
     <>
       {people.map((name) => (
-        <NumberField name={name} label={t(`programme.firmFigures.${name}`)} value={report?.[name]?.toString()} />
+        <Input name={name} label={t(`programme.firmFigures.${name}`)} value={report?.[name]} />
       ))}
       {amounts.map((name) => (
-        <MoneyField
+        <Input
           name={name}
           label={`${t(`programme.firmFigures.${name}`)}, ${currency}`}
           currency={currency}
-          value={report?.[name] ? format.typed(report[name].amount) : undefined}
+          value={report?.[name]}
         />
       ))}
       <fieldset>
@@ -177,9 +163,9 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
                 values={values}
                 submit={t('programme.firms.save')}
               >
-                <SelectByName name="enterpriseId" label={t('common.member')} of={members} />
+                <Input name="enterpriseId" options={members} />
                 <ReportFields />
-                <EvidenceField required />
+                <Input name="evidence" required />
               </FoldedForm>
             )}
           </Card>

@@ -1,6 +1,6 @@
 // The fields for trainers and workers who came to a training, and for who led it.
 import { graphql } from '../../api/graphql';
-import { Checkbox, Field, SelectField, showsNextRow } from '../../components';
+import { Checkbox, Input, showsNextRow } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
 
 interface Person {
@@ -62,9 +62,9 @@ export function GuestFields({ known, training }: Props) {
         ))}
         {Array.from({ length: newRows }, (_, row) => (
           <fieldset class="inline">
-            <Field name={`newGuests.${row}.name`} label={t('programme.training.newGuest')} placeholder={showsNextRow} />
-            <SelectField name={`newGuests.${row}.sex`} label={t('programme.training.sex')} options={sexes} />
-            <Field
+            <Input name={`newGuests.${row}.name`} label={t('programme.training.newGuest')} placeholder={showsNextRow} />
+            <Input name={`newGuests.${row}.sex`} label={t('programme.training.sex')} options={sexes} />
+            <Input
               name={`newGuests.${row}.yearOfBirth`}
               label={t('programme.training.yearOfBirth')}
               size={4}
@@ -74,7 +74,7 @@ export function GuestFields({ known, training }: Props) {
         ))}
       </fieldset>
       {known.length > 0 && (
-        <SelectField
+        <Input
           name="trainerId"
           label={t('programme.training.trainer')}
           options={{ '': '–', ...names }}

@@ -1,6 +1,5 @@
-import { DateField, Field, FieldGroup, FoldedForm, LongTextField, SelectField, showsNextRow } from '../../components';
-import { lastMomentBefore } from '../../texts/moments';
-import { useMemberVisit, type MemberVisit } from '../../visit';
+import { FieldGroup, FoldedForm, Input, showsNextRow } from '../../components';
+import { useMemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import type { Action, Plan } from './query';
 import { TargetFields } from './target-fields';
@@ -15,10 +14,6 @@ interface ReviseProps {
   readonly people: readonly Named[];
 }
 
-/** The last day before the end of a plan or activity, for a date field. The end is the first moment after that day. */
-export const lastDay = ({ format }: MemberVisit, end: string | null | undefined): string | undefined =>
-  end ? format.field(lastMomentBefore(end)) : undefined;
-
 /** The form for the next version of a plan. It begins with the present one. */
 export function Revise({ title, clusterId, plan, actions, people }: ReviseProps) {
   const visit = useMemberVisit();
@@ -32,22 +27,16 @@ export function Revise({ title, clusterId, plan, actions, people }: ReviseProps)
       values={{ clusterId }}
       then={linkTo('clusters', clusterId)}
     >
-      <LongTextField name="vision" label={t('programme.plan.vision')} value={plan?.vision} />
+      <Input name="vision" type="textarea" label={t('programme.plan.vision')} value={plan?.vision} />
       <div class="inline">
-        <DateField
+        <Input
           name="startsAt"
-          sentMoment="start"
+          day="start"
           label={t('programme.plan.startsOn')}
-          value={format.field(plan?.startsAt ?? format.now)}
+          value={plan?.startsAt ?? format.now}
           required
         />
-        <DateField
-          name="endsAt"
-          sentMoment="end"
-          label={t('programme.plan.dueOn')}
-          value={lastDay(visit, plan?.endsAt)}
-          required
-        />
+        <Input name="endsAt" day="end" label={t('programme.plan.dueOn')} value={plan?.endsAt} />
       </div>
       <TextRows name="objectives" title={t('programme.plan.objectives')} texts={plan?.objectives} />
       <ActivityFields plan={plan} actions={actions} />
@@ -66,28 +55,23 @@ function ActivityFields({ plan, actions }: Pick<ReviseProps, 'plan' | 'actions'>
     <>
       {withEmptyRows(plan?.activities, 5).map((activity, row) => (
         <FieldGroup label={t('programme.plan.activity')}>
-          <Field
+          <Input
             name={`activities.${row}.name`}
             label={t('programme.plan.activityName')}
             value={activity?.name}
             size={24}
             placeholder={showsNextRow}
           />
-          <Field
+          <Input
             name={`activities.${row}.responsible`}
             label={t('programme.plan.responsible')}
-            value={activity?.responsible ?? undefined}
+            value={activity?.responsible}
             size={20}
           />
-          <DateField
-            name={`activities.${row}.dueAt`}
-            sentMoment="end"
-            label={t('programme.plan.dueOn')}
-            value={lastDay(visit, activity?.dueAt)}
-          />
+          <Input name={`activities.${row}.dueAt`} day="end" label={t('programme.plan.dueOn')} value={activity?.dueAt} />
           {/* An empty field follows, for one more joint action. */}
           {[...(activity?.actions ?? []), { id: '' }].map(({ id }, place) => (
-            <SelectField
+            <Input
               name={`activities.${row}.actionIds.${place}`}
               label={t('programme.plan.jointAction')}
               options={titles}

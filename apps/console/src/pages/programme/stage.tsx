@@ -1,4 +1,4 @@
-import { Card, EvidenceField, FoldedForm, Notice, SelectField } from '../../components';
+import { Card, FoldedForm, Input, Notice } from '../../components';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
 import { useMemberVisit } from '../../visit';
@@ -31,8 +31,8 @@ export function Stage({ cluster: { id: clusterId, stage, stageEvidence, proposed
           values={{ clusterId }}
           submit={t('programme.stage.submit')}
         >
-          <SelectField name="stage" label={t('programme.stage.new')} options={options} />
-          <EvidenceField required />
+          <Input name="stage" label={t('programme.stage.new')} options={options} />
+          <Input name="evidence" required />
         </FoldedForm>
       )}
     </Card>

@@ -1,5 +1,5 @@
 // Where a cluster stands: the section of its page, and the form for a study.
-import { Card, Checkbox, EvidenceField, FoldedForm } from '../../components';
+import { Card, Checkbox, FoldedForm, Input } from '../../components';
 import { useVisit } from '../../visit';
 import { declineReasonsIn } from '../../parts/joint-actions/decline-reasons';
 import { AssessmentFields, Assessments } from './assessments';
@@ -86,7 +86,7 @@ function StudyForm({ clusterId, study }: StudyFormProps) {
         <TextRows name={list} title={t(`programme.study.${list}`)} texts={study?.[list]} />
       ))}
       <AssessmentFields study={study} />
-      <EvidenceField required />
+      <Input name="evidence" />
     </FoldedForm>
   );
 }

@@ -1,5 +1,5 @@
 // The fields of a plan's targets.
-import { Field, FieldGroup, Hidden, NumberField, SelectField, showsNextRow } from '../../components';
+import { FieldGroup, Hidden, Input, showsNextRow } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import type { Plan, Target } from './query';
@@ -38,14 +38,14 @@ function Measuring({ row, target, people }: MeasuringProps) {
   const intervals = t.labels('programme.intervals', ['MONTH', 'QUARTER', 'HALF_YEAR', 'YEAR']);
   return (
     <>
-      <Field name={`targets.${row}.forWhom`} label={t('programme.plan.forWhom')} value={target?.forWhom ?? undefined} />
-      <SelectField
+      <Input name={`targets.${row}.forWhom`} label={t('programme.plan.forWhom')} value={target?.forWhom} />
+      <Input
         name={`targets.${row}.reporterId`}
         label={t('programme.plan.reporter')}
         options={{ '': '–', ...reporters }}
         value={target?.reporter?.id ?? ''}
       />
-      <SelectField
+      <Input
         name={`targets.${row}.every`}
         label={t('programme.plan.every')}
         options={{ '': '–', ...intervals }}
@@ -64,7 +64,7 @@ interface TargetFieldsProps {
 /** A target for each figure that the log knows, and rows for figures that people count themselves. */
 export function TargetFields({ present, people }: TargetFieldsProps) {
   const visit = useMemberVisit();
-  const { t, format } = visit;
+  const { t } = visit;
   const indicators = Object.keys(computed) as Indicator[];
   // A second target for a computed figure has a row like those that people count themselves.
   const hasField = (target: Plan['targets'][number]): boolean =>
@@ -101,10 +101,10 @@ export function TargetFields({ present, people }: TargetFieldsProps) {
                   }).map(([field, preset]) => [`targets.${row}.${field}`, preset ?? undefined]),
                 )}
               />
-              <NumberField
+              <Input
                 name={`targets.${row}.value`}
                 label={`${t(`programme.indicators.${indicator}`)}${unitOf(visit, indicator)}`}
-                value={value && format.typed(value)}
+                value={value}
               />
             </>
           );
@@ -115,24 +115,20 @@ export function TargetFields({ present, people }: TargetFieldsProps) {
         return (
           <FieldGroup label={t('programme.plan.ownFigure')}>
             {target?.indicator && <input type="hidden" name={`targets.${row}.indicator`} value={target.indicator} />}
-            <Field
+            <Input
               name={`targets.${row}.name`}
               label={t('programme.figures.name')}
               value={target?.name}
               size={20}
               placeholder={showsNextRow}
             />
-            <SelectField
+            <Input
               name={`targets.${row}.level`}
               label={t('programme.plan.level')}
               options={t.labels('programme.levels', levels)}
               value={target?.level ?? 'IMPACT'}
             />
-            <NumberField
-              name={`targets.${row}.value`}
-              label={t('programme.figures.value')}
-              value={target && format.typed(target.value)}
-            />
+            <Input name={`targets.${row}.value`} label={t('programme.figures.value')} value={target?.value} />
             <Measuring row={row} target={target} people={people} />
           </FieldGroup>
         );

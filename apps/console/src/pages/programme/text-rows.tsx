@@ -1,4 +1,4 @@
-import { Field, FieldGroup } from '../../components';
+import { FieldGroup, Input } from '../../components';
 
 /** The present rows of a list, with empty ones for more. */
 export const withEmptyRows = <Row,>(rows: readonly Row[] = [], more = 3): readonly (Row | undefined)[] => [
@@ -16,7 +16,7 @@ interface TextRowsProps {
 export const TextRows = ({ name, title, texts }: TextRowsProps) => (
   <FieldGroup label={title}>
     {withEmptyRows(texts).map((text, row) => (
-      <Field name={`${name}.${row}`} label={`${row + 1}.`} value={text} size={32} />
+      <Input name={`${name}.${row}`} label={`${row + 1}.`} value={text} size={32} />
     ))}
   </FieldGroup>
 );

@@ -2,18 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
-import {
-  Card,
-  Checkbox,
-  DateField,
-  EvidenceField,
-  Field,
-  Form,
-  FormWithReason,
-  PageHeader,
-  SelectField,
-  Task,
-} from '../../components';
+import { Card, Checkbox, Form, FormWithReason, Input, PageHeader, Task } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { GuestFields, trainedPeople } from './guests';
@@ -151,16 +140,10 @@ function TrainingForm({ clusterId, cluster, training, members, children }: Train
       then={linkTo('clusters', clusterId)}
       submit={t('programme.training.submit')}
     >
-      <Field name="topic" label={t('programme.training.topic')} value={training?.topic} size={32} required />
-      <Field name="place" label={t('programme.training.place')} value={training?.place} size={20} required />
-      <DateField
-        name="heldAt"
-        sentMoment="start"
-        label={t('programme.training.day')}
-        value={format.field(training?.heldAt ?? format.now)}
-        required
-      />
-      <SelectField
+      <Input name="topic" label={t('programme.training.topic')} value={training?.topic} size={32} />
+      <Input name="place" label={t('programme.training.place')} value={training?.place} size={20} />
+      <Input name="heldAt" day="start" label={t('programme.training.day')} value={training?.heldAt ?? format.now} />
+      <Input
         name="activity"
         label={t('programme.training.activity')}
         options={{ '': '–', ...(Object.fromEntries(activityOptions) as Record<string, string>) }}
@@ -177,7 +160,7 @@ function TrainingForm({ clusterId, cluster, training, members, children }: Train
       {children}
       {/* Members can't open the signed list, since it shows who else came. */}
       <input type="hidden" name="isSignedList" value="true" />
-      <EvidenceField label={t('programme.training.signedList')} required={!training} />
+      <Input name="evidence" label={t('programme.training.signedList')} />
     </Form>
   );
 }

@@ -1,16 +1,7 @@
 // A cluster's partner clusters, and what came of the partnerships.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import {
-  Card,
-  DateField,
-  EvidenceField,
-  Field,
-  FoldedForm,
-  FormWithReason,
-  NumberField,
-  SelectField,
-} from '../../components';
+import { Card, FoldedForm, FormWithReason, Input } from '../../components';
 import { useVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 import { PaperLink } from './paper-link';
@@ -49,17 +40,11 @@ function ResultForm({ clusterId, twinId }: { readonly clusterId: string; readonl
       values={{ clusterId, twinId }}
       submit={t('programme.twins.save')}
     >
-      <SelectField name="kind" label={t('common.type')} options={t.labels('programme.twins.kinds', kinds)} />
-      <Field name="title" label={t('common.title')} size={32} required />
-      <DateField
-        name="happenedAt"
-        sentMoment="start"
-        label={t('programme.training.day')}
-        value={format.field(format.now)}
-        required
-      />
-      <NumberField name="participants" label={t('programme.twins.participants')} />
-      <EvidenceField />
+      <Input name="kind" label={t('common.type')} options={t.labels('programme.twins.kinds', kinds)} />
+      <Input name="title" size={32} />
+      <Input name="happenedAt" day="start" label={t('programme.training.day')} value={format.now} />
+      <Input name="participants" label={t('programme.twins.participants')} />
+      <Input name="evidence" />
     </FoldedForm>
   );
 }
@@ -110,8 +95,8 @@ export function Twins({ twins, ...props }: Props & { readonly twins: readonly Re
           values={{ clusterId }}
           submit={t('programme.twins.add')}
         >
-          <Field name="name" label={t('common.name')} size={32} required />
-          <Field name="territory" label={t('programme.twins.territory')} required />
+          <Input name="name" size={32} />
+          <Input name="territory" label={t('programme.twins.territory')} />
         </FoldedForm>
       )}
     </Card>

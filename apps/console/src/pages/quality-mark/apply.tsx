@@ -1,14 +1,5 @@
 import { maySend } from '../../api/mutations';
-import {
-  Card,
-  EvidenceField,
-  Field,
-  FoldedForm,
-  Form,
-  LongTextField,
-  SelectByName,
-  showsNextRow,
-} from '../../components';
+import { Card, FoldedForm, Form, Input, showsNextRow } from '../../components';
 import type { Holder, Mark } from './query';
 import { useMemberVisit, useVisit } from '../../visit';
 
@@ -43,10 +34,10 @@ export function Apply({ mark, members }: ApplyProps) {
         submit={t('qualityMark.apply.submit')}
       >
         <small>{t('qualityMark.apply.help')}</small>
-        {!firm && <SelectByName name="enterpriseId" label={t('common.member')} of={members} />}
+        {!firm && <Input name="enterpriseId" options={members} />}
         {products.map((product, place) => (
           <fieldset>
-            <Field
+            <Input
               name={`products.${place}`}
               label={t('qualityMark.product', { number: place + 1 })}
               value={product}
@@ -55,7 +46,7 @@ export function Apply({ mark, members }: ApplyProps) {
             />
           </fieldset>
         ))}
-        {!firm && <EvidenceField label={t('equipment.onBehalf.paper')} required />}
+        {!firm && <Input name="evidence" label={t('equipment.onBehalf.paper')} required />}
       </FoldedForm>
       {/* Without products, the mutation withdraws the application or gives the licence up. */}
       {firm && (isHeld || own?.application) && (
@@ -91,7 +82,7 @@ function Answer({ mark, firm, own }: AnswerProps) {
         values={{ markId: mark.id, enterpriseId: firm }}
         submit={t('qualityMark.answer.submit')}
       >
-        <LongTextField name="reply" label={t('qualityMark.answer.reply')} />
+        <Input name="reply" type="textarea" label={t('qualityMark.answer.reply')} />
       </Form>
     </Card>
   );

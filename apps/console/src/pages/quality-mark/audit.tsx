@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { Checkbox, EvidenceField, Field, FoldedForm, SelectByName, SelectField } from '../../components';
+import { Checkbox, FoldedForm, Input } from '../../components';
 import { useVisit } from '../../visit';
 import type { Mark } from './query';
 
@@ -19,20 +19,20 @@ export function Audit({ mark }: { readonly mark: Mark }) {
       submit={t('qualityMark.audit.submit')}
     >
       <small>{t('qualityMark.audit.help')}</small>
-      <SelectByName name="enterpriseId" label={t('common.member')} of={holders} />
-      <SelectField
+      <Input name="enterpriseId" options={holders} />
+      <Input
         name="subject"
         value={applied.length > 0 ? 'APPLICATION' : 'LICENCE'}
         label={t('qualityMark.audit.subject')}
         options={t.labels('qualityMark.audit.subjects', ['APPLICATION', 'LICENCE'])}
       />
-      <SelectField
+      <Input
         name="passed"
         label={t('qualityMark.audit.result')}
         options={{ true: t('qualityMark.audit.results.passed'), false: t('qualityMark.audit.results.failed') }}
       />
-      <Field name="findings" label={t('qualityMark.audit.findings')} required />
-      <EvidenceField label={t('qualityMark.audit.report')} required />
+      <Input name="findings" label={t('qualityMark.audit.findings')} />
+      <Input name="evidence" label={t('qualityMark.audit.report')} />
       <Checkbox name="endangers">{t('qualityMark.audit.endangers')}</Checkbox>
     </FoldedForm>
   );

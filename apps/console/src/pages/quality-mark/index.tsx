@@ -1,17 +1,5 @@
 import { graphql } from '../../api/graphql';
-import {
-  Card,
-  EmptyState,
-  EvidenceField,
-  Field,
-  Form,
-  LinkButton,
-  LongTextField,
-  NumberField,
-  PageHeader,
-  Task,
-  Tasks,
-} from '../../components';
+import { Card, EmptyState, Form, Input, LinkButton, PageHeader, Task, Tasks } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
 import type { MemberVisit } from '../../visit';
@@ -73,14 +61,10 @@ function createMark({ t, linkTo }: MemberVisit): PageContent {
           submit={t('qualityMark.create.submit')}
           cancel={linkTo('marks')}
         >
-          <Field name="title" label={t('qualityMark.create.name')} required />
-          <LongTextField
-            name="requirements"
-            label={t('qualityMark.create.requirements')}
-            hint={t('qualityMark.create.requirementsHelp')}
-          />
-          <NumberField name="years" label={t('qualityMark.create.years')} inputMode="numeric" value="1" required />
-          <EvidenceField label={t('qualityMark.create.paper')} required />
+          <Input name="title" label={t('qualityMark.create.name')} />
+          <Input name="requirements" type="textarea" hint={t('qualityMark.create.requirementsHelp')} />
+          <Input name="years" label={t('qualityMark.create.years')} inputMode="numeric" value="1" />
+          <Input name="evidence" label={t('qualityMark.create.paper')} />
         </Form>
       </Card>
     </>

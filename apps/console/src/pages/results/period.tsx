@@ -2,7 +2,7 @@
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { periodIn, PeriodForm } from '../../parts/pickers/period';
 import { dayOf, lastTwelveMonths, type Period } from '../../parts/results/months';
-import { SelectField, Tabs } from '../../components';
+import { Field, Tabs } from '../../components';
 import type { Clusters } from './query';
 
 /** The days that the address names, as far as they lie between the founding and today. Undefined if none does. */
@@ -45,7 +45,7 @@ export function Choice({ foundedAt, clusters, clusterId }: ChoiceProps) {
         <summary>{t(clusters.length > 1 ? 'results.otherDatesOrCluster' : 'results.otherDates')}</summary>
         <PeriodForm>
           {clusters.length > 1 && (
-            <SelectField name="cluster" label={t('results.cluster')} options={options} value={clusterId ?? ''} />
+            <Field name="cluster" label={t('results.cluster')} options={options} value={clusterId ?? ''} />
           )}
         </PeriodForm>
       </details>

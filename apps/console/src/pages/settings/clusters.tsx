@@ -1,5 +1,5 @@
 // The groups of members by trade and area. A joint action is for the members of one of them.
-import { Card, EmptyState, Field, Form, SelectField, Table } from '../../components';
+import { Card, EmptyState, Form, Input, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { SettingsHeader } from './header';
@@ -24,14 +24,10 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
       {isCoordinator(visit) && (
         <Card title={t('people.clusters.new')}>
           <Form mutation="createCluster" submit={t('people.clusters.add')}>
-            <Field name="name" label={t('common.name')} size={32} required />
-            <Field name="sector" label={t('people.clusters.sector')} size={32} required />
-            <Field name="territory" label={t('people.clusters.territory')} size={32} required />
-            <SelectField
-              name="stage"
-              label={t('change.field.stage')}
-              options={t.labels('code', ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'])}
-            />
+            <Input name="name" size={32} />
+            <Input name="sector" label={t('people.clusters.sector')} size={32} />
+            <Input name="territory" label={t('people.clusters.territory')} size={32} />
+            <Input name="stage" options={t.labels('code', ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'])} />
           </Form>
         </Card>
       )}

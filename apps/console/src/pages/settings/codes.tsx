@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { renderSVG } from 'uqr';
 import { graphql } from '../../api/graphql';
-import { Card, DateField, EmptyState, Notice, Table } from '../../components';
+import { Card, EmptyState, Input, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, withParameter, useMemberVisit, type MemberVisit } from '../../visit';
@@ -225,9 +225,9 @@ function Prepare({ data, sheets }: PrepareProps) {
           form={{ mutation: 'prepareSignInSheet', then: address.pathname }}
           buttons={
             <>
-              <DateField
+              <Input
                 name="expiresAt"
-                sentMoment="end"
+                day="end"
                 label={t('people.codes.meeting')}
                 hint={t('people.codes.meetingHelp')}
               />

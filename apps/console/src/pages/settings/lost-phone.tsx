@@ -1,6 +1,6 @@
 // The page on which two people sign out somebody who has lost their phone, and on which members can object.
 import { graphql } from '../../api/graphql';
-import { Card, Figure, Form, Notice, SelectField } from '../../components';
+import { Card, Figure, Form, Input, Notice } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { SettingsHeader } from './header';
@@ -46,7 +46,7 @@ export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
           <p>{t('lostPhone.help')}</p>
           {mayReport && (
             <Form mutation="reportLostPhone" submit={t('lostPhone.report')}>
-              <SelectField name="personId" label={t('lostPhone.person')} options={{ '': '', ...others }} required />
+              <Input name="personId" label={t('lostPhone.person')} options={{ '': '', ...others }} required />
             </Form>
           )}
         </Card>

@@ -1,7 +1,7 @@
 import { findLanguage } from '@jointly/languages';
 import { languageNames } from '../../chosen-language';
 import { graphql } from '../../api/graphql';
-import { Card, Form, Notice, SelectField, Table } from '../../components';
+import { Card, Form, Input, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { joinWithCommas } from '../../texts/join';
@@ -75,7 +75,7 @@ function Language({ locale }: { readonly locale: string }) {
   return (
     <Card title={t('people.messages.language')} note={t('people.messages.languageHelp')}>
       <Form mutation="changeLanguage" submit={t('common.save')} look="plain">
-        <SelectField
+        <Input
           name="locale"
           label={t('myDetails.language')}
           options={options}

@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { findLanguage } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
 import { languageNames } from '../../chosen-language';
-import { Card, Checkbox, Field, Form, Notice, PageHeader, Row, SelectField, Stack } from '../../components';
+import { Card, Checkbox, Form, Input, Notice, PageHeader, Row, Stack } from '../../components';
 import { LanguageButtons } from '../../components/shell/shell';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
@@ -87,7 +87,7 @@ function Contact({ person, choice, contact }: Parts & { readonly contact: 'PHONE
           submit={t('common.save')}
           look="plain"
         >
-          <Field
+          <Input
             name={name}
             {...(isPhone && { type: 'tel' as const })}
             label={label}
@@ -120,7 +120,7 @@ function DailyMessage({ choice: { offered, stopped, hour } }: Parts) {
             {t(`myDetails.stop.${contact}`)}
           </Checkbox>
         ))}
-        <SelectField
+        <Input
           name="hour"
           label={t('message.settings.hour')}
           value={String(hour)}

@@ -1,6 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Badge, Card, Field, FoldedForm, Form, SelectField, Stack, Table } from '../../components';
+import { Badge, Card, FoldedForm, Form, Input, Stack, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
@@ -188,24 +188,20 @@ function Appoint({ data, former }: Parts) {
         <Stack>
           <Search found={Object.keys(people).length} label={t('people.officers.search')} />
           <Form mutation="grantRole" then={address.pathname} submit={t('people.officers.submit')}>
-            <SelectField name="personId" label={t('people.officers.person')} options={offered} required />
-            <SelectField name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
-            <SelectField
-              name="predecessorId"
-              label={t('people.officers.predecessor')}
-              options={{ '': '–', ...holders }}
-            />
-            <SelectField name="clusterIds.0" label={t('people.officers.onlyCluster')} options={clusters} />
-            <SelectField name="actionIds.0" label={t('people.officers.onlyAction')} options={actions} />
+            <Input name="personId" label={t('people.officers.person')} options={offered} required />
+            <Input name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
+            <Input name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
+            <Input name="clusterIds.0" label={t('people.officers.onlyCluster')} options={clusters} />
+            <Input name="actionIds.0" label={t('people.officers.onlyAction')} options={actions} />
             <small>{t('people.officers.help')}</small>
           </Form>
         </Stack>
       </details>
       <FoldedForm title={t('people.officers.newPerson')} mutation="grantRole" submit={t('people.officers.submit')}>
-        <Field name="person.name" label={t('common.name')} size={24} required />
-        <Field name="person.phone" type="tel" label={t('people.phone')} size={20} />
-        <SelectField name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
-        <SelectField name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
+        <Input name="person.name" size={24} required />
+        <Input name="person.phone" type="tel" label={t('people.phone')} size={20} />
+        <Input name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
+        <Input name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
       </FoldedForm>
       <a href={visit.linkTo('audit', 'auditors', 'new')}>{t('audit.invite.title')}</a>
     </Card>

@@ -5,14 +5,13 @@ import {
   Badge,
   Card,
   Checkbox,
-  DateField,
   EmptyState,
   Field,
   FoldedForm,
   Form,
+  Input,
   Notice,
   Row,
-  LongTextField,
   Stack,
   Table,
   type Tone,
@@ -73,7 +72,14 @@ function Secret({ secret }: { readonly secret: string }) {
   return (
     <Card title={t('keys.secret.title')}>
       <Stack>
-        <LongTextField name="secret" label={t('keys.secret.label')} hint={t('keys.secret.hint')} value={secret} />
+        <Field
+          name="secret"
+          type="textarea"
+          label={t('keys.secret.label')}
+          hint={t('keys.secret.hint')}
+          value={secret}
+          required
+        />
         <Notice tone="wait">{t('keys.secret.next')}</Notice>
       </Stack>
     </Card>
@@ -140,7 +146,7 @@ function NewKey({ isOpen }: { readonly isOpen: boolean }) {
   return (
     <Card>
       <FoldedForm title={t('keys.new')} mutation="createProgramKey" submit={t('keys.create')} isOpen={isOpen}>
-        <Field name="name" label={t('keys.program')} hint={t('keys.programHint')} size={24} required />
+        <Input name="name" label={t('keys.program')} hint={t('keys.programHint')} size={24} />
         <fieldset>
           <legend>{t('keys.reads')}</legend>
           <small>{t('keys.readsHint')}</small>
@@ -150,7 +156,7 @@ function NewKey({ isOpen }: { readonly isOpen: boolean }) {
             </Checkbox>
           ))}
         </fieldset>
-        <DateField name="endsAt" sentMoment="end" label={t('keys.lastDay')} hint={t('keys.endHint')} required />
+        <Input name="endsAt" day="end" label={t('keys.lastDay')} hint={t('keys.endHint')} />
       </FoldedForm>
     </Card>
   );

@@ -1,7 +1,7 @@
 // All rules of the association. Each says which of its changes wait for a second person.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Facts, Form, MoneyField, Notice, NumberField, PercentField, SelectField } from '../../components';
+import { Card, Facts, Form, Input, Notice } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { changeFields, ChangesInBrief } from '../../parts/approvals/changes';
@@ -141,32 +141,24 @@ function ruleOf({ t, format, who }: MemberVisit, name: keyof Rules, all: Rules) 
   const props = { name, label, hint: t(`people.settings.alone.${alone}`), required: true };
   switch (kind) {
     case 'money': {
-      const field = (
-        <MoneyField
-          {...props}
-          label={`${label} (${currency})`}
-          currency={currency}
-          value={format.typed(value)}
-          size={14}
-        />
-      );
+      const field = <Input {...props} label={`${label} (${currency})`} currency={currency} value={value} size={14} />;
       return { label, field, text: format.money({ amount: value, currency }) };
     }
     case 'share':
-      return { label, field: <PercentField {...props} value={value} />, text: format.percent(value) };
+      return { label, field: <Input {...props} value={value} isShare />, text: format.percent(value) };
     case 'number':
-      return { label, field: <NumberField {...props} value={value} />, text: format.number(value) };
+      return { label, field: <Input {...props} text={value} />, text: format.number(value) };
     case 'month': {
       const month = `${all.financialYearStartMonth ?? 1}`;
       const nameOf = new Intl.DateTimeFormat(format.language, { month: 'long', timeZone: 'UTC' }).format;
       const options = Object.fromEntries(Array.from({ length: 12 }, (_, at) => [at + 1, nameOf(Date.UTC(2000, at))]));
-      return { label, field: <SelectField {...props} options={options} value={month} />, text: options[month] };
+      return { label, field: <Input {...props} options={options} value={month} />, text: options[month] };
     }
     case 'disclosure': {
       const options = t.labels('code', ['BANDED', 'OPEN']);
       return {
         label,
-        field: <SelectField {...props} options={options} value={value} />,
+        field: <Input {...props} options={options} value={value} />,
         text: options[all.disclosure],
       };
     }

@@ -1,15 +1,5 @@
 import { graphql } from '../../api/graphql';
-import {
-  Card,
-  Field,
-  Form,
-  NumberField,
-  PageHeader,
-  RadioField,
-  SelectByName,
-  SelectField,
-  Stack,
-} from '../../components';
+import { Card, Form, Input, PageHeader, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
 import { clustersDocument } from '../../parts/pickers/clusters';
@@ -45,17 +35,15 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
           submit={title}
           cancel={linkTo('equipment')}
         >
-          <Field name="title" label={t('common.name')} required />
-          <SelectField
+          <Input name="title" label={t('common.name')} />
+          <Input
             name="kind"
             label={t('common.type')}
             options={t.labels('equipment.kinds', ['EQUIPMENT', 'FACILITY', 'SPECIALIST'])}
           />
-          <Field name="meterUnit" label={t('equipment.meterUnit')} hint={t('equipment.meterUnitHelp')} />
-          {clusters && clusters.nodes.length > 1 && (
-            <SelectByName name="clusterId" label={t('common.cluster')} of={clusters.nodes} />
-          )}
-          <SelectByName name="custodians" label={t('equipment.custodian')} value={who.me?.person?.id} of={officers} />
+          <Input name="meterUnit" label={t('equipment.meterUnit')} hint={t('equipment.meterUnitHelp')} />
+          {clusters && clusters.nodes.length > 1 && <Input name="clusterId" options={clusters.nodes} />}
+          <Input name="custodians" label={t('equipment.custodian')} value={who.me?.person?.id} options={officers} />
           <details open={Boolean(visit.refused)}>
             <summary>{t('equipment.ownership')}</summary>
             <OwnerFields />
@@ -77,25 +65,26 @@ function OwnerFields() {
   const { t } = useVisit();
   return (
     <Stack>
-      <RadioField
+      <Input
         name="owner.kind"
+        type="radio"
         label={t('equipment.owner')}
         value="ASSOCIATION"
         options={t.labels('equipment.owners', ['ASSOCIATION', 'SHAREHOLDERS', 'INSTITUTION'])}
       />
-      <NumberField
+      <Input
         name="shareCapital.shares"
         label={t('equipment.shareCount')}
         hint={t('equipment.onlyForShares')}
         inputMode="numeric"
       />
-      <NumberField
+      <Input
         name="shareCapital.capPercent"
         label={t('equipment.shareCap')}
         hint={t('equipment.onlyForShares')}
         inputMode="numeric"
       />
-      <Field name="owner.name" label={t('equipment.institution')} />
+      <Input name="owner.name" label={t('equipment.institution')} />
     </Stack>
   );
 }

@@ -1,17 +1,5 @@
 import { allOf } from '../../api/all';
-import {
-  Badge,
-  Card,
-  EmptyState,
-  EvidenceField,
-  FoldedForm,
-  Form,
-  Row,
-  Stack,
-  Table,
-  Task,
-  Tasks,
-} from '../../components';
+import { Badge, Card, EmptyState, FoldedForm, Form, Input, Row, Stack, Table, Task, Tasks } from '../../components';
 import { isStaff, isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { bookingsDocument, type Asset, type AssetProps, type Booking } from './asset.query';
 import { choiceIn } from './hours';
@@ -151,7 +139,7 @@ function CancelOnPaper({ booking }: BookingProps) {
       submit={t('equipment.booking.cancel')}
       look="danger"
     >
-      <EvidenceField label={t('equipment.onBehalf.paper')} required />
+      <Input name="evidence" label={t('equipment.onBehalf.paper')} required />
     </FoldedForm>
   );
 }

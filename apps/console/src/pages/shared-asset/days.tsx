@@ -1,4 +1,4 @@
-import { Card, EvidenceField, Facts, Form, LinkButton, Stack } from '../../components';
+import { Card, Facts, Form, Input, LinkButton, Stack } from '../../components';
 import { shift } from '../../texts/moments';
 import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
@@ -133,7 +133,7 @@ function Request({ asset, choice, isFull, firm, isOnPaper }: RequestProps) {
       )}
     >
       <Times of={choice} />
-      {isOnPaper && <EvidenceField label={t('equipment.onBehalf.paper')} required />}
+      {isOnPaper && <Input name="evidence" label={t('equipment.onBehalf.paper')} required />}
     </Form>
   );
 }

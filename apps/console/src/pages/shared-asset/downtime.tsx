@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { DateField, DateTimeField, Field, Notice, SelectField } from '../../components';
+import { Input, Notice } from '../../components';
 import type { MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import type { Asset } from './asset.query';
@@ -35,18 +35,21 @@ function whyUnusable({ t, format }: MemberVisit, { downtime, retiredAt }: OutOfS
 export function Downtime({ asset }: DowntimeProps) {
   const visit = useAssetVisit();
   const { t } = visit;
-  const end = { name: 'expectedEndAt', label: t('equipment.worksAgain'), required: true };
   const fields = {
     reportDowntime: () => (
       <>
-        <SelectField
+        <Input
           name="cause"
           label={visit.t('common.reason')}
           options={t.labels('equipment.causes', ['BREAKDOWN', 'MAINTENANCE', 'INSPECTION', 'OTHER'])}
         />
         <WhenField asset={asset} />
-        {canSayWhen(visit, asset) ? <DateTimeField {...end} /> : <DateField {...end} sentMoment="end" />}
-        <Field name="note" label={t('equipment.damageNote')} />
+        <Input
+          name="expectedEndAt"
+          label={t('equipment.worksAgain')}
+          {...(!canSayWhen(visit, asset) && { day: 'end' })}
+        />
+        <Input name="note" label={t('equipment.damageNote')} />
       </>
     ),
     endDowntime: () => <WhenField asset={asset} />,

@@ -41,7 +41,7 @@ describe('The bookings that were not used', () => {
 
   it('are for a custodian, who enters a forgotten hand-over with its time', () => {
     expect(page('person_2')).toBe('');
-    expect(page('person_1')).toMatch(/Mill, Sunday[^]*name="occurredAt.at" required/);
+    expect(page('person_1')).toMatch(/Mill, Sunday[^]*name="occurredAt.at"[^>]* required/);
     expect(page('person_1').match(/Mill, Sunday[^<]+excused</g)).toHaveLength(1);
     expect(page('person_1', [], '2026-02-28T08:00:00Z')).not.toContain('occurredAt.at');
   });

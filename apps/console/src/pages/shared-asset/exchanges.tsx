@@ -1,6 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { DateTimeField, SelectField, Field, NumberField } from '../../components';
+import { Input } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { useAssetVisit } from './asset-visit';
@@ -38,7 +38,7 @@ export const WhenField = ({ asset, isLate }: InputsProps) => {
   const { t } = visit;
   return (
     canSayWhen(visit, asset) && (
-      <DateTimeField
+      <Input
         name="occurredAt"
         label={isLate ? t('equipment.missed.when') : t('equipment.actualTime')}
         required={isLate}
@@ -54,15 +54,15 @@ export function ExchangeInputs(props: InputsProps) {
   return (
     <>
       {asset.meterUnit && (
-        <NumberField name="reading" label={t('equipment.meterReading', { unit: asset.meterUnit })} required />
+        <Input name="reading" label={t('equipment.meterReading', { unit: asset.meterUnit })} required />
       )}
       <WhenField {...props} />
-      <SelectField
+      <Input
         name="condition"
         label={t('equipment.condition')}
         options={t.labels('equipment.conditions', ['GOOD', 'DAMAGED'])}
       />
-      <Field name="note" label={t('equipment.damageNote')} />
+      <Input name="note" label={t('equipment.damageNote')} />
     </>
   );
 }

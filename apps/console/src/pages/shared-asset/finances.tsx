@@ -6,13 +6,10 @@ import {
   Card,
   Columns,
   EmptyState,
-  EvidenceField,
   Facts,
   FoldedForm,
-  MoneyField,
+  Input,
   Notice,
-  RadioField,
-  SelectField,
   Stack,
   Stat,
   Stats,
@@ -171,20 +168,21 @@ function RecordCost({ asset, suppliers }: AssetProps & { readonly suppliers: Sup
       values={{ assetId: id }}
       submit={t('step.recordCampaignCost.submit')}
     >
-      <SelectField
+      <Input
         name="category"
         label={t('common.type')}
         options={t.labels('equipment.costs', ['ENERGY', 'MAINTENANCE', 'OPERATOR', 'RENT', 'INSURANCE', 'OTHER'])}
       />
-      <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} required />
-      <RadioField
+      <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} />
+      <Input
         name="variable"
+        type="radio"
         label={t('equipment.variable')}
         value="true"
         options={{ true: t('equipment.isVariable'), false: t('equipment.isFixed') }}
       />
       <CreditorField suppliers={suppliers} />
-      <EvidenceField label={t('funding.invoice')} />
+      <Input name="evidence" label={t('funding.invoice')} />
     </FoldedForm>
   );
 }

@@ -1,4 +1,4 @@
-import { Badge, Card, LinkButton, Row, SelectByName, Task, Tasks } from '../../components';
+import { Badge, Card, Field, LinkButton, Row, Task, Tasks } from '../../components';
 import { withParameter, isCoordinator, type Firm, type MemberVisit } from '../../visit';
 import { termsInWords } from '../../parts/approvals/decisions';
 import { membersByName } from '../../parts/pickers/members-by-name';
@@ -37,7 +37,7 @@ export function ChooseMember({ members }: ChoiceProps) {
     );
   return (
     <form method="get" class="inline">
-      <SelectByName name="member" label={t('common.member')} of={members} value={memberIn(visit, members)?.id} />
+      <Field name="member" label={t('common.member')} options={members} value={memberIn(visit, members)?.id} />
       <button>{t('equipment.onBehalf.choose')}</button>
     </form>
   );

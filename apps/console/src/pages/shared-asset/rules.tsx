@@ -1,5 +1,5 @@
 // The rules by which members book an asset, in the forms that propose it and change them.
-import { CheckboxWithFields, Field, NumberField, RadioField, SelectField, Stack } from '../../components';
+import { CheckboxWithFields, Input, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import type { Asset } from './asset.query';
 
@@ -65,41 +65,31 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
                 checked={opening !== undefined}
                 label={format.dayOfWeek(place)}
               >
-                <Field name={`${row}start`} label={t('equipment.booking.from')} value={start} size={5} />
-                <Field name={`${row}end`} label={t('equipment.booking.until')} value={end} size={5} />
+                <Input name={`${row}start`} label={t('equipment.booking.from')} value={start} size={5} />
+                <Input name={`${row}end`} label={t('equipment.booking.until')} value={end} size={5} />
               </CheckboxWithFields>
             );
           })}
         </Stack>
       </fieldset>
-      <SelectField
+      <Input
         name="rules.maximumMinutes"
         label={t('equipment.longestBooking')}
         value={`${rules.maximumMinutes}`}
         options={Object.fromEntries(hours.map((count) => [count * 60, format.hours(count)]))}
       />
-      <NumberField
-        name="rules.horizonDays"
-        label={t('equipment.horizon')}
-        value={`${rules.horizonDays}`}
-        inputMode="numeric"
-        required
-      />
-      <NumberField
-        name="rules.cutOffHours"
-        label={t('equipment.cutOff')}
-        value={`${rules.cutOffHours}`}
-        inputMode="numeric"
-        required
-      />
-      <RadioField
+      <Input name="rules.horizonDays" label={t('equipment.horizon')} value={rules.horizonDays} inputMode="numeric" />
+      <Input name="rules.cutOffHours" label={t('equipment.cutOff')} value={rules.cutOffHours} inputMode="numeric" />
+      <Input
         name="rules.approval"
+        type="radio"
         label={t('equipment.approval')}
         value={rules.approval}
         options={t.labels('equipment.approvals', ['NONE', 'REQUIRED'])}
       />
-      <RadioField
+      <Input
         name="rules.nonMembers"
+        type="radio"
         label={t('equipment.whoBooks')}
         value={`${rules.nonMembers}`}
         options={{ false: t('equipment.membersOnly'), true: t('equipment.othersToo') }}

@@ -1,13 +1,5 @@
 import { maySend } from '../../api/mutations';
-import {
-  DateTimeField,
-  EvidenceField,
-  Hidden,
-  MoneyField,
-  NumberField,
-  ReasonField,
-  SelectField,
-} from '../../components';
+import { Hidden, Input, ReasonField } from '../../components';
 import { useVisit, isCoordinator, type MemberVisit } from '../../visit';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { isOpen, offered } from '../../parts/funding/steps';
@@ -44,7 +36,7 @@ const fieldsFor = ({ t }: MemberVisit, { asset, suppliers }: AssetProps & Pick<S
     </>
   ),
   commissionAsset: asset.meterUnit && (
-    <NumberField name="reading" label={t('equipment.meterReading', { unit: asset.meterUnit })} required />
+    <Input name="reading" label={t('equipment.meterReading', { unit: asset.meterUnit })} required />
   ),
   correctUse: <CorrectionFields uses={asset.used?.nodes ?? []} />,
   retireAsset: <ReasonField />,
@@ -83,36 +75,24 @@ export const stepsBeforeService = (asset: Asset): Step[] =>
   });
 
 function PurchaseFields({ asset: { currency, fundings }, suppliers }: Pick<StepsProps, 'asset' | 'suppliers'>) {
-  const { t, format } = useVisit();
+  const { t } = useVisit();
   const granted = fundings.findLast(({ outcome }) => outcome === 'REACHED')?.granted;
   const hasGrants = Number(granted?.amount) > 0;
   return (
     <>
-      <MoneyField
+      <Input
         name="price"
         label={t('equipment.purchasePrice', { currency })}
         hint={t(hasGrants ? 'equipment.priceWithoutGrants' : 'equipment.priceHelp')}
         currency={currency}
-        required
       />
       {hasGrants && (
-        <MoneyField
-          name="granted"
-          label={t('equipment.paidByGrants', { currency })}
-          currency={currency}
-          value={format.typed(granted!.amount)}
-        />
+        <Input name="granted" label={t('equipment.paidByGrants', { currency })} currency={currency} value={granted} />
       )}
-      <NumberField name="lifeYears" label={t('equipment.lifeYears')} inputMode="numeric" required />
-      <MoneyField
-        name="salvage"
-        label={t('equipment.salvageValue', { currency })}
-        currency={currency}
-        value="0"
-        required
-      />
+      <Input name="lifeYears" label={t('equipment.lifeYears')} inputMode="numeric" />
+      <Input name="salvage" label={t('equipment.salvageValue', { currency })} currency={currency} value="0" />
       <CreditorField suppliers={suppliers} />
-      <EvidenceField label={t('funding.invoice')} />
+      <Input name="evidence" label={t('funding.invoice')} />
     </>
   );
 }
@@ -130,10 +110,10 @@ function CorrectionFields({ uses }: CorrectionProps) {
   });
   return (
     <>
-      <SelectField name="bookingId" label={t('equipment.recordedUse')} options={Object.fromEntries(options)} />
-      <DateTimeField name="start" label={t('equipment.missed.when')} required />
-      <DateTimeField name="end" label={t('equipment.returnedAt')} required />
-      <EvidenceField label={t('equipment.onBehalf.paper')} required />
+      <Input name="bookingId" label={t('equipment.recordedUse')} options={Object.fromEntries(options)} />
+      <Input name="start" label={t('equipment.missed.when')} />
+      <Input name="end" label={t('equipment.returnedAt')} />
+      <Input name="evidence" label={t('equipment.onBehalf.paper')} required />
     </>
   );
 }

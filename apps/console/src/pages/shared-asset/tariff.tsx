@@ -1,4 +1,4 @@
-import { Card, DateField, EvidenceField, Facts, Field, Hidden, MoneyField, SelectField } from '../../components';
+import { Card, Facts, Hidden, Input } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { shift } from '../../texts/moments';
 import { useVisit, type Visit } from '../../visit';
@@ -14,28 +14,25 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
   // more day is added, since a price begins at the start of a day.
   const earliest = shift(format.now, (rules.cutOffHours + 48) * 3_600_000);
   const bases = meterUnit ? (['HOUR', 'METER', 'BOOKING'] as const) : (['HOUR', 'BOOKING'] as const);
-  const typed = (price: { readonly amount: string } | null | undefined) =>
-    price ? format.typed(price.amount) : undefined;
   return (
     <>
       {last && (
-        <DateField
+        <Input
           name="startsAt"
-          sentMoment="start"
+          day="start"
           label={t('equipment.tariffFields.startsAt')}
           hint={t('equipment.tariffFields.notice')}
-          value={format.field(earliest)}
+          value={earliest}
           required
         />
       )}
-      <MoneyField
+      <Input
         name="member"
         label={t('equipment.tariffFields.member', { currency })}
         currency={currency}
-        value={typed(last?.member)}
-        required
+        value={last?.member}
       />
-      <SelectField
+      <Input
         name="basis"
         label={t('equipment.tariffFields.basis')}
         options={Object.fromEntries(
@@ -48,12 +45,11 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
           // While others can't book, their price is that of members.
           <Hidden values={{ 'same.nonMember.amount': 'member.amount', 'nonMember.currency': currency }} />
         ) : (
-          <MoneyField
+          <Input
             name={name}
             label={t(`equipment.tariffFields.${name}`, { currency })}
             currency={currency}
-            value={typed(last?.[name])}
-            required={name === 'nonMember'}
+            value={last?.[name]}
           />
         ),
       )}
@@ -119,22 +115,16 @@ export function HirePriceFields({ asset: { currency, meterUnit, tariffs } }: { r
   return (
     <>
       <Hidden values={{ basis: 'HIRE_RATE' }} />
-      <MoneyField name="rate" label={t('equipment.hire.rate', { currency })} currency={currency} required />
-      <SelectField
+      <Input name="rate" label={t('equipment.hire.rate', { currency })} currency={currency} required />
+      <Input
         name="per"
         label={t('equipment.tariffFields.basis')}
         value={tariffs.at(-1)?.basis}
         options={Object.fromEntries(units.map((per) => [per, t(`equipment.per.${per}`, { unit: meterUnit ?? '' })]))}
       />
-      <Field name="source" label={t('equipment.hire.source')} required />
-      <DateField
-        name="quotedAt"
-        sentMoment="start"
-        label={t('equipment.hire.quotedAt')}
-        value={format.field(format.now)}
-        required
-      />
-      <EvidenceField label={t('equipment.hire.quote')} required />
+      <Input name="source" label={t('equipment.hire.source')} />
+      <Input name="quotedAt" day="start" label={t('equipment.hire.quotedAt')} value={format.now} />
+      <Input name="evidence" label={t('equipment.hire.quote')} required />
     </>
   );
 }

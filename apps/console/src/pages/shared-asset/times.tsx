@@ -1,4 +1,4 @@
-import { Row, SelectField } from '../../components';
+import { Input, Row } from '../../components';
 import type { Choice } from './hours';
 import { useAssetVisit } from './asset-visit';
 
@@ -15,8 +15,8 @@ export function Times({ of: { starts, ends }, end = ends[0]! }: TimesProps) {
   const named = (times: readonly string[]) => Object.fromEntries(times.map((at) => [at, format.end(at, starts[0]!)]));
   return (
     <Row>
-      <SelectField name="start" label={t('equipment.booking.from')} options={named(starts)} />
-      <SelectField name="end" label={t('equipment.booking.until')} options={named(ends)} value={end} />
+      <Input name="start" label={t('equipment.booking.from')} options={named(starts)} />
+      <Input name="end" label={t('equipment.booking.until')} options={named(ends)} value={end} />
     </Row>
   );
 }

@@ -10,8 +10,8 @@ import {
   Facts,
   Figure,
   Form,
+  Input,
   LinkButton,
-  NumberField,
   pageOf,
   Row,
   Stack,
@@ -97,7 +97,7 @@ function Meter({ asset }: AssetProps) {
       <Figure value={format.number(asset.meter!)} unit={unit} />
       {maySend(asset, 'recordMeterReading') && (
         <Form mutation="recordMeterReading" values={{ assetId: asset.id }} submit={t('equipment.recordReading')}>
-          <NumberField name="reading" label={t('equipment.meterReading', { unit })} required />
+          <Input name="reading" label={t('equipment.meterReading', { unit })} />
           <WhenField asset={asset} />
         </Form>
       )}

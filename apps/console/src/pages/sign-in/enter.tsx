@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { Server } from '@jointly/console-contract';
-import { textIn } from '../../form-text';
+import { textIn } from '../../forms/form-text';
 import { Card, Field, PageHeader, Row } from '../../components';
 import { renderPage, type PageContent } from '../../frame';
 import { sentTo } from '../../sent-to';

@@ -1,7 +1,7 @@
 import type { MessageServer } from '@jointly/console-contract';
 import { languageOfMessages } from '../../chosen-language';
-import { textIn } from '../../form-text';
-import { Card, Field, Notice, PageHeader, Row, SelectField } from '../../components';
+import { textIn } from '../../forms/form-text';
+import { Card, Field, Notice, PageHeader, Row } from '../../components';
 import { renderPage } from '../../frame';
 import { sentTo } from '../../sent-to';
 import { useVisit, type Visit } from '../../visit';
@@ -133,7 +133,7 @@ export async function messageChoicePage(visit: Visit, messages: MessageServer, p
             </button>
           ))}
         </Row>
-        <SelectField
+        <Field
           name="hour"
           label={t('message.settings.hour')}
           value={String(hour)}

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { groupBy } from '@jointly/kernel';
-import { Card, Field, FoldedForm, Meter, PaperLink, Row, SelectField, Table } from '../../components';
+import { Card, FoldedForm, Input, Meter, PaperLink, Row, Table } from '../../components';
 import { useVisit } from '../../visit';
 import { ApprovalCard } from './approval-card';
 import { ChangesInBrief } from './changes';
@@ -31,7 +31,7 @@ export function RejectForm({ id, title, button, children }: RefuseProps) {
       done={t('decision.rejected')}
     >
       {children}
-      <Field name="decisions.0.reason" label={t('common.reason')} required />
+      <Input name="decisions.0.reason" label={t('common.reason')} required />
     </FoldedForm>
   );
 }
@@ -73,7 +73,7 @@ export function ApproveTogether<One extends Listed>({ all, title, progress, chil
       isFlush
       footer={
         <RejectForm title={t('approval.rejectOne')}>
-          <SelectField name="decisions.0.proposalId" label={t('common.name')} options={{ '': '', ...names }} required />
+          <Input name="decisions.0.proposalId" label={t('common.name')} options={{ '': '', ...names }} required />
         </RejectForm>
       }
     >

@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { Card, Figure, Form, MoneyField } from '../../components';
+import { Card, Figure, Form, Input } from '../../components';
 import { useVisit, type Firm, type Visit } from '../../visit';
 import { counts, latestAmount, type Funded, type Pledge } from './query';
 
@@ -23,13 +23,12 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
           submit={t('funding.pledgeFor', { firm: firm.name })}
           look={own ? 'plain' : 'primary'}
         >
-          <MoneyField
+          <Input
             name="amount"
             label={t('common.amountIn', { currency })}
             hint={t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })}
             currency={currency}
-            value={own && format.typed(own.amount.amount)}
-            required
+            value={own?.amount}
           />
         </Form>
       )}

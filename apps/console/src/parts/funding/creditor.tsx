@@ -1,4 +1,4 @@
-import { SelectByName } from '../../components';
+import { Input } from '../../components';
 import { useVisit } from '../../visit';
 
 export type Suppliers = readonly { readonly id: string; readonly name: string | null; readonly status: string }[];
@@ -9,10 +9,10 @@ export function CreditorField({ suppliers = [] }: { readonly suppliers: Supplier
   const active = suppliers.filter(({ status }) => status === 'ACTIVE');
   if (active.length === 0) return null;
   return (
-    <SelectByName
+    <Input
       name="supplierId"
       label={t('common.owedTo')}
-      of={[{ id: '', name: t('funding.noSupplier') }, ...active]}
+      options={[{ id: '', name: t('funding.noSupplier') }, ...active]}
     />
   );
 }

@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { DateField, EvidenceField, Field, MoneyField, RadioField, SelectByName } from '../../components';
+import { Input } from '../../components';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { NextSteps } from '../tasks/next-steps';
 import { membersByName } from '../pickers/members-by-name';
@@ -28,40 +28,35 @@ interface FundingStepsProps {
 export function FundingSteps({ action, members, needsMoney, target }: FundingStepsProps) {
   const { t, format } = useVisit();
   const { currency } = action;
-  const amount = <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} required />;
+  const amount = <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} />;
   const deadline = format.fieldInDays(14);
   const fields = {
     openFunding: (
       <>
-        <MoneyField
-          name="target"
-          label={t('funding.targetIn', { currency })}
-          currency={currency}
-          value={target && format.typed(target)}
-          required
-        />
-        <DateField name="closesAt" sentMoment="end" label={t('funding.lastDay')} value={deadline} required />
+        <Input name="target" label={t('funding.targetIn', { currency })} currency={currency} value={target} />
+        <Input name="closesAt" day="end" label={t('funding.lastDay')} text={deadline} />
       </>
     ),
     closeFunding: null,
     pledge: (
       <>
-        <SelectByName name="enterpriseId" label={t('common.member')} of={[{ id: '', name: '' }, ...members]} required />
+        <Input name="enterpriseId" options={[{ id: '', name: '' }, ...members]} required />
         {amount}
-        <EvidenceField label={t('funding.signedPledge')} required />
+        <Input name="evidence" label={t('funding.signedPledge')} required />
       </>
     ),
     recordGrant: (
       <>
-        <Field name="grantor" label={t('funding.grantor')} required />
+        <Input name="grantor" label={t('funding.grantor')} />
         {amount}
-        <RadioField
+        <Input
           name="goesBack"
+          type="radio"
           label={t('funding.goesBack')}
           value="FIRST"
           options={t.labels('funding.repayments', ['FIRST', 'ALIKE', 'NEVER'])}
         />
-        <EvidenceField label={t('funding.grantLetter')} required />
+        <Input name="evidence" label={t('funding.grantLetter')} />
       </>
     ),
   };

@@ -1,4 +1,4 @@
-import { Field, FieldGroup, SelectField } from '../../components';
+import { FieldGroup, Input } from '../../components';
 import type { Formatter } from '../../texts/formatter';
 import { useVisit } from '../../visit';
 import { Cluster, type Clusters } from '../pickers/clusters';
@@ -12,12 +12,12 @@ export function ItemFields({ clusters }: { readonly clusters: Clusters }) {
   const { t, format } = useVisit();
   return (
     <>
-      <Field name="title" label={t('common.name')} required />
+      <Input name="title" label={t('common.name')} />
       <Cluster label={t('purchase.open.cluster')} of={clusters} />
-      <Field name="item.name" label={t('purchase.open.item')} hint={t('purchase.open.itemHint')} required />
+      <Input name="item.name" label={t('purchase.open.item')} hint={t('purchase.open.itemHint')} />
       <FieldGroup label={t('purchase.open.measure')}>
-        <Field name="item.unit" label={t('purchase.open.unit')} value="kg" required />
-        <SelectField name="item.unitDecimals" label={t('purchase.open.quantityStep')} options={quantitySteps(format)} />
+        <Input name="item.unit" label={t('purchase.open.unit')} value="kg" />
+        <Input name="item.unitDecimals" label={t('purchase.open.quantityStep')} options={quantitySteps(format)} />
       </FieldGroup>
     </>
   );

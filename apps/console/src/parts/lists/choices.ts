@@ -1,7 +1,7 @@
 // Reads from a form what a person says about a list, and remembers their columns for lists with the same headings.
 import { createHash } from 'node:crypto';
 import { cellPattern, type ColumnChoice, type ListColumn } from '@jointly/tables';
-import { textIn } from '../../form-text';
+import { textIn } from '../../forms/form-text';
 import type { MemberVisit } from '../../visit';
 
 export interface Choices {

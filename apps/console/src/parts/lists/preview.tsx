@@ -1,7 +1,7 @@
 // The parts that the previews of member lists, bank statements and price lists share.
 import type { ComponentChildren } from 'preact';
 import type { Hidden as HiddenRows } from '@jointly/tables';
-import { Card, Field, FieldGroup, Hidden, Notice, SelectField, Table } from '../../components';
+import { Card, Field, FieldGroup, Hidden, Notice, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import { useVisit } from '../../visit';
 import type { Understood } from './choices';
@@ -48,7 +48,7 @@ export function ListColumns({ of: { columns, isRemembered }, meanings }: Columns
             label: t('list.meaning'),
             place: 'full',
             cell: (one) => (
-              <SelectField
+              <Field
                 name={`column.${one.column}`}
                 label={t('list.meaningOf', { column: nameOf(one) })}
                 value={one.meaning}

@@ -1,4 +1,4 @@
-import { DateField, Field, NumberField, Tabs } from '../../components';
+import { Input, Tabs } from '../../components';
 import { useVisit, withParameter, type Visit } from '../../visit';
 
 /** The currencies in which suppliers and buyers from abroad usually trade. */
@@ -26,18 +26,13 @@ export function Rate({ of, named, required }: ExchangeProps & { readonly require
   const { t } = useVisit();
   return (
     <>
-      <NumberField
+      <Input
         name="exchange.rate"
         label={t('purchase.exchange.rate', { foreignCurrency: named, ownCurrency: of })}
         required={required}
       />
-      <Field name="exchange.source" label={t('purchase.exchange.source')} size={24} required={required} />
-      <DateField
-        name="exchange.publishedAt"
-        sentMoment="start"
-        label={t('purchase.exchange.date')}
-        required={required}
-      />
+      <Input name="exchange.source" label={t('purchase.exchange.source')} size={24} required={required} />
+      <Input name="exchange.publishedAt" day="start" label={t('purchase.exchange.date')} required={required} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { SelectByName } from '../../components';
+import { Input } from '../../components';
 import { allOf } from '../../api/all';
 import type { MemberVisit } from '../../visit';
 
@@ -19,7 +19,7 @@ export type Clusters = NonNullable<ResultOf<typeof clustersDocument>['clusters']
 
 /** The choice of a cluster. It is shown only if there are several. */
 export const Cluster = ({ label, of = [] }: { readonly label: string; readonly of?: Clusters }) =>
-  of.length > 1 ? <SelectByName name="clusterId" label={label} of={of} /> : null;
+  of.length > 1 ? <Input name="clusterId" label={label} options={of} /> : null;
 
 const allClustersDocument = graphql(`
   query ClustersByName($after: String) {

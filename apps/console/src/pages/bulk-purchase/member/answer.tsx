@@ -4,6 +4,8 @@ import { maySend } from '../../../api/mutations';
 import { MutationForm, Notice } from '../../../components';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { MyPurchase, Parts } from './member.query';
+import { defineCheck } from '../../../forms/checks';
+import { textIn } from '../../../forms/form-text';
 
 export const formId = 'answer';
 
@@ -49,6 +51,16 @@ export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
   return quantity !== undefined && answeredQuantity(purchase)?.value === quantity.value;
 }
 
+/** The button names a quantity, which is in `said.quantity.value`. The field must not contain another one by then. */
+const unchangedQuantity = defineCheck('unchangedQuantity', (form, { format }) => {
+  if (!form.has('said.quantity.value')) return form;
+  const read = (name: string) => format.read(textIn(form, name), { unit: textIn(form, 'quantity.unit') });
+  const typed = read('quantity.value');
+  if (typeof typed === 'object') return typed;
+  // The page has its own text for this code.
+  return typed === read('said.quantity.value') ? form : { code: 'CHANGED_SINCE', message: '' };
+});
+
 function valuesOf({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
   const { id, termsVersion, item, currency } = purchase;
   const always = { purchaseId: id, enterpriseId: firm.id, termsVersion, 'quantity.unit': item.unit };
@@ -58,7 +70,7 @@ function valuesOf({ format }: MemberVisit, { firm, purchase, quantity, quote }: 
   const price = quote?.highest.unitPrice;
   return {
     ...always,
-    // The quantity that the button names. If the field contains another one by then, the form is refused.
+    check: unchangedQuantity,
     'said.quantity.value': price && quantity && format.typed(quantity.value),
     'maximumLandedUnitPrice.amount': price && format.typed(price.amount),
     'maximumLandedUnitPrice.currency': price?.currency,

@@ -1,5 +1,5 @@
 import { maySend } from '../../../api/mutations';
-import { Card, Checks, FoldedForm, FormWithReason, Notice, PageHeader, SelectField } from '../../../components';
+import { Card, Checks, FoldedForm, FormWithReason, Input, Notice, PageHeader } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { QueryFailed, useVisit, useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
@@ -142,7 +142,7 @@ function Decline({ firm, purchase }: Parts) {
   const title = t('purchase.answer.decline');
   return (
     <FoldedForm title={title} submit={title} look="plain" mutation="declineInvitation" values={values}>
-      <SelectField name="reason" label={t('common.reason')} options={declineReasonsIn(t)} />
+      <Input name="reason" label={t('common.reason')} options={declineReasonsIn(t)} />
     </FoldedForm>
   );
 }

@@ -1,7 +1,7 @@
 // The fields of a member's answer. They belong to the form in `answer.tsx`, although they stand apart from it.
 import Decimal from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
-import { Card, Icon, Notice, NumberField, Row, Stack } from '../../../components';
+import { Card, Field, Icon, Notice, Row, Stack } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { answerMutation, formId } from './answer';
 import type { MyPurchase, Parts } from './member.query';
@@ -118,8 +118,9 @@ export function Wishes({ purchase }: Parts) {
       <summary>{t('purchase.wishes.title')}</summary>
       <Stack>
         {fields.map(([name, text], place) => (
-          <NumberField
+          <Field
             name={name}
+            type="decimal"
             form={formId}
             label={t(`purchase.wishes.${text}`, { currency, unit: item.unit })}
             value={values[place]}

@@ -1,11 +1,11 @@
 import {
   Checkbox,
   Hidden,
+  Input,
   LinkButton,
-  MoneyField,
+  MutationContext,
   Notice,
   PageHeader,
-  QuantityField,
   rowsPerForm,
   Stack,
   Table,
@@ -117,35 +117,38 @@ function AnswerTable(props: TableProps) {
   return (
     // The rows have their own values after a refusal, since those that were saved are empty again.
     <VisitContext.Provider value={{ ...visit, refused: undefined }}>
-      <Table
-        name={t('purchase.onPaper.title')}
-        rows={rowsOf(visit, props)}
-        pageSize={rowsPerForm}
-        {...(isLong(purchase) && { hasSearch: true, title: t('common.members'), note: t('table.saveEachPage') })}
-        buttons={<button class="primary">{t('purchase.onPaper.preview')}</button>}
-        columns={{
-          name: { label: t('common.member'), value: ({ name }) => name, note: ({ known }) => known },
-          quantity: {
-            label: quantity,
-            cell: (row) => <Quantity {...props} row={row} label={quantity} />,
-            place: 'full',
-          },
-          price: phase === 'COMMITTING' && {
-            label: maximum,
-            place: 'full',
-            cell: ({ field, price, typed }) =>
-              price && (
-                <MoneyField
-                  name={`${field}.maximumLandedUnitPrice`}
-                  label={maximum}
-                  isLabelHidden
-                  currency={currency}
-                  value={typed?.price ?? format.typed(price.amount)}
-                />
-              ),
-          },
-        }}
-      />
+      <MutationContext.Provider value="makeCommitment">
+        <Table
+          name={t('purchase.onPaper.title')}
+          rows={rowsOf(visit, props)}
+          pageSize={rowsPerForm}
+          {...(isLong(purchase) && { hasSearch: true, title: t('common.members'), note: t('table.saveEachPage') })}
+          buttons={<button class="primary">{t('purchase.onPaper.preview')}</button>}
+          columns={{
+            name: { label: t('common.member'), value: ({ name }) => name, note: ({ known }) => known },
+            quantity: {
+              label: quantity,
+              cell: (row) => <Quantity {...props} row={row} label={quantity} />,
+              place: 'full',
+            },
+            price: phase === 'COMMITTING' && {
+              label: maximum,
+              place: 'full',
+              cell: ({ field, price, typed }) =>
+                price && (
+                  <Input
+                    name={`${field}.maximumLandedUnitPrice`}
+                    label={maximum}
+                    isLabelHidden
+                    currency={currency}
+                    text={typed?.price ?? format.typed(price.amount)}
+                    required={false}
+                  />
+                ),
+            },
+          }}
+        />
+      </MutationContext.Provider>
     </VisitContext.Provider>
   );
 }
@@ -157,12 +160,13 @@ function Quantity({ purchase, row, label }: OfPurchase & { row: ReturnType<typeo
   return (
     <Stack isTight>
       <Hidden values={{ [`${field}.enterpriseId`]: id }} />
-      <QuantityField
+      <Input
         name={`${field}.quantity`}
         label={`${name}: ${label}`}
         isLabelHidden
         unit={purchase.item.unit}
-        value={typed?.quantity}
+        text={typed?.quantity}
+        required={false}
       />
       {asked && (
         <Checkbox name={`${field}.asAsked`} checked={typed?.isAsAsked ?? false}>

@@ -1,4 +1,4 @@
-import { Card, EvidenceField, Facts, Form, Hidden } from '../../../components';
+import { Card, Facts, Form, Hidden, Input } from '../../../components';
 import { useVisit, type Visit } from '../../../visit';
 import { mutationForYes, type PaperAnswer } from './answers';
 import type { StaffPurchase } from '../staff/data';
@@ -37,7 +37,7 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
             <Hidden values={Object.fromEntries(fields.map(([name, value]) => [`each..${place}.${name}`, value]))} />
           );
         })}
-        <EvidenceField label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} required />
+        <Input name="evidence" label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} required />
       </Form>
     </Card>
   );

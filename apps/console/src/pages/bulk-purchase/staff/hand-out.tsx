@@ -1,17 +1,6 @@
 import { maySend } from '../../../api/mutations';
-import {
-  EvidenceField,
-  Form,
-  Hidden,
-  LinkButton,
-  Notice,
-  PageHeader,
-  QuantityField,
-  rowsPerForm,
-  SelectField,
-  Table,
-} from '../../../components';
-import { textIn } from '../../../form-text';
+import { Field, Form, Hidden, Input, LinkButton, Notice, PageHeader, rowsPerForm, Table } from '../../../components';
+import { textIn } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { byName, staffDataOf, type OfPurchase, type StaffPurchase } from './data';
@@ -46,7 +35,7 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
         cancel={back}
       >
         <Taken purchase={purchase} />
-        <EvidenceField label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} />
+        <Input name="evidence" label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} />
       </Form>
     </>
   );
@@ -100,12 +89,12 @@ function Taken({ purchase }: OfPurchase) {
             cell: ({ field, name, id, typed }) => (
               <>
                 <Hidden values={{ [`${field}.enterpriseId`]: id }} />
-                <QuantityField
+                <Input
                   name={`${field}.quantity`}
                   label={`${name}: ${t('purchase.handOut.taken', { unit })}`}
                   isLabelHidden
                   unit={unit}
-                  value={typed}
+                  text={typed}
                 />
               </>
             ),
@@ -121,7 +110,7 @@ function TurnPage({ pages, shown }: { readonly pages: readonly (readonly Row[])[
   const options = Object.fromEntries(pages.map((rows, page) => [page, `${rows[0]!.name} – ${rows.at(-1)!.name}`]));
   return (
     <div class="inline">
-      <SelectField
+      <Field
         name="page"
         label={t('common.members')}
         hint={t('purchase.handOut.pagesHelp')}

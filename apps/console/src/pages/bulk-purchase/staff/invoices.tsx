@@ -1,14 +1,4 @@
-import {
-  DateField,
-  EvidenceField,
-  Field,
-  FieldGroup,
-  Hidden,
-  MoneyField,
-  ReasonField,
-  SelectByName,
-  SelectField,
-} from '../../../components';
+import { FieldGroup, Hidden, Input, ReasonField } from '../../../components';
 import { useVisit } from '../../../visit';
 import { Currencies } from '../../../parts/money/exchange';
 import type { StaffData, StaffPurchase } from './data';
@@ -38,26 +28,26 @@ export function NewInvoice({ data }: FieldsProps) {
         }}
       />
       {quoted !== own && <Currencies all={[quoted, own]} named={currency} />}
-      <Field name="number" label={t('common.invoiceNumber')} required />
-      <DateField name="invoicedAt" sentMoment="start" label={t('purchase.fields.invoiceDate')} />
+      <Input name="number" label={t('common.invoiceNumber')} />
+      <Input name="invoicedAt" day="start" />
       <FieldGroup label={t('purchase.fields.amounts')}>
-        <MoneyField
+        <Input
           name="lines.0.amount"
           label={t('purchase.fields.goods', { currency })}
           currency={currency}
           required={earlier.length === 0}
         />
-        <MoneyField name="lines.1.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
-        <MoneyField name="lines.2.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />
+        <Input name="lines.1.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
+        <Input name="lines.2.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />
       </FieldGroup>
       {earlier.length > 0 && (
-        <SelectField
+        <Input
           name="credits"
           label={t('purchase.fields.credits')}
           options={{ '': t('purchase.fields.creditsNothing'), ...Object.fromEntries(earlier) }}
         />
       )}
-      <EvidenceField required />
+      <Input name="evidence" />
     </>
   );
 }
@@ -74,7 +64,7 @@ export function WrongInvoice({ data: { purchase } }: FieldsProps) {
   }));
   return (
     <>
-      <SelectByName name="invoiceId" label={t('common.invoiceNumber')} of={invoices} />
+      <Input name="invoiceId" label={t('common.invoiceNumber')} options={invoices} />
       <ReasonField />
     </>
   );

@@ -1,18 +1,6 @@
 // The fields of the forms by which officers move a purchase on.
 import Decimal from 'decimal.js';
-import {
-  Checkbox,
-  FieldGroup,
-  Hidden,
-  Notice,
-  SelectField,
-  DateField,
-  Field,
-  SelectByName,
-  EvidenceField,
-  QuantityField,
-  ReasonField,
-} from '../../../components';
+import { Checkbox, FieldGroup, Hidden, Input, Notice, ReasonField } from '../../../components';
 import { useVisit } from '../../../visit';
 import { Exchange } from '../../../parts/money/exchange';
 import { Invite } from '../tender/invite';
@@ -61,7 +49,7 @@ export const fields = {
       </details>
     );
   },
-  registerSupplier: () => <Field name="name" label={useVisit().t('common.supplier')} required />,
+  registerSupplier: () => <Input name="name" label={useVisit().t('common.supplier')} />,
   declareBaseline: ({ data }: StepProps) => {
     const { currency, item } = data.purchase;
     const { t, format } = useVisit();
@@ -70,33 +58,22 @@ export const fields = {
         {/* What a member would pay if it bought alone. */}
         <Hidden values={{ basis: 'STANDALONE' }} />
         <Prices name="schedule" rows={3} currency={currency} unit={item.unit} />
-        <Field name="source" label={t('purchase.fields.priceSource')} required />
-        <DateField
-          name="quotedAt"
-          sentMoment="start"
-          label={t('purchase.fields.quotedOn')}
-          value={format.field(format.now)}
-          required
-        />
-        <EvidenceField required />
+        <Input name="source" label={t('purchase.fields.priceSource')} />
+        <Input name="quotedAt" day="start" label={t('purchase.fields.quotedOn')} value={format.now} />
+        <Input name="evidence" />
       </>
     );
   },
   recordOffer: ({ data }: StepProps) => {
-    const { t, address } = useVisit();
+    const { address } = useVisit();
     const { currency: ownCurrency, item, previous } = data.purchase;
     const currency = address.searchParams.get('currency') ?? ownCurrency;
     return (
       <>
-        <SelectByName
-          name="supplierId"
-          label={t('common.supplier')}
-          of={data.suppliers}
-          value={previous?.supplier?.id}
-        />
+        <Input name="supplierId" options={data.suppliers} value={previous?.supplier?.id} />
         <Exchange of={ownCurrency} named={currency} />
         <OfferFields currency={currency} unit={item.unit} />
-        <EvidenceField required />
+        <Input name="evidence" />
       </>
     );
   },
@@ -108,8 +85,8 @@ export const fields = {
     }));
     return (
       <>
-        <SelectByName name="offerId" label={t('purchase.fields.offer')} of={validOffers} />
-        <Field name="reason" label={t('common.reason')} hint={t('purchase.fields.awardReason')} />
+        <Input name="offerId" label={t('purchase.fields.offer')} options={validOffers} />
+        <Input name="reason" label={t('common.reason')} hint={t('purchase.fields.awardReason')} />
       </>
     );
   },
@@ -124,58 +101,50 @@ export const fields = {
     const { t } = useVisit();
     return (
       <>
-        <Field name="question" label={t('tender.question')} required />
-        <Field name="answer" label={t('tender.answer')} required />
+        <Input name="question" label={t('tender.question')} />
+        <Input name="answer" label={t('tender.answer')} />
       </>
     );
   },
   withdrawInvitation: ReasonField,
   recordDelivery: ({ data }: StepProps) => {
     const { item, confirmation, deliveries } = data.purchase;
-    const { t, format } = useVisit();
+    const { t } = useVisit();
     const missingQuantity = (deliveries ?? []).reduce(
       (rest, { quantity, inspection }) => rest.minus((inspection?.accepted ?? quantity).value),
       new Decimal(confirmation?.quantity?.value ?? 0),
     );
     return (
       <>
-        <QuantityField
-          required
+        <Input
           name="quantity"
           label={t('purchase.fields.delivered', { unit: item.unit })}
           unit={item.unit}
-          value={missingQuantity.gt(0) ? format.typed(missingQuantity.toFixed()) : undefined}
+          value={missingQuantity.gt(0) ? missingQuantity.toFixed() : undefined}
         />
-        <Field name="reference" label={t('purchase.fields.deliveryNote')} />
-        <Field name="collection" label={t('purchase.collection.label')} />
-        <EvidenceField />
+        <Input name="reference" label={t('purchase.fields.deliveryNote')} />
+        <Input name="collection" label={t('purchase.collection.label')} />
+        <Input name="evidence" />
       </>
     );
   },
   inspectDelivery: ({ data: { purchase } }: StepProps) => {
-    const { t, format } = useVisit();
+    const { t } = useVisit();
     const { unit } = purchase.item;
     const delivery = uninspectedDelivery(purchase);
     return (
       <>
         <Hidden values={{ deliveryId: delivery?.id }} />
         <FieldGroup label={t('common.quantity')}>
-          <QuantityField
-            required
+          <Input
             name="accepted"
             label={t('purchase.fields.accepted', { unit })}
             unit={unit}
-            value={delivery && format.typed(delivery.quantity.value)}
+            value={delivery?.quantity}
           />
-          <QuantityField
-            required
-            name="rejected"
-            label={t('purchase.fields.rejected', { unit })}
-            unit={unit}
-            value="0"
-          />
+          <Input name="rejected" label={t('purchase.fields.rejected', { unit })} unit={unit} value="0" />
         </FieldGroup>
-        <SelectField
+        <Input
           name="rejectionReason"
           label={t('purchase.fields.rejectionReason')}
           options={{

@@ -1,11 +1,23 @@
 import type { Refusal, Server, Invitation, Receipt } from '@jointly/console-contract';
-import { Card, EvidenceField, Facts, Field, Hidden, Notice, PageHeader, Task, Tasks } from '../../../components';
+import {
+  Card,
+  Facts,
+  Field,
+  Hidden,
+  Input,
+  MutationContext,
+  Notice,
+  PageHeader,
+  Task,
+  Tasks,
+} from '../../../components';
 import { renderPage, type PageContent } from '../../../frame';
 import { useVisit, type Visit } from '../../../visit';
 import { OfferFields } from '../offer-fields';
 import { Currencies } from '../../../parts/money/exchange';
 import { halvesIn } from './link';
 import { Restored } from './restored';
+import { readerFor } from '../../../forms/reader';
 
 /**
  * The page of a supplier without an account: what is wanted, and a form that shows no earlier bid. Two people each sent
@@ -25,7 +37,7 @@ export async function bidPage(
   const format = asked.format.inZone(invitation?.timeZone ?? 'UTC');
   // Without a form, the server withdraws the bid.
   const answer =
-    invitation && form && (await server.bid(link, form.has('withdraw') ? undefined : form, format.reading));
+    invitation && form && (await server.bid(link, form.has('withdraw') ? undefined : form, readerFor(format)));
   const [reasons, receipt] = Array.isArray(answer) ? [answer as readonly Refusal[]] : [undefined, answer as Receipt];
   const visit = { ...asked, format, refused: reasons && { form: form!, reasons } };
   const content = invitation ? invitationPage(visit, invitation, receipt) : otherHalfPage(visit);
@@ -133,8 +145,10 @@ function Bid({ invitation: { currency: buyersCurrency, currencies = [], item } }
     <Card title={t('tender.bid.title')} note={t('tender.bid.replaceHelp')} footer={withdraw}>
       {currencies.length > 0 && <Currencies all={all} named={currency} />}
       <form method="post" encType="multipart/form-data" class="form">
-        <OfferFields currency={currency} unit={item.unit} />
-        <EvidenceField label={t('tender.bid.paper')} />
+        <MutationContext.Provider value="recordOffer">
+          <OfferFields currency={currency} unit={item.unit} />
+          <Input name="evidence" label={t('tender.bid.paper')} required={false} />
+        </MutationContext.Provider>
         <button class="primary">{t('tender.bid.submit')}</button>
       </form>
     </Card>

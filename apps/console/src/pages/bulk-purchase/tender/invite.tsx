@@ -1,4 +1,4 @@
-import { DateField, Field, NumberField, DateTimeField, Checkbox, Stack } from '../../../components';
+import { Checkbox, Input, Stack } from '../../../components';
 import { useVisit } from '../../../visit';
 
 interface InviteProps {
@@ -21,20 +21,17 @@ export function Invite({ data: { purchase, suppliers } }: InviteProps) {
           </Checkbox>
         ))}
       </fieldset>
-      <Field name="specification" label={t('tender.invite.specification')} />
-      <Field name="delivery" label={t('tender.invite.delivery')} required />
-      <DateTimeField name="closesAt" label={t('tender.invite.closesAt')} required />
+      <Input name="specification" label={t('tender.invite.specification')} />
+      <Input name="delivery" label={t('tender.invite.delivery')} />
+      <Input name="closesAt" label={t('tender.invite.closesAt')} />
       <Checkbox name="tellsPrice">{t('tender.invite.tellsPrice')}</Checkbox>
       <details open={Boolean(refused?.form.get('currencies.0.currency'))}>
         <summary>{t('tender.invite.allowCurrency')}</summary>
         <Stack>
-          <Field name="currencies.0.currency" label={t('tender.invite.currencyCode')} />
-          <NumberField
-            name="currencies.0.rate"
-            label={t('tender.invite.exchangeRate', { currency: purchase.currency })}
-          />
-          <Field name="currencies.0.source" label={t('purchase.exchange.source')} />
-          <DateField name="currencies.0.publishedAt" sentMoment="start" label={t('purchase.exchange.date')} />
+          <Input name="currencies.0.currency" label={t('tender.invite.currencyCode')} />
+          <Input name="currencies.0.rate" label={t('tender.invite.exchangeRate', { currency: purchase.currency })} />
+          <Input name="currencies.0.source" label={t('purchase.exchange.source')} />
+          <Input name="currencies.0.publishedAt" day="start" label={t('purchase.exchange.date')} />
         </Stack>
       </details>
     </>

@@ -1,7 +1,7 @@
 // Asks the API what the members of a list would change, with the person's answers to "Is this the same?".
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../form-text';
+import { textIn } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 import type { ListedMember } from './member-list';
 

@@ -1,5 +1,5 @@
 // The rows of a list of members, grouped by what becomes of them.
-import { Card, RadioField, Table } from '../../../components';
+import { Card, Field, Table } from '../../../components';
 import { UpdateButton } from '../../../parts/lists/preview';
 import { joinWithCommas } from '../../../texts/join';
 import { useVisit } from '../../../visit';
@@ -36,8 +36,9 @@ export function Questions({ rows }: Props) {
       footer={<UpdateButton />}
     >
       {unclear.map((one) => (
-        <RadioField
+        <Field
           name={answerField(one.member)}
+          type="radio"
           label={t('people.import.row', { row: one.member.row, name: one.member.name })}
           hint={detailsOf(one.member)}
           options={optionsOf(one)}

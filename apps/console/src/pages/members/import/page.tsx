@@ -2,19 +2,8 @@
 import { countryOf } from '@jointly/contacts';
 import { tabbed, type Rows, type UnreadableReason } from '@jointly/tables';
 import { graphql } from '../../../api/graphql';
-import {
-  Card,
-  Columns,
-  EvidenceField,
-  Field,
-  Form,
-  LongTextField,
-  Notice,
-  PageHeader,
-  Row,
-  Stack,
-} from '../../../components';
-import { textIn } from '../../../form-text';
+import { Card, Columns, Field, Form, Input, Notice, PageHeader, Row, Stack } from '../../../components';
+import { textIn } from '../../../forms/form-text';
 import { fieldsOf, understood } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../parts/lists/preview';
 import type { Page } from '../../../page';
@@ -89,7 +78,7 @@ function ListForm({ fault }: { readonly fault: UnreadableReason | undefined }) {
             hint={t('people.import.help')}
             accept=".xlsx,.xls,.csv,.txt,.tsv"
           />
-          <LongTextField name="cells" label={t('people.import.paste')} required={false} />
+          <Field name="cells" type="textarea" label={t('people.import.paste')} />
           <Row>
             <button class="primary">{t('common.preview')}</button>
           </Row>
@@ -173,8 +162,8 @@ function Summary({ rows, values, isFirst }: SummaryProps) {
           }}
           submit={t('people.import.submit', { count: toEnter.length })}
         >
-          {isFirst && <Field name="sector" label={t('people.members.sector')} required />}
-          <EvidenceField label={t('people.import.paper')} hint={t('people.import.paperHelp')} required />
+          {isFirst && <Input name="sector" label={t('people.members.sector')} required />}
+          <Input name="evidence" label={t('people.import.paper')} hint={t('people.import.paperHelp')} />
         </Form>
       )}
     </Card>

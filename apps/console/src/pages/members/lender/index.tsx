@@ -1,5 +1,5 @@
 // A member's record for a lender, at /records/<member>.
-import { Card, Columns, EmptyState, Field, Form, LinkButton, PageHeader, SelectField } from '../../../components';
+import { Card, Columns, EmptyState, Form, Input, LinkButton, PageHeader } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, type MemberVisit } from '../../../visit';
 import { LenderSheet } from './sheet';
@@ -26,7 +26,7 @@ function OwnForms({ enterpriseId, record, consortia }: Props) {
           submit={t('record.lender.issue')}
           look={record ? 'plain' : 'primary'}
         >
-          <Field name="registrationNumber" label={t('record.lender.number')} hint={t('record.lender.numberHelp')} />
+          <Input name="registrationNumber" label={t('record.lender.number')} hint={t('record.lender.numberHelp')} />
         </Form>
       </Card>
       {record && consortia.length > 0 && (
@@ -37,7 +37,7 @@ function OwnForms({ enterpriseId, record, consortia }: Props) {
             submit={t('record.lender.saveChoice')}
             look="plain"
           >
-            <SelectField
+            <Input
               name="consortiumId"
               label={t('record.lender.shownTo')}
               options={options}

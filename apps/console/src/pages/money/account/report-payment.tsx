@@ -1,15 +1,5 @@
 // "I have paid": a member tells the treasurer of a payment that is not booked yet.
-import {
-  Card,
-  DateField,
-  EvidenceField,
-  Field,
-  FoldedForm,
-  Form,
-  MoneyField,
-  Notice,
-  Stack,
-} from '../../../components';
+import { Card, FoldedForm, Form, Input, Notice, Stack } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import { useVisit } from '../../../visit';
 import type { PaymentNotice } from './notice.query';
@@ -69,18 +59,11 @@ function ReportForm({ id: itemId, name, open: { amount, currency }, paymentNotic
       submit={t('money.notice.submit')}
       done={t(paymentNotice ? 'money.notice.doneAgain' : 'money.notice.done')}
     >
-      <MoneyField
-        name="amount"
-        label={t('common.amountIn', { currency })}
-        currency={currency}
-        value={format.typed(amount)}
-        size={14}
-        required
-      />
-      <DateField name="paidAt" sentMoment="start" label={t('money.paidOn')} value={format.field(format.now)} required />
+      <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} value={amount} size={14} />
+      <Input name="paidAt" day="start" value={format.now} />
       <TillField name="through" />
-      <Field name="reference" label={t('money.referenceIfAny')} size={24} />
-      <EvidenceField label={t('money.evidence.receipt')} />
+      <Input name="reference" label={t('money.referenceIfAny')} size={24} />
+      <Input name="evidence" label={t('money.evidence.receipt')} />
     </FoldedForm>
   );
 }

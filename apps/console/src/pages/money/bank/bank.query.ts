@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import type { Hidden } from '@jointly/tables';
 import { allOf } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../form-text';
+import { textIn } from '../../../forms/form-text';
 import { understood, type Understood } from '../../../parts/lists/choices';
 import { QueryFailed, type MemberVisit } from '../../../visit';
 

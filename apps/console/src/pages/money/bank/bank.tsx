@@ -1,6 +1,6 @@
 import type { Translate } from '@jointly/languages';
-import { Card, Field, LongTextField, Notice, PageHeader, Row as Buttons } from '../../../components';
-import { textIn } from '../../../form-text';
+import { Card, Field, Notice, PageHeader, Row as Buttons } from '../../../components';
+import { textIn } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { fieldsOf } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead as HiddenRows, PreviewForm } from '../../../parts/lists/preview';
@@ -86,7 +86,7 @@ function ListForm({ text, rows }: BankList) {
           label={t('money.bank.file')}
           accept=".xlsx,.xls,.csv,.txt,.tsv,.xml,.sta,.mt940,.940,.ofx,.qfx"
         />
-        <LongTextField name="rows" label={t('money.bank.paste')} value={text} required={false} />
+        <Field name="rows" type="textarea" label={t('money.bank.paste')} value={text} />
         <Buttons>
           <button class={text ? undefined : 'primary'}>
             {rows ? t('money.bank.previewAgain') : t('money.bank.preview')}

@@ -1,7 +1,7 @@
 // Compares a bank's list with the cash book, through the API.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../form-text';
+import { textIn } from '../../../forms/form-text';
 import { QueryFailed, type MemberVisit } from '../../../visit';
 import type { argumentsOf } from './bank.query';
 import { itemFields } from '../items/items.query';

@@ -1,5 +1,5 @@
 // A bank list's closing balance beside the cash book's, and the rows that explain a difference.
-import { Card, Facts, FieldGroup, Notice, NumberField, Row as Buttons, Table } from '../../../components';
+import { Card, Facts, Field, FieldGroup, Notice, Row as Buttons, Table } from '../../../components';
 import { PreviewForm } from '../../../parts/lists/preview';
 import type { Money } from '../../../texts/formatter';
 import type { Compared } from './comparison.query';
@@ -47,7 +47,7 @@ export function Comparison({ book, of, values, typed, problem }: ComparisonProps
             </Notice>
           )}
           <FieldGroup label={t('money.compare.again')}>
-            <NumberField name="closingBalance" label={t('money.cashBook.closing')} value={typed} size={14} />
+            <Field name="closingBalance" type="decimal" label={t('money.cashBook.closing')} value={typed} size={14} />
             <TillField name="account" label={t('money.compare.account')} value={of.account} />
           </FieldGroup>
           <Buttons>

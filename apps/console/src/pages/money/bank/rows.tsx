@@ -1,11 +1,14 @@
 // The rows of a bank's list, a page at a time, in the form that enters them.
 import type { Translate } from '@jointly/languages';
-import { Card, EvidenceField, MutationForm, Row as Buttons } from '../../../components';
+import { Card, Input, MutationForm, Row as Buttons } from '../../../components';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { BankRow, NotRead } from './row';
 import type { Row } from './bank.query';
 import type { Book } from '../book';
 import { TillField } from '../till';
+import { defineCheck } from '../../../forms/checks';
+import { parsedField, textIn } from '../../../forms/form-text';
+import { toForm } from '../../../forms/requests';
 
 const pageSize = 200;
 
@@ -57,6 +60,20 @@ function Pager({ page, last, total }: Readonly<Record<'page' | 'last' | 'total',
   );
 }
 
+/** A name that is not in the list. The API refuses it. */
+const unknownParty = 'party.kind=MEMBER&party.id=unknown';
+
+/** A name that was typed into a row's field `who` is the choice for that row. It is looked up in the field `parties`. */
+const typedParties = defineCheck('typedParties', (form) => {
+  const parties = parsedField(textIn(form, 'parties')) as RowsProps['parties'];
+  const choose = (name: string) => name && (parties[name.trim()] ?? unknownParty);
+  return toForm(
+    [...form].map(([name, value]) =>
+      name.endsWith('.who') ? [name.replace(/who$/, ''), choose(value as string)] : [name, value],
+    ),
+  );
+});
+
 /** The form that enters the payments. It enters only those of the page that is shown. */
 export function Rows({ book, values, rows: all, parties }: RowsProps) {
   const visit = useMemberVisit();
@@ -73,7 +90,13 @@ export function Rows({ book, values, rows: all, parties }: RowsProps) {
     <MutationForm
       mutation="enterPayments"
       then={book.linkTo()}
-      values={{ ...values, page: String(page), parties: JSON.stringify(parties), 'same.bankList': 'rows' }}
+      values={{
+        ...values,
+        check: typedParties,
+        page: String(page),
+        parties: JSON.stringify(parties),
+        'same.bankList': 'rows',
+      }}
       class="stack"
     >
       <datalist id="parties">
@@ -105,7 +128,7 @@ export function Rows({ book, values, rows: all, parties }: RowsProps) {
           <NotRead rows={all[0]!.notRead} most={pageSize} />
         </table>
       </Card>
-      <EvidenceField label={t('money.evidence.sheet')} hint={t('money.evidence.sheetHelp')} />
+      <Input name="evidence" label={t('money.evidence.sheet')} hint={t('money.evidence.sheetHelp')} />
       <Pager page={page} last={last} total={all.length} />
     </MutationForm>
   );

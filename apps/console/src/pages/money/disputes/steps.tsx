@@ -1,5 +1,5 @@
 import { maySend } from '../../../api/mutations';
-import { Card, Checkbox, EvidenceField, Form, LongTextField, MoneyField, SelectField } from '../../../components';
+import { Card, Checkbox, Form, Input } from '../../../components';
 import { useVisit, type Firm } from '../../../visit';
 import { NextSteps } from '../../../parts/tasks/next-steps';
 import type { Dispute } from './query';
@@ -14,13 +14,13 @@ export function DisputeForm({ firm, lineId }: { readonly firm: Firm; readonly li
         values={{ lineId, enterpriseId: firm.id }}
         submit={t('dispute.submit', { firm: firm.name })}
       >
-        <SelectField
+        <Input
           name="reason"
           label={t('common.reason')}
           options={t.labels('dispute.reasons', ['WRONG_FIGURE', 'NOT_AS_AGREED', 'NOT_AT_FAULT', 'NOT_OURS', 'OTHER'])}
         />
-        <LongTextField name="statement" label={t('dispute.statementLabel')} />
-        <EvidenceField />
+        <Input name="statement" type="textarea" label={t('dispute.statementLabel')} />
+        <Input name="evidence" />
       </Form>
     </Card>
   );
@@ -50,14 +50,14 @@ export function Steps({ dispute }: { readonly dispute: Dispute }) {
         if (step === 'addDisputeStatement')
           return (
             <>
-              <LongTextField name="statement" label={t('dispute.statementLabel')} />
-              <EvidenceField />
+              <Input name="statement" type="textarea" label={t('dispute.statementLabel')} />
+              <Input name="evidence" />
             </>
           );
         return (
           <>
             {amount && (
-              <MoneyField
+              <Input
                 name="amount"
                 label={t('dispute.newAmount', { currency: amount.currency })}
                 currency={amount.currency}
@@ -66,7 +66,7 @@ export function Steps({ dispute }: { readonly dispute: Dispute }) {
 
             <Checkbox name="excused">{t('dispute.excused')}</Checkbox>
 
-            <LongTextField name="grounds" label={t('common.reason')} />
+            <Input name="grounds" type="textarea" label={t('common.reason')} />
           </>
         );
       }}

@@ -4,13 +4,12 @@ import { graphql } from '../../../api/graphql';
 import {
   Badge,
   Card,
-  Field,
   FoldedForm,
   Hidden,
+  Input,
   LinkButton,
   Notice,
   PageHeader,
-  SelectField,
   Stat,
   Stats,
   Table,
@@ -229,8 +228,8 @@ function TakeBack({ batch: { id, status, proposal, lines } }: Props) {
         done={t('batch.takenBack')}
       >
         <p>{t('batch.takeBackHelp')}</p>
-        <SelectField name="partyId" label={t('batch.whose')} options={options} />
-        <Field name="reason" label={t('money.reason')} required />
+        <Input name="partyId" label={t('batch.whose')} options={options} />
+        <Input name="reason" />
       </FoldedForm>
     </Card>
   );

@@ -1,6 +1,6 @@
 // The fields of a run of dues: what they contain at first, and what they mean.
 import { Temporal } from 'temporal-polyfill';
-import { Field, FieldGroup, NumberField } from '../../../components';
+import { Field, FieldGroup } from '../../../components';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type MemberVisit } from '../../../visit';
 import type { Batch } from './batch.query';
@@ -108,7 +108,7 @@ export function DuesFields({ texts, classes, currency }: FieldsProps) {
         <Field {...of('run.last')} {...day} label={t('dues.lastDay')} required />
       </FieldGroup>
       <Field {...of('run.due')} {...day} label={t('dues.dueOn')} required />
-      <NumberField {...of('run.amount')} label={t('dues.amount', { currency })} size={14} />
+      <Field {...of('run.amount')} type="decimal" label={t('dues.amount', { currency })} size={14} />
       <details open={eachClass(classes).some(({ field }) => texts[field])}>
         <summary>{t('dues.byClass')}</summary>
         <p>{t('dues.byClassHelp')}</p>
@@ -117,14 +117,14 @@ export function DuesFields({ texts, classes, currency }: FieldsProps) {
           .map((by) => (
             <FieldGroup label={t(`dues.classes.${by}`)}>
               {Object.entries(classes[by]).map(([value, label]) => (
-                <NumberField {...of(`run.rate.${value}`)} label={label} />
+                <Field {...of(`run.rate.${value}`)} type="decimal" label={label} />
               ))}
             </FieldGroup>
           ))}
       </details>
       <details open={Boolean(texts['run.fee'])}>
         <summary>{t('dues.addFee')}</summary>
-        <NumberField {...of('run.fee')} label={t('dues.fee', { currency })} size={14} />
+        <Field {...of('run.fee')} type="decimal" label={t('dues.fee', { currency })} size={14} />
         <Field {...of('run.since')} {...day} label={t('dues.since')} hint={t('dues.sinceHelp')} />
       </details>
     </>

@@ -2,21 +2,8 @@
 import { tabbed, type Language, type Rows } from '@jointly/tables';
 import { allOf } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
-import {
-  Card,
-  Columns,
-  EvidenceField,
-  Facts,
-  Field,
-  FieldGroup,
-  Form,
-  Notice,
-  NumberField,
-  RadioField,
-  Stack,
-  Table,
-} from '../../../components';
-import { textIn } from '../../../form-text';
+import { Card, Columns, Facts, Field, FieldGroup, Form, Input, Notice, Stack, Table } from '../../../components';
+import { textIn } from '../../../forms/form-text';
 import { fieldsOf, understood } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm, UpdateButton } from '../../../parts/lists/preview';
 import { useVisit, VisitContext, useMemberVisit, type MemberVisit } from '../../../visit';
@@ -75,7 +62,7 @@ export function BalanceFields({ currency }: { readonly currency: string }) {
   const { t, format, form } = useMemberVisit();
   const of = (name: string) => ({ name: `opening.${name}`, value: form && textIn(form, `opening.${name}`) });
   const amounts = (kinds: typeof money | typeof funds) =>
-    kinds.map((kind) => <NumberField {...of(kind)} label={t(`code.kind.${kind}`)} size={12} />);
+    kinds.map((kind) => <Field {...of(kind)} type="decimal" label={t(`code.kind.${kind}`)} size={12} />);
   return (
     <>
       <Field
@@ -172,7 +159,12 @@ function Questions({ typed, asked }: { readonly typed: Typed; readonly asked: re
   return (['DAY_ORDER', 'DECIMAL_MARK'] as const)
     .filter((question) => asked.includes(question) || typed.text(`opening.${question}`))
     .map((question) => (
-      <RadioField name={`opening.${question}`} label={t(`opening.questions.${question}`)} options={options[question]} />
+      <Field
+        name={`opening.${question}`}
+        type="radio"
+        label={t(`opening.questions.${question}`)}
+        options={options[question]}
+      />
     ));
 }
 
@@ -194,7 +186,7 @@ function OpenItems({ rows, currency }: { readonly rows: readonly OpenRow[]; read
         name: { label: t('money.columns.party'), value: ({ party }) => party.name, note: ({ document }) => document },
         due: {
           label: t('dues.dueOn'),
-          value: ({ due }) => due && format.dayAndYear(format.reading.moment(due, 'start') as string),
+          value: ({ due }) => due && format.dayAndYear(format.moment(due, 'start') as string),
           place: 'brief',
         },
         receivable: side('RECEIVABLE'),
@@ -250,7 +242,7 @@ function Summary({ book: { currency, consortium }, lines, values }: SummaryProps
           then={`${linkTo('money', 'batches')}/{id}`}
           done={t('opening.done')}
         >
-          <EvidenceField label={t('opening.paper')} />
+          <Input name="evidence" label={t('opening.paper')} />
         </Form>
       )}
     </Card>

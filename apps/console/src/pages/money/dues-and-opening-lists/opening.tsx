@@ -1,8 +1,8 @@
 // The opening balances of a book: its lists so far, and the form for a new one.
 import type { UnreadableReason } from '@jointly/tables';
 import { graphql } from '../../../api/graphql';
-import { Card, Field, LongTextField, Notice, PageHeader, Row, Table } from '../../../components';
-import { textIn } from '../../../form-text';
+import { Card, Field, Notice, PageHeader, Row, Table } from '../../../components';
+import { textIn } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { PreviewForm } from '../../../parts/lists/preview';
 import type { MemberVisit } from '../../../visit';
@@ -84,7 +84,7 @@ async function start(visit: MemberVisit, book: Book, fault: UnreadableReason | u
               hint={t('opening.fileHelp')}
               accept=".xlsx,.xls,.csv,.txt,.tsv"
             />
-            <LongTextField name="cells" label={t('people.import.paste')} required={false} />
+            <Field name="cells" type="textarea" label={t('people.import.paste')} />
             <Row>
               <button class="primary">{t('opening.preview')}</button>
             </Row>

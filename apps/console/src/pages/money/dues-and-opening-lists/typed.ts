@@ -1,6 +1,6 @@
 // Reads the fields of a form that is previewed before it is sent.
 import type { Refusal } from '@jointly/console-contract';
-import { textIn } from '../../../form-text';
+import { textIn } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 
 /** The texts of the fields by their names, and their values for the API. What can't be read is in `refused`. */
@@ -30,7 +30,7 @@ export class Typed {
   }
 
   moment(name: string, edge: 'start' | 'end'): string | undefined {
-    return this.value(name, (text) => this.visit.format.reading.moment(text, edge));
+    return this.value(name, (text) => this.visit.format.moment(text, edge));
   }
 
   /** The fields whose names begin so, for another form that may lead back to the preview. */

@@ -1,6 +1,6 @@
 // The name, address and tax number that invoices state for the seller or a buyer.
 import { graphql } from '../../../api/graphql';
-import { Card, Field, Form, LongTextField, PageHeader, Row, SelectByName } from '../../../components';
+import { Card, Field, Form, Input, PageHeader, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { firmShown, useVisit, type MemberVisit } from '../../../visit';
 import { membersByName } from '../../../parts/pickers/members-by-name';
@@ -45,14 +45,9 @@ function DetailsForm({ title, details, form }: DetailsProps) {
         then={address.pathname + address.search}
         done={t('invoices.details.done')}
       >
-        <Field name="legalName" label={t('invoices.details.name')} value={details.name ?? undefined} />
-        <LongTextField
-          name="address"
-          label={t('invoices.details.address')}
-          value={details.address ?? undefined}
-          required={false}
-        />
-        <Field name="taxNumber" label={t('invoices.taxNumber')} value={details.taxNumber ?? undefined} />
+        <Input name="legalName" label={t('invoices.details.name')} value={details.name} />
+        <Input name="address" type="textarea" label={t('invoices.details.address')} value={details.address} />
+        <Input name="taxNumber" label={t('invoices.taxNumber')} value={details.taxNumber} />
       </Form>
     </Card>
   );
@@ -86,7 +81,7 @@ async function sellerForm(visit: MemberVisit, book: string | null) {
       {!book && (
         <Card title={t('invoices.details.buyers')}>
           <form class="form">
-            <SelectByName name="member" label={t('common.member')} of={await membersByName(visit)} />
+            <Field name="member" label={t('common.member')} options={await membersByName(visit)} />
             <Row>
               <button>{t('common.editDetails')}</button>
             </Row>

@@ -1,5 +1,5 @@
 // An officer checks a payment that a member has reported, and records or dismisses it.
-import { Card, Facts, Field, FoldedForm, Form, PaperLink, Stack } from '../../../components';
+import { Card, Facts, FoldedForm, Form, Input, PaperLink, Stack } from '../../../components';
 import type { ItemProps } from './item-forms';
 import type { PaymentNotice } from '../account/notice.query';
 import { noReference } from '../payments/pay';
@@ -33,7 +33,7 @@ export function CheckNotice(props: NoticeProps) {
             done={t('money.notice.check.dismissed')}
             look="danger"
           >
-            <Field name="reason" label={t('money.notice.check.reason')} size={40} required />
+            <Input name="reason" label={t('money.notice.check.reason')} size={40} />
           </FoldedForm>
         )}
       </Stack>

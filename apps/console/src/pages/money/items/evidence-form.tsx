@@ -1,4 +1,4 @@
-import { Card, EvidenceField, Form, Notice } from '../../../components';
+import { Card, Form, Input, Notice } from '../../../components';
 import type { ItemProps } from './item-forms';
 import { useVisit } from '../../../visit';
 
@@ -14,7 +14,7 @@ export function EvidenceForm({ item, isWaiting }: ItemProps & { readonly isWaiti
         submit={t('money.evidence.submit')}
         done={t('money.evidence.done')}
       >
-        <EvidenceField label={t('print.receiptTitle')} required />
+        <Input name="evidence" label={t('print.receiptTitle')} />
       </Form>
     </Card>
   );

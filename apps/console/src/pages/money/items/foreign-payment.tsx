@@ -1,5 +1,5 @@
 // Pays a supplier's bill in another currency, with both amounts from the bank's paper.
-import { Card, Field, Form, MoneyField, NumberField } from '../../../components';
+import { Card, Form, Input } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import { withParameter, useVisit, useMemberVisit } from '../../../visit';
 import type { ItemProps } from './item-forms';
@@ -9,7 +9,7 @@ const name = 'payments.0.foreignAmount';
 
 /** @param open what is open in the bill's currency; null if the bill was recorded in that of the book */
 export function ForeignPayForm({ book, item, then, open }: ItemProps & { readonly open: Money | null }) {
-  const { t, format } = useVisit();
+  const { t } = useVisit();
   const form = {
     mutation: 'enterPayments',
     submit: t('money.submitPayment'),
@@ -27,18 +27,18 @@ export function ForeignPayForm({ book, item, then, open }: ItemProps & { readonl
     <Card title={t('money.cash.title')} note={t(open ? 'money.foreign.help' : 'money.foreign.wholeBill')}>
       <Form {...form}>
         {open ? (
-          <MoneyField
+          <Input
             name={name}
             label={t('money.foreign.sent', { currency: open.currency })}
             currency={open.currency}
-            value={format.typed(open.amount)}
+            value={open}
             size={14}
             required
           />
         ) : (
           <>
-            <Field name={`${name}.currency`} label={t('common.currency')} value="USD" size={4} required />
-            <NumberField name={`${name}.amount`} label={t('change.field.foreignAmount')} size={14} required />
+            <Input name={`${name}.currency`} value="USD" size={4} required />
+            <Input name={`${name}.amount`} label={t('change.field.foreignAmount')} size={14} required />
           </>
         )}
         <PaymentFields currency={book.currency} label={t('money.foreign.cost', { currency: book.currency })} />

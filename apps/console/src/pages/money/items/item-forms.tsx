@@ -1,5 +1,5 @@
 // The forms on the page of an item. What they enter counts once a second person approves it.
-import { Card, Field, FoldedForm, Form } from '../../../components';
+import { Card, FoldedForm, Form, Input } from '../../../components';
 import type { Book } from '../book';
 import type { Item } from './items.query';
 import { isCredit, wordsFor } from './item-words';
@@ -68,7 +68,7 @@ export function WriteOffForm({ item, then }: ItemProps) {
       <p>
         {isEarly && t('money.writeOff.notYet', { day: format.lastDay(dueAt) })} {t(`money.writeOff.help.${inFavourOf}`)}
       </p>
-      <Field name="reason" label={t('money.reason')} required />
+      <Input name="reason" />
       <AccountingDate />
     </FoldedForm>
   );
@@ -89,7 +89,7 @@ export function ReverseForm({ book, item }: ItemProps) {
       done={t('money.reversal.done', { amount })}
     >
       {item.paidAt && <p>{t('money.reversal.help')}</p>}
-      <Field name="reason" label={t('money.reason')} required />
+      <Input name="reason" />
       <AccountingDate />
     </FoldedForm>
   );

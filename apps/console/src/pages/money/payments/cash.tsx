@@ -1,7 +1,7 @@
 // Records what a member paid. The money goes to the bill that is due first.
 import type { JSX } from 'preact';
 import { graphql } from '../../../api/graphql';
-import { Card, Field, Form, SelectByName } from '../../../components';
+import { Card, Field, Form, Input } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -92,10 +92,10 @@ export async function cash(visit: MemberVisit, book: Book) {
         cancel={book.linkTo()}
         done={t('money.paymentRecorded')}
       >
-        <SelectByName
+        <Input
           name="payments.0.party.id"
           label={t('common.member')}
-          of={options.length === 1 ? options : [{ id: '', name: '' }, ...options]}
+          options={options.length === 1 ? options : [{ id: '', name: '' }, ...options]}
           required
         />
         <PaymentFields

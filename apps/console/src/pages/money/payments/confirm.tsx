@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
-import { Badge, Card, EmptyState, Notice, PageHeader, SelectField, Table } from '../../../components';
+import { Badge, Card, EmptyState, Input, Notice, PageHeader, Table } from '../../../components';
 import { sumOf } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
@@ -192,7 +192,7 @@ function Reject({ payments }: { readonly payments: readonly Payment[] }) {
   return (
     <Card>
       <RejectForm title={t('money.confirm.reject')}>
-        <SelectField
+        <Input
           name="decisions.0.proposalId"
           label={t('money.confirm.entry')}
           options={Object.fromEntries(payments.length === 1 ? options : [['', ''], ...options])}

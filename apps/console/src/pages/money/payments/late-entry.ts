@@ -1,7 +1,7 @@
 // Asks before a payment is saved in a way that harms the member's record: dated long ago, and without a receipt.
 import type { Refusal } from '@jointly/console-contract';
 import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../form-text';
+import { textIn } from '../../../forms/form-text';
 import { shift } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
 
@@ -44,7 +44,7 @@ function lacksEvidence(form: FormData): boolean {
 export async function questionAboutDate({ format, query }: MemberVisit, form: FormData): Promise<Refusal | undefined> {
   if (!lacksEvidence(form) || form.get('agreedDate') === agreedDate(form)) return undefined;
   const countsFrom = shift(format.now, -timeToEnter);
-  const paidAt = format.reading.moment(fieldIn(form, 'paidAt.start'), 'start');
+  const paidAt = format.moment(fieldIn(form, 'paidAt.start'), 'start');
   // The API says what is wrong with an unclear day. The form has no time of day, so a part of a day is not worth a question.
   if (typeof paidAt !== 'string' || format.field(paidAt) >= format.field(countsFrom)) return undefined;
   const [named, book] = [fieldIn(form, 'obligationId'), fieldIn(form, 'book') || 'association'];

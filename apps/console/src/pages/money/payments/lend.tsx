@@ -1,4 +1,4 @@
-import { Card, DateField, Form, NumberField, SelectByName } from '../../../components';
+import { Card, Form, Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import type { Book } from '../book';
@@ -28,21 +28,15 @@ export async function lend(visit: MemberVisit, book: Book) {
           'payments.0.advanceFor.id': book.id,
         }}
       >
-        <SelectByName
+        <Input
           name="payments.0.party.id"
           label={t('common.member')}
-          of={[{ id: '', name: '' }, ...members]}
+          options={[{ id: '', name: '' }, ...members]}
           required
         />
         <PaymentFields currency={book.currency} />
-        <NumberField
-          name="payments.0.instalments"
-          label={t('money.instalments')}
-          inputMode="numeric"
-          size={4}
-          value="1"
-        />
-        <DateField name="payments.0.dueAt" sentMoment="end" label={t('money.lastInstalment')} required />
+        <Input name="payments.0.instalments" inputMode="numeric" size={4} value="1" />
+        <Input name="payments.0.dueAt" day="end" label={t('money.lastInstalment')} required />
       </Form>
     </Card>,
   );

@@ -1,5 +1,5 @@
 import type { Refusal } from '@jointly/console-contract';
-import { parsedField, textIn } from '../../../form-text';
+import { parsedField, textIn } from '../../../forms/form-text';
 import type { Formatter } from '../../../texts/formatter';
 import { plus, less } from '../../../parts/money/amounts';
 

@@ -1,5 +1,5 @@
 // The book's own income and expenses, and money that is missing.
-import { Card, DateField, EvidenceField, Field, Form, MoneyField, SelectField } from '../../../components';
+import { Card, Form, Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { formPage } from '../form-page';
@@ -40,26 +40,15 @@ export const ownEntry = (kind: 'income' | 'expense' | 'shortfall') => (visit: Me
         done={t(`money.forms.${kind}.done`)}
       >
         {!isShortfall && (
-          <SelectField
-            name="category"
-            label={t('money.category')}
-            options={{ '': '', ...categoriesOf(t, kind) }}
-            required
-          />
+          <Input name="category" label={t('money.category')} options={{ '': '', ...categoriesOf(t, kind) }} required />
         )}
-        <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} size={14} required />
-        <Field name="reason" label={t(isShortfall ? 'money.reason' : 'money.own.purpose')} required />
-        <DateField
-          name="paidAt"
-          sentMoment="start"
-          label={t('common.date')}
-          value={format.field(format.now)}
-          required
-        />
+        <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} size={14} />
+        <Input name="reason" label={t(isShortfall ? 'money.reason' : 'money.own.purpose')} />
+        <Input name="paidAt" day="start" label={t('common.date')} value={format.now} />
         <TillField name="through" label={t('money.transfer.account')} value={isShortfall ? 'CASH' : 'BANK'} />
-        <EvidenceField label={t(isShortfall ? 'money.own.countSheet' : 'money.own.receipt')} />
+        <Input name="evidence" label={t(isShortfall ? 'money.own.countSheet' : 'money.own.receipt')} />
         {!isShortfall && (
-          <Field name="reference" label={t('money.own.voucher')} hint={t('money.own.voucherHelp')} size={24} />
+          <Input name="reference" label={t('money.own.voucher')} hint={t('money.own.voucherHelp')} size={24} />
         )}
       </Form>
     </Card>,

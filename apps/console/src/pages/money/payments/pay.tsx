@@ -1,9 +1,10 @@
 // The fields that all forms for a payment have.
-import { Checkbox, DateField, EvidenceField, Field, Hidden, MoneyField } from '../../../components';
+import { Checkbox, Hidden, Input } from '../../../components';
 import { useVisit } from '../../../visit';
-import { agreedDate, dateWithoutEvidence } from './late-entry';
-import { agreedPayment, moreThanOwed } from './owed';
+import { agreedDate, dateWithoutEvidence, questionAboutDate } from './late-entry';
+import { agreedPayment, moreThanOwed, questionAboutAmount } from './owed';
 import { TillField, type tills } from '../till';
+import { defineCheck } from '../../../forms/checks';
 
 /**
  * The kind of party in the input of a payment. An item without a party, such as a cost that is owed to nobody, concerns
@@ -14,6 +15,11 @@ export const partyKindOf = (party: { readonly __typename: string } | null): stri
 
 /** Cash has no reference, but the API requires one. */
 export const noReference = '–';
+
+const paymentQuestions = defineCheck(
+  'paymentQuestions',
+  async (form, visit) => questionAboutAmount(form, visit.format) ?? (await questionAboutDate(visit, form)) ?? form,
+);
 
 interface PaymentFieldsProps {
   readonly currency: string;
@@ -31,12 +37,12 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
   const asks = (question: string) => refused?.reasons.some(({ code }) => code === question);
   return (
     <>
-      <MoneyField
+      <Input
         name="payments.0.amount"
         label={label ?? t('common.amountIn', { currency })}
         hint={amount && t('money.partPaymentHelp')}
         currency={currency}
-        value={amount && format.typed(amount)}
+        value={amount}
         size={14}
         required
       />
@@ -45,22 +51,22 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
           {t('money.cash.confirmAmount')}
         </Checkbox>
       )}
-      <DateField
-        name="payments.0.paidAt"
-        sentMoment="start"
-        label={t('money.paidOn')}
-        value={format.field(format.now)}
-        required
-      />
+      <Input name="payments.0.paidAt" day="start" value={format.now} required />
       <TillField name="payments.0.through" value={through} />
-      <Field name="payments.0.reference" label={t('money.referenceIfAny')} size={24} />
-      <EvidenceField name="payments.0.evidence" label={t('money.evidence.receipt')} />
+      <Input name="payments.0.reference" label={t('money.referenceIfAny')} size={24} />
+      <Input name="payments.0.evidence" label={t('money.evidence.receipt')} />
       {refused && (asks(dateWithoutEvidence) || refused.form.has('agreedDate')) && (
         <Checkbox name="agreedDate" value={agreedDate(refused.form)}>
           {t('money.evidence.saveWithout')}
         </Checkbox>
       )}
-      <Hidden values={{ 'else.payments.0.reference': noReference, owed: owed && JSON.stringify(owed) }} />
+      <Hidden
+        values={{
+          check: paymentQuestions,
+          'else.payments.0.reference': noReference,
+          owed: owed && JSON.stringify(owed),
+        }}
+      />
     </>
   );
 }
@@ -68,5 +74,5 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
 /** The day on which a transfer, a write-off or a reversal counts in the books. */
 export function AccountingDate() {
   const { t } = useVisit();
-  return <DateField name="datedAt" sentMoment="start" label={t('money.datedAt')} hint={t('money.datedAtHelp')} />;
+  return <Input name="datedAt" day="start" label={t('money.datedAt')} hint={t('money.datedAtHelp')} />;
 }

@@ -1,6 +1,6 @@
 // The account that members pay to. A second person approves each change.
 import { graphql } from '../../../api/graphql';
-import { Card, Facts, Field, Form, Notice } from '../../../components';
+import { Card, Facts, Form, Input, Notice } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import { Changes } from '../../../parts/approvals/changes';
 import { ProposalsToDecide, proposalFields } from '../../../parts/approvals/decisions';
@@ -64,7 +64,7 @@ export async function paymentDetails(visit: MemberVisit, book: Book) {
           done={t('money.paymentAccount.done')}
         >
           {fields.map((name) => (
-            <Field name={name} label={t(`money.accountFields.${name}`)} value={account?.[name] ?? undefined} required />
+            <Input name={name} label={t(`money.accountFields.${name}`)} value={account?.[name]} />
           ))}
         </Form>
       </Card>

@@ -1,5 +1,5 @@
 // Money that was moved, and money that the records lack, which is added to the reserve.
-import { Card, Field, Form, MoneyField, SelectField } from '../../../components';
+import { Card, Form, Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { formPage } from '../form-page';
@@ -26,16 +26,16 @@ export const transfer = (kind: keyof typeof fixed) => (visit: MemberVisit, book:
         cancel={book.linkTo()}
         done={t(`money.forms.${kind}.done`)}
       >
-        <MoneyField name="amount" label={t('common.amountIn', { currency })} currency={currency} size={14} required />
+        <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} size={14} />
         {kind === 'transfer' ? (
           <>
-            <SelectField name="from" label={t('money.transfer.from')} options={accounts} value="CASH" />
-            <SelectField name="to" label={t('money.transfer.to')} options={accounts} value="BANK" />
+            <Input name="from" label={t('money.transfer.from')} options={accounts} value="CASH" />
+            <Input name="to" label={t('money.transfer.to')} options={accounts} value="BANK" />
           </>
         ) : (
           <TillField name="to" label={t('money.transfer.account')} />
         )}
-        <Field name="reason" label={t('money.reason')} required />
+        <Input name="reason" />
         <AccountingDate />
       </Form>
     </Card>,

@@ -1,6 +1,6 @@
 // The numbers under which the journal lists accounts.
 import { graphql } from '../../../api/graphql';
-import { Card, Field, Form, Hidden, PageHeader } from '../../../components';
+import { Card, Form, Hidden, Input, PageHeader } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -35,7 +35,7 @@ export async function accountNumbers(visit: MemberVisit, book: Book): Promise<Pa
             <th scope="row">{groupName(t, group)}</th>
             <td class="num">
               <Hidden values={{ [`numbers.${index}.group`]: group }} />
-              <Field
+              <Input
                 name={`numbers.${index}.number`}
                 label={groupName(t, group)}
                 isLabelHidden

@@ -1,18 +1,7 @@
 // Closing a year: what is unfinished, the cash count, and the second person's approval.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import {
-  Card,
-  DateField,
-  EvidenceField,
-  Field,
-  Form,
-  MoneyField,
-  Notice,
-  PageHeader,
-  Task,
-  Tasks,
-} from '../../../components';
+import { Card, Form, Input, Notice, PageHeader, Task, Tasks } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -141,22 +130,10 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
         cancel={statement}
         done={t('year.close.proposed')}
       >
-        <MoneyField
-          name="cashCounted"
-          label={t('year.close.counted', { currency })}
-          currency={currency}
-          size={14}
-          required
-        />
-        <DateField
-          name="countedAt"
-          sentMoment="start"
-          label={t('change.field.countedAt')}
-          value={format.field(lastDay)}
-          required
-        />
-        <EvidenceField label={t('year.close.sheet')} required={false} />
-        <Field name="note" label={t('year.close.note')} />
+        <Input name="cashCounted" label={t('year.close.counted', { currency })} currency={currency} size={14} />
+        <Input name="countedAt" day="start" value={lastDay} required />
+        <Input name="evidence" label={t('year.close.sheet')} />
+        <Input name="note" label={t('year.close.note')} />
       </Form>
     </Card>
   );

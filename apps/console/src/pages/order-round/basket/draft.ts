@@ -1,7 +1,7 @@
 // A basket that is being filled. It travels in the form, so that searching and paging lose nothing.
 import { Decimal } from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
-import { textIn } from '../../../form-text';
+import { textIn } from '../../../forms/form-text';
 import type { Formatter } from '../../../texts/formatter';
 
 /** Both figures are as they were typed. */

@@ -1,6 +1,6 @@
 // Loads what the form of a basket shows: a page of articles, and the draft with its price.
 import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../form-text';
+import { textIn } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
 import { draftIn, readLine, stepped, type Draft } from './draft';

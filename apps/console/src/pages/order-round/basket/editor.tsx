@@ -1,19 +1,7 @@
 // The form in which a member fills its basket, or a coordinator copies one from paper.
 import { groupBy } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
-import {
-  Card,
-  EmptyState,
-  EvidenceField,
-  Field,
-  Hidden,
-  MutationForm,
-  Notice,
-  NumberField,
-  Row,
-  Stack,
-  SelectField,
-} from '../../../components';
+import { Card, EmptyState, Field, Hidden, Input, MutationForm, Notice, Row, Stack } from '../../../components';
 import { Checkout, Product, updateButtonId } from '../../../components/checkout';
 import { useVisit, VisitContext, useMemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
@@ -64,10 +52,10 @@ function Line({
       {line && (comesInCases(article) || line.most) && (
         // Rows are numbered anew each time, so the field must not take its text from a refused form.
         <VisitContext.Provider value={{ ...visit, refused: undefined }}>
-          <NumberField
+          <Input
             name={`${at}.most`}
             label={<small>{t('round.basket.most')}</small>}
-            value={line.most}
+            text={line.most}
             size={4}
             data-now={updateButtonId}
           />
@@ -96,7 +84,7 @@ function Search({ editing: { place, sections, articles } }: Props) {
     <div class="inline" role="search">
       <Field name="q" label={t('round.basket.search')} value={place.search} size={14} />
       {sections.length > 1 && (
-        <SelectField name="section" label={t('round.basket.section')} options={options} value={place.section} />
+        <Field name="section" label={t('round.basket.section')} options={options} value={place.section} />
       )}
       <button {...button}>{t('table.search')}</button>
     </div>
@@ -165,7 +153,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
         )}
         <Search editing={editing} />
         <Articles editing={editing} />
-        {isFromPaper && <EvidenceField label={t('round.paper.signed')} hint={t('round.paper.attachLast')} />}
+        {isFromPaper && <Input name="evidence" label={t('round.paper.signed')} hint={t('round.paper.attachLast')} />}
         <Checkout
           label={t(isFromPaper ? 'round.atMost' : 'round.basket.youPayAtMost')}
           total={problem ? undefined : quote?.limitWithTax}

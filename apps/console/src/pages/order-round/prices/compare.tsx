@@ -1,6 +1,6 @@
 // What the same goods cost by several price lists.
 import { graphql } from '../../../api/graphql';
-import { Badge, Card, Checkbox, Notice, PageHeader, Row, SelectField, Table } from '../../../components';
+import { Badge, Card, Checkbox, Field, Notice, PageHeader, Row, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { joinWithDots } from '../../../texts/join';
@@ -125,7 +125,7 @@ export const comparisonPage: Page = async (visit) => {
               </Checkbox>
             ))}
           </fieldset>
-          <SelectField name="round" label={t('round.compare.quantities')} options={quantities} value={roundId ?? ''} />
+          <Field name="round" label={t('round.compare.quantities')} options={quantities} value={roundId ?? ''} />
           <Row>
             <button class="primary">{t('common.compare')}</button>
           </Row>

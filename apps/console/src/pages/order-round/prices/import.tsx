@@ -2,22 +2,8 @@
 import { priceListMeanings } from '@jointly/tables';
 import { allOf } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
-import {
-  Card,
-  EmptyState,
-  Field,
-  Form,
-  Hidden,
-  LinkButton,
-  LongTextField,
-  Notice,
-  PageHeader,
-  PercentField,
-  RadioField,
-  Row,
-  SelectByName,
-} from '../../../components';
-import { textIn } from '../../../form-text';
+import { Card, EmptyState, Field, Form, Hidden, Input, LinkButton, Notice, PageHeader, Row } from '../../../components';
+import { textIn } from '../../../forms/form-text';
 import { fieldsOf } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../parts/lists/preview';
 import type { Page } from '../../../page';
@@ -47,18 +33,20 @@ function Questions() {
     refused && (refused.reasons.some(({ path }) => path === name) || textIn(refused.form, name));
   return (
     <>
-      <PercentField name="taxRate" label={t('round.import.taxRate')} hint={t('round.import.taxRateHint')} />
+      <Input name="taxRate" hint={t('round.import.taxRateHint')} />
       {isAsked('decimalMark') && (
-        <RadioField
+        <Input
           name="decimalMark"
+          type="radio"
           label={t('round.import.decimalMark')}
           options={{ DOT: '1,250.50', COMMA: '1.250,50' }}
           required
         />
       )}
       {isAsked('pricePer') && (
-        <RadioField
+        <Input
           name="pricePer"
+          type="radio"
           label={t('round.import.pricePer')}
           options={t.labels('round.import.per', ['UNIT', 'CASE'])}
           required
@@ -116,7 +104,7 @@ function ListForm({ fault }: { readonly fault: string | undefined }) {
           label={t('round.import.file')}
           hint={t('round.import.columns')}
         />
-        <LongTextField name="text" label={t('round.import.text')} required={false} />
+        <Field name="text" type="textarea" label={t('round.import.text')} />
         <Row>
           <button class="primary">{t('common.preview')}</button>
         </Row>
@@ -126,7 +114,7 @@ function ListForm({ fault }: { readonly fault: string | undefined }) {
 }
 
 interface ImportProps extends Preview {
-  readonly suppliers: Parameters<typeof SelectByName>[0]['of'];
+  readonly suppliers: readonly { readonly id: string; readonly name: string | null }[];
 }
 
 function ImportForm({ suppliers, content, chosen, hidden }: ImportProps) {
@@ -146,12 +134,7 @@ function ImportForm({ suppliers, content, chosen, hidden }: ImportProps) {
           cancel={linkTo('rounds', 'prices')}
         >
           <Hidden values={{ ...content, ...fieldsOf(chosen), ...inputOf(chosen) }} />
-          <SelectByName
-            name="supplierId"
-            label={t('common.supplier')}
-            of={suppliers}
-            value={address.searchParams.get('supplier') ?? undefined}
-          />
+          <Input name="supplierId" options={suppliers} value={address.searchParams.get('supplier')} />
           <Questions />
         </Form>
       </Card>

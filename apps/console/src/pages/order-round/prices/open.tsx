@@ -1,7 +1,7 @@
 // Opens the next round of an agreement: as last time with one button, or with other details.
 import { allOf } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
-import { Card, DateTimeField, Field, Form, PageHeader, SelectByName } from '../../../components';
+import { Card, Form, Input, PageHeader } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Agreement } from './agreement.query';
@@ -48,22 +48,13 @@ export async function openPage(visit: MemberVisit, agreement: Agreement): Promis
       <PageHeader title={title} back={[back, format.name(agreement.supplier)]} />
       <Card>
         <Form {...formFor(visit, agreement, clusters.length > 1 ? {} : { clusterId: cluster?.id })} cancel={back}>
-          <Field name="title" label={t('round.open.name')} hint={t('round.open.nameHint')} />
+          <Input name="title" label={t('round.open.name')} hint={t('round.open.nameHint')} />
           {clusters.length > 1 && (
-            <SelectByName name="clusterId" label={t('round.open.cluster')} of={clusters} value={cluster?.id} />
+            <Input name="clusterId" label={t('round.open.cluster')} options={clusters} value={cluster?.id} />
           )}
-          <DateTimeField name="closesAt" label={t('round.deadline')} value={format.timeField(closesAt)} required />
-          <DateTimeField
-            name="deliveryAt"
-            label={t('round.open.deliveryAt')}
-            value={deliveryAt ? format.timeField(deliveryAt) : undefined}
-          />
-          <Field
-            name="pickUp"
-            label={t('round.pickUp')}
-            hint={t('round.open.pickUpHint')}
-            value={pickUp ?? undefined}
-          />
+          <Input name="closesAt" value={closesAt} />
+          <Input name="deliveryAt" label={t('round.open.deliveryAt')} value={deliveryAt} />
+          <Input name="pickUp" label={t('round.pickUp')} hint={t('round.open.pickUpHint')} value={pickUp} />
         </Form>
       </Card>
     </>

@@ -1,7 +1,7 @@
 // Finds out how the price list in a form is understood.
 import { priceListMeanings, type Hidden } from '@jointly/tables';
 import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../form-text';
+import { textIn } from '../../../forms/form-text';
 import { understood, type Understood } from '../../../parts/lists/choices';
 import { QueryFailed, type MemberVisit } from '../../../visit';
 

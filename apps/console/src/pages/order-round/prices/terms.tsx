@@ -1,18 +1,5 @@
 // The terms of an agreement: to read, and to propose with a price list.
-import {
-  Card,
-  Checkbox,
-  DateField,
-  EvidenceField,
-  Facts,
-  Field,
-  FieldGroup,
-  Form,
-  MoneyField,
-  PageHeader,
-  PercentField,
-  SelectField,
-} from '../../../components';
+import { Card, Checkbox, Facts, FieldGroup, Form, Input, PageHeader } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Terms } from '../fields.query';
@@ -47,54 +34,38 @@ function TermsFields({ terms }: { readonly terms: Terms | undefined }) {
   const money = (name: 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom') => ({
     name: `terms.${name}`,
     currency: who.association!.currency,
-    value: terms?.[name] ? format.typed(terms[name].amount) : undefined,
+    value: terms?.[name],
   });
   const now = Date.parse(format.now);
   const lastMoment = terms && Date.parse(terms.expiresAt) > now ? Date.parse(terms.expiresAt) - 1 : now + usualValidity;
   const payments = t.labels('round.terms.pay', ['BEFORE_LOADING', 'ON_DELIVERY', 'IN_30_DAYS', 'IN_60_DAYS']);
   return (
     <>
-      <MoneyField
-        {...money('ceiling')}
-        label={t('round.terms.ceiling')}
-        hint={t('round.terms.ceilingHint')}
-        size={14}
-        required
-      />
-      <DateField
-        name="terms.expiresAt"
-        sentMoment="end"
-        label={t('common.validUntil')}
-        value={format.field(new Date(lastMoment).toISOString())}
-        required
-      />
-      <MoneyField {...money('freight')} label={t('round.terms.freight')} hint={t('round.terms.freightHint')} required />
-      <SelectField
-        name="terms.payment"
-        label={t('common.paymentTerms')}
-        options={payments}
-        value={terms?.payment ?? 'IN_30_DAYS'}
-      />
+      <Input {...money('ceiling')} label={t('round.terms.ceiling')} hint={t('round.terms.ceilingHint')} size={14} />
+      <Input name="terms.expiresAt" day="end" text={format.field(new Date(lastMoment).toISOString())} />
+      <Input {...money('freight')} label={t('round.terms.freight')} hint={t('round.terms.freightHint')} />
+      <Input name="terms.payment" options={payments} value={terms?.payment ?? 'IN_30_DAYS'} />
       <FieldGroup label={t('round.terms.optional')}>
-        <MoneyField {...money('minimumOrder')} label={t('round.terms.minimumOrder')} />
-        <MoneyField {...money('freeFrom')} label={t('round.terms.freeFrom')} />
-        <PercentField
+        <Input {...money('minimumOrder')} label={t('round.terms.minimumOrder')} />
+        <Input {...money('freeFrom')} label={t('round.terms.freeFrom')} />
+        <Input
           name="terms.freightTaxRate"
           label={t('round.terms.freightTaxRate')}
           value={terms?.freightTaxRate ?? '0'}
         />
-        <SelectField
+        <Input
           name="terms.freightBy"
           label={t('round.terms.freightBy')}
           options={t.labels('round.terms.by', ['VALUE', 'WEIGHT'])}
           value={terms?.freightBy}
         />
       </FieldGroup>
-      <PercentField
+      <Input
         name="terms.fillFrom"
         label={t('round.terms.fillFrom')}
         hint={t('round.terms.fillFromHint')}
         value={terms?.fillFrom ?? '1'}
+        isShare
       />
       <Checkbox name="terms.paidAhead" checked={terms?.paidAhead ?? false}>
         {t('round.terms.paidAhead')}
@@ -136,26 +107,25 @@ export function proposePage(
           cancel={back}
         >
           {!agreement && (
-            <Field
+            <Input
               name="code"
               label={t('round.propose.code')}
               hint={t('round.propose.codeHint')}
               value={codeFor(supplier.name ?? '')}
               size={12}
               autocapitalize="characters"
-              required
             />
           )}
           <TermsFields terms={version?.terms} />
-          <EvidenceField label={t('round.propose.offer')} required />
-          <Field name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
+          <Input name="evidence" label={t('round.propose.offer')} />
+          <Input name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
           <FieldGroup label={t('round.propose.shopPrices')}>
-            <EvidenceField
+            <Input
               name="pricesAlone.evidence"
               label={t('round.propose.shopProof')}
               hint={t('round.propose.shopProofHint')}
             />
-            <DateField name="pricesAlone.quotedAt" sentMoment="start" label={t('round.propose.shopDay')} />
+            <Input name="pricesAlone.quotedAt" day="start" label={t('round.propose.shopDay')} />
           </FieldGroup>
         </Form>
       </Card>

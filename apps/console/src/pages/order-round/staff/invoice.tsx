@@ -1,19 +1,5 @@
 // Records the supplier's invoice or, once there is one, a credit note.
-import {
-  Card,
-  DateField,
-  EvidenceField,
-  Field,
-  Form,
-  Hidden,
-  MoneyField,
-  MutationForm,
-  NumberField,
-  PercentField,
-  Row,
-  Stack,
-  Table,
-} from '../../../components';
+import { Card, Form, Hidden, Input, MutationForm, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isPositive } from '../words';
 import { priced } from '../../../parts/money/amounts';
@@ -31,19 +17,18 @@ function DocumentFields({ round }: StaffProps) {
   const isCredit = Boolean(invoiceOf(round));
   return (
     <>
-      <Field name="number" label={t(isCredit ? 'round.credit.number' : 'common.invoiceNumber')} size={16} required />
-      <MoneyField
+      <Input name="number" label={t(isCredit ? 'round.credit.number' : 'common.invoiceNumber')} size={16} />
+      <Input
         name="total"
         currency={round.currency}
         label={t(isCredit ? 'round.credit.total' : 'round.invoice.total', { currency: round.currency })}
         hint={t('round.invoice.totalHint')}
         size={14}
-        required
       />
-      <EvidenceField label={t('round.invoice.paper')} required />
+      <Input name="evidence" label={t('round.invoice.paper')} />
       <div class="inline">
-        <DateField name="invoicedAt" sentMoment="start" label={t('common.date')} value={format.field(format.now)} />
-        {!isCredit && <DateField name="dueAt" sentMoment="end" label={t('round.invoice.dueAt')} />}
+        <Input name="invoicedAt" day="start" label={t('common.date')} value={format.now} />
+        {!isCredit && <Input name="dueAt" day="end" label={t('round.invoice.dueAt')} />}
       </div>
     </>
   );
@@ -102,26 +87,23 @@ function Lines({ round }: StaffProps) {
           cell: (one) => (
             <>
               <Hidden values={{ [`lines.${lines.indexOf(one)}.article`]: one.article.code }} />
-              <NumberField
-                {...field(one, 'quantity', t('common.quantity'))}
-                value={format.typed(stated(one).quantity)}
-              />
+              <Input {...field(one, 'quantity', t('common.quantity'))} value={stated(one).quantity} />
             </>
           ),
         },
         price: {
           label: t('common.price'),
           cell: (one) => (
-            <MoneyField
+            <Input
               {...field(one, 'unitPrice', t('common.price'))}
               currency={round.currency}
-              value={format.typed(stated(one).unitPrice.amount)}
+              value={stated(one).unitPrice}
             />
           ),
         },
         tax: {
           label: t('round.sum.tax'),
-          cell: (one) => <PercentField {...field(one, 'taxRate', t('round.sum.tax'))} value={stated(one).taxRate} />,
+          cell: (one) => <Input {...field(one, 'taxRate', t('round.sum.tax'))} value={stated(one).taxRate} />,
         },
       }}
     />
@@ -130,7 +112,7 @@ function Lines({ round }: StaffProps) {
 
 /** For an invoice that differs, and for a credit note. */
 export function invoicePage(visit: MemberVisit, round: StaffRound): PageContent | undefined {
-  const { t, format, linkTo } = visit;
+  const { t, linkTo } = visit;
   const { id, billing, currency } = round;
   if (!billing) return undefined;
   const credits = invoiceOf(round)?.id;
@@ -148,11 +130,11 @@ export function invoicePage(visit: MemberVisit, round: StaffRound): PageContent 
         <Lines round={round} />
         <Card>
           <div class="form">
-            <MoneyField
+            <Input
               name="freight"
               currency={currency}
               label={t('round.invoice.freight')}
-              value={format.typed(billing.supplierFreight.amount)}
+              value={billing.supplierFreight}
               required
             />
             <DocumentFields round={round} />

@@ -3,10 +3,9 @@
 import { graphql } from '../../../api/graphql';
 import {
   EmptyState,
-  EvidenceField,
   Hidden,
+  Input,
   LinkButton,
-  NumberField,
   pageOf,
   PrintSheet,
   rowsPerForm,
@@ -108,7 +107,7 @@ function Grid({ round: { id }, members, articles }: GridProps) {
             [`baskets.${member.row}.enterpriseId`]: place === 0 ? member.id : undefined,
           }}
         />
-        <NumberField
+        <Input
           name={`baskets.${member.row}.lines.${place}.quantity`}
           label={`${member.name}: ${name}`}
           isLabelHidden
@@ -134,7 +133,7 @@ function Grid({ round: { id }, members, articles }: GridProps) {
       }}
       buttons={
         <>
-          <EvidenceField label={t('round.paper.signed')} required />
+          <Input name="evidence" label={t('round.paper.signed')} required />
           <button class="primary">{t('round.meeting.submit')}</button>
         </>
       }

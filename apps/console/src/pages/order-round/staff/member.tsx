@@ -1,6 +1,6 @@
 // One member's part of a round, for officers: its basket from paper, or what it really took.
 import { maySend } from '../../../api/mutations';
-import { Card, EmptyState, EvidenceField, Form, Hidden, NumberField } from '../../../components';
+import { Card, EmptyState, Form, Hidden, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { draftOf } from '../basket/draft';
 import { BasketEditor } from '../basket/editor';
@@ -15,7 +15,7 @@ import { basketDocument, type StaffProps, type StaffRound } from './query';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 
 function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { readonly basket: Basket }) {
-  const { t, format, linkTo } = useMemberVisit();
+  const { t, linkTo } = useMemberVisit();
   const arrived = round.order?.lines.filter(({ received }) => isPositive(received)).map(({ article }) => article);
   const others = arrived?.filter(({ code }) => !lines.some(({ article }) => article.code === code));
   const values = { roundId: round.id, 'members.0.enterpriseId': enterprise?.id };
@@ -30,16 +30,11 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
         {lines.map(({ article: { code, name, unit }, taken }, row) => (
           <>
             <Hidden values={{ [`members.0.lines.${row}.article`]: code }} />
-            <NumberField
-              name={`members.0.lines.${row}.quantity`}
-              label={`${name} (${unit})`}
-              value={format.typed(taken ?? '0')}
-              required
-            />
+            <Input name={`members.0.lines.${row}.quantity`} label={`${name} (${unit})`} value={taken ?? '0'} required />
           </>
         ))}
         <OtherArticles title={t('round.handOut.other')} list="members.0.lines" start={lines.length} articles={others} />
-        <EvidenceField label={t('round.handOut.slip')} hint={t('round.handOut.slipHint')} />
+        <Input name="evidence" label={t('round.handOut.slip')} hint={t('round.handOut.slipHint')} />
       </Form>
     </Card>
   );

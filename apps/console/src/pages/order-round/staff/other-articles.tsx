@@ -1,4 +1,4 @@
-import { Field, FieldGroup, NumberField, SelectField } from '../../../components';
+import { FieldGroup, Input } from '../../../components';
 import { useVisit } from '../../../visit';
 
 interface OtherArticlesProps {
@@ -25,11 +25,11 @@ export function OtherArticles({ title, list, start, articles }: OtherArticlesPro
       {rows.map((row, place) => (
         <FieldGroup label={`${place + 1}.`}>
           {options ? (
-            <SelectField name={`${row}.article`} label={t('round.article')} options={options} value="" />
+            <Input name={`${row}.article`} options={options} value="" />
           ) : (
-            <Field name={`${row}.article`} label={t('round.code')} size={10} />
+            <Input name={`${row}.article`} label={t('round.code')} size={10} />
           )}
-          <NumberField name={`${row}.quantity`} label={t('common.quantity')} />
+          <Input name={`${row}.quantity`} />
         </FieldGroup>
       ))}
     </details>

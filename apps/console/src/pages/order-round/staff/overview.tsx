@@ -2,11 +2,11 @@
 import { maySend } from '../../../api/mutations';
 import {
   Card,
-  DateTimeField,
   EmptyState,
   FoldedForm,
   Form,
   FormWithReason,
+  Input,
   Meter,
   Notice,
   Table,
@@ -97,7 +97,7 @@ function NextStep({ round }: StaffProps) {
 
 function ChangeRound({ round }: StaffProps) {
   const visit = useMemberVisit();
-  const { t, format } = visit;
+  const { t } = visit;
   const [mayMove, mayCancel] = [maySend(round, 'changeRoundDeadline'), maySend(round, 'cancelOrderRound')];
   const [values, isOpen] = [{ roundId: round.id }, round.phase === 'OPEN'];
   if (!mayMove && !mayCancel) return null;
@@ -119,12 +119,7 @@ function ChangeRound({ round }: StaffProps) {
           values={{ ...values, closes: 'later' }}
           submit={t('round.edit.saveDeadline')}
         >
-          <DateTimeField
-            name="closesAt"
-            label={t('round.deadline')}
-            value={isOpen ? format.timeField(round.closesAt) : undefined}
-            required
-          />
+          <Input name="closesAt" value={isOpen ? round.closesAt : undefined} required />
         </FoldedForm>
       )}
       {mayCancel && <FormWithReason title={t('round.edit.cancel')} mutation="cancelOrderRound" values={values} />}

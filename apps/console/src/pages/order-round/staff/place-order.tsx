@@ -1,4 +1,4 @@
-import { Card, Facts, Form, Hidden, Notice, ReasonField } from '../../../components';
+import { Card, Facts, Field, Form, Hidden, Notice } from '../../../components';
 import { useVisit, useMemberVisit } from '../../../visit';
 import type { StaffProps } from './query';
 
@@ -39,7 +39,7 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
               values={{ without, [`leftOut.${row}.enterpriseId`]: without, [`same.leftOut.${row}.reason`]: 'reason' }}
             />
           ))}
-          {names && <ReasonField />}
+          {names && <Field name="reason" label={t('common.reason')} size={32} required />}
         </Form>
       )}
     </Card>

@@ -1,5 +1,5 @@
 // Counts what arrived, or corrects the count.
-import { Card, EvidenceField, Hidden, MutationForm, NumberField, Row, Stack, Table } from '../../../components';
+import { Card, Hidden, Input, MutationForm, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isPositive, packOf, quantityOf } from '../words';
 import { partOf } from './head';
@@ -9,17 +9,17 @@ import { useMemberVisit, type MemberVisit } from '../../../visit';
 
 export function ReceiptForm({ round: { id, order, articles, receivedAt } }: StaffProps) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
+  const { t, linkTo } = visit;
   if (!order) return null;
   const lines = order.lines.filter(({ quantity, received }) => isPositive(quantity) || isPositive(received));
   const others = articles.nodes.filter(({ code }) => !lines.some(({ article }) => article.code === code));
   const field = (line: OrderLine, at = `lines.${lines.indexOf(line)}`) => (
     <>
       <Hidden values={{ [`${at}.article`]: line.article.code }} />
-      <NumberField
+      <Input
         name={`${at}.quantity`}
         label={`${t('round.received')}: ${line.article.name}`}
-        value={format.typed(line.received ?? line.quantity)}
+        value={line.received ?? line.quantity}
         isLabelHidden
         size={5}
         required
@@ -34,7 +34,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
         start={lines.length}
         articles={articles.pageInfo.hasNextPage ? undefined : others}
       />
-      <EvidenceField label={t('round.receipt.photo')} />
+      <Input name="evidence" label={t('round.receipt.photo')} />
       <Row>
         <button class="primary">{t(receivedAt ? 'round.receipt.save' : 'round.receipt.submit')}</button>
       </Row>

@@ -1,22 +1,10 @@
 // All clusters side by side, and the strategy that adds up their figures.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import {
-  Card,
-  Checkbox,
-  DateField,
-  Facts,
-  Field,
-  FoldedForm,
-  NumberField,
-  SelectField,
-  showsNextRow,
-  Table,
-} from '../../../components';
+import { Card, Checkbox, Facts, FoldedForm, Input, showsNextRow, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { isPlannerIn, type Named } from '../header';
-import { lastDay } from '../revise';
 import { computed } from '../target-fields';
 import { figureOf, nameOf } from '../targets';
 import { withEmptyRows } from '../text-rows';
@@ -79,7 +67,7 @@ const progress = (visit: MemberVisit, target: Target): string =>
 
 function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; readonly clusters: readonly Named[] }) {
   const visit = useMemberVisit();
-  const { t, format } = visit;
+  const { t } = visit;
   const added = [...Object.keys(computed).filter((one) => one !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as NonNullable<
     Target['indicator']
   >[];
@@ -90,14 +78,8 @@ function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; rea
       mutation="adoptProgrammeStrategy"
       submit={t('programme.all.save')}
     >
-      <Field name="title" label={t('programme.all.strategyTitle')} value={strategy?.title} size={32} required />
-      <DateField
-        name="endsAt"
-        sentMoment="end"
-        label={t('programme.plan.dueOn')}
-        value={lastDay(visit, strategy?.endsAt)}
-        required
-      />
+      <Input name="title" label={t('programme.all.strategyTitle')} value={strategy?.title} size={32} />
+      <Input name="endsAt" day="end" label={t('programme.plan.dueOn')} value={strategy?.endsAt} />
       <fieldset>
         <legend>{t('programme.all.covered')}</legend>
         {clusters.map(({ id, name }) => (
@@ -108,23 +90,19 @@ function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; rea
       </fieldset>
       {withEmptyRows(strategy?.targets, 6).map((target, row) => (
         <fieldset class="inline">
-          <Field
+          <Input
             name={`targets.${row}.name`}
             label={t('programme.figures.name')}
             value={target?.name}
             placeholder={showsNextRow}
           />
-          <SelectField
+          <Input
             name={`targets.${row}.indicator`}
             label={t('programme.all.countedFrom')}
             options={indicators}
             value={target?.indicator ?? ''}
           />
-          <NumberField
-            name={`targets.${row}.value`}
-            label={t('programme.figures.value')}
-            value={target && format.typed(target.value)}
-          />
+          <Input name={`targets.${row}.value`} label={t('programme.figures.value')} value={target?.value} />
         </fieldset>
       ))}
     </FoldedForm>

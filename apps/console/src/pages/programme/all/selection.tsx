@@ -7,13 +7,11 @@ import {
   Checkbox,
   Columns,
   EmptyState,
-  EvidenceField,
-  Field,
   FieldGroup,
   FoldedForm,
   Form,
   Hidden,
-  NumberField,
+  Input,
   showsNextRow,
   Table,
 } from '../../../components';
@@ -114,17 +112,13 @@ function Criteria({ criteria }: Selection) {
     >
       {withEmptyRows(criteria, 6).map((criterion, row) => (
         <fieldset class="inline">
-          <Field
+          <Input
             name={`criteria.${row}.name`}
             label={t('programme.selection.criterion')}
             value={criterion?.name}
             placeholder={showsNextRow}
           />
-          <NumberField
-            name={`criteria.${row}.weight`}
-            label={t('programme.selection.weight')}
-            value={criterion?.weight.toString()}
-          />
+          <Input name={`criteria.${row}.weight`} label={t('programme.selection.weight')} value={criterion?.weight} />
         </fieldset>
       ))}
     </FoldedForm>
@@ -145,18 +139,13 @@ function Marks({ cluster: { id: clusterId, name }, criteria, candidates }: Selec
         {criteria.map(({ name: criterion }, row) => (
           <FieldGroup label={criterion}>
             <Hidden values={{ [`marks.${row}.criterion`]: criterion }} />
-            <NumberField
+            <Input
               name={`marks.${row}.mark`}
               label={t('programme.selection.markFrom')}
-              value={markOf(candidate, criterion)?.mark.toString()}
+              value={markOf(candidate, criterion)?.mark}
               required
             />
-            <Field
-              name={`marks.${row}.source`}
-              label={t('programme.selection.source')}
-              value={markOf(candidate, criterion)?.source}
-              required
-            />
+            <Input name={`marks.${row}.source`} value={markOf(candidate, criterion)?.source} required />
           </FieldGroup>
         ))}
       </FoldedForm>
@@ -198,8 +187,8 @@ function Decision({ isPlanner, ...selection }: Selection & { readonly isPlanner:
               </Checkbox>
             ))}
           </fieldset>
-          <Field name="reason" size={32} label={t('common.reason')} hint={t('programme.selection.reasonHint')} />
-          <EvidenceField required />
+          <Input name="reason" size={32} label={t('common.reason')} hint={t('programme.selection.reasonHint')} />
+          <Input name="evidence" />
         </FoldedForm>
       )}
     </Card>

@@ -1,4 +1,4 @@
-import { Card, EmptyState, Field, NumberField, Table } from '../../../components';
+import { Card, EmptyState, Field, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 
 /** An association with its totals; null if there are none that the person may see. */
@@ -42,8 +42,9 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
     <form class="inline">
       <Field type="date" name="day" label={t('totals.dayInQuarter')} value={dayIn(visit)} />
       {others.map((currency) => (
-        <NumberField
+        <Field
           name={`rate-${currency}`}
+          type="decimal"
           label={t('totals.exchangeRate', { one: currency, other: commonCurrency })}
           value={typedRate(currency)}
         />

@@ -1,4 +1,4 @@
-import { requestsIn } from './rows';
+import { requestsIn } from './requests';
 
 const listOf = (rows: readonly (readonly [reference: string, choice?: string])[]): FormData => {
   const form = new FormData();
@@ -38,15 +38,6 @@ it('A list of which nothing is chosen is sent without it, so that somebody says 
   ]);
 });
 
-it('A row is for whom a person typed last, and for nobody where the name is not known', () => {
-  const form = listOf([['ONE', 'party.id=abay&obligationId=item_1'], ['TWO'], ['THREE']]);
-  form.append('parties', JSON.stringify({ 'Gera Press': 'party.kind=MEMBER&party.id=gera' }));
-  for (const [row, who] of ['Gera Press', 'Gera Pres', ''].entries()) form.append(`each.payments.${row}.who`, who);
-  const [sent] = requestsIn(form);
-  expect(Object.fromEntries(sent!)).toMatchObject({ 'payments.0.party.id': 'gera', 'payments.1.party.id': 'unknown' });
-  expect([...sent!.keys()].filter((name) => /obligationId|parties|payments.2/.test(name))).toEqual([]);
-});
-
 it('A long list that travels in two fields is sent as one list of rows', () => {
   const form = new FormData();
   form.append('sector', 'Oil');
@@ -71,16 +62,4 @@ it('A field that may stay empty is sent with what the form has for it', () => {
     return requestsIn(form)[0]!.get('payments.0.reference');
   };
   expect([sent(' '), sent('TT-7')]).toEqual(['–', 'TT-7']);
-});
-
-it('An agenda with 60 filled rows is one request, so that it never calls two meetings', () => {
-  const form = new FormData();
-  form.set('isOneRequest', 'true');
-  for (let row = 0; row < 61; row++) {
-    form.set(`each.agenda.${row}.ifFilled`, 'subject=RESOLUTION');
-    form.set(`each.agenda.${row}.text`, row === 0 ? ' ' : `Question ${row}`);
-  }
-  const requests = requestsIn(form);
-  const sent = ['0.subject', '0.text', '59.text', '60.subject'].map((name) => requests[0]!.get(`agenda.${name}`));
-  expect([requests.length, ...sent]).toEqual([1, 'RESOLUTION', 'Question 1', 'Question 60', null]);
 });

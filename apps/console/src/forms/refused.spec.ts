@@ -1,7 +1,7 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { MutationForm, NumberField } from './components';
-import { VisitContext, type Visit } from './visit';
+import { Input, MutationForm } from '../components';
+import { VisitContext, type Visit } from '../visit';
 
 it('What was refused is filled in again in its own form, and in no other', () => {
   const form = new FormData();
@@ -11,7 +11,7 @@ it('What was refused is filled in again in its own form, and in no other', () =>
     h(MutationForm, {
       mutation: 'reportVotes',
       values: { itemId },
-      children: h(NumberField, { name: 'votesFor', label: 'for' }),
+      children: h(Input, { name: 'votesFor', label: 'for' }),
     });
   const visit = { refused: { form, reasons: [] } } as unknown as Visit;
   const page = renderToString(h(VisitContext.Provider, { value: visit, children: ['one', 'two'].map(count) }));

@@ -1,7 +1,7 @@
 // Carries the sentence about what a form did to the next page. It travels in a cookie, so that no link can contain it.
 import type { Sent } from '@jointly/console-contract';
 import { textIn } from './form-text';
-import type { MemberVisit, Visit } from './visit';
+import type { MemberVisit, Visit } from '../visit';
 
 /** Browsers drop cookies of more than 4 KB, and a letter can take nine bytes there. */
 const mostLetters = 400;
@@ -14,7 +14,9 @@ export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: S
   const { t } = visit;
   const happened = textIn(form, 'notice.done') || (t.optional(`done.${textIn(form, 'do')}`) ?? t('frame.saved'));
   const approval = awaitsApproval === 'unknown' ? t('frame.mayAwaitApproval') : t('frame.awaitsApproval');
-  const text = [happened.slice(0, mostLetters), awaitsApproval && approval].filter(Boolean).join(' ');
+  // The answer to a decision lists the proposals that it decided on, which may still wait for further votes.
+  const isWaiting = awaitsApproval && textIn(form, 'do') !== 'decide';
+  const text = [happened.slice(0, mostLetters), isWaiting && approval].filter(Boolean).join(' ');
   return { 'set-cookie': cookie(visit, text) };
 }
 

@@ -1,0 +1,1750 @@
+// Written by `npm run generated`, from schema.graphql and the forms of the pages. See apps/console/write-forms.mjs.
+import type { InputField } from './input-field';
+
+type Fields = readonly InputField[];
+
+const EvidenceInput: Fields = [
+  { name: 'sha256', type: 'String', isRequired: true },
+  { name: 'uri', type: 'String', isRequired: true },
+];
+const ClusterActivityInput: Fields = [
+  { name: 'actionIds', type: 'ID', isList: true, defaultValue: '[]' },
+  { name: 'dueAt', type: 'DateTime' },
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'responsible', type: 'String' },
+];
+const ReportingInterval = ['HALF_YEAR', 'MONTH', 'QUARTER', 'YEAR'];
+const ClusterIndicator = ['DIAGNOSTICS', 'EXPORTS', 'JOBS', 'JOBS_OF_WOMEN', 'JOBS_OF_YOUNG', 'JOINT_ACTIONS', 'JOINT_VENTURES', 'KEPT', 'PEOPLE_TRAINED', 'PLANS', 'SALES', 'SAVED', 'TAKING_PART', 'TRADED', 'TRAINED'];
+const ResultLevel = ['ACTIVITY', 'IMPACT', 'INPUT', 'OUTCOME', 'OUTPUT'];
+const ClusterTargetInput: Fields = [
+  { name: 'every', type: 'ReportingInterval', codes: ReportingInterval },
+  { name: 'forWhom', type: 'String' },
+  { name: 'indicator', type: 'ClusterIndicator', codes: ClusterIndicator },
+  { name: 'level', type: 'ResultLevel', isRequired: true, codes: ResultLevel },
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'reporterId', type: 'ID' },
+  { name: 'value', type: 'Decimal', isRequired: true },
+];
+const ProgrammeTargetInput: Fields = [
+  { name: 'indicator', type: 'ClusterIndicator', codes: ClusterIndicator },
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'value', type: 'Decimal', isRequired: true },
+];
+const MoneyInput: Fields = [
+  { name: 'amount', type: 'Decimal', isRequired: true },
+  { name: 'currency', type: 'String', isRequired: true },
+];
+const ReserveRuleInput: Fields = [
+  { name: 'reserve', type: 'ID' },
+  { name: 'share', type: 'Decimal', isRequired: true, isShare: true },
+  { name: 'upTo', type: 'MoneyInput', fields: MoneyInput },
+];
+const SharingMethod = ['EQUAL', 'KEPT', 'SHARES', 'USE'];
+const LoginInput: Fields = [
+  { name: 'issuer', type: 'String' },
+  { name: 'subject', type: 'String', isRequired: true },
+];
+const MandateScope = ['BOOK', 'COMMIT', 'PLEDGE', 'VOTE'];
+const Office = ['BOARD', 'CHAIR', 'MANAGER', 'TREASURER'];
+const StatutesRuleName = ['BOARD_SEATS', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS', 'FEWEST_MEMBERS', 'GUARANTEES_UP_TO', 'LARGEST_HOLDING', 'LEAST_CAPITAL', 'MAJORITY', 'MOST_MEMBERS', 'NOTICE_DAYS', 'OFFICERS_UP_TO', 'OUTSIDERS_HOLDING', 'PROXIES', 'QUORUM', 'RESERVED_SURPLUS', 'RESERVES_UP_TO', 'SECOND_QUORUM', 'SHARE_PRICE', 'VOTES_BY_SHARES'];
+const DecisionSubject = ['ADMIT', 'APPROVE_ACCOUNTS', 'AWARD', 'BORROW', 'CALL_CAPITAL', 'CHANGE_STATUTES', 'DISMISS', 'DISSOLVE', 'ELECT', 'EXCLUDE', 'GUARANTEE', 'INVEST', 'PAY_OUT', 'RESOLUTION', 'SPEND', 'TRANSFER'];
+const StatutesRuleInput: Fields = [
+  { name: 'clause', type: 'String', isRequired: true },
+  { name: 'rule', type: 'StatutesRuleName', isRequired: true, codes: StatutesRuleName },
+  { name: 'subject', type: 'DecisionSubject', codes: DecisionSubject },
+  { name: 'value', type: 'String', isRequired: true },
+];
+const MotionInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'assetId', type: 'ID' },
+  { name: 'closesAt', type: 'DateTime' },
+  { name: 'dueAt', type: 'DateTime' },
+  { name: 'enterpriseId', type: 'ID' },
+  { name: 'office', type: 'Office', codes: Office },
+  { name: 'part', type: 'String' },
+  { name: 'personId', type: 'ID' },
+  { name: 'purchaseId', type: 'ID' },
+  { name: 'rules', type: 'StatutesRuleInput', isList: true, fields: StatutesRuleInput },
+  { name: 'subject', type: 'DecisionSubject', isRequired: true, codes: DecisionSubject },
+  { name: 'supplierId', type: 'ID' },
+  { name: 'text', type: 'String' },
+];
+const VoteChoice = ['ABSTAIN', 'AGAINST', 'FOR'];
+const ApprovalRule = ['NONE', 'REQUIRED'];
+const Weekday = ['FR', 'MO', 'SA', 'SU', 'TH', 'TU', 'WE'];
+const OpeningInput: Fields = [
+  { name: 'end', type: 'LocalTime', isRequired: true },
+  { name: 'start', type: 'LocalTime', isRequired: true },
+  { name: 'weekday', type: 'Weekday', isRequired: true, codes: Weekday },
+];
+const CalendarPeriod = ['DAY', 'MONTH', 'WEEK'];
+const QuotaInput: Fields = [
+  { name: 'minutes', type: 'Int', isRequired: true },
+  { name: 'period', type: 'CalendarPeriod', isRequired: true, codes: CalendarPeriod },
+];
+const AccessRulesInput: Fields = [
+  { name: 'approval', type: 'ApprovalRule', isRequired: true, codes: ApprovalRule },
+  { name: 'approvalHours', type: 'Int', isRequired: true },
+  { name: 'associationFee', type: 'Decimal', isShare: true },
+  { name: 'cutOffHours', type: 'Int', isRequired: true },
+  { name: 'holdMinutes', type: 'Int', isRequired: true },
+  { name: 'horizonDays', type: 'Int', isRequired: true },
+  { name: 'lateReleaseOutcome', type: 'Decimal', isRequired: true },
+  { name: 'maximumMinutes', type: 'Int', isRequired: true },
+  { name: 'minimumMinutes', type: 'Int', isRequired: true },
+  { name: 'noShowMinutes', type: 'Int', isRequired: true },
+  { name: 'nonMembers', type: 'Boolean', isRequired: true },
+  { name: 'openingHours', type: 'OpeningInput', isRequired: true, isList: true, fields: OpeningInput },
+  { name: 'quota', type: 'QuotaInput', fields: QuotaInput },
+  { name: 'returnGraceHours', type: 'Int', isRequired: true },
+  { name: 'reviewDays', type: 'Int', isRequired: true },
+];
+const ClusterStage = ['PERFORMING', 'PRE_CLUSTER', 'UNDERPERFORMING'];
+const Contact = ['EMAIL', 'PHONE'];
+const Disclosure = ['BANDED', 'OPEN'];
+const AllocationMethod = ['EQUAL', 'PROPORTIONAL', 'UNIFORM_PRICE'];
+const AllocationTermsInput: Fields = [
+  { name: 'DUTY', type: 'AllocationMethod', isRequired: true, codes: AllocationMethod },
+  { name: 'FEE', type: 'AllocationMethod', isRequired: true, codes: AllocationMethod },
+  { name: 'FREIGHT', type: 'AllocationMethod', isRequired: true, codes: AllocationMethod },
+  { name: 'GOODS', type: 'AllocationMethod', isRequired: true, codes: AllocationMethod },
+  { name: 'INSURANCE', type: 'AllocationMethod', isRequired: true, codes: AllocationMethod },
+  { name: 'OTHER', type: 'AllocationMethod', isRequired: true, codes: AllocationMethod },
+];
+const BuyerOfRecord = ['ASSOCIATION_AS_AGENT', 'ASSOCIATION_AS_PRINCIPAL'];
+const QuantityInput: Fields = [
+  { name: 'unit', type: 'String', isRequired: true },
+  { name: 'value', type: 'Decimal', isRequired: true },
+];
+const PrepaymentTermsInput: Fields = [
+  { name: 'dueAt', type: 'DateTime', isRequired: true },
+  { name: 'share', type: 'Decimal', isRequired: true, isShare: true },
+  { name: 'waivedForGoodRecord', type: 'Boolean' },
+];
+const ShortageRule = ['PRO_RATA'];
+const SurplusRule = ['TO_ASSOCIATION'];
+const TermsInput: Fields = [
+  { name: 'allocation', type: 'AllocationTermsInput', isRequired: true, fields: AllocationTermsInput },
+  { name: 'buyerOfRecord', type: 'BuyerOfRecord', isRequired: true, codes: BuyerOfRecord },
+  { name: 'commitmentsCloseAt', type: 'DateTime', isRequired: true },
+  { name: 'confirmationDays', type: 'Int', defaultValue: '14' },
+  { name: 'deliveryTolerance', type: 'Decimal', isRequired: true, isShare: true },
+  { name: 'demandClosesAt', type: 'DateTime', isRequired: true },
+  { name: 'minimumMembers', type: 'Int', isRequired: true },
+  { name: 'minimumQuantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+  { name: 'packSize', type: 'Decimal' },
+  { name: 'prepayment', type: 'PrepaymentTermsInput', fields: PrepaymentTermsInput },
+  { name: 'shortageRule', type: 'ShortageRule', isRequired: true, codes: ShortageRule },
+  { name: 'surplusRule', type: 'SurplusRule', defaultValue: 'TO_ASSOCIATION', codes: SurplusRule },
+];
+const Sex = ['FEMALE', 'MALE'];
+const TrainingGuestInput: Fields = [
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'sex', type: 'Sex', codes: Sex },
+  { name: 'yearOfBirth', type: 'String' },
+];
+const KeyScope = ['GOVERNANCE', 'JOINT_ACTIONS', 'MEMBERS', 'MONEY'];
+const Verdict = ['AGAINST', 'FOR'];
+const DecisionInput: Fields = [
+  { name: 'login', type: 'LoginInput', fields: LoginInput },
+  { name: 'proposalId', type: 'ID', isRequired: true },
+  { name: 'reason', type: 'String' },
+  { name: 'verdict', type: 'Verdict', isRequired: true, codes: Verdict },
+];
+const BaselineBasis = ['BENCHMARK', 'BUDGET', 'LAST_PAID', 'STANDALONE', 'WEIGHTED_AVG'];
+const UnitPriceInput: Fields = [
+  { name: 'amount', type: 'Decimal', isRequired: true },
+  { name: 'currency', type: 'String', isRequired: true },
+];
+const MemberPriceInput: Fields = [
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+];
+const TierInput: Fields = [
+  { name: 'from', type: 'Decimal', isRequired: true },
+  { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+];
+const HireBasis = ['HIRE_RATE', 'OWN_OWNERSHIP'];
+const OwnershipCostInput: Fields = [
+  { name: 'annualUnits', type: 'Decimal', isRequired: true },
+  { name: 'capitalRate', type: 'Decimal', isRequired: true, isShare: true },
+  { name: 'fixedPerYear', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'lifeYears', type: 'Int', isRequired: true },
+  { name: 'price', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'salvage', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'variablePerUnit', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+];
+const HireUnit = ['HOUR', 'METER'];
+const DeclineReason = ['COORDINATION', 'COST', 'CULTURE', 'ENFORCEMENT', 'OTHER', 'TRUST'];
+const ForeignCurrencyInput: Fields = [
+  { name: 'currency', type: 'String', isRequired: true },
+  { name: 'publishedAt', type: 'DateTime' },
+  { name: 'rate', type: 'Decimal', isRequired: true },
+  { name: 'source', type: 'String', isRequired: true },
+];
+const ExpenseCategory = ['BANK_FEES', 'DIFFERENCES', 'EXCHANGE', 'FEES', 'INTEREST', 'MEETINGS', 'OFFICE', 'OTHER', 'RENT', 'SHORTFALL', 'STAFF', 'TRAVEL'];
+const MoneyPlace = ['BANK', 'CASH', 'MOBILE'];
+const IncomeCategory = ['DIFFERENCES', 'DONATIONS', 'DUES', 'EXCHANGE', 'GRANTS', 'INTEREST', 'JOINING_FEES', 'OTHER', 'OVERAGE', 'SERVICES'];
+const JointActionReferenceInput: Fields = [
+  { name: 'id', type: 'ID', isRequired: true },
+  { name: 'kind', type: 'ID', isRequired: true },
+];
+const PaymentDirection = ['IN', 'OUT'];
+const PayingParty = ['BOOK', 'MEMBER', 'SUPPLIER'];
+const PartyInput: Fields = [
+  { name: 'id', type: 'ID', isRequired: true },
+  { name: 'kind', type: 'PayingParty', isRequired: true, codes: PayingParty },
+];
+const Till = ['BANK', 'CASH', 'MOBILE', 'TAX'];
+const PaymentInput: Fields = [
+  { name: 'advanceFor', type: 'JointActionReferenceInput', fields: JointActionReferenceInput },
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'book', type: 'ID' },
+  { name: 'direction', type: 'PaymentDirection', isRequired: true, codes: PaymentDirection },
+  { name: 'dueAt', type: 'DateTime' },
+  { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  { name: 'expenseCategory', type: 'ExpenseCategory', codes: ExpenseCategory },
+  { name: 'foreignAmount', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'furtherObligationIds', type: 'ID', isList: true },
+  { name: 'incomeCategory', type: 'IncomeCategory', codes: IncomeCategory },
+  { name: 'instalments', type: 'Int' },
+  { name: 'obligationId', type: 'ID' },
+  { name: 'paidAt', type: 'DateTime', isRequired: true },
+  { name: 'party', type: 'PartyInput', isRequired: true, fields: PartyInput },
+  { name: 'payer', type: 'PartyInput', fields: PartyInput },
+  { name: 'reference', type: 'String', isRequired: true },
+  { name: 'through', type: 'Till', codes: Till },
+];
+const OwnAccount = ['BANK', 'CASH', 'EQUITY', 'LOAN', 'LOSS', 'MOBILE', 'RESERVE', 'TAX'];
+const ErasureReason = ['CONSENT_WITHDRAWN', 'LEGAL_OBLIGATION', 'NO_LONGER_NEEDED', 'OBJECTION', 'UNLAWFUL'];
+const HarvestLoss = ['DISEASE', 'ILLNESS', 'VIOLENCE', 'WEATHER'];
+const PersonInput: Fields = [
+  { name: 'email', type: 'String' },
+  { name: 'login', type: 'LoginInput', fields: LoginInput },
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'otherPhones', type: 'String' },
+  { name: 'phone', type: 'String' },
+  { name: 'sex', type: 'Sex', codes: Sex },
+  { name: 'yearOfBirth', type: 'String' },
+];
+const Role = ['AUDITOR', 'AWARD_COMMITTEE', 'CDA', 'COMMISSION', 'COORDINATOR', 'INSPECTOR', 'MEDIATOR', 'PROGRAMME', 'TREASURER', 'VERIFIER'];
+const AuditScopeInput: Fields = [
+  { name: 'actions', type: 'ID', isList: true },
+  { name: 'end', type: 'DateTime' },
+  { name: 'purpose', type: 'String', isRequired: true },
+  { name: 'start', type: 'DateTime' },
+];
+const CellCorrectionInput: Fields = [
+  { name: 'cell', type: 'String', isRequired: true },
+  { name: 'text', type: 'String', isRequired: true },
+];
+const ColumnChoiceInput: Fields = [
+  { name: 'column', type: 'String', isRequired: true },
+  { name: 'meaning', type: 'String', isRequired: true },
+];
+const ListChoicesInput: Fields = [
+  { name: 'cells', type: 'CellCorrectionInput', isList: true, fields: CellCorrectionInput },
+  { name: 'columns', type: 'ColumnChoiceInput', isList: true, fields: ColumnChoiceInput },
+];
+const PriceListMark = ['COMMA', 'DOT'];
+const PricePer = ['CASE', 'UNIT'];
+const RejectionReason = ['DAMAGED', 'OTHER', 'QUALITY', 'SHORT_WEIGHT', 'WRONG_SPECIFICATION'];
+const SelectionMarkInput: Fields = [
+  { name: 'criterion', type: 'String', isRequired: true },
+  { name: 'mark', type: 'Int', isRequired: true },
+  { name: 'source', type: 'String', isRequired: true },
+];
+const GradePriceInput: Fields = [
+  { name: 'grade', type: 'String', isRequired: true },
+  { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+];
+const ItemInput: Fields = [
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'specification', type: 'String' },
+  { name: 'unit', type: 'String', isRequired: true },
+  { name: 'unitDecimals', type: 'Int', isRequired: true },
+];
+const DisputeReason = ['NOT_AS_AGREED', 'NOT_AT_FAULT', 'NOT_OURS', 'OTHER', 'WRONG_FIGURE'];
+const DisputeSide = ['ASSOCIATION', 'MEMBER'];
+const AdvanceSource = ['BUYER', 'LENDER', 'RESERVE'];
+const CountedWeight = ['FIRST', 'SECOND'];
+const OverpaidAdvance = ['KEPT', 'OWED'];
+const RejectBearer = ['DELIVERERS', 'GRADE'];
+const SaleTermsInput: Fields = [
+  { name: 'advance', type: 'Decimal' },
+  { name: 'advancesFrom', type: 'AdvanceSource', defaultValue: 'BUYER', codes: AdvanceSource },
+  { name: 'countedWeight', type: 'CountedWeight', defaultValue: 'FIRST', codes: CountedWeight },
+  { name: 'grades', type: 'String', isRequired: true, isList: true },
+  { name: 'overpaid', type: 'OverpaidAdvance', defaultValue: 'OWED', codes: OverpaidAdvance },
+  { name: 'priceAlone', type: 'String', isRequired: true },
+  { name: 'rejectsBorneBy', type: 'RejectBearer', defaultValue: 'DELIVERERS', codes: RejectBearer },
+  { name: 'target', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+];
+const LeftOutBasketInput: Fields = [
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'reason', type: 'String', isRequired: true },
+];
+const PromisedGradeInput: Fields = [
+  { name: 'grade', type: 'String', isRequired: true },
+  { name: 'leastPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
+  { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+];
+const BudgetLineInput: Fields = [
+  { name: 'alone', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'name', type: 'String', isRequired: true },
+];
+const EnterpriseKind = ['ARTISAN', 'CONSORTIUM', 'FAMILY', 'FIRM'];
+const EnterpriseSize = ['MEDIUM', 'MICRO', 'SMALL'];
+const DuesRateInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'clusterId', type: 'ID' },
+  { name: 'kind', type: 'EnterpriseKind', codes: EnterpriseKind },
+  { name: 'size', type: 'EnterpriseSize', codes: EnterpriseSize },
+];
+const OpeningLineKind = ['BANK', 'CAPITAL', 'CASH', 'LOAN', 'MOBILE', 'PAYABLE', 'RECEIVABLE'];
+const OpeningLineInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'document', type: 'String' },
+  { name: 'dueAt', type: 'DateTime' },
+  { name: 'kind', type: 'OpeningLineKind', isRequired: true, codes: OpeningLineKind },
+  { name: 'party', type: 'PartyInput', fields: PartyInput },
+];
+const PricesAloneSourceInput: Fields = [
+  { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+  { name: 'quotedAt', type: 'DateTime', isRequired: true },
+];
+const FreightBasis = ['VALUE', 'WEIGHT'];
+const PaymentTime = ['BEFORE_LOADING', 'IN_30_DAYS', 'IN_60_DAYS', 'ON_DELIVERY'];
+const SupplyTermsInput: Fields = [
+  { name: 'ceiling', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'expiresAt', type: 'DateTime', isRequired: true },
+  { name: 'fillFrom', type: 'Decimal', defaultValue: '1' },
+  { name: 'freeFrom', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'freight', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'freightBy', type: 'FreightBasis', defaultValue: 'VALUE', codes: FreightBasis },
+  { name: 'freightTaxRate', type: 'Decimal', isShare: true, defaultValue: '0' },
+  { name: 'minimumOrder', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'paidAhead', type: 'Boolean', defaultValue: 'false' },
+  { name: 'payment', type: 'PaymentTime', defaultValue: 'IN_30_DAYS', codes: PaymentTime },
+  { name: 'waivedForGoodRecord', type: 'Boolean' },
+];
+const AssetCostCategory = ['ENERGY', 'INSURANCE', 'MAINTENANCE', 'OPERATOR', 'OTHER', 'RENT'];
+const ClusterBody = ['COMMISSION', 'STEERING_COMMITTEE'];
+const InstitutionCapacityInput: Fields = [
+  { name: 'institution', type: 'String', isRequired: true },
+  { name: 'lacks', type: 'String' },
+  { name: 'offers', type: 'String', isRequired: true },
+];
+const BuyerDemandInput: Fields = [
+  { name: 'buyer', type: 'String', isRequired: true },
+  { name: 'product', type: 'String', isRequired: true },
+  { name: 'requirements', type: 'String' },
+];
+const GrantReturn = ['ALIKE', 'FIRST', 'NEVER'];
+const QuantityTakenInput: Fields = [
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+];
+const AssetCondition = ['DAMAGED', 'GOOD'];
+const CostKind = ['DUTY', 'FEE', 'FREIGHT', 'GOODS', 'INSURANCE', 'OTHER'];
+const InvoiceLineInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'description', type: 'String' },
+  { name: 'kind', type: 'CostKind', isRequired: true, codes: CostKind },
+  { name: 'taxRate', type: 'Decimal', isShare: true },
+];
+const MarkSubject = ['APPLICATION', 'LICENCE'];
+const OfferChargeInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'kind', type: 'CostKind', isRequired: true, codes: CostKind },
+];
+const ExchangeRateInput: Fields = [
+  { name: 'publishedAt', type: 'DateTime' },
+  { name: 'rate', type: 'Decimal', isRequired: true },
+  { name: 'source', type: 'String', isRequired: true },
+];
+const Outsiders = ['BUYERS', 'INVESTORS', 'PUBLIC_BODIES', 'SUPPLIERS'];
+const ArticleQuantityInput: Fields = [
+  { name: 'article', type: 'String', isRequired: true },
+  { name: 'quantity', type: 'Decimal', isRequired: true },
+];
+const HandOutInput: Fields = [
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'lines', type: 'ArticleQuantityInput', isRequired: true, isList: true, fields: ArticleQuantityInput },
+];
+const RestatedLineInput: Fields = [
+  { name: 'article', type: 'String', isRequired: true },
+  { name: 'quantity', type: 'Decimal' },
+  { name: 'taxRate', type: 'Decimal', isShare: true },
+  { name: 'unitPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
+];
+const SaleCostBearer = ['ALL', 'SHORT'];
+const TwinningResultKind = ['CLUB', 'JOINT_VENTURE', 'PARTNERSHIP', 'VISIT'];
+const AssetKind = ['EQUIPMENT', 'FACILITY', 'SPECIALIST'];
+const OwnerKind = ['ASSOCIATION', 'CONSORTIUM', 'ENTERPRISE', 'INSTITUTION', 'SHAREHOLDERS'];
+const OwnerInput: Fields = [
+  { name: 'enterpriseId', type: 'ID' },
+  { name: 'kind', type: 'OwnerKind', isRequired: true, codes: OwnerKind },
+  { name: 'name', type: 'String' },
+];
+const ShareCapitalInput: Fields = [
+  { name: 'capPercent', type: 'Int', isRequired: true },
+  { name: 'shares', type: 'Int', isRequired: true },
+];
+const ListedMemberInput: Fields = [
+  { name: 'email', type: 'String' },
+  { name: 'id', type: 'ID' },
+  { name: 'isNew', type: 'Boolean' },
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'person', type: 'String' },
+  { name: 'phones', type: 'String', isList: true },
+  { name: 'registrationNumber', type: 'String' },
+  { name: 'sex', type: 'Sex', codes: Sex },
+  { name: 'village', type: 'String' },
+  { name: 'yearOfBirth', type: 'String' },
+];
+const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
+const DowntimeCause = ['BREAKDOWN', 'INSPECTION', 'MAINTENANCE', 'OTHER'];
+const FirmPractice = ['EQUAL_PAY', 'NO_CHILD_LABOUR', 'RECYCLING', 'SAFETY', 'SAFE_CHEMICALS', 'SAVING_ENERGY', 'SAVING_WATER', 'SOCIAL_INSURANCE', 'WRITTEN_CONTRACTS'];
+const PaymentMethod = ['BANK', 'CASH', 'MOBILE'];
+const OnConflict = ['REFUSE', 'SKIP'];
+const RunSharing = ['EQUAL', 'PROPORTIONAL'];
+const ClusterSeatInput: Fields = [
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'stakeholder', type: 'Stakeholder', isRequired: true, codes: Stakeholder },
+];
+const LotDeliveryInput: Fields = [
+  { name: 'deliveryId', type: 'ID', isRequired: true },
+  { name: 'quantity', type: 'QuantityInput', fields: QuantityInput },
+];
+const AccountGroup = ['ACTION_COSTS', 'ACTION_FEES', 'ACTION_INCOME', 'BANK', 'CAPITAL', 'CASH', 'EARLIER_RESULTS', 'EQUIPMENT', 'EXPENSE_BANK_FEES', 'EXPENSE_DIFFERENCES', 'EXPENSE_EXCHANGE', 'EXPENSE_FEES', 'EXPENSE_INTEREST', 'EXPENSE_MEETINGS', 'EXPENSE_OFFICE', 'EXPENSE_OTHER', 'EXPENSE_RENT', 'EXPENSE_SHORTFALL', 'EXPENSE_STAFF', 'EXPENSE_TRAVEL', 'GRANTS', 'INCOME_DIFFERENCES', 'INCOME_DONATIONS', 'INCOME_DUES', 'INCOME_EXCHANGE', 'INCOME_GRANTS', 'INCOME_INTEREST', 'INCOME_JOINING_FEES', 'INCOME_OTHER', 'INCOME_OVERAGE', 'INCOME_SERVICES', 'LOANS', 'LOSSES', 'MEMBERS', 'MOBILE', 'OTHER_PARTIES', 'RESERVES', 'SHARED_OUT', 'SUPPLIERS', 'TAX', 'UNSHARED', 'USE'];
+const NumberedAccountGroupInput: Fields = [
+  { name: 'group', type: 'AccountGroup', isRequired: true, codes: AccountGroup },
+  { name: 'number', type: 'String', isRequired: true },
+];
+const BasketLineInput: Fields = [
+  { name: 'article', type: 'String', isRequired: true },
+  { name: 'most', type: 'Decimal' },
+  { name: 'quantity', type: 'Decimal', isRequired: true },
+];
+const ListedBasketInput: Fields = [
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'lines', type: 'BasketLineInput', isRequired: true, isList: true, fields: BasketLineInput },
+];
+const SelectionCriterionInput: Fields = [
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'weight', type: 'Int', isRequired: true },
+];
+const TariffBasis = ['BOOKING', 'HOUR', 'METER'];
+const DutyOutcome = ['KEPT', 'MISSED', 'OPEN', 'WITHDRAWN'];
+
+export const forms = {
+  absorbExcessCost: [
+    { name: 'asLoss', type: 'Boolean' },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  addDisputeStatement: [
+    { name: 'disputeId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'statement', type: 'String', isRequired: true },
+  ] as Fields,
+  addPaymentEvidence: [
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'itemId', type: 'ID', isRequired: true },
+  ] as Fields,
+  admitMember: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  adoptClusterPlan: [
+    { name: 'activities', type: 'ClusterActivityInput', isList: true, defaultValue: '[]', fields: ClusterActivityInput },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'endsAt', type: 'DateTime', isRequired: true },
+    { name: 'objectives', type: 'String', isList: true, defaultValue: '[]' },
+    { name: 'startsAt', type: 'DateTime' },
+    { name: 'targets', type: 'ClusterTargetInput', isList: true, defaultValue: '[]', fields: ClusterTargetInput },
+    { name: 'vision', type: 'String', isRequired: true },
+  ] as Fields,
+  adoptProgrammeStrategy: [
+    { name: 'clusterIds', type: 'ID', isList: true, defaultValue: '[]' },
+    { name: 'endsAt', type: 'DateTime', isRequired: true },
+    { name: 'targets', type: 'ProgrammeTargetInput', isList: true, defaultValue: '[]', fields: ProgrammeTargetInput },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  agreeOnDuty: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'dueAt', type: 'DateTime', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'supplierId', type: 'ID', isRequired: true },
+    { name: 'task', type: 'String', isRequired: true },
+  ] as Fields,
+  agreeOnSharing: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'interest', type: 'Decimal', isShare: true },
+    { name: 'reserves', type: 'ReserveRuleInput', isRequired: true, isList: true, fields: ReserveRuleInput },
+    { name: 'rest', type: 'SharingMethod', isRequired: true, codes: SharingMethod },
+  ] as Fields,
+  agreeToShareTransfer: [
+    { name: 'buyerId', type: 'ID', isRequired: true },
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  answerBidder: [
+    { name: 'answer', type: 'String', isRequired: true },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'question', type: 'String', isRequired: true },
+  ] as Fields,
+  answerFinding: [
+    { name: 'findingId', type: 'ID', isRequired: true },
+    { name: 'note', type: 'String', isRequired: true },
+  ] as Fields,
+  answerMarkNotice: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'markId', type: 'ID', isRequired: true },
+    { name: 'reply', type: 'String', isRequired: true },
+  ] as Fields,
+  applyForMark: [
+    { name: 'criteriaVersion', type: 'Int', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'markId', type: 'ID', isRequired: true },
+    { name: 'products', type: 'String', isRequired: true, isList: true },
+  ] as Fields,
+  appointDelegate: [
+    { name: 'end', type: 'DateTime' },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'login', type: 'LoginInput', fields: LoginInput },
+    { name: 'personId', type: 'ID', isRequired: true },
+    { name: 'scopes', type: 'MandateScope', isRequired: true, isList: true, codes: MandateScope },
+    { name: 'start', type: 'DateTime' },
+  ] as Fields,
+  awardDirectly: [
+    { name: 'offerId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String' },
+  ] as Fields,
+  billRound: [
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  bridgeGrant: [
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'grantId', type: 'ID', isRequired: true },
+    { name: 'partyId', type: 'ID' },
+  ] as Fields,
+  callGuarantee: [
+    { name: 'debt', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'guaranteeId', type: 'ID', isRequired: true },
+  ] as Fields,
+  callMeeting: [
+    { name: 'agenda', type: 'MotionInput', isList: true, fields: MotionInput },
+    { name: 'byTellers', type: 'Boolean' },
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'endsAt', type: 'DateTime', isRequired: true },
+    { name: 'secondCallOf', type: 'ID' },
+    { name: 'startsAt', type: 'DateTime', isRequired: true },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  cancelBulkPurchase: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  cancelFunding: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'fundingId', type: 'ID' },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  cancelJointSale: [
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  cancelLostPhone: [
+    { name: 'personId', type: 'ID', isRequired: true },
+    { name: 'reportId', type: 'ID', isRequired: true },
+  ] as Fields,
+  cancelMaintenance: [
+    { name: 'maintenanceId', type: 'ID', isRequired: true },
+  ] as Fields,
+  cancelMeeting: [
+    { name: 'meetingId', type: 'ID', isRequired: true },
+  ] as Fields,
+  cancelOrderRound: [
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  cancelRun: [
+    { name: 'runId', type: 'ID', isRequired: true },
+  ] as Fields,
+  castBallot: [
+    { name: 'choice', type: 'VoteChoice', isRequired: true, codes: VoteChoice },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'itemId', type: 'ID', isRequired: true },
+  ] as Fields,
+  changeAccessRules: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'rules', type: 'AccessRulesInput', isRequired: true, fields: AccessRulesInput },
+    { name: 'rulesVersion', type: 'Int', isRequired: true },
+  ] as Fields,
+  changeBooking: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'purpose', type: 'String' },
+    { name: 'start', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  changeClusterStage: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'stage', type: 'ClusterStage', isRequired: true, codes: ClusterStage },
+  ] as Fields,
+  changeLanguage: [
+    { name: 'locale', type: 'String', isRequired: true },
+  ] as Fields,
+  changeMarkCriteria: [
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'markId', type: 'ID', isRequired: true },
+    { name: 'requirements', type: 'String', isRequired: true },
+    { name: 'years', type: 'Int', isRequired: true },
+  ] as Fields,
+  changeOwnContacts: [
+    { name: 'email', type: 'String' },
+    { name: 'phone', type: 'String' },
+    { name: 'removes', type: 'Contact', isList: true, codes: Contact },
+  ] as Fields,
+  changeRoundDeadline: [
+    { name: 'closesAt', type: 'DateTime' },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  changeRules: [
+    { name: 'awardApprovals', type: 'Int' },
+    { name: 'costLimit', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'directAwardLimit', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'disclosure', type: 'Disclosure', codes: Disclosure },
+    { name: 'financialYearStartMonth', type: 'Int' },
+    { name: 'graceDays', type: 'Int' },
+    { name: 'invoiceTolerance', type: 'Decimal' },
+    { name: 'minimumMembershipShare', type: 'Decimal' },
+    { name: 'paymentDueDays', type: 'Int' },
+    { name: 'paymentReference', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'purchaseFee', type: 'Decimal', isShare: true },
+    { name: 'reliabilityHalfLifeDays', type: 'Int' },
+    { name: 'reliabilityMinimumObservations', type: 'Int' },
+    { name: 'salesTax', type: 'Decimal' },
+    { name: 'sealedBidsAbove', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'smallDifferenceLimit', type: 'MoneyInput', fields: MoneyInput },
+  ] as Fields,
+  changeTerms: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'terms', type: 'TermsInput', isRequired: true, fields: TermsInput },
+    { name: 'termsVersion', type: 'Int', isRequired: true },
+  ] as Fields,
+  chooseMessages: [
+    { name: 'hour', type: 'Int' },
+    { name: 'language', type: 'String' },
+    { name: 'stopped', type: 'Contact', isRequired: true, isList: true, codes: Contact },
+  ] as Fields,
+  closeDemand: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  closeFunding: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+  ] as Fields,
+  closeYear: [
+    { name: 'book', type: 'ID' },
+    { name: 'cashCounted', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'countedAt', type: 'DateTime' },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'note', type: 'String' },
+    { name: 'yearEndsAt', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  commissionAsset: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'reading', type: 'Decimal' },
+  ] as Fields,
+  completeMaintenance: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'maintenanceId', type: 'ID' },
+    { name: 'note', type: 'String' },
+    { name: 'occurredAt', type: 'DateTime' },
+    { name: 'reading', type: 'Decimal' },
+  ] as Fields,
+  completeRun: [
+    { name: 'absent', type: 'ID', isList: true },
+    { name: 'cost', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'dueAt', type: 'DateTime' },
+    { name: 'occurredAt', type: 'DateTime' },
+    { name: 'runId', type: 'ID', isRequired: true },
+    { name: 'supplierId', type: 'ID' },
+  ] as Fields,
+  confirmBooking: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  confirmLostPhone: [
+    { name: 'personId', type: 'ID', isRequired: true },
+    { name: 'reportId', type: 'ID', isRequired: true },
+  ] as Fields,
+  confirmPurchase: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'reference', type: 'String' },
+  ] as Fields,
+  correctEntry: [
+    { name: 'email', type: 'String' },
+    { name: 'id', type: 'ID', isRequired: true },
+    { name: 'login', type: 'LoginInput', fields: LoginInput },
+    { name: 'name', type: 'String' },
+    { name: 'otherPhones', type: 'String' },
+    { name: 'phone', type: 'String' },
+    { name: 'removes', type: 'Contact', isList: true, codes: Contact },
+    { name: 'sex', type: 'Sex', codes: Sex },
+    { name: 'village', type: 'String' },
+    { name: 'yearOfBirth', type: 'String' },
+  ] as Fields,
+  correctMeterReading: [
+    { name: 'reading', type: 'Decimal', isRequired: true },
+    { name: 'readingId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  correctRunCost: [
+    { name: 'cost', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'runId', type: 'ID', isRequired: true },
+  ] as Fields,
+  correctTraining: [
+    { name: 'activity', type: 'String' },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'enterpriseIds', type: 'ID', isList: true, defaultValue: '[]' },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'guestIds', type: 'ID', isList: true },
+    { name: 'heldAt', type: 'DateTime', isRequired: true },
+    { name: 'newGuests', type: 'TrainingGuestInput', isList: true, fields: TrainingGuestInput },
+    { name: 'place', type: 'String', isRequired: true },
+    { name: 'topic', type: 'String', isRequired: true },
+    { name: 'trainerId', type: 'ID' },
+    { name: 'trainingId', type: 'ID', isRequired: true },
+  ] as Fields,
+  correctUse: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'start', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  createCluster: [
+    { name: 'name', type: 'String', isRequired: true },
+    { name: 'sector', type: 'String', isRequired: true },
+    { name: 'stage', type: 'ClusterStage', isRequired: true, codes: ClusterStage },
+    { name: 'territory', type: 'String', isRequired: true },
+  ] as Fields,
+  createProgramKey: [
+    { name: 'endsAt', type: 'DateTime', isRequired: true },
+    { name: 'name', type: 'String', isRequired: true },
+    { name: 'scopes', type: 'KeyScope', isRequired: true, isList: true, codes: KeyScope },
+  ] as Fields,
+  deactivateSupplier: [
+    { name: 'reason', type: 'String' },
+    { name: 'supplierId', type: 'ID', isRequired: true },
+  ] as Fields,
+  decide: [
+    { name: 'decisions', type: 'DecisionInput', isRequired: true, isList: true, fields: DecisionInput },
+  ] as Fields,
+  declareBaseline: [
+    { name: 'basis', type: 'BaselineBasis', isRequired: true, codes: BaselineBasis },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'memberPrices', type: 'MemberPriceInput', isList: true, fields: MemberPriceInput },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'quotedAt', type: 'DateTime', isRequired: true },
+    { name: 'schedule', type: 'TierInput', isList: true, fields: TierInput },
+    { name: 'source', type: 'String', isRequired: true },
+  ] as Fields,
+  declareDeliveryComplete: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  declareHireBaseline: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'basis', type: 'HireBasis', isRequired: true, codes: HireBasis },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'ownership', type: 'OwnershipCostInput', fields: OwnershipCostInput },
+    { name: 'per', type: 'HireUnit', isRequired: true, codes: HireUnit },
+    { name: 'quotedAt', type: 'DateTime', isRequired: true },
+    { name: 'rate', type: 'UnitPriceInput', fields: UnitPriceInput },
+    { name: 'source', type: 'String', isRequired: true },
+  ] as Fields,
+  declineInvitation: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'DeclineReason', isRequired: true, codes: DeclineReason },
+  ] as Fields,
+  dismissLeader: [
+    { name: 'electionId', type: 'ID' },
+    { name: 'networkId', type: 'ID', isRequired: true },
+  ] as Fields,
+  dismissPaymentNotice: [
+    { name: 'itemId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  draftStatutes: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'exchange', type: 'ForeignCurrencyInput', fields: ForeignCurrencyInput },
+    { name: 'rules', type: 'StatutesRuleInput', isRequired: true, isList: true, fields: StatutesRuleInput },
+    { name: 'statutesVersion', type: 'Int', isRequired: true },
+  ] as Fields,
+  electLeader: [
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'most', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'networkId', type: 'ID', isRequired: true },
+    { name: 'personId', type: 'ID', isRequired: true },
+    { name: 'scopes', type: 'MandateScope', isRequired: true, isList: true, codes: MandateScope },
+  ] as Fields,
+  endCampaign: [
+    { name: 'campaignId', type: 'ID', isRequired: true },
+    { name: 'enterpriseIds', type: 'ID', isList: true },
+    { name: 'reason', type: 'String' },
+  ] as Fields,
+  endConflictOfInterest: [
+    { name: 'personId', type: 'ID', isRequired: true },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  endDowntime: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'occurredAt', type: 'DateTime' },
+  ] as Fields,
+  endMandate: [
+    { name: 'mandateId', type: 'ID', isRequired: true },
+  ] as Fields,
+  endMembership: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  endSession: [
+    { name: 'sessionId', type: 'ID', isRequired: true },
+  ] as Fields,
+  endSupplierInterest: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
+    { name: 'personId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  endSupplyAgreement: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  enterExpense: [
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'book', type: 'ID' },
+    { name: 'category', type: 'ExpenseCategory', isRequired: true, codes: ExpenseCategory },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'paidAt', type: 'DateTime', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'reference', type: 'String' },
+    { name: 'through', type: 'MoneyPlace', codes: MoneyPlace },
+  ] as Fields,
+  enterIncome: [
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'book', type: 'ID' },
+    { name: 'category', type: 'IncomeCategory', isRequired: true, codes: IncomeCategory },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'paidAt', type: 'DateTime', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'reference', type: 'String' },
+    { name: 'through', type: 'MoneyPlace', codes: MoneyPlace },
+  ] as Fields,
+  enterPayments: [
+    { name: 'bankList', type: 'String' },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'payments', type: 'PaymentInput', isRequired: true, isList: true, fields: PaymentInput },
+  ] as Fields,
+  enterTransfer: [
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'book', type: 'ID' },
+    { name: 'datedAt', type: 'DateTime' },
+    { name: 'from', type: 'OwnAccount', isRequired: true, codes: OwnAccount },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'to', type: 'OwnAccount', isRequired: true, codes: OwnAccount },
+  ] as Fields,
+  eraseEntry: [
+    { name: 'id', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'ErasureReason', isRequired: true, codes: ErasureReason },
+  ] as Fields,
+  excuseBooking: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  excuseSalePromise: [
+    { name: 'cause', type: 'HarvestLoss', isRequired: true, codes: HarvestLoss },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'isExcused', type: 'Boolean', defaultValue: 'true' },
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  formNetwork: [
+    { name: 'name', type: 'String', isRequired: true },
+    { name: 'parentId', type: 'ID' },
+  ] as Fields,
+  foundConsortium: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+  ] as Fields,
+  giveProxy: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'holderId', type: 'ID' },
+    { name: 'meetingId', type: 'ID', isRequired: true },
+  ] as Fields,
+  grantRole: [
+    { name: 'actionIds', type: 'ID', isList: true },
+    { name: 'clusterIds', type: 'ID', isList: true },
+    { name: 'end', type: 'DateTime' },
+    { name: 'person', type: 'PersonInput', fields: PersonInput },
+    { name: 'personId', type: 'ID' },
+    { name: 'predecessorId', type: 'ID' },
+    { name: 'role', type: 'Role', isRequired: true, codes: Role },
+    { name: 'scope', type: 'AuditScopeInput', fields: AuditScopeInput },
+  ] as Fields,
+  importPriceListFile: [
+    { name: 'choices', type: 'ListChoicesInput', fields: ListChoicesInput },
+    { name: 'decimalMark', type: 'PriceListMark', codes: PriceListMark },
+    { name: 'file', type: 'String' },
+    { name: 'pricePer', type: 'PricePer', codes: PricePer },
+    { name: 'supplierId', type: 'ID', isRequired: true },
+    { name: 'taxRate', type: 'Decimal', isShare: true },
+    { name: 'text', type: 'String' },
+  ] as Fields,
+  inspectDelivery: [
+    { name: 'accepted', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'deliveryId', type: 'ID', isRequired: true },
+    { name: 'rejected', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'rejectionReason', type: 'RejectionReason', codes: RejectionReason },
+    { name: 'remark', type: 'String' },
+  ] as Fields,
+  inviteEnterprises: [
+    { name: 'enterpriseIds', type: 'ID', isRequired: true, isList: true },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  inviteSuppliers: [
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
+    { name: 'currencies', type: 'ForeignCurrencyInput', isList: true, fields: ForeignCurrencyInput },
+    { name: 'delivery', type: 'String', isRequired: true },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'specification', type: 'String' },
+    { name: 'supplierIds', type: 'ID', isRequired: true, isList: true },
+    { name: 'tellsPrice', type: 'Boolean' },
+  ] as Fields,
+  issuePaymentRecord: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'registrationNumber', type: 'String' },
+  ] as Fields,
+  issueShare: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'shares', type: 'Int', isRequired: true },
+  ] as Fields,
+  joinEntries: [
+    { name: 'duplicateId', type: 'ID', isRequired: true },
+    { name: 'originalId', type: 'ID', isRequired: true },
+  ] as Fields,
+  joinNetwork: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'networkId', type: 'ID', isRequired: true },
+  ] as Fields,
+  joinRun: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'runId', type: 'ID', isRequired: true },
+  ] as Fields,
+  leaveConsortium: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'stays', type: 'Boolean' },
+  ] as Fields,
+  leaveNetwork: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'networkId', type: 'ID', isRequired: true },
+  ] as Fields,
+  leaveOutUnpaid: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  leaveRun: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'runId', type: 'ID', isRequired: true },
+  ] as Fields,
+  locatePlot: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'latitude', type: 'String' },
+    { name: 'longitude', type: 'String' },
+    { name: 'plot', type: 'String', isRequired: true },
+  ] as Fields,
+  makeCommitment: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'maximumLandedUnitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'termsVersion', type: 'Int', isRequired: true },
+  ] as Fields,
+  makeOfficerDecision: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'motion', type: 'MotionInput', isRequired: true, fields: MotionInput },
+  ] as Fields,
+  markCandidate: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'marks', type: 'SelectionMarkInput', isList: true, defaultValue: '[]', fields: SelectionMarkInput },
+  ] as Fields,
+  nameCustodians: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'custodians', type: 'ID', isRequired: true, isList: true },
+  ] as Fields,
+  noteGatePrices: [
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'notedAt', type: 'DateTime', isRequired: true },
+    { name: 'prices', type: 'GradePriceInput', isRequired: true, isList: true, fields: GradePriceInput },
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  openBids: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  openBulkPurchase: [
+    { name: 'book', type: 'ID' },
+    { name: 'clusterId', type: 'ID' },
+    { name: 'item', type: 'ItemInput', isRequired: true, fields: ItemInput },
+    { name: 'terms', type: 'TermsInput', isRequired: true, fields: TermsInput },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  openBulkPurchaseAgain: [
+    { name: 'demandClosesAt', type: 'DateTime' },
+    { name: 'previousPurchaseId', type: 'ID', isRequired: true },
+    { name: 'title', type: 'String' },
+  ] as Fields,
+  openCampaign: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'purpose', type: 'String', isRequired: true },
+    { name: 'salesRule', type: 'String', isRequired: true },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  openDispute: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'lineId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'DisputeReason', isRequired: true, codes: DisputeReason },
+    { name: 'side', type: 'DisputeSide', codes: DisputeSide },
+    { name: 'statement', type: 'String', isRequired: true },
+  ] as Fields,
+  openFunding: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
+    { name: 'target', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  ] as Fields,
+  openJointSale: [
+    { name: 'clusterId', type: 'ID' },
+    { name: 'item', type: 'ItemInput', isRequired: true, fields: ItemInput },
+    { name: 'terms', type: 'SaleTermsInput', isRequired: true, fields: SaleTermsInput },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  openOrderRound: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'deliveryAt', type: 'DateTime' },
+    { name: 'number', type: 'Int', isRequired: true },
+    { name: 'pickUp', type: 'String' },
+    { name: 'title', type: 'String' },
+  ] as Fields,
+  placeRoundOrder: [
+    { name: 'leftOut', type: 'LeftOutBasketInput', isList: true, fields: LeftOutBasketInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  pledge: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  prepareSignInSheet: [
+    { name: 'expiresAt', type: 'DateTime' },
+    { name: 'personIds', type: 'ID', isRequired: true, isList: true },
+  ] as Fields,
+  promiseToSell: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'promised', type: 'PromisedGradeInput', isRequired: true, isList: true, fields: PromisedGradeInput },
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  proposeCampaignBudget: [
+    { name: 'assetIds', type: 'ID', isRequired: true, isList: true },
+    { name: 'campaignId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'lines', type: 'BudgetLineInput', isRequired: true, isList: true, fields: BudgetLineInput },
+  ] as Fields,
+  proposeConsortium: [
+    { name: 'clusterId', type: 'ID' },
+    { name: 'exchange', type: 'ForeignCurrencyInput', fields: ForeignCurrencyInput },
+    { name: 'registrationDueAt', type: 'DateTime', isRequired: true },
+    { name: 'rulePackId', type: 'ID' },
+    { name: 'rules', type: 'StatutesRuleInput', isRequired: true, isList: true, fields: StatutesRuleInput },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  proposeDisputeOutcome: [
+    { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'disputeId', type: 'ID', isRequired: true },
+    { name: 'excused', type: 'Boolean' },
+    { name: 'grounds', type: 'String', isRequired: true },
+  ] as Fields,
+  proposeDistribution: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'undoes', type: 'ID' },
+  ] as Fields,
+  proposeDues: [
+    { name: 'book', type: 'ID' },
+    { name: 'dueAt', type: 'DateTime', isRequired: true },
+    { name: 'joinedSinceAt', type: 'DateTime' },
+    { name: 'joiningFee', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'periodEndsAt', type: 'DateTime', isRequired: true },
+    { name: 'periodStartsAt', type: 'DateTime', isRequired: true },
+    { name: 'rates', type: 'DuesRateInput', isRequired: true, isList: true, fields: DuesRateInput },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  proposeOpeningList: [
+    { name: 'book', type: 'ID' },
+    { name: 'datedAt', type: 'DateTime', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'lines', type: 'OpeningLineInput', isRequired: true, isList: true, fields: OpeningLineInput },
+  ] as Fields,
+  proposePaymentAccount: [
+    { name: 'holder', type: 'String', isRequired: true },
+    { name: 'number', type: 'String', isRequired: true },
+    { name: 'provider', type: 'String', isRequired: true },
+  ] as Fields,
+  proposeSaleContract: [
+    { name: 'buyerId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  proposeSupplyTerms: [
+    { name: 'code', type: 'String', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'priceListId', type: 'ID', isRequired: true },
+    { name: 'pricesAlone', type: 'PricesAloneSourceInput', fields: PricesAloneSourceInput },
+    { name: 'reason', type: 'String' },
+    { name: 'supplierId', type: 'ID', isRequired: true },
+    { name: 'terms', type: 'SupplyTermsInput', isRequired: true, fields: SupplyTermsInput },
+  ] as Fields,
+  publishFirmTotals: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'year', type: 'Int', isRequired: true },
+  ] as Fields,
+  recordAcquisition: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'dueAt', type: 'DateTime' },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'granted', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'lifeYears', type: 'Int', isRequired: true },
+    { name: 'occurredAt', type: 'DateTime' },
+    { name: 'price', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'salvage', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'supplierId', type: 'ID' },
+  ] as Fields,
+  recordAssetCost: [
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'category', type: 'AssetCostCategory', isRequired: true, codes: AssetCostCategory },
+    { name: 'dueAt', type: 'DateTime' },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'occurredAt', type: 'DateTime' },
+    { name: 'supplierId', type: 'ID' },
+    { name: 'variable', type: 'Boolean', isRequired: true },
+  ] as Fields,
+  recordCampaignCost: [
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'campaignId', type: 'ID', isRequired: true },
+    { name: 'dueAt', type: 'DateTime' },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'line', type: 'String', isRequired: true },
+    { name: 'supplierId', type: 'ID' },
+  ] as Fields,
+  recordClusterMinutes: [
+    { name: 'body', type: 'ClusterBody', isRequired: true, codes: ClusterBody },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'decided', type: 'String', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'heldAt', type: 'DateTime', isRequired: true },
+    { name: 'invited', type: 'Int' },
+    { name: 'present', type: 'Int' },
+  ] as Fields,
+  recordClusterStudy: [
+    { name: 'capacities', type: 'InstitutionCapacityInput', isList: true, fields: InstitutionCapacityInput },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'demand', type: 'BuyerDemandInput', isList: true, fields: BuyerDemandInput },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'hindrances', type: 'DeclineReason', isList: true, defaultValue: '[]', codes: DeclineReason },
+    { name: 'opportunities', type: 'String', isList: true, defaultValue: '[]' },
+    { name: 'strengths', type: 'String', isList: true, defaultValue: '[]' },
+    { name: 'threats', type: 'String', isList: true, defaultValue: '[]' },
+    { name: 'weaknesses', type: 'String', isList: true, defaultValue: '[]' },
+  ] as Fields,
+  recordDelivery: [
+    { name: 'collection', type: 'String' },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'occurredAt', type: 'DateTime' },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'reference', type: 'String' },
+  ] as Fields,
+  recordGrant: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'goesBack', type: 'GrantReturn', defaultValue: 'FIRST', codes: GrantReturn },
+    { name: 'grantor', type: 'String', isRequired: true },
+    { name: 'grantorId', type: 'ID' },
+  ] as Fields,
+  recordGuaranteedDebt: [
+    { name: 'debt', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'guaranteeId', type: 'ID', isRequired: true },
+  ] as Fields,
+  recordHandOut: [
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'members', type: 'QuantityTakenInput', isRequired: true, isList: true, fields: QuantityTakenInput },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  recordHandOver: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'condition', type: 'AssetCondition', isRequired: true, codes: AssetCondition },
+    { name: 'note', type: 'String' },
+    { name: 'occurredAt', type: 'DateTime' },
+    { name: 'reading', type: 'Decimal' },
+  ] as Fields,
+  recordInvoice: [
+    { name: 'credits', type: 'ID' },
+    { name: 'dueAt', type: 'DateTime' },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'invoicedAt', type: 'DateTime' },
+    { name: 'lines', type: 'InvoiceLineInput', isRequired: true, isList: true, fields: InvoiceLineInput },
+    { name: 'number', type: 'String', isRequired: true },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'supplierId', type: 'ID', isRequired: true },
+    { name: 'total', type: 'MoneyInput', fields: MoneyInput },
+  ] as Fields,
+  recordLinksSent: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  recordMarkAudit: [
+    { name: 'endangers', type: 'Boolean' },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'findings', type: 'String', isRequired: true },
+    { name: 'markId', type: 'ID', isRequired: true },
+    { name: 'passed', type: 'Boolean', isRequired: true },
+    { name: 'subject', type: 'MarkSubject', isRequired: true, codes: MarkSubject },
+  ] as Fields,
+  recordMeterReading: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'occurredAt', type: 'DateTime' },
+    { name: 'reading', type: 'Decimal', isRequired: true },
+  ] as Fields,
+  recordMinutes: [
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'meetingId', type: 'ID', isRequired: true },
+  ] as Fields,
+  recordOffer: [
+    { name: 'charges', type: 'OfferChargeInput', isRequired: true, isList: true, fields: OfferChargeInput },
+    { name: 'deliveryDays', type: 'Int' },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'exchange', type: 'ExchangeRateInput', fields: ExchangeRateInput },
+    { name: 'expiresAt', type: 'DateTime', isRequired: true },
+    { name: 'minimumOrder', type: 'QuantityInput', fields: QuantityInput },
+    { name: 'pack', type: 'QuantityInput', fields: QuantityInput },
+    { name: 'payment', type: 'PaymentTime', codes: PaymentTime },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'supplierId', type: 'ID', isRequired: true },
+    { name: 'tiers', type: 'TierInput', isRequired: true, isList: true, fields: TierInput },
+  ] as Fields,
+  recordRelation: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'outsiders', type: 'Outsiders', codes: Outsiders },
+    { name: 'relatedId', type: 'ID' },
+  ] as Fields,
+  recordReturn: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'condition', type: 'AssetCondition', isRequired: true, codes: AssetCondition },
+    { name: 'note', type: 'String' },
+    { name: 'occurredAt', type: 'DateTime' },
+    { name: 'reading', type: 'Decimal' },
+  ] as Fields,
+  recordRoundHandOut: [
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'members', type: 'HandOutInput', isRequired: true, isList: true, fields: HandOutInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  recordRoundInvoice: [
+    { name: 'credits', type: 'ID' },
+    { name: 'dueAt', type: 'DateTime' },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'freight', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'invoicedAt', type: 'DateTime' },
+    { name: 'lines', type: 'RestatedLineInput', isList: true, defaultValue: '[]', fields: RestatedLineInput },
+    { name: 'number', type: 'String', isRequired: true },
+    { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'total', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  ] as Fields,
+  recordRoundReceipt: [
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'lines', type: 'ArticleQuantityInput', isList: true, defaultValue: '[]', fields: ArticleQuantityInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  recordSaleCost: [
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'borneBy', type: 'SaleCostBearer', defaultValue: 'ALL', codes: SaleCostBearer },
+    { name: 'costId', type: 'ID' },
+    { name: 'dueAt', type: 'DateTime' },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'saleId', type: 'ID', isRequired: true },
+    { name: 'supplierId', type: 'ID' },
+    { name: 'what', type: 'String', isRequired: true },
+  ] as Fields,
+  recordSaleDelivery: [
+    { name: 'corrects', type: 'ID' },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'grade', type: 'String', isRequired: true },
+    { name: 'plots', type: 'String', isList: true },
+    { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'saleId', type: 'ID', isRequired: true },
+    { name: 'weighedAt', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  recordSaleLotResult: [
+    { name: 'accepted', type: 'QuantityInput', fields: QuantityInput },
+    { name: 'deduction', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'exchange', type: 'ExchangeRateInput', fields: ExchangeRateInput },
+    { name: 'lotId', type: 'ID', isRequired: true },
+  ] as Fields,
+  recordSaleOffer: [
+    { name: 'buyerId', type: 'ID', isRequired: true },
+    { name: 'deliveryDueAt', type: 'DateTime', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'exchange', type: 'ExchangeRateInput', fields: ExchangeRateInput },
+    { name: 'expiresAt', type: 'DateTime', isRequired: true },
+    { name: 'prices', type: 'GradePriceInput', isRequired: true, isList: true, fields: GradePriceInput },
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  recordTraining: [
+    { name: 'activity', type: 'String' },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'enterpriseIds', type: 'ID', isList: true, defaultValue: '[]' },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'guestIds', type: 'ID', isList: true },
+    { name: 'heldAt', type: 'DateTime', isRequired: true },
+    { name: 'newGuests', type: 'TrainingGuestInput', isList: true, fields: TrainingGuestInput },
+    { name: 'place', type: 'String', isRequired: true },
+    { name: 'topic', type: 'String', isRequired: true },
+    { name: 'trainerId', type: 'ID' },
+  ] as Fields,
+  recordTwinningResult: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'happenedAt', type: 'DateTime', isRequired: true },
+    { name: 'kind', type: 'TwinningResultKind', isRequired: true, codes: TwinningResultKind },
+    { name: 'participants', type: 'Int' },
+    { name: 'title', type: 'String', isRequired: true },
+    { name: 'twinId', type: 'ID', isRequired: true },
+  ] as Fields,
+  registerAsset: [
+    { name: 'book', type: 'ID' },
+    { name: 'clusterId', type: 'ID' },
+    { name: 'custodians', type: 'ID', isRequired: true, isList: true },
+    { name: 'kind', type: 'AssetKind', isRequired: true, codes: AssetKind },
+    { name: 'meterUnit', type: 'String' },
+    { name: 'owner', type: 'OwnerInput', isRequired: true, fields: OwnerInput },
+    { name: 'rules', type: 'AccessRulesInput', isRequired: true, fields: AccessRulesInput },
+    { name: 'shareCapital', type: 'ShareCapitalInput', fields: ShareCapitalInput },
+    { name: 'timeZone', type: 'String' },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  registerConsortium: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID' },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'registrationNumber', type: 'String' },
+  ] as Fields,
+  registerDemand: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'flexibleMaximum', type: 'QuantityInput', fields: QuantityInput },
+    { name: 'maximumUnitPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'termsVersion', type: 'Int', isRequired: true },
+  ] as Fields,
+  registerEnterprises: [
+    { name: 'clusterId', type: 'ID' },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'members', type: 'ListedMemberInput', isRequired: true, isList: true, fields: ListedMemberInput },
+    { name: 'sector', type: 'String' },
+  ] as Fields,
+  registerSupplier: [
+    { name: 'email', type: 'String' },
+    { name: 'institution', type: 'Stakeholder', codes: Stakeholder },
+    { name: 'name', type: 'String', isRequired: true },
+    { name: 'phone', type: 'String' },
+  ] as Fields,
+  releaseBooking: [
+    { name: 'andFollowing', type: 'Boolean' },
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'reason', type: 'String' },
+  ] as Fields,
+  remindSuppliers: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'supplierIds', type: 'ID', isList: true },
+  ] as Fields,
+  removeTraining: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'trainingId', type: 'ID', isRequired: true },
+  ] as Fields,
+  removeTwinningRecord: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'twinningId', type: 'ID', isRequired: true },
+  ] as Fields,
+  reopenYear: [
+    { name: 'book', type: 'ID' },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'yearEndsAt', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  reportCampaignSales: [
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'campaignId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  reportClusterFigure: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'countedAt', type: 'DateTime', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'method', type: 'String', isRequired: true },
+    { name: 'name', type: 'String', isRequired: true },
+    { name: 'value', type: 'Decimal', isRequired: true },
+  ] as Fields,
+  reportDamage: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'bookingId', type: 'ID' },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'occurredAt', type: 'DateTime' },
+    { name: 'summary', type: 'String', isRequired: true },
+  ] as Fields,
+  reportDowntime: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'cause', type: 'DowntimeCause', isRequired: true, codes: DowntimeCause },
+    { name: 'expectedEndAt', type: 'DateTime', isRequired: true },
+    { name: 'note', type: 'String' },
+    { name: 'occurredAt', type: 'DateTime' },
+  ] as Fields,
+  reportFirmFigures: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'exports', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'jobs', type: 'Int' },
+    { name: 'practices', type: 'FirmPractice', isList: true, defaultValue: '[]', codes: FirmPractice },
+    { name: 'sales', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'women', type: 'Int' },
+    { name: 'year', type: 'Int', isRequired: true },
+    { name: 'young', type: 'Int' },
+  ] as Fields,
+  reportLostPhone: [
+    { name: 'personId', type: 'ID', isRequired: true },
+  ] as Fields,
+  reportPayment: [
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'itemId', type: 'ID', isRequired: true },
+    { name: 'paidAt', type: 'DateTime', isRequired: true },
+    { name: 'reference', type: 'String' },
+    { name: 'through', type: 'PaymentMethod', isRequired: true, codes: PaymentMethod },
+  ] as Fields,
+  reportVotes: [
+    { name: 'abstained', type: 'Int', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'itemId', type: 'ID', isRequired: true },
+    { name: 'votesAgainst', type: 'Int', isRequired: true },
+    { name: 'votesFor', type: 'Int', isRequired: true },
+  ] as Fields,
+  requestBooking: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'hold', type: 'Boolean' },
+    { name: 'insteadOf', type: 'ID' },
+    { name: 'orWait', type: 'Boolean' },
+    { name: 'purpose', type: 'String' },
+    { name: 'start', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  requestRecurringBooking: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'every', type: 'CalendarPeriod', isRequired: true, codes: CalendarPeriod },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'interval', type: 'Int' },
+    { name: 'lastAt', type: 'DateTime' },
+    { name: 'onConflict', type: 'OnConflict', isRequired: true, codes: OnConflict },
+    { name: 'purpose', type: 'String' },
+    { name: 'start', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  resumeProgramKey: [
+    { name: 'programKeyId', type: 'ID', isRequired: true },
+  ] as Fields,
+  retireAsset: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  reverseBatch: [
+    { name: 'batchId', type: 'ID', isRequired: true },
+    { name: 'partyId', type: 'ID' },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  reverseItem: [
+    { name: 'datedAt', type: 'DateTime' },
+    { name: 'dueAt', type: 'DateTime' },
+    { name: 'itemId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  revokeProgramKey: [
+    { name: 'programKeyId', type: 'ID', isRequired: true },
+  ] as Fields,
+  revokeRole: [
+    { name: 'onlyProposed', type: 'Boolean' },
+    { name: 'personId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String' },
+    { name: 'role', type: 'Role', isRequired: true, codes: Role },
+  ] as Fields,
+  scheduleMaintenance: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'start', type: 'DateTime', isRequired: true },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  scheduleRun: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'capacity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'estimatedCost', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'joiningEndsAt', type: 'DateTime', isRequired: true },
+    { name: 'minimum', type: 'QuantityInput', fields: QuantityInput },
+    { name: 'sharing', type: 'RunSharing', isRequired: true, codes: RunSharing },
+    { name: 'start', type: 'DateTime', isRequired: true },
+    { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  seatClusterBody: [
+    { name: 'body', type: 'ClusterBody', isRequired: true, codes: ClusterBody },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'seats', type: 'ClusterSeatInput', isList: true, defaultValue: '[]', fields: ClusterSeatInput },
+  ] as Fields,
+  selectClusters: [
+    { name: 'clusterIds', type: 'ID', isList: true, defaultValue: '[]' },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'reason', type: 'String' },
+  ] as Fields,
+  sendSaleLot: [
+    { name: 'deliveries', type: 'LotDeliveryInput', isRequired: true, isList: true, fields: LotDeliveryInput },
+    { name: 'lotId', type: 'ID' },
+    { name: 'reference', type: 'String', isRequired: true },
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  separateEntries: [
+    { name: 'duplicateId', type: 'ID', isRequired: true },
+  ] as Fields,
+  setAccountNumbers: [
+    { name: 'book', type: 'ID' },
+    { name: 'numbers', type: 'NumberedAccountGroupInput', isRequired: true, isList: true, fields: NumberedAccountGroupInput },
+  ] as Fields,
+  setBasket: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'lines', type: 'BasketLineInput', isRequired: true, isList: true, fields: BasketLineInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  setBaskets: [
+    { name: 'baskets', type: 'ListedBasketInput', isRequired: true, isList: true, fields: ListedBasketInput },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  setBuyerDetails: [
+    { name: 'address', type: 'String' },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'legalName', type: 'String' },
+    { name: 'taxNumber', type: 'String' },
+  ] as Fields,
+  setMaintenancePlan: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'everyDays', type: 'Int' },
+    { name: 'everyUnits', type: 'Decimal' },
+    { name: 'lastDoneAt', type: 'DateTime' },
+    { name: 'lastReading', type: 'Decimal' },
+  ] as Fields,
+  setSelectionCriteria: [
+    { name: 'criteria', type: 'SelectionCriterionInput', isList: true, defaultValue: '[]', fields: SelectionCriterionInput },
+  ] as Fields,
+  setSellerDetails: [
+    { name: 'address', type: 'String' },
+    { name: 'book', type: 'ID' },
+    { name: 'legalName', type: 'String' },
+    { name: 'taxNumber', type: 'String' },
+  ] as Fields,
+  setTariff: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'basis', type: 'TariffBasis', isRequired: true, codes: TariffBasis },
+    { name: 'lateReleaseFee', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'member', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+    { name: 'minimumCharge', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'noShowFee', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'nonMember', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+    { name: 'startsAt', type: 'DateTime' },
+  ] as Fields,
+  setUpQualityMark: [
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'requirements', type: 'String', isRequired: true },
+    { name: 'title', type: 'String', isRequired: true },
+    { name: 'years', type: 'Int', isRequired: true },
+  ] as Fields,
+  settleDuty: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'dutyId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'outcome', type: 'DutyOutcome', isRequired: true, codes: DutyOutcome },
+  ] as Fields,
+  shareSaleProceeds: [
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  showPaymentRecord: [
+    { name: 'consortiumId', type: 'ID' },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  signOutEverywhere: [
+    { name: 'personId', type: 'ID', isRequired: true },
+  ] as Fields,
+  signStatutes: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'sellerId', type: 'ID' },
+    { name: 'shares', type: 'Int', isRequired: true },
+    { name: 'statutesVersion', type: 'Int', isRequired: true },
+  ] as Fields,
+  stateConflictOfInterest: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  stateReadiness: [
+    { name: 'activity', type: 'String', isRequired: true },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  stateSupplierInterest: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  transferShare: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'shares', type: 'Int', isRequired: true },
+    { name: 'to', type: 'ID', isRequired: true },
+  ] as Fields,
+  twinCluster: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'name', type: 'String', isRequired: true },
+    { name: 'territory', type: 'String', isRequired: true },
+  ] as Fields,
+  voidAssetCost: [
+    { name: 'costId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  voidCampaignCost: [
+    { name: 'costId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  voidClusterFigure: [
+    { name: 'figureId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  voidClusterMinutes: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'minutesId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  voidInvoice: [
+    { name: 'invoiceId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  voidRoundInvoice: [
+    { name: 'invoiceId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  withdrawAward: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  withdrawDispute: [
+    { name: 'disputeId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  withdrawFirmReport: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'year', type: 'Int', isRequired: true },
+  ] as Fields,
+  withdrawFromPurchase: [
+    { name: 'declines', type: 'DeclineReason', codes: DeclineReason },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  withdrawGrant: [
+    { name: 'grantId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  withdrawInspection: [
+    { name: 'deliveryId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  withdrawInvitation: [
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  withdrawPaymentNotice: [
+    { name: 'itemId', type: 'ID', isRequired: true },
+  ] as Fields,
+  withdrawPledge: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  withdrawReadiness: [
+    { name: 'activity', type: 'String', isRequired: true },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  writeOff: [
+    { name: 'beforeDue', type: 'Boolean' },
+    { name: 'datedAt', type: 'DateTime' },
+    { name: 'itemId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+};

@@ -1,0 +1,144 @@
+// The fields of a mutation's form. The API's schema says what each one takes, and whether it is required.
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { InputField } from '../api/input-field';
+import { findField, type Mutation } from '../api/mutations';
+import { pathInRequest } from '../forms/requests';
+import type { Formatter, Money, Quantity } from '../texts/formatter';
+import { lastMomentBefore } from '../texts/moments';
+import { useVisit, type Visit } from '../visit';
+import { Field, type FieldProps } from './fields';
+
+/** The mutation whose fields the `Input`s in it are. Each `MutationForm` provides it. */
+export const MutationContext = createContext<Mutation | undefined>(undefined);
+
+type Value = string | number | Pick<Money, 'amount'> | Pick<Quantity, 'value'> | null | undefined;
+
+export interface InputProps extends Omit<FieldProps, 'label' | 'value'> {
+  /** Without it, the field has the usual label of its name. */
+  readonly label?: FieldProps['label'];
+  /** The value to begin with, as the API gives it. */
+  readonly value?: Value;
+  /** In place of `value`: the text to begin with, as a person would type it. */
+  readonly text?: string | undefined;
+  /** For money and prices. */
+  readonly currency?: string;
+  /** For a quantity: its unit, or the name of the field in which the person enters the unit. */
+  readonly unit?: string;
+  readonly unitFrom?: string;
+  /** For a moment: people enter only a day, and the form sends its start or its end. */
+  readonly day?: 'start' | 'end';
+  /** For a fraction that the schema does not describe as one. People type it as "50" or "50%". */
+  readonly isShare?: boolean | undefined;
+}
+
+/**
+ * A field of the form's mutation, named by its path in the input. A field with `options` is required only if the page
+ * says so, since most begin with a choice.
+ */
+export function Input({
+  name,
+  label,
+  required,
+  value,
+  text,
+  currency,
+  unit,
+  unitFrom,
+  day,
+  isShare,
+  ...rest
+}: InputProps) {
+  const { t, format } = useVisit();
+  const declared = useDeclaredField(name);
+  const field = {
+    name,
+    label: label ?? findLabel(t, declared.name),
+    required: required ?? (declared.isRequired && !rest.options),
+    ...rest,
+  };
+  const given = value ?? undefined;
+  const figure = (path: string) => (
+    <Field type="decimal" {...field} name={path} value={text ?? writeFigure(format, given)} />
+  );
+  const plain = given as string | undefined;
+  if (rest.options) return <Field {...field} value={plain} />;
+  if (isShare ?? declared.isShare)
+    return <Field type="decimal" {...field} name={`${name}.percent`} value={plain && format.typedPercent(plain)} />;
+  switch (declared.type) {
+    case 'Decimal':
+    case 'Int':
+      return figure(name);
+    case 'MoneyInput':
+    case 'UnitPriceInput':
+      return (
+        <>
+          {figure(`${name}.amount`)}
+          <input type="hidden" name={`${name}.currency`} value={currency} />
+        </>
+      );
+    case 'QuantityInput':
+      return (
+        <>
+          {figure(`${name}.value`)}
+          <input type="hidden" name={unitFrom ? `same.${name}.unit` : `${name}.unit`} value={unit ?? unitFrom} />
+        </>
+      );
+    case 'DateTime':
+      return <Moment {...field} day={day} value={text ?? (plain && writeMoment(format, plain, day))} />;
+    case 'EvidenceInput':
+      return <Evidence {...field} label={label} />;
+    default:
+      return <Field {...field} value={plain} />;
+  }
+}
+
+function useDeclaredField(name: string): InputField {
+  const mutation = useContext(MutationContext);
+  const field = mutation && findField(mutation, pathInRequest(name));
+  if (!field) throw new Error(`The mutation ${mutation} has no field ${name}.`);
+  return field;
+}
+
+/** The usual label of a field. Approvals have labels for most fields already. */
+export const findLabel = (t: Visit['t'], name: string): string | undefined =>
+  t.optional(`field.${name}`) ?? t.optional(`change.field.${name}`) ?? t.optional(`code.${name}`);
+
+function writeFigure(format: Formatter, value: Exclude<Value, null>): string | undefined {
+  if (typeof value === 'number') return String(value);
+  const decimal = typeof value === 'object' ? ('amount' in value ? value.amount : value.value) : value;
+  return decimal && format.typed(decimal);
+}
+
+/** The end of a day is the first moment after it. */
+function writeMoment(format: Formatter, at: string, day: InputProps['day']): string {
+  if (!day) return format.timeField(at);
+  return format.field(day === 'end' ? lastMomentBefore(at) : at);
+}
+
+/** A day, or a date and time in the association's time zone. Without `max`, browsers accept years with six digits. */
+const Moment = ({ name, day, ...field }: FieldProps & { readonly day: InputProps['day'] }) =>
+  day ? (
+    <Field type="date" max="9999-12-31" name={`${name}.${day}`} {...field} />
+  ) : (
+    <Field type="datetime-local" max="9999-12-31T23:59" name={`${name}.at`} {...field} />
+  );
+
+/** A paper that supports a claim: a PDF, or a photo of each page. The server joins several photos into one PDF. */
+function Evidence({ label, ...field }: FieldProps) {
+  const { t } = useVisit();
+  return (
+    <Field
+      type="file"
+      label={label ?? t('purchase.fields.paper')}
+      // People expect that an attachment can be left out.
+      hint={field.required && t('common.required')}
+      accept="image/*,application/pdf"
+      multiple
+      {...field}
+    />
+  );
+}
+
+/** Asks for the reason of an action. */
+export const ReasonField = () => <Input name="reason" label={useVisit().t('common.reason')} size={32} required />;

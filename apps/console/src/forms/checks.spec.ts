@@ -1,0 +1,40 @@
+import '../pages';
+import { visitBy } from '../shown-pages.fixture';
+import { runCheck } from './checks';
+import { requestsIn, toForm } from './requests';
+
+const check = async (name: string, fields: Readonly<Record<string, string>>) =>
+  runCheck(toForm(Object.entries({ check: name, ...fields })), visitBy([]));
+
+const requestsAfter = async (...form: Parameters<typeof check>) => requestsIn((await check(...form)) as FormData);
+
+it('A row of a bank list is for the name that was typed, and for nobody if the name is unknown', async () => {
+  const [sent] = await requestsAfter('typedParties', {
+    parties: JSON.stringify({ 'Gera Press': 'party.kind=MEMBER&party.id=gera' }),
+    'each.payments.0.': 'party.id=abay&obligationId=item_1',
+    'each.payments.0.who': 'Gera Press',
+    'each.payments.1.who': 'Gera Pres',
+    'each.payments.2.reference': 'THREE',
+    'each.payments.2.who': '',
+  });
+  expect(Object.fromEntries(sent!)).toMatchObject({ 'payments.0.party.id': 'gera', 'payments.1.party.id': 'unknown' });
+  expect([...sent!.keys()].filter((name) => /obligationId|payments.2/.test(name))).toEqual([]);
+});
+
+it('An agenda with 60 filled rows is one request, so that it never calls two meetings', async () => {
+  const fields: Record<string, string> = { isOneRequest: 'true' };
+  for (let row = 0; row < 61; row++) {
+    fields[`each.agenda.${row}.ifFilled`] = 'subject=RESOLUTION';
+    fields[`each.agenda.${row}.text`] = row === 0 ? ' ' : `Question ${row}`;
+  }
+  const requests = await requestsAfter('filledItems', fields);
+  const sent = ['0.subject', '0.text', '59.text', '60.subject'].map((name) => requests[0]!.get(`agenda.${name}`));
+  expect([requests.length, ...sent]).toEqual([1, 'RESOLUTION', 'Question 1', 'Question 60', null]);
+});
+
+it('An order is refused if its field has another quantity than its button names', async () => {
+  const order = (typed: string) =>
+    check('unchangedQuantity', { 'said.quantity.value': '1,250', 'quantity.value': typed, 'quantity.unit': 'bag' });
+  expect(await order('1250')).toBeInstanceOf(FormData);
+  expect(await order('1300')).toMatchObject({ code: 'CHANGED_SINCE' });
+});

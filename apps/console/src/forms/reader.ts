@@ -1,0 +1,25 @@
+import type { FieldReader } from '@jointly/console-contract';
+import type { Formatter, Money } from '../texts/formatter';
+
+interface Row {
+  readonly amount?: Partial<Money>;
+  readonly lines?: readonly unknown[];
+}
+
+/** People write zero for what costs nothing. */
+const isFree = ({ amount }: Row): boolean => Number(amount?.amount) === 0;
+
+/** The rows that are left out although something was filled in, by their input types. */
+const blankRows: Readonly<Record<string, (row: Row) => boolean>> = {
+  OfferChargeInput: isFree,
+  InvoiceLineInput: isFree,
+  // A member's row without a quantity says nothing. Without lines, it would empty the basket.
+  ListedBasketInput: ({ lines }) => lines?.length === 0,
+};
+
+/** Turns what people typed into values for the API, or says why it is unclear. */
+export const readerFor = (format: Formatter): FieldReader => ({
+  decimal: (text, expected, within) => format.read(text, { ...expected, isPrice: within === 'UnitPriceInput' }),
+  moment: (day, edge) => format.moment(day, edge),
+  isBlank: (row, type) => blankRows[type]?.(row as Row) ?? false,
+});

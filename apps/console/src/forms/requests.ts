@@ -1,0 +1,118 @@
+/*
+ * Turns a form into the requests that the API takes. Most fields are named by their path in the mutation's input, and
+ * most forms are one request. These names are for what HTML can't say without a script:
+ *
+ *   same.price.unit            names another field, whose value `price.unit` gets
+ *   else.reference             is what `reference` gets if the person left it empty
+ *   all.personIds              "Select all": the values of `personIds`, as JSON
+ *   packed.members             the rows of the list `members`, as JSON
+ *   each.payments.3.amount     the field `amount` of row 3. A row is sent only if it is chosen, fifty rows a request
+ *   each.payments.3.           chooses row 3, and adds the fields in its value, such as `partyId=…&obligationId=…`.
+ *                              The last choice counts. `=…` is a plain value, for a list of ids
+ *   each.payments.*.           chooses a row without a number, as the tick boxes of a table do
+ *   each.payments.3.with       fields of row 3, written like a choice. It replaces the row's fields before it
+ *   each..3.quantity.value     belongs to a row that is a request of its own, together with all fields outside the rows.
+ *                              It is sent if it is chosen or has a quantity. `each..3.do` is its own mutation
+ *   isOneRequest               sends all rows at once, where a second request would do the same thing twice
+ *
+ * What only one form needs belongs in its check: see `defineCheck`.
+ */
+import { chunk } from 'es-toolkit';
+import { parsedField, textIn } from './form-text';
+
+/** The most rows that are sent at once. */
+const batchSize = 50;
+
+type Field = readonly [name: string, value: FormDataEntryValue];
+type Packed = Readonly<Record<string, string | readonly string[]>>;
+
+interface Row {
+  readonly list: string;
+  readonly fields: readonly Field[];
+  readonly choice?: readonly Field[];
+}
+
+/** The path in the mutation's input that the field with this name gets. */
+export const pathInRequest = (name: string): string => name.replace(/^each\.+/, '');
+
+/** If no row is chosen, the rest of the form is sent, and the API says what is missing. */
+export function requestsIn(sent: FormData): FormData[] {
+  const form = unpack(sent);
+  for (const [name, source] of fieldsAfter('same.', form)) form.set(name, form.get(source as string) ?? '');
+  for (const [name, value] of fieldsAfter('else.', form)) if (!textIn(form, name).trim()) form.set(name, value);
+  const { rows, shared } = findRows(form);
+  if (rows.length === 0) return [form];
+  const separate = rows.filter(({ list, fields, choice }) => list === '' && (choice ?? fields.some(isQuantity)));
+  const requests =
+    separate.length > 0
+      ? separate.map(({ fields, choice = [] }) => [...fields, ...choice, ...shared])
+      : batchChosen(rows, form.has('isOneRequest') ? rows.length : batchSize).map((batch) => [...shared, ...batch]);
+  const key = textIn(form, 'idempotencyKey');
+  return requests.map((fields, place) => {
+    const request = toForm(fields);
+    // Without a key the API refuses the request. A made-up one would be the same for every such form.
+    request.set('idempotencyKey', key && `${key}-${place}`);
+    return request;
+  });
+}
+
+export function withAllSelected(form: FormData): FormData {
+  for (const [name, values] of fieldsAfter('all.', form)) {
+    form.delete(name);
+    for (const value of Object.values(parsedField(values))) form.append(name, String(value));
+  }
+  return form;
+}
+
+export function toForm(fields: readonly Field[]): FormData {
+  const form = new FormData();
+  for (const [name, value] of fields) form.append(name, value);
+  return form;
+}
+
+/** The fields whose names begin with this prefix, without it. */
+const fieldsAfter = (prefix: string, form: FormData): Field[] =>
+  [...form].filter(([name]) => name.startsWith(prefix)).map(([name, value]) => [name.slice(prefix.length), value]);
+
+function unpack(form: FormData): FormData {
+  const lists = new Set(fieldsAfter('packed.', form).map(([list]) => list));
+  if (lists.size === 0) return form;
+  const whole = toForm([...form].filter(([name]) => !name.startsWith('packed.')));
+  for (const list of lists) {
+    const rows = form.getAll(`packed.${list}`).flatMap((part) => parsedField(part) as Packed[]);
+    for (const [index, row] of rows.entries())
+      for (const [field, values] of Object.entries(row))
+        for (const value of [values].flat()) whole.append(`${list}.${index}.${field}`, value);
+  }
+  return whole;
+}
+
+/** The rows, and the fields outside of them. */
+function findRows(form: FormData): { readonly rows: readonly Row[]; readonly shared: readonly Field[] } {
+  const rows = new Map<string, Row>();
+  const shared: Field[] = [];
+  for (const [place, [sentName, value]] of [...form].entries()) {
+    const name = sentName.replace(/^(each\.\w*)\.\*\.$/, `$1.${place}.`);
+    const [, list = '', number, field = ''] = /^each\.([\w.]*?)\.(\d+)\.(.*)$/.exec(name) ?? [];
+    if (number === undefined) {
+      shared.push([name, value]);
+      continue;
+    }
+    const row = rows.get(number) ?? { list, fields: [] };
+    if (field === 'with') rows.set(number, { ...row, fields: [...new URLSearchParams(value as string)] });
+    else if (field) rows.set(number, { ...row, fields: [...row.fields, [field, value]] });
+    else if (value) rows.set(number, { ...row, choice: [...new URLSearchParams(value as string)] });
+  }
+  return { rows: [...rows.values()], shared };
+}
+
+const isQuantity = ([name, value]: Field): boolean => name.endsWith('.value') && value !== '';
+
+/** The fields of the chosen rows, numbered anew in each batch. There is always one batch. */
+function batchChosen(rows: readonly Row[], size: number): Field[][] {
+  const chosen = rows.filter(({ choice }) => choice);
+  return chosen.length === 0 ? [[]] : chunk(chosen, size).map((batch) => batch.flatMap(nameByPlace));
+}
+
+const nameByPlace = ({ list, fields, choice = [] }: Row, place: number): Field[] =>
+  [...fields, ...choice].map(([name, value]) => [name === '' ? `${list}.${place}` : `${list}.${place}.${name}`, value]);

@@ -1,0 +1,57 @@
+// Sends the forms of an association's pages to the API.
+import type { Refusal, Sent, Server } from '@jointly/console-contract';
+import { hasForm, type Mutation } from '../api/mutations';
+import { takesPart, type MemberVisit } from '../visit';
+import { runCheck } from './checks';
+import { textIn } from './form-text';
+import { readerFor } from './reader';
+import { requestsIn } from './requests';
+
+/** The mutation in the field `do`, if browsers may send it. People without a role can only sign out. */
+export function findMutation(member: MemberVisit, form: FormData): Mutation | undefined {
+  const name = textIn(form, 'do');
+  return hasForm(name) && (takesPart(member) || name === 'signOutEverywhere') ? name : undefined;
+}
+
+interface Outcome extends Pick<Sent, 'awaitsApproval'> {
+  /** Empty if everything was done. */
+  readonly reasons: readonly Refusal[];
+  readonly secret?: string;
+}
+
+/** Runs the form's check, and sends the form to the API, or the rows that were chosen in it. */
+export async function sendForm(
+  server: Server,
+  member: MemberVisit,
+  form: FormData,
+  mutation: Mutation,
+): Promise<Outcome> {
+  const checked = await runCheck(form, member);
+  if (!(checked instanceof FormData)) return { reasons: [checked] };
+  const reasons: Refusal[] = [];
+  let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
+  for (const request of requestsIn(checked)) {
+    // A row can have a mutation of its own, which stands before that of the form.
+    const sent = await server.act(findMutation(member, request) ?? mutation, request, readerFor(member.format));
+    if (sent.awaitsApproval && awaitsApproval !== true) awaitsApproval = sent.awaitsApproval;
+    if (sent.secret) return { reasons, awaitsApproval, secret: sent.secret };
+    completeNextPage(form, sent);
+    for (const reason of sent.refused)
+      reasons.push({ ...reason, about: request === checked ? undefined : nameRow(request, reason) });
+  }
+  return { reasons, awaitsApproval };
+}
+
+/** Puts the id of what was created into the field `then`. A page with parameters also gets the counts of a list. */
+function completeNextPage(form: FormData, { createdId, listed }: Sent): void {
+  if (createdId) form.set('then', textIn(form, 'then').replace('{id}', createdId));
+  const then = textIn(form, 'then');
+  if (listed && then.includes('?')) form.set('then', `${then}&${new URLSearchParams(listed as never)}`);
+}
+
+/** What a refused row is about: the field `about` if there is one, or else the row's reference or name. */
+function nameRow(request: FormData, { path }: Refusal): string | undefined {
+  const row = /^\w+\.\d+/.exec(path ?? '')?.[0] ?? '';
+  const about = request.get('about') ?? request.get(`${row}.reference`) ?? request.get(`${row}.name`);
+  return (about as string | null) ?? undefined;
+}
