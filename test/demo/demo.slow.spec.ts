@@ -267,9 +267,11 @@ describe('The demonstration', () => {
   });
 
   it('has no broken link, and no page with overflow, overlapping text or a fault by axe', async () => {
-    const { pages, brokenLinks } = await findPages([...visitors.values()]);
+    // The cashier is a second treasurer.
+    const withOwnRole = [...visitors].flatMap(([role, visitor]) => (role === 'cashier' ? [] : [visitor]));
+    const { pages, brokenLinks } = await findPages(withOwnRole);
     expect(brokenLinks).toEqual([]);
-    expect(pages.length).toBeGreaterThan(50);
+    expect(pages.length).toBeGreaterThan(200);
     if (!hasBrowser('the look of the demonstration’s pages')) return;
     const phone = await newPhone(await browser(), { serviceWorkers: 'block' });
     await phone.goto(`${ready.url}/enter`);

@@ -1,4 +1,5 @@
-// Follows all links from a person's home page, and looks at each page that differs from those seen before.
+// Follows all links from people's home pages, and looks at samples of each kind of page.
+import { orderBy, uniq } from 'es-toolkit';
 import type { Page } from 'playwright-core';
 import { enterWith } from '../harness/sign-in';
 import { axeFaultsOf, layoutFaultsOf } from '../console/browser/faults';
@@ -29,19 +30,30 @@ export async function visitWith(link: string): Promise<Visitor> {
   };
 }
 
-/** Each joint action is opened, since their stages differ. Of other things, such as members, one stands for all. */
-const patternOf = ({ pathname, searchParams }: URL): string =>
-  pathname.replace(/\/(?!purchase_|round_|sale_|asset_|campaign_|consortium_)(\w+?)_[\w%.:-]+/g, '/$1') +
-  `?${[...searchParams.keys()].join()}`;
+const jointAction = /\/(purchase|round|sale|asset|campaign|consortium)_\w+$/;
 
-/** Pages with the same kinds of elements at the same kind of path look alike, however their rows are ordered. */
-const shapeOf = (address: URL, html: string): string =>
-  [
-    patternOf(address).replace(/^\/\w+|_\w+|\/\d+|\?.*/g, ''),
-    ...new Set(html.slice(html.indexOf('<main')).match(/<\w+| class="[^"]*"/g)),
-  ]
-    .sort()
-    .join();
+const withoutIds = (path: string): string => path.replace(/\/(\w+?)_[\w%.:-]+|\/\d+/g, '/$1');
+
+/** The main page of each joint action is opened, since their stages differ. Of other pages, one stands for all. */
+const patternOf = ({ pathname, searchParams, search }: URL): string =>
+  !search && jointAction.test(pathname) ? pathname : `${withoutIds(pathname)}?${[...searchParams.keys()].join()}`;
+
+/** The kinds of elements that a page has, each with the kind of the page. */
+function partsOf({ place, html }: Found): string[] {
+  const kind = withoutIds(place.split('?')[0]!).replace(/^\/\w+/, '');
+  return uniq(html.slice(html.indexOf('<main')).match(/<\w+| class="[^"]*"/g) ?? []).map((part) => `${kind} ${part}`);
+}
+
+/** A few pages of each kind, which together have all its kinds of elements. */
+function chooseSamples(pages: readonly Found[]): Found[] {
+  const seen = new Set<string>();
+  const withParts = pages.map((page) => ({ page, parts: partsOf(page) }));
+  return orderBy(withParts, [({ parts }) => parts.length], ['desc']).flatMap(({ page, parts }) => {
+    if (parts.every((part) => seen.has(part))) return [];
+    for (const part of parts) seen.add(part);
+    return [page];
+  });
+}
 
 function linksIn(html: string, address: URL, home: URL): URL[] {
   return [...html.matchAll(/<a [^>]*?href="([^"#]*)[^>]*>/g)]
@@ -50,26 +62,29 @@ function linksIn(html: string, address: URL, home: URL): URL[] {
     .filter(({ origin, pathname }) => origin === home.origin && `${pathname}/`.startsWith(`${home.pathname}/`));
 }
 
-/** The first page of each shape that these people reach, and the links that lead to an error. */
+/** Samples of the pages that these people reach, and the links that lead to an error. */
 export async function findPages(visitors: readonly Visitor[]): Promise<{ pages: Found[]; brokenLinks: string[] }> {
-  const byShape = new Map<string, Found>();
+  const pages: Found[] = [];
   const brokenLinks: string[] = [];
+  /** An address with a query, such as a sorted list, is opened only by the first person who finds its link. */
+  const variants = new Set<string>();
   for (const { home, open } of visitors) {
     const toOpen = new Map([[patternOf(home), { address: home, from: '' }]]);
     // The loop also reaches the addresses that it adds.
-    for (const { address, from } of toOpen.values()) {
+    for (const [pattern, { address, from }] of toOpen) {
+      if (variants.has(pattern)) continue;
+      if (address.search) variants.add(pattern);
       const place = address.pathname + address.search;
       const answer = await open(place);
       const html = await answer.text();
       if (!answer.ok) brokenLinks.push(`${place} answers ${answer.status}, and ${from} links to it`);
       if (!answer.ok || !answer.headers.get('content-type')?.includes('html')) continue;
+      pages.push({ place, html });
       for (const link of linksIn(html, address, home))
         if (!toOpen.has(patternOf(link))) toOpen.set(patternOf(link), { address: link, from: address.pathname });
-      const shape = shapeOf(address, html);
-      if (!byShape.has(shape)) byShape.set(shape, { place, html });
     }
   }
-  return { pages: [...byShape.values()], brokenLinks };
+  return { pages: chooseSamples(pages), brokenLinks };
 }
 
 /**
