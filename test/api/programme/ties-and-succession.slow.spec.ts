@@ -1,9 +1,10 @@
 import { caughtUp } from '../../harness/caught-up';
 import { moveClock, proposals, verdict, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
+import { foundCompany, paysShares, registerCompany } from '../../scenes/company';
 import { statutes } from '../../scenes/statutes';
 import { demanded } from '../../scenes/tender';
-import { birr, evidence, found, giveRole, guest, kg, type Village } from '../../scenes/village';
+import { appoint, birr, evidence, found, giveRole, guest, kg, type Village } from '../../scenes/village';
 import { personOf } from '../../scenes/workshop';
 
 /** More cases of the UNIDO paper on cluster development, whose figures come out of what was recorded. */
@@ -89,9 +90,20 @@ describe('Clusters that grew', () => {
     const { coordinator } = village.by;
     const day = '2026-06-01T00:00:00Z';
     await moveClock(server, day);
-    await coordinator.does('admitMember', { enterpriseId: (await guest(server, village)).enterpriseId });
-    const proposal = { title: 'Seats', registrationDueAt: '2027-01-01T00:00:00Z', rules: statutes() };
-    await coordinator.does('proposeConsortium', { clusterId: village.clusterId, ...proposal });
+    const partner = await guest(server, village);
+    const { enterpriseId } = partner;
+    await coordinator.does('admitMember', { enterpriseId });
+    await appoint(village, partner, { enterpriseId, scopes: ['PLEDGE'] });
+    const founders = { ...village, members: [...village.members, partner] };
+    const proposal = { title: 'Wiring', registrationDueAt: '2027-01-01T00:00:00Z', rules: statutes() };
+    const proposed = await coordinator.does(
+      'proposeConsortium',
+      { clusterId: village.clusterId, ...proposal },
+      'consortiumId',
+    );
+    await foundCompany(founders, proposed.consortiumId);
+    await paysShares(founders, birr(20_000), day);
+    await registerCompany(founders, proposed.consortiumId);
     await moveClock(server, '2026-07-02T00:00:00Z');
     const programme = await giveRole(server, village, 'ministry', { role: 'PROGRAMME' });
     // A firm that joined in the last month of a quarter is no member of that quarter yet.
@@ -99,7 +111,7 @@ describe('Clusters that grew', () => {
       await programme.ask(`{ quarterTotals(at: "${day}") { members } consortia(first: 9) { nodes { phase } } }`),
     ).toEqual({
       quarterTotals: { members: 3 },
-      consortia: { nodes: [{ phase: 'PROPOSED' }] },
+      consortia: { nodes: [{ phase: 'REGISTERED' }] },
     });
   });
 });

@@ -37,11 +37,20 @@ function formAt(path: string, form: Element): Form {
 }
 
 /** Joint actions of one kind have other forms in other stages, so several pages of them are opened. */
-const pagesOfAKind = (kind: string): number => (/^\/\w+\/purchases\/purchase$/.test(kind) ? 5 : 1);
+const pagesOfAKind = (kind: string): number => (kind === '/purchases/purchase' ? 5 : 1);
 
-/** The pages that a person reaches from `start`, by their paths, and the forms on them. */
-export async function crawl(open: Browsing, start: readonly string[]) {
-  const [queue, seen, counts] = [[...start], new Set(start), new Map<string, number>()];
+/** Pages below an entry of the menu are of one kind in all associations. The entries lead to them, and are always opened. */
+function kindOf(path: string): string {
+  const kind = path.replace(/_\w+|=[^&]*/g, '');
+  return /^\/\w+\/\w+$/.test(kind) ? kind : kind.replace(/^\/\w+/, '');
+}
+
+/**
+ * The pages that a person reaches from `start`, by their paths, and the forms on them.
+ * @param counts how many pages of each kind were opened; people with the same role can share it
+ */
+export async function crawl(open: Browsing, start: readonly string[], counts = new Map<string, number>()) {
+  const [queue, seen] = [[...start], new Set(start)];
   const pages = new Map<string, { readonly status: number; readonly html: string }>();
   const forms: Form[] = [];
   for (const path of queue) {
@@ -52,7 +61,7 @@ export async function crawl(open: Browsing, start: readonly string[]) {
     forms.push(...[...page.querySelectorAll('form[method=post]')].map((form) => formAt(path, form)));
     for (const link of page.querySelectorAll(`a[href^="/${start[0]!.split('/')[1]}/"]`)) {
       const next = link.getAttribute('href')!.split('#')[0]!;
-      const kind = next.replace(/_\w+|=[^&]*/g, '');
+      const kind = kindOf(next);
       if (seen.has(next) || (counts.get(kind) ?? 0) >= pagesOfAKind(kind)) continue;
       counts.set(kind, (counts.get(kind) ?? 0) + 1);
       seen.add(next);

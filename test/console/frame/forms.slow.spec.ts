@@ -63,9 +63,12 @@ test('People open all pages and send all forms, on the data of a release', async
 
     await step('are neither withheld nor broken', async () => {
       const failed: string[] = [];
+      const countsByRole = new Map(
+        ['coordinator', 'treasurer', 'member-1'].map((role) => [role, new Map<string, number>()]),
+      );
       for (const [association, who] of people) {
         const open = await signedIn(server, await Client.of(server, who, association));
-        const found = await crawl(open, [`/${association}`]);
+        const found = await crawl(open, [`/${association}`], countsByRole.get(who.replace(`${association}-`, '')));
         for (const form of found.forms) forms.set(form.kind, { ...form, open });
         for (const [path, { status }] of found.pages)
           if (status === 403 || status >= 500) failed.push(`${status} ${who} ${path}`);
