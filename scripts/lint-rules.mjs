@@ -16,6 +16,42 @@ const reasonedDisable = {
   }),
 };
 
+/** The innermost call around a node to one of these functions, also in the form `it.each(rows)(…)`. */
+function findCallAround(node, name) {
+  const calledName = (callee) => callee.name ?? calledName(callee.object ?? callee.callee ?? { name: '' });
+  if (!node?.parent) return undefined;
+  return node.type === 'CallExpression' && name.test(calledName(node.callee))
+    ? node
+    : findCallAround(node.parent, name);
+}
+
+/** Refuses a variable that one test sets and another test can read, unless it is reset for each test. */
+const noStateBetweenTests = {
+  create(context) {
+    const findTest = (node) => findCallAround(node, /^(it|test)$/);
+    const tests = new Set();
+    const declarations = [];
+    const check = (declaration) => {
+      const [start, end] = declaration.parent.range;
+      if ([...tests].filter(({ range }) => start <= range[0] && range[1] <= end).length < 2) return;
+      for (const { references } of context.sourceCode.getDeclaredVariables(declaration)) {
+        const writes = references.filter((reference) => reference.isWrite()).map(({ identifier }) => identifier);
+        if (writes.some((write) => findCallAround(write, /^(before|after)Each$/))) continue;
+        for (const node of writes.filter(findTest))
+          context.report({
+            node,
+            message: 'A test must run alone. Use one test with steps, or set this in beforeEach.',
+          });
+      }
+    };
+    return {
+      'ExpressionStatement > CallExpression': (call) => findTest(call) === call && tests.add(call),
+      "VariableDeclaration[kind='let']": (declaration) => declarations.push(declaration),
+      'Program:exit': () => declarations.forEach(check),
+    };
+  },
+};
+
 export default {
   meta: { name: 'jointly' },
   rules: {
@@ -39,6 +75,7 @@ export default {
       'JSXAttribute[name.name=/^(visit|t|format)$/]',
       ':matches(FunctionDeclaration, VariableDeclarator)[id.name=/^[A-Z]/] ObjectPattern > Property[key.name="visit"]',
     ]),
+    'no-state-between-tests': noStateBetweenTests,
     'reasoned-disable': reasonedDisable,
   },
 };

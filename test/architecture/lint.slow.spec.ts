@@ -82,6 +82,12 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
     "export * from 'node:fs/promises';",
   ],
   ['a name that a script does not have', 'eslint(no-undef)', 'test/script.cjs', 'module.exports = missing;'],
+  [
+    'a test that needs an earlier one',
+    'jointly(no-state-between-tests)',
+    'test/shared.spec.ts',
+    "let id = 0;\nit('opens', () => void (id = 1));\nit('closes', () => expect(id).toBe(1));",
+  ],
   ['the console', 'eslint(no-console)', 'apps/api/console.ts', "console.log('x');"],
   ['a file over 300 lines', 'eslint(max-lines)', 'libs/privacy/src/long.ts', 'export {};\n'.repeat(301)],
   [
@@ -126,6 +132,8 @@ const allowed: Readonly<Record<string, string>> = {
   'libs/kernel/src/instant.ts': "export const date = new Date('2026-01-01');\n",
   'libs/projections/src/fold.ts': `${events}export const fold = (event: Event): number => { ${aSwitch('default: return 2;')} };\n`,
   'apps/api/injected.ts': `import { Injectable } from '@nestjs/common';\nimport { QueryBus } from '@nestjs/cqrs';\n@Injectable()\nexport class A { constructor(readonly bus: QueryBus) {} }\n`,
+  'test/reset.spec.ts':
+    "let id = 0;\nbeforeEach(() => void (id = 0));\nit('opens', () => void (id = 1));\nit('is new', () => expect(id).toBe(0));\n",
   'apps/cli/print.ts': "console.log('x');\n",
   'apps/api/mute-with-reason.ts':
     '// oxlint-disable-next-line no-console -- the one line before the logger exists\nconsole.log(1);\n',

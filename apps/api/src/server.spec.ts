@@ -73,7 +73,8 @@ describe('the HTTP server', () => {
   const lines: string[] = [];
   let server: NestFastifyApplication;
   let token: string;
-  let ready = true;
+  let ready: boolean;
+  beforeEach(() => void (ready = true));
 
   beforeAll(async () => {
     const health: Health = {
@@ -264,7 +265,6 @@ describe('the HTTP server', () => {
     });
     ready = false;
     expect((await server.inject('/health/ready')).statusCode).toBe(503);
-    ready = true;
   });
 
   it('shows its metrics', async () => {
