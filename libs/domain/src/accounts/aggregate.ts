@@ -2,19 +2,9 @@
 import { days, later, money, type Aggregate, type Deadline } from '@jointly/kernel';
 import { requireExisting } from '../framework/existing';
 import { getOrThrow } from '../framework/get-or-throw';
-import { ReverseItem, WriteOff } from './commands/correcting';
-import { ConfirmItem, RejectItem } from './commands/deciding';
-import { DisputeItem } from './commands/dispute-item';
-import { EnterPayment } from './commands/enter-payment';
-import { EnterTransfer } from './commands/enter-transfer';
-import { AddPaymentEvidence, ConfirmPaymentEvidence, RejectPaymentEvidence } from './commands/evidence';
-import { FreeAdvances } from './commands/free-advances';
-import { EnterExpense, EnterIncome } from './commands/own-entries';
-import { PostObligation } from './commands/post-obligation';
-import { PostTransfer } from './commands/post-transfer';
-import { NotePrepaidBill, NoteWaiver } from './commands/waiver';
+import { collectCommands } from '../framework/collect';
+import * as commands from './commands';
 import type { AccountEvent } from './events';
-import { DismissPaymentNotice, ReportPayment, WithdrawPaymentNotice } from './notices/commands';
 import { currentDueDate, noAccount, type AccountState } from './state/account';
 import { openItems } from './state/balances';
 import { evolveAccount } from './state/evolve';
@@ -25,28 +15,7 @@ export const account: Aggregate<AccountState, AccountEvent> = {
   initial: noAccount,
   evolve: evolveAccount,
   // The system gives the first six commands. People give the others.
-  commands: [
-    PostObligation,
-    PostTransfer,
-    FreeAdvances,
-    DisputeItem,
-    NoteWaiver,
-    NotePrepaidBill,
-    EnterPayment,
-    EnterTransfer,
-    EnterIncome,
-    EnterExpense,
-    WriteOff,
-    ReverseItem,
-    ConfirmItem,
-    RejectItem,
-    AddPaymentEvidence,
-    ConfirmPaymentEvidence,
-    RejectPaymentEvidence,
-    ReportPayment,
-    WithdrawPaymentNotice,
-    DismissPaymentNotice,
-  ],
+  commands: collectCommands(commands),
   deadlines,
   passDeadline,
   compact: packOldItems,

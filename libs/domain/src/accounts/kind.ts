@@ -3,7 +3,8 @@
 import { defineKind } from '../framework/kind';
 import { mergeProposals, type ProposalsOf } from '../framework/proposals';
 import { account } from './aggregate';
-import { accountEvents, type AccountEvent } from './events';
+import * as accountEvents from './events';
+import type { AccountEvent } from './events';
 import { evidenceProposals } from './evidence-proposals';
 import { accountFacts } from './facts';
 import { noticeRefusals } from './notices/refusals';

@@ -1,10 +1,11 @@
 // Who may decide for a member: a delegate, or a coordinator who has the decision on paper.
 import { NamedError, type Command, type Decimal, type Policy } from '@jointly/kernel';
 import { holdsRole, type Role } from '../parties/association/roles';
-import { actsFor, mandateFor, type MandateScope } from '../parties/enterprise/state';
+import { actsFor, mandateFor } from '../parties/enterprise/state';
 import type { Consent, Evidence } from '../parts/evidence';
 import { requireExisting } from '../framework/existing';
 import { refusal, noSuch } from '../framework/refusals';
+import type { MandateScope } from '../parties/enterprise/events';
 import { enterpriseRefusal, type EnterpriseLookups, type MemberLookups } from './parties';
 import { isClusterAgent, placeOf, roleRefusal } from './roles';
 import { consentIn, type UnconfirmedCommand } from './unconfirmed-commands';

@@ -9,65 +9,68 @@ import {
 } from '@jointly/kernel';
 import { paperEvents } from '../authority/unconfirmed-commands';
 import { association } from '../parties/association/commands';
-import { associationEvents } from '../parties/association/state';
 import { auditPermit } from '../parties/audit-permit/commands';
 import { auditPermitEvents } from '../parties/audit-permit/state';
 import { finding, FindingAnswered } from '../parties/finding/notes';
 import { cluster } from '../programme';
 import { clusterEvents } from '../programme/state';
 import { enterprise } from '../parties/enterprise/commands';
-import { enterpriseEvents } from '../parties/enterprise/state';
 import { identity, loginProcess } from '../parties/identity/commands';
-import { identityEvents } from '../parties/identity/state';
 import { legalIdentity } from '../parties/legal-identity/commands';
 import { legalIdentityEvents } from '../parties/legal-identity/state';
 import { messages } from '../parties/messages/commands';
-import { messageEvents } from '../parties/messages/state';
 import { network } from '../parties/network/commands';
 import { networkMandatesProcess } from '../parties/network/mandates';
-import { networkEvents } from '../parties/network/state';
 import { correctionEvents } from '../parties/entry/corrections';
 import { entryEvents, TitleCorrected } from '../parties/entry/events';
 import { person } from '../parties/person/commands';
-import { personEvents } from '../parties/person/state';
 import { platformAggregate } from '../parties/platform/commands';
 import { platformEvents } from '../parties/platform/state';
 import { PoolProgressTold } from '../parts/progress';
 import { restores } from '../invoices/restores';
+import * as associationEvents from '../parties/association/events';
+import * as contactEvents from '../parties/contact/events';
+import * as enterpriseEvents from '../parties/enterprise/events';
+import * as identityEvents from '../parties/identity/events';
+import * as lostPhoneEvents from '../parties/lost-phone/events';
+import * as messageEvents from '../parties/messages/events';
+import * as networkEvents from '../parties/network/events';
+import * as personEvents from '../parties/person/events';
+import * as signInEvents from '../parties/sign-in/events';
+import { collectEvents } from '../framework/collect';
 import { kinds } from './kinds';
 import { partyProposals } from '../parties/proposals';
 import { signInProposals } from '../parties/sign-in/proposals';
 import { mergeProposals } from '../framework/proposals';
 import { commonRefusals } from '../framework/refusals';
 import { signIn } from '../parties/sign-in/commands';
-import { signInEvents } from '../parties/sign-in/state';
 import { supplier } from '../parties/supplier/commands';
 import { supplierEvents } from '../parties/supplier/state';
 
 /** All event types. Each `EventRegistry` is made from them. */
-export const allEvents: readonly EventDefinition[] = [
-  ...platformEvents,
-  ...associationEvents,
-  ...clusterEvents,
-  ...enterpriseEvents,
-  ...networkEvents,
-  ...personEvents,
+export const allEvents: readonly EventDefinition[] = collectEvents(
+  platformEvents,
+  associationEvents,
+  clusterEvents,
+  enterpriseEvents,
+  networkEvents,
+  personEvents,
+  contactEvents,
+  lostPhoneEvents,
   // Names and contacts that were corrected or erased.
-  ...entryEvents,
-  ...correctionEvents,
-  TitleCorrected,
-  ...identityEvents,
-  ...signInEvents,
-  ...messageEvents,
-  ...legalIdentityEvents,
-  ...supplierEvents,
+  entryEvents,
+  correctionEvents,
+  identityEvents,
+  signInEvents,
+  messageEvents,
+  legalIdentityEvents,
+  supplierEvents,
   // Members' commands that were recorded from signed papers.
-  ...paperEvents,
-  ...auditPermitEvents,
-  FindingAnswered,
-  PoolProgressTold,
-  ...kinds.flatMap(({ events }) => events),
-];
+  paperEvents,
+  auditPermitEvents,
+  [TitleCorrected, FindingAnswered, PoolProgressTold],
+  ...kinds.map(({ events }) => events),
+);
 
 /** All aggregates. The category of a stream finds its aggregate here, with the fold, the commands and the deadlines. */
 export const allAggregates: readonly AnyAggregate[] = [

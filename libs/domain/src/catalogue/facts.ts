@@ -1,21 +1,27 @@
 // Translates events into facts, which the indicators are computed from. Most events in the folder `parties` have none.
 import { NamedError, type Fact, type RecordedEvent, type NewFact } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
-import { forJoinEvents } from '../parties/duplicates/events';
-import type { AssociationEvent, AssociationState } from '../parties/association/state';
+import type { AssociationState } from '../parties/association/state';
 import type { AuditPermitEvent, AuditPermitState } from '../parties/audit-permit/state';
 import type { ClusterEvent, ClusterState } from '../programme/state';
 import { enterpriseFacts } from '../parties/enterprise/facts';
 import { noFacts, type FactTable } from '../framework/fact-table';
 import type { Kind } from '../framework/kind';
+import type { AssociationEvent } from '../parties/association/events';
+import type { IdentityEvent } from '../parties/identity/events';
+import type { MessageEvent } from '../parties/messages/events';
+import type { NetworkEvent } from '../parties/network/events';
+import type { PersonEvent } from '../parties/person/events';
+import type { SignInEvent } from '../parties/sign-in/events';
+import { forJoinEvents } from '../parties/duplicates/state';
 import { kinds } from './kinds';
-import type { IdentityEvent, IdentityState } from '../parties/identity/state';
+import type { IdentityState } from '../parties/identity/state';
 import type { LegalIdentityEvent, LegalIdentityState } from '../parties/legal-identity/state';
-import type { MessageEvent, MessagesState } from '../parties/messages/state';
-import type { NetworkEvent, NetworkState } from '../parties/network/state';
-import type { PersonEvent, PersonState } from '../parties/person/state';
+import type { MessagesState } from '../parties/messages/state';
+import type { NetworkState } from '../parties/network/state';
+import type { PersonState } from '../parties/person/state';
 import type { PlatformEvent, PlatformState } from '../parties/platform/state';
-import type { SignInEvent, SignInState } from '../parties/sign-in/state';
+import type { SignInState } from '../parties/sign-in/state';
 import type { SupplierEvent, SupplierState } from '../parties/supplier/state';
 
 const platformFacts: FactTable<PlatformState, PlatformEvent> = { OperatorAppointed: noFacts };

@@ -122,17 +122,7 @@ export const DisputeLapsed = defineEvent(
   'Nobody decided on a dispute in time. The disputed item stays as it was.',
   ofDispute,
 );
-
-export const disputeEvents = [
-  DisputeOpened,
-  DisputeStatementAdded,
-  DisputeWithdrawn,
-  DisputeOutcomeProposed,
-  DisputeOutcomeTurnedDown,
-  DisputeDecided,
-  DisputeLapsed,
-] as const;
-export type DisputeEvent = EventOf<typeof disputeEvents>;
+export type DisputeEvent = EventOf<typeof import('./events')>;
 
 /** A dispute's event as the log stores it. */
 export type RecordedDisputeEvent<Type extends DisputeEvent['type']> = RecordedEvent<

@@ -1,8 +1,9 @@
 import type { Aggregate } from '@jointly/kernel';
-import { ApproveDisputeOutcome, ProposeDisputeOutcome, TurnDownDisputeOutcome } from './deciding';
 import { requireExisting } from '../framework/existing';
+import { collectCommands } from '../framework/collect';
+import * as deciding from './deciding';
 import type { DisputeEvent } from './events';
-import { AddDisputeStatement, OpenDispute, WithdrawDispute } from './opening';
+import * as opening from './opening';
 import { evolveDispute, type DisputeState } from './state';
 
 export * from './deciding';
@@ -16,10 +17,12 @@ export const dispute: Aggregate<DisputeState, DisputeEvent> = {
   category: 'dispute',
   initial: { status: 'ABSENT' },
   evolve: evolveDispute,
-  commands: [
-    ...[OpenDispute, AddDisputeStatement, WithdrawDispute],
-    ...[ProposeDisputeOutcome, ApproveDisputeOutcome, TurnDownDisputeOutcome],
-  ],
+  commands: collectCommands({ ...deciding, ...opening }, [
+    'OpenDispute',
+    'AddDisputeStatement',
+    'WithdrawDispute',
+    'ProposeDisputeOutcome',
+  ]),
   deadlines: (state) => (state.status === 'OPEN' ? [{ name: 'decision', due: state.endsAt }] : []),
   // `of` has the ids that every event of the dispute contains.
   passDeadline: (state) => [{ type: 'DisputeLapsed', data: requireExisting(state).of }],

@@ -1,7 +1,7 @@
 // All that the rest of the system needs to know about disputes.
 import { defineKind } from '../framework/kind';
 import { dispute } from '.';
-import { disputeEvents } from './events';
+import * as disputeEvents from './events';
 import { disputeFacts } from './facts';
 import { disputeProposals } from './proposals';
 import { disputeRefusals } from './refusals';

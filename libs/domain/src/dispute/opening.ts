@@ -19,7 +19,6 @@ import { requiresMandate, requiresRole, type MemberLookups, type OnBehalf } from
 import { commandsOn, type ActionRule } from '../joint-action/commands-on';
 import { evidenceSchema } from '../parts/evidence';
 import { requireExisting } from '../framework/existing';
-import { mandateScopeSchema, type MandateScope } from '../parties/enterprise/state';
 import { enterpriseOfCommand, withEnterprise } from '../framework/lookups';
 import {
   enterpriseIdSchema,
@@ -30,6 +29,7 @@ import {
   objectSchema,
 } from '../framework/schemas';
 import { accountStream, bookOf, disputeIdOf, disputeStream } from '../framework/streams';
+import { mandateScopeSchema, type MandateScope } from '../parties/enterprise/events';
 import { disputeReasonSchema, disputeSideSchema, DisputeOpened, type DisputeEvent } from './events';
 import { refusal } from './refusals';
 import type { Dispute, DisputeState } from './state';

@@ -1,4 +1,4 @@
-import type { AnyAggregate, DomainEvent, EventDefinition, NewFact, RefusalTable } from '@jointly/kernel';
+import type { AnyAggregate, DomainEvent, NewFact, RefusalTable } from '@jointly/kernel';
 import type { FactTable } from './fact-table';
 import type { AnyProposals, ProposalsOf } from './proposals';
 import type { defineProcessManager } from './process-manager';
@@ -11,7 +11,8 @@ export interface Kind {
   /** Its title in the list of refusals, and its own refusals. */
   readonly refusals?: readonly [title: string, RefusalTable];
   readonly aggregates: readonly AnyAggregate[];
-  readonly events: readonly EventDefinition[];
+  /** The module that exports its events, or a list of them. */
+  readonly events: object;
   /** The facts that follow from each event type. The indicators are computed from them. */
   readonly facts: Readonly<Record<string, (before: never, event: never, after: never) => readonly NewFact[]>>;
   /** What a second person decides on. */

@@ -2,14 +2,15 @@ import type { Aggregate, Deadline, Instant } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { requireExisting } from '../framework/existing';
 import { confirmationCommands } from '../joint-action/confirmation-commands';
-import { CancelFunding, ReturnUnspent } from './cancelling';
+import { collectCommands } from '../framework/collect';
+import * as cancelling from './cancelling';
 import { closingEvents } from './closing-events';
 import type { FundingEvent } from './events';
 import { fundingApproval } from './funding-command';
-import { BridgeGrant, RecordGrant, WithdrawGrant } from './grants';
-import { CloseFunding, OpenFunding } from './opening';
-import { RecordContributionStanding } from './payments';
-import { Pledge, WithdrawPledge, EndPledgeOfLeaver } from './pledges';
+import * as grants from './grants';
+import * as opening from './opening';
+import * as payments from './payments';
+import * as pledges from './pledges';
 import { currentFunding } from './rules';
 import { evolveFund, noFund, type FundingHistory, type FundingState } from './state';
 
@@ -19,23 +20,22 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
   initial: noFund,
   evolve: evolveFund,
   commands: [
-    OpenFunding,
-    Pledge,
-    WithdrawPledge,
-    RecordGrant,
-    BridgeGrant,
-    WithdrawGrant,
-    CloseFunding,
-    CancelFunding,
-    ReturnUnspent,
-    RecordContributionStanding,
+    ...collectCommands({ ...cancelling, ...grants, ...opening, ...payments, ...pledges }, [
+      'OpenFunding',
+      'Pledge',
+      'WithdrawPledge',
+      'RecordGrant',
+      'BridgeGrant',
+      'WithdrawGrant',
+      'CloseFunding',
+      'CancelFunding',
+    ]),
     // A pledge, or its withdrawal, can be recorded from a signed paper. Another person then confirms or rejects the
     // record.
     ...confirmationCommands<FundingHistory, FundingEvent, 'actionId'>('Funding', fundingApproval, [
-      Pledge,
-      WithdrawPledge,
+      pledges.Pledge,
+      pledges.WithdrawPledge,
     ]),
-    EndPledgeOfLeaver,
   ],
   deadlines,
   /** `now` can be later than the deadline. The time to pay begins now, when members are asked to pay. */

@@ -188,24 +188,7 @@ export const ContributionReturned = defineEvent(
   { ...ofMember, ...returnFields },
 );
 
-export const fundingEvents = [
-  FundingOpened,
-  ContributionPledged,
-  PledgeWithdrawn,
-  PledgeLapsed,
-  GrantRecorded,
-  GrantBridged,
-  GrantSettlementRecorded,
-  GrantWithdrawn,
-  GrantReturned,
-  FundingClosed,
-  ContributionCalled,
-  ContributionSettlementRecorded,
-  FundingCancelled,
-  ContributionReturned,
-] as const;
-
-export type FundingEvent = EventOf<typeof fundingEvents>;
+export type FundingEvent = EventOf<typeof import('./events')>;
 
 /** A funding event as the log stores it. */
 export type RecordedFundingEvent<Type extends FundingEvent['type']> = RecordedEvent<

@@ -1,7 +1,7 @@
 // All that the rest of the system needs to know about fundings.
 import { defineKind } from '../framework/kind';
 import { funding } from './aggregate';
-import { fundingEvents } from './events';
+import * as fundingEvents from './events';
 import { fundingFacts } from './facts';
 import { fundingRefusals } from './refusals';
 import { fundingSettlementProcess } from './settlement';

@@ -37,8 +37,8 @@ import { enterpriseOfCommand, withAssociation, withEnterprise } from '../framewo
 import { enterpriseIdSchema, idSchema, objectSchema } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
 import type { Role } from '../parties/association/roles';
-import type { MandateScope } from '../parties/enterprise/state';
 import { evidenceSchema, type Consent } from '../parts/evidence';
+import type { MandateScope } from '../parties/enterprise/events';
 import { leavingEvents, type Leaving } from './leaving';
 
 /** A rule about the joint action itself. */

@@ -5,11 +5,13 @@ import { contactsOf, EntryDetail, type ChangesByEvent, type Values } from '../fr
 import type { Cluster, ClusterEvent } from '../programme/state';
 import { isInForce } from './association/roles';
 import { statedRulesOf } from './association/rules';
-import type { ActiveAssociation, AssociationEvent } from './association/state';
-import type { EnterpriseEvent } from './enterprise/state';
+import type { ActiveAssociation } from './association/state';
 import { fieldOfDetail } from './entry/corrections';
-import type { Network, NetworkEvent } from './network/state';
-import type { PersonEvent } from './person/state';
+import type { Network } from './network/state';
+import type { AssociationEvent } from './association/events';
+import type { EnterpriseEvent } from './enterprise/events';
+import type { NetworkEvent } from './network/events';
+import type { PersonEvent } from './person/events';
 
 /** The present values of the fields that a proposal has. */
 const replacedBy = (proposed: Values, present: Values): Values =>

@@ -9,14 +9,14 @@ import {
 import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { termsOf, type ProposalsOf } from '../framework/proposals';
 import { partyChanges } from './changes';
-import type { AssociationEvent } from './association/state';
 import type { ClusterEvent } from '../programme/state';
 import { contactIn, type Contact } from './contact/state';
 import { joinProposalId } from './duplicates/kind';
 import { correctedDetails } from './entry/corrections';
-import type { EnterpriseEvent } from './enterprise/state';
-import type { NetworkEvent } from './network/state';
-import type { PersonEvent } from './person/state';
+import type { AssociationEvent } from './association/events';
+import type { EnterpriseEvent } from './enterprise/events';
+import type { NetworkEvent } from './network/events';
+import type { PersonEvent } from './person/events';
 
 type PartyEvent = AssociationEvent | ClusterEvent | PersonEvent | EnterpriseEvent | NetworkEvent | PaperEvent;
 

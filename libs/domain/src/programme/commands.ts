@@ -7,7 +7,8 @@ import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { nameSchema, objectSchema } from '../framework/schemas';
 import { clusterStream } from '../framework/streams';
-import { clusterStageSchema, type Cluster, type ClusterEvent, type ClusterState } from './state';
+import type { Cluster, ClusterEvent, ClusterState } from './state';
+import { clusterStageSchema } from './events';
 
 const createClusterInput = objectSchema({
   name: nameSchema,

@@ -1,14 +1,15 @@
 import type { Aggregate } from '@jointly/kernel';
-import { RecordClusterMinutes, SeatClusterBody, VoidClusterMinutes } from './bodies/commands';
-import { CreateCluster } from './commands';
-import { AgreeOnDuty, SettleDuty } from './partners/duty-commands';
-import { AdoptClusterPlan, RecordClusterStudy, ReportClusterFigure, VoidClusterFigure } from './plan/commands';
-import { EndReadinessOfLeaver, StateReadiness, WithdrawReadiness } from './plan/readiness';
-import { ChangeClusterStage, ConfirmClusterStage, RejectClusterStage } from './stage';
-import { CorrectTraining, RecordTraining, RemoveTraining } from './trainings/commands';
+import { collectCommands } from '../framework/collect';
+import * as bodies from './bodies/commands';
+import * as clusters from './commands';
 import { PublishFirmTotals } from './firm-reports/commands';
-import { RecordTwinningResult, RemoveTwinningRecord, TwinCluster } from './partners/twinning-commands';
+import * as duties from './partners/duty-commands';
+import * as twinning from './partners/twinning-commands';
+import * as plan from './plan/commands';
+import * as readiness from './plan/readiness';
+import * as stage from './stage';
 import { evolveCluster, noCluster, type ClusterEvent, type ClusterState } from './state';
+import * as trainings from './trainings/commands';
 
 export * from './bodies/commands';
 export * from './bodies/events';
@@ -24,6 +25,7 @@ export { refusal as programmeRefusal } from './refusals';
 export * from './selection/commands';
 export * from './selection/events';
 export * from './stage';
+export * from './events';
 export * from './state';
 export * from './trainings/events';
 export * from './plan/study';
@@ -35,13 +37,15 @@ export const cluster: Aggregate<ClusterState, ClusterEvent> = {
   category: 'cluster',
   initial: noCluster,
   evolve: evolveCluster,
-  commands: [
-    ...[CreateCluster, ChangeClusterStage, RecordClusterStudy],
-    ...[AdoptClusterPlan, ReportClusterFigure, VoidClusterFigure],
-    ...[RecordTraining, CorrectTraining, RemoveTraining],
-    ...[SeatClusterBody, RecordClusterMinutes, VoidClusterMinutes],
-    ...[ConfirmClusterStage, RejectClusterStage, AgreeOnDuty, SettleDuty, StateReadiness, WithdrawReadiness],
-    EndReadinessOfLeaver,
-    ...[TwinCluster, RecordTwinningResult, RemoveTwinningRecord, PublishFirmTotals],
-  ],
+  commands: collectCommands({
+    ...bodies,
+    ...clusters,
+    ...duties,
+    ...plan,
+    ...readiness,
+    ...stage,
+    ...trainings,
+    PublishFirmTotals,
+    ...twinning,
+  }),
 };

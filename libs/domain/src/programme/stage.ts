@@ -5,7 +5,7 @@ import { refusal, noSuch } from '../framework/refusals';
 import { idSchema } from '../framework/schemas';
 import { evidenceSchema } from '../parts/evidence';
 import { clusterCommand, clusterApproval } from './commands';
-import { clusterStageSchema } from './state';
+import { clusterStageSchema } from './events';
 
 export const ChangeClusterStage = clusterCommand({
   type: 'ChangeClusterStage',

@@ -1,74 +1,31 @@
-// The events and the state of a cluster.
-import type { Static } from '@sinclair/typebox';
+// The state of a cluster.
 import { Set } from 'immutable';
-import { defineEvent, optional, enumSchema, type EventOf, type PersonId } from '@jointly/kernel';
-import { evidenceAbout } from '../parts/evidence';
+import type { EventOf, PersonId } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../framework/fold-table';
-import { idSchema, nameSchema } from '../framework/schemas';
 import type { TitleEvent } from '../parties/entry/events';
-import { bodyEvents } from './bodies/events';
-import { dutyEvents } from './partners/duty-events';
+import { collectEvents } from '../framework/collect';
+import * as bodyEvents from './bodies/events';
 import { FirmTotalsPublished } from './firm-reports/events';
-import { planEvents } from './plan/events';
-import { trainingEvents } from './trainings/events';
+import * as dutyEvents from './partners/duty-events';
+import * as planEvents from './plan/events';
 import { twinningEvents } from './partners/twinning-events';
+import { ClusterStudied } from './plan/study';
+import * as stageEvents from './events';
+import type { ClusterStage } from './events';
+import * as trainingEvents from './trainings/events';
 
-export const clusterStageSchema = enumSchema('ClusterStage', 'How far a cluster has developed.', {
-  PRE_CLUSTER: 'A group of firms that do not act together yet.',
-  UNDERPERFORMING: 'A cluster that stays below its potential.',
-  PERFORMING: 'A cluster whose firms act together.',
-});
-
-export const ClusterCreated = defineEvent(
-  'ClusterCreated',
-  'A coordinator entered a cluster: a territory and a sector.',
-  {
-    clusterId: idSchema,
-    name: nameSchema,
-    sector: nameSchema,
-    territory: nameSchema,
-    stage: clusterStageSchema,
-  },
+export const clusterEvents = collectEvents(
+  stageEvents,
+  [ClusterStudied],
+  planEvents,
+  trainingEvents,
+  bodyEvents,
+  dutyEvents,
+  twinningEvents,
+  [FirmTotalsPublished],
 );
-
-export const ClusterStageChanged = defineEvent('ClusterStageChanged', 'The cluster reached another stage.', {
-  clusterId: idSchema,
-  from: clusterStageSchema,
-  to: clusterStageSchema,
-  /** The proposed change that a second person confirmed. Absent if one person changed the stage alone. */
-  stageId: optional(idSchema),
-});
-
-const proposalIds = { clusterId: idSchema, stageId: idSchema };
-
-export const ClusterStageProposed = defineEvent(
-  'ClusterStageProposed',
-  'A coordinator proposed another stage of a cluster, with evidence.',
-  { ...proposalIds, to: clusterStageSchema, evidence: evidenceAbout('clusterId') },
-);
-
-export const ClusterStageRejected = defineEvent(
-  'ClusterStageRejected',
-  'Another person rejected the proposed stage of a cluster.',
-  proposalIds,
-);
-
-export const clusterEvents = [
-  ClusterCreated,
-  ClusterStageChanged,
-  ClusterStageProposed,
-  ClusterStageRejected,
-  ...planEvents,
-  ...trainingEvents,
-  ...bodyEvents,
-  ...dutyEvents,
-  ...twinningEvents,
-  FirmTotalsPublished,
-] as const;
 
 export type ClusterEvent = EventOf<typeof clusterEvents> | TitleEvent;
-
-export type ClusterStage = Static<typeof clusterStageSchema>;
 
 export interface Cluster {
   readonly status: 'CREATED';

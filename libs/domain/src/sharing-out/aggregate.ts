@@ -1,7 +1,8 @@
 import type { Aggregate } from '@jointly/kernel';
-import { AgreeOnSharing } from './agreeing';
-import { CountTakings, ReleaseAdvances } from './counting';
-import { ApproveDistribution, ProposeDistribution, RejectDistribution } from './distributing';
+import { collectCommands } from '../framework/collect';
+import * as agreeing from './agreeing';
+import * as counting from './counting';
+import * as distributing from './distributing';
 import type { SharingOutEvent } from './events';
 import { evolvePool, noPool, type SharingOutState } from './state';
 
@@ -10,12 +11,5 @@ export const sharingOut: Aggregate<SharingOutState, SharingOutEvent> = {
   category: 'sharingOut',
   initial: noPool,
   evolve: evolvePool,
-  commands: [
-    AgreeOnSharing,
-    CountTakings,
-    ReleaseAdvances,
-    ProposeDistribution,
-    ApproveDistribution,
-    RejectDistribution,
-  ],
+  commands: collectCommands({ ...agreeing, ...counting, ...distributing }, ['AgreeOnSharing', 'ProposeDistribution']),
 };

@@ -159,17 +159,7 @@ export const SurplusShared = defineEvent(
   },
 );
 
-export const sharingOutEvents = [
-  SharingAgreed,
-  TakingsCounted,
-  AdvancesReleased,
-  DistributionProposed,
-  DistributionApproved,
-  DistributionRejected,
-  SurplusShared,
-] as const;
-
-export type SharingOutEvent = EventOf<typeof sharingOutEvents>;
+export type SharingOutEvent = EventOf<typeof import('./events')>;
 
 /** One of these events as the log stores it. */
 export type RecordedSharingOutEvent<Type extends SharingOutEvent['type']> = RecordedEvent<

@@ -1,7 +1,7 @@
 // Declares for the catalogue everything that belongs to the sharing of money.
 import { defineKind } from '../framework/kind';
 import { sharingOut } from './aggregate';
-import { sharingOutEvents } from './events';
+import * as sharingOutEvents from './events';
 import { sharingOutFacts } from './facts';
 import { sharingOutProposals } from './proposals';
 import { sharingOutRefusals } from './refusals';

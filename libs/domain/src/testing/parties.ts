@@ -9,7 +9,7 @@ import {
 } from '@jointly/kernel';
 import type { Role } from '../parties/association/roles';
 import { defaultRules, type RuleSettings } from '../parties/association/rules';
-import type { MandateScope } from '../parties/enterprise/state';
+import type { MandateScope } from '../parties/enterprise/events';
 import { coordinator, morning } from './world';
 
 // The association, people and enterprises of the tests, as events.

@@ -101,12 +101,17 @@ export interface EventDefinition<Type extends string = string, Schema extends TS
   readonly upcasters: Readonly<Record<number, (data: JsonObject) => JsonObject>>;
 }
 
-/** The event type of a definition, or the union of those of a list of definitions. */
-export type EventOf<D extends EventDefinition | readonly EventDefinition[]> = D extends readonly EventDefinition[]
-  ? EventOf<D[number]>
-  : D extends EventDefinition<infer Type, infer Schema>
-    ? DomainEvent<Type, Static<Schema>>
-    : never;
+/** The definitions in a list, or among the exports of a module. */
+export type EventDefinitionsIn<Source> = Source extends readonly unknown[]
+  ? Source[number]
+  : Source extends EventDefinition
+    ? Source
+    : Extract<Source[keyof Source], EventDefinition>;
+
+/** The event type of a definition, or the union of those in a list or a module. */
+export type EventOf<Source> = Defined<EventDefinitionsIn<Source>>;
+
+type Defined<D> = D extends EventDefinition<infer Type, infer Schema> ? DomainEvent<Type, Static<Schema>> : never;
 
 /**
  * Declares an event: its name, its description and its fields. The name is permanent. A changed shape is a new version

@@ -11,9 +11,9 @@ import {
   type EventOf,
 } from '@jointly/kernel';
 import { amountSchema, idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
-import { enterpriseKindSchema, enterpriseSizeSchema } from '../../parties/enterprise/state';
 import { evidenceAbout } from '../../parts/evidence';
 import { partySchema } from '../events';
+import { enterpriseKindSchema, enterpriseSizeSchema } from '../../parties/enterprise/events';
 
 /** It keeps each event below the size that every store accepts. */
 export const mostBatchLines = 3_000;
@@ -133,14 +133,5 @@ export const BatchReversed = defineEvent(
   { ...postings, reversalId: idSchema },
 );
 
-export const batchEvents = [
-  DuesProposed,
-  OpeningListProposed,
-  BatchApproved,
-  BatchRejected,
-  BatchReversalProposed,
-  BatchReversed,
-] as const;
-
-export type BatchEvent = EventOf<typeof batchEvents>;
+export type BatchEvent = EventOf<typeof import('./events')>;
 export type BatchPostings = Extract<BatchEvent, { type: 'BatchApproved' }>['data'];

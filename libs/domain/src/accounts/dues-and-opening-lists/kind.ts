@@ -2,9 +2,11 @@
 import type { Aggregate } from '@jointly/kernel';
 import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
+import { collectEvents } from '../../framework/collect';
 import { ApproveBatch, RejectBatch, ReverseBatch } from './deciding';
 import { ProposeDues } from './dues';
-import { batchEvents, type BatchEvent } from './events';
+import * as batchEvents from './events';
+import type { BatchEvent } from './events';
 import { ProposeOpeningList } from './opening';
 import { batchProposals } from './proposals';
 import { batchRefusals } from './refusals';
@@ -22,7 +24,7 @@ export const batchKind: Kind = {
   refusals: ['Dues and opening lists', batchRefusals],
   aggregates: [batches],
   events: batchEvents,
-  facts: Object.fromEntries(batchEvents.map(({ type }) => [type, noFacts])),
+  facts: Object.fromEntries(collectEvents(batchEvents).map(({ type }) => [type, noFacts])),
   proposals: batchProposals,
   process: batchSettlementProcess,
 };

@@ -11,8 +11,6 @@ import {
 } from '@jointly/kernel';
 import { evidenceAbout } from '../../parts/evidence';
 import { idSchema, instantSchema, nameSchema, reasonSchema, objectSchema } from '../../framework/schemas';
-import { noticeEvents } from '../notices/events';
-import { recordEvents } from './record';
 import {
   actionSchema,
   entryLineSchema,
@@ -167,19 +165,7 @@ export const ReductionReplaced = defineEvent(
   { ...ofAccount, itemId: idSchema },
 );
 
-export const accountEvents = [
-  ItemEntered,
-  ItemPosted,
-  ItemRejected,
-  AdvancesFreed,
-  ObligationLapsed,
-  ItemDisputed,
-  ReductionReplaced,
-  ...recordEvents,
-  ...noticeEvents,
-] as const;
-
-export type AccountEvent = EventOf<typeof accountEvents>;
+export type AccountEvent = EventOf<typeof import('./index')>;
 
 /** An account's event as the log stores it. */
 export type RecordedAccountEvent<Type extends AccountEvent['type']> = RecordedEvent<

@@ -45,11 +45,3 @@ export const PrepaymentBilled = defineEvent(
   'A member’s prepayment covered its whole bill, so no further debt was posted.',
   { ...ofAccount, action: wholeActionSchema },
 );
-
-export const recordEvents = [
-  PaymentEvidenceAdded,
-  PaymentEvidenceConfirmed,
-  PaymentEvidenceRejected,
-  WaiverChanged,
-  PrepaymentBilled,
-] as const;

@@ -40,5 +40,3 @@ export const PaymentNoticeDismissed = defineEvent(
   'An officer did not find the payment that a member had reported. The bill stays open.',
   { ...ofBill, partyId: idSchema, reason: personal(reasonSchema, 'partyId') },
 );
-
-export const noticeEvents = [PaymentReported, PaymentNoticeWithdrawn, PaymentNoticeDismissed] as const;

@@ -71,13 +71,4 @@ export const AccountNumbersSet = defineEvent(
   },
 );
 
-export const yearEvents = [
-  YearClosingProposed,
-  YearClosed,
-  YearReopeningProposed,
-  YearReopened,
-  YearChangeRejected,
-  AccountNumbersSet,
-] as const;
-
-export type YearEvent = EventOf<typeof yearEvents>;
+export type YearEvent = EventOf<typeof import('./events')>;

@@ -3,8 +3,10 @@ import type { Aggregate } from '@jointly/kernel';
 import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
+import { collectEvents } from '../../framework/collect';
 import { CloseYear, ConfirmYearChange, RejectYearChange, ReopenYear, SetAccountNumbers } from './commands';
-import { yearEvents, type YearEvent } from './events';
+import * as yearEvents from './events';
+import type { YearEvent } from './events';
 import { yearRefusals } from './refusals';
 import { evolveYears, noClosedYears, type YearsState } from './state';
 
@@ -57,6 +59,6 @@ export const financialYearKind: Kind = {
   refusals: ['Financial years', yearRefusals],
   aggregates: [financialYears],
   events: yearEvents,
-  facts: Object.fromEntries(yearEvents.map(({ type }) => [type, noFacts])),
+  facts: Object.fromEntries(collectEvents(yearEvents).map(({ type }) => [type, noFacts])),
   proposals: yearProposals,
 };

@@ -171,20 +171,7 @@ export const CampaignEnded = defineEvent(
     ),
   },
 );
-
-export const campaignEvents = [
-  CampaignOpened,
-  CampaignBudgetProposed,
-  CampaignBudgetApproved,
-  CampaignBudgetRejected,
-  CampaignCostRecorded,
-  CampaignCostApproved,
-  CampaignCostVoided,
-  CampaignSalesReported,
-  CampaignSalesVerified,
-  CampaignEnded,
-] as const;
-export type CampaignEvent = EventOf<typeof campaignEvents> | TitleEvent;
+export type CampaignEvent = EventOf<typeof import('./events')> | TitleEvent;
 
 /** A campaign's event as the log stores it. */
 export type RecordedCampaignEvent<Type extends CampaignEvent['type']> = RecordedEvent<

@@ -1,14 +1,9 @@
 import type { Aggregate } from '@jointly/kernel';
-import { ApproveCampaignBudget, OpenCampaign, ProposeCampaignBudget, RejectCampaignBudget } from './budget';
-import { EndCampaign } from './ending';
+import { collectCommands } from '../../framework/collect';
+import * as budget from './budget';
+import * as ending from './ending';
 import type { CampaignEvent } from './events';
-import {
-  ApproveCampaignCost,
-  RecordCampaignCost,
-  ReportCampaignSales,
-  VerifyCampaignSales,
-  VoidCampaignCost,
-} from './spending';
+import * as spending from './spending';
 import { evolveCampaign, type CampaignState } from './state';
 
 export {
@@ -28,16 +23,12 @@ export const campaign: Aggregate<CampaignState, CampaignEvent> = {
   category: 'campaign',
   initial: { status: 'ABSENT' },
   evolve: evolveCampaign,
-  commands: [
-    OpenCampaign,
-    ProposeCampaignBudget,
-    ApproveCampaignBudget,
-    RejectCampaignBudget,
-    RecordCampaignCost,
-    ApproveCampaignCost,
-    VoidCampaignCost,
-    ReportCampaignSales,
-    VerifyCampaignSales,
-    EndCampaign,
-  ],
+  commands: collectCommands({ ...budget, ...ending, ...spending }, [
+    'OpenCampaign',
+    'ProposeCampaignBudget',
+    'RecordCampaignCost',
+    'VoidCampaignCost',
+    'ReportCampaignSales',
+    'EndCampaign',
+  ]),
 };

@@ -2,7 +2,7 @@
 // indicators, what a second person decides on (proposals), and the process that posts to accounts.
 import { defineKind } from '../../framework/kind';
 import { campaign } from '.';
-import { campaignEvents } from './events';
+import * as campaignEvents from './events';
 import { campaignFacts } from './facts';
 import { campaignProposals } from './proposals';
 import { campaignRefusals } from './refusals';

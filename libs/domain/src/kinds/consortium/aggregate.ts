@@ -1,5 +1,6 @@
 import type { Aggregate } from '@jointly/kernel';
 import { confirmationCommands } from '../../joint-action/confirmation-commands';
+import { collectCommands } from '../../framework/collect';
 import * as commands from './commands';
 import { consortiumApproval } from './commands/consortium-command';
 import { consortiumDeadlines, passConsortiumDeadline } from './deadlines';
@@ -16,28 +17,25 @@ export const consortium: Aggregate<ConsortiumState, ConsortiumEvent> = {
   initial: noConsortium,
   evolve: evolveConsortium,
   commands: [
-    commands.ProposeConsortium,
-    commands.DraftStatutes,
-    commands.SignStatutes,
-    commands.FoundConsortium,
-    commands.RegisterConsortium,
-    commands.AgreeToShareTransfer,
-    commands.LeaveConsortium,
-    commands.RecordRelation,
-    commands.RecordSharesPaid,
-    commands.IssueCalledShares,
-    commands.RecordGuaranteedDebt,
-    commands.CallGuarantee,
-    commands.RecordRecovery,
-    commands.CallMeeting,
-    commands.CancelMeeting,
-    commands.RecordMinutes,
-    commands.GiveProxy,
-    commands.CastBallot,
-    commands.ReportVotes,
-    commands.ConfirmVotes,
-    commands.RejectVotes,
-    commands.MakeOfficerDecision,
+    ...collectCommands(commands, [
+      'ProposeConsortium',
+      'DraftStatutes',
+      'SignStatutes',
+      'FoundConsortium',
+      'RegisterConsortium',
+      'AgreeToShareTransfer',
+      'LeaveConsortium',
+      'RecordRelation',
+      'RecordGuaranteedDebt',
+      'CallGuarantee',
+      'CallMeeting',
+      'CancelMeeting',
+      'RecordMinutes',
+      'GiveProxy',
+      'CastBallot',
+      'ReportVotes',
+      'MakeOfficerDecision',
+    ]),
     // If a coordinator records one of these from a member's signed paper, another person confirms or rejects it.
     ...confirmationCommands<Consortium, ConsortiumEvent, 'consortiumId'>('Consortium', consortiumApproval, [
       commands.SignStatutes,
@@ -46,7 +44,6 @@ export const consortium: Aggregate<ConsortiumState, ConsortiumEvent> = {
       commands.GiveProxy,
       commands.CastBallot,
     ]),
-    commands.EndSignatureOfLeaver,
   ],
   deadlines: consortiumDeadlines,
   passDeadline: passConsortiumDeadline,

@@ -5,12 +5,8 @@ import { requireExisting } from '../../framework/existing';
 import { plainSnapshot } from '../../framework/snapshot';
 import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import { progressDeadline, progressDeadlines, stepOf } from '../../parts/progress';
-import { DropBasket, SetBasket } from './commands/basket';
-import { BillRound } from './commands/bill';
-import { RecordRoundHandOut, RecordRoundReceipt } from './commands/goods';
-import { ApproveRoundInvoice, RecordRoundInvoice, VoidRoundInvoice } from './commands/invoice';
-import { CancelOrderRound, ChangeRoundDeadline, OpenOrderRound } from './commands/open';
-import { ContinueRound, PlaceRoundOrder } from './commands/order';
+import { collectCommands } from '../../framework/collect';
+import * as commands from './commands';
 import { roundApproval } from './commands/round-command';
 import type { RoundEvent } from './events';
 import { evolveRound } from './evolve';
@@ -44,20 +40,19 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
   initial: { status: 'ABSENT' },
   evolve: evolveRound,
   commands: [
-    OpenOrderRound,
-    ChangeRoundDeadline,
-    SetBasket,
-    ...confirmationCommands<Round, RoundEvent, 'roundId'>('OrderRound', roundApproval, [SetBasket]),
-    DropBasket,
-    PlaceRoundOrder,
-    ContinueRound,
-    RecordRoundReceipt,
-    RecordRoundHandOut,
-    RecordRoundInvoice,
-    ApproveRoundInvoice,
-    VoidRoundInvoice,
-    BillRound,
-    CancelOrderRound,
+    ...collectCommands(commands, [
+      'OpenOrderRound',
+      'ChangeRoundDeadline',
+      'SetBasket',
+      'PlaceRoundOrder',
+      'RecordRoundReceipt',
+      'RecordRoundHandOut',
+      'RecordRoundInvoice',
+      'VoidRoundInvoice',
+      'BillRound',
+      'CancelOrderRound',
+    ]),
+    ...confirmationCommands<Round, RoundEvent, 'roundId'>('OrderRound', roundApproval, [commands.SetBasket]),
   ],
   deadlines,
   passDeadline,

@@ -3,7 +3,7 @@ import { noFacts } from '../../framework/fact-table';
 import { defineKind } from '../../framework/kind';
 import { orderRound } from './aggregate';
 import { supplyAgreement } from './agreement/commands';
-import { agreementEvents } from './agreement/events';
+import * as agreementEvents from './agreement/events';
 import { roundEvents } from './events';
 import { agreementFacts, roundFacts } from './facts';
 import { ArticlesListed, priceList, type PriceListEvent, type PriceListState } from './price-list/price-list';

@@ -131,19 +131,7 @@ export const MarkDecisionTurnedDown = defineEvent(
   'A person other than the auditor decided that an audit has no consequence. This ends an application.',
   { ...decided, reason: personal(reasonSchema, 'enterpriseId') },
 );
-
-export const qualityMarkEvents = [
-  QualityMarkSetUp,
-  MarkCriteriaChanged,
-  MarkAppliedFor,
-  MarkGivenUp,
-  MarkApplicationLapsed,
-  MarkAudited,
-  MarkNoticeAnswered,
-  MarkLicenceDecided,
-  MarkDecisionTurnedDown,
-] as const;
-export type QualityMarkEvent = EventOf<typeof qualityMarkEvents>;
+export type QualityMarkEvent = EventOf<typeof import('./events')>;
 
 /** A quality mark's event as the log stores it. */
 export type RecordedMarkEvent = RecordedEvent<QualityMarkEvent>;

@@ -1,6 +1,7 @@
 import type { Aggregate } from '@jointly/kernel';
-import { ApplyForMark, ChangeMarkCriteria, EndApplicationOfLeaver, SetUpQualityMark } from './applying';
-import { AnswerMarkNotice, ApproveMarkDecision, RecordMarkAudit, TurnDownMarkDecision } from './auditing';
+import { collectCommands } from '../../framework/collect';
+import * as applying from './applying';
+import * as auditing from './auditing';
 import type { QualityMarkEvent } from './events';
 import { evolveQualityMark, type QualityMarkState } from './state';
 
@@ -14,14 +15,11 @@ export const qualityMark: Aggregate<QualityMarkState, QualityMarkEvent> = {
   category: 'qualityMark',
   initial: { status: 'ABSENT' },
   evolve: evolveQualityMark,
-  commands: [
-    SetUpQualityMark,
-    ChangeMarkCriteria,
-    ApplyForMark,
-    RecordMarkAudit,
-    AnswerMarkNotice,
-    ApproveMarkDecision,
-    TurnDownMarkDecision,
-    EndApplicationOfLeaver,
-  ],
+  commands: collectCommands({ ...applying, ...auditing }, [
+    'SetUpQualityMark',
+    'ChangeMarkCriteria',
+    'ApplyForMark',
+    'RecordMarkAudit',
+    'AnswerMarkNotice',
+  ]),
 };

@@ -1,7 +1,7 @@
 // All that the rest of the system needs to know about quality marks.
 import { defineKind } from '../../framework/kind';
 import { qualityMark } from '.';
-import { qualityMarkEvents } from './events';
+import * as qualityMarkEvents from './events';
 import { qualityMarkFacts } from './facts';
 import { markProposals } from './proposals';
 import { markRefusals } from './refusals';

@@ -26,7 +26,8 @@ import { ConfirmPaymentAccount, ProposePaymentAccount, RejectPaymentAccount } fr
 import { roleSchema } from './roles';
 import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
 import { defaultRules, foreignAmount, someRulesSchema, withRules } from './rules';
-import { evolveAssociation, noAssociation, type AssociationEvent, type AssociationState } from './state';
+import { evolveAssociation, noAssociation, type AssociationState } from './state';
+import type { AssociationEvent } from './events';
 
 const createAssociationInput = objectSchema({
   name: nameSchema,

@@ -5,7 +5,8 @@ import { refusal } from '../../framework/refusals';
 import { objectSchema } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
 import { byCoordinator } from './officers';
-import type { AssociationEvent, AssociationState } from './state';
+import type { AssociationState } from './state';
+import type { AssociationEvent } from './events';
 
 export function localeRefusal(locale: string): Refusal | undefined {
   try {

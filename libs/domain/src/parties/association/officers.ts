@@ -39,7 +39,8 @@ import {
   waitingGrant,
   type RoleGrant,
 } from './roles';
-import { onlyProposed, type AssociationEvent, type AssociationState } from './state';
+import type { AssociationState } from './state';
+import { onlyProposed, type AssociationEvent } from './events';
 
 export const byCoordinator: Policy<unknown, AssociationState, unknown> = (command, association) =>
   roleRefusal(association, command, ['COORDINATOR']);

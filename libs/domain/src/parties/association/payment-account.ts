@@ -8,7 +8,8 @@ import { requireExisting } from '../../framework/existing';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
-import { paymentAccountFields, type AssociationEvent, type AssociationState } from './state';
+import type { AssociationState } from './state';
+import { paymentAccountFields, type AssociationEvent } from './events';
 
 const aPaymentAccount = objectSchema(paymentAccountFields);
 type PaymentAccount = Static<typeof aPaymentAccount>;

@@ -11,7 +11,8 @@ import { associationStream } from '../../framework/streams';
 import { byCoordinator, isDelegateOfAnother, lookUpMember, memberIdField } from './officers';
 import { isInForce, isLimited, type Role } from './roles';
 import { foreignAmount, someRulesSchema, statedRulesOf, withRules, type SomeRules, type StatedRules } from './rules';
-import type { ActiveAssociation, AssociationEvent, AssociationState } from './state';
+import type { ActiveAssociation, AssociationState } from './state';
+import type { AssociationEvent } from './events';
 
 type RuleName = keyof StatedRules;
 type MayChange<Name extends RuleName> = (to: Required<StatedRules>[Name], from: StatedRules[Name]) => boolean;

@@ -7,8 +7,10 @@ import { withAssociation } from '../../framework/lookups';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, personIdSchema, objectSchema } from '../../framework/schemas';
 import { personStream } from '../../framework/streams';
-import type { PersonEvent, PersonState } from '../person/state';
-import { contactSchema, type Contact } from './state';
+import type { PersonState } from '../person/state';
+import type { PersonEvent } from '../person/events';
+import type { Contact } from './state';
+import { contactSchema } from './events';
 
 /** The id of a new telephone number or e-mail address, from the id of the command that proposes it. */
 export const newContactId = newIdOf('contact');

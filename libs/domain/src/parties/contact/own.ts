@@ -4,9 +4,10 @@ import { accept, defineCommand, optional } from '@jointly/kernel';
 import { personIsKnown, type PersonLookups } from '../../authority';
 import { emailSchema, objectSchema, phoneSchema } from '../../framework/schemas';
 import { personStream } from '../../framework/streams';
-import type { PersonEvent, PersonState } from '../person/state';
+import type { PersonState } from '../person/state';
+import type { PersonEvent } from '../person/events';
 import { newContactId } from './commands';
-import { contactSchema } from './state';
+import { contactSchema } from './events';
 
 const input = objectSchema({
   phone: optional(phoneSchema, 'Their new telephone number.'),

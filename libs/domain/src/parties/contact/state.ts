@@ -1,63 +1,8 @@
 // The telephone number and e-mail address of a person. Sign-in codes are sent there. Somebody who could change one
 // alone could sign in as its owner, so each change needs a second person.
-import {
-  defineEvent,
-  optional,
-  personal,
-  described,
-  enumSchema,
-  type EventOf,
-  type RecordedEvent,
-  type Instant,
-  type PersonId,
-} from '@jointly/kernel';
-import { recordedEmailSchema, idSchema, personIdSchema, phoneSchema } from '../../framework/schemas';
-
-export const contactSchema = enumSchema('Contact', 'A way to reach a person.', {
-  PHONE: 'The telephone number.',
-  EMAIL: 'The e-mail address.',
-});
+import type { RecordedEvent, Instant, PersonId } from '@jointly/kernel';
+import { contactSchema, type ContactEvent } from './events';
 export type Contact = keyof (typeof contactSchema)['words'];
-
-export const ContactProposed = defineEvent(
-  'ContactProposed',
-  'A person or a coordinator entered another telephone number or e-mail address for the person. It applies once another person has confirmed it.',
-  {
-    personId: personIdSchema,
-    contactId: idSchema,
-    phone: optional(personal(phoneSchema, 'personId')),
-    email: optional(personal(recordedEmailSchema, 'personId')),
-  },
-);
-
-export const ContactConfirmed = defineEvent(
-  'ContactConfirmed',
-  'Another person confirmed a person’s telephone number or e-mail address.',
-  {
-    personId: personIdSchema,
-    contact: described(contactSchema, 'Which of the two.'),
-    /**
-     * The proposal that was confirmed. Absent for a contact from the person's registration, which is confirmed together
-     * with their role or mandate.
-     */
-    contactId: optional(idSchema),
-  },
-);
-
-export const ContactRejected = defineEvent(
-  'ContactRejected',
-  'Another person rejected a proposed telephone number or e-mail address, or its owner entered it and was then signed out everywhere. The previous one stays.',
-  { personId: personIdSchema, contact: described(contactSchema, 'Which of the two.'), contactId: idSchema },
-);
-
-export const ContactRemoved = defineEvent(
-  'ContactRemoved',
-  'A person or a coordinator removed the person’s telephone number or e-mail address. No codes are sent there any more.',
-  { personId: personIdSchema, contact: described(contactSchema, 'Which of the two.') },
-);
-
-export const contactEvents = [ContactProposed, ContactConfirmed, ContactRejected, ContactRemoved];
-export type ContactEvent = EventOf<typeof contactEvents>;
 
 interface KnownContact {
   /** The person who recorded it. */

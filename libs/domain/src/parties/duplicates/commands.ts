@@ -18,11 +18,13 @@ import { withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { accountStream } from '../../framework/streams';
-import { everMandated, isMember, type EnterpriseEvent, type EnterpriseState } from '../enterprise/state';
+import { everMandated, isMember, type EnterpriseState } from '../enterprise/state';
 import { partyStream } from '../entry/commands';
 import type { PersonState } from '../person/state';
-import { duplicateIdSchema, joinFields, type Join, type JoinEvent, type MayBeDuplicate } from './events';
+import type { EnterpriseEvent } from '../enterprise/events';
+import { duplicateIdSchema, joinFields, type Join, type JoinEvent } from './events';
 import { refusal } from './refusals';
+import type { MayBeDuplicate } from './state';
 
 type Entry = PersonState | EnterpriseState;
 type Lookups = AssociationLookups & {

@@ -1,6 +1,6 @@
 // Two entries of one enterprise or person are joined. These events are in the stream of the duplicate.
 import { Type } from '@sinclair/typebox';
-import { defineEvent, described, type EventOf, type PersonId, type RecordedEvent } from '@jointly/kernel';
+import { defineEvent, described, type EventOf } from '@jointly/kernel';
 import { enterpriseIdSchema, idSchema, personIdSchema } from '../../framework/schemas';
 
 export const duplicateIdSchema = described(
@@ -42,28 +42,5 @@ export const EntriesSeparated = defineEvent(
   'The joining of two entries was taken back. The duplicate is listed again, and the mandates that had passed end.',
   ofJoin,
 );
-
-export const joinEvents = [JoinProposed, EntriesJoined, JoinRejected, EntriesSeparated];
-export type JoinEvent = EventOf<typeof joinEvents>;
+export type JoinEvent = EventOf<typeof import('./events')>;
 export type Join = EventOf<typeof JoinProposed>['data'];
-
-export interface MayBeDuplicate {
-  /** The joining that waits for a second person, or is in force. A later proposal replaces one that waits. */
-  readonly join?: { readonly terms: Join; readonly by: PersonId; readonly isConfirmed: boolean } | undefined;
-}
-
-function withJoin<Entry extends MayBeDuplicate>(entry: Entry, event: RecordedEvent<JoinEvent>): Entry {
-  if (event.type === 'JoinRejected' || event.type === 'EntriesSeparated') return { ...entry, join: undefined };
-  const by = entry.join && event.type === 'EntriesJoined' ? entry.join.by : event.metadata.actor;
-  return { ...entry, join: { terms: event.data, by, isConfirmed: event.type === 'EntriesJoined' } };
-}
-
-/** One value for each of these events, for the tables of enterprises and of people. */
-export const forJoinEvents = <Value>(value: Value): Record<JoinEvent['type'], Value> => ({
-  JoinProposed: value,
-  EntriesJoined: value,
-  JoinRejected: value,
-  EntriesSeparated: value,
-});
-
-export const joinFolds = forJoinEvents(withJoin);

@@ -1,19 +1,31 @@
 // Which events give an entry a history, so that it can't be joined to another one.
-import { enterpriseEvents, PlotLocated } from '../enterprise/state';
 import { correctionEvents } from '../entry/corrections';
 import { entryEvents } from '../entry/events';
-import { identityEvents } from '../identity/state';
 import { legalIdentityEvents } from '../legal-identity/state';
-import { messageEvents } from '../messages/state';
-import { personEvents } from '../person/state';
-import { signInEvents } from '../sign-in/state';
-import { joinEvents } from './events';
+import * as enterpriseEvents from '../enterprise/events';
+import { PlotLocated } from '../enterprise/events';
+import * as contactEvents from '../contact/events';
+import * as identityEvents from '../identity/events';
+import * as lostPhoneEvents from '../lost-phone/events';
+import * as messageEvents from '../messages/events';
+import * as personEvents from '../person/events';
+import * as signInEvents from '../sign-in/events';
+import { collectEvents } from '../../framework/collect';
+import * as joinEvents from './events';
 
-const aboutTheEntry = [
-  ...[...enterpriseEvents.filter((event) => event !== PlotLocated), ...personEvents, ...joinEvents],
-  ...[...entryEvents, ...correctionEvents, ...legalIdentityEvents],
-  ...[...identityEvents, ...signInEvents, ...messageEvents],
-];
+const aboutTheEntry = collectEvents(
+  enterpriseEvents,
+  personEvents,
+  contactEvents,
+  lostPhoneEvents,
+  joinEvents,
+  entryEvents,
+  correctionEvents,
+  legalIdentityEvents,
+  identityEvents,
+  signInEvents,
+  messageEvents,
+).filter((event) => event !== PlotLocated);
 
 const harmless = new Set<string>([...aboutTheEntry.map(({ type }) => type), 'EnterpriseInvited', 'LogInspected']);
 

@@ -5,9 +5,10 @@ import { defineProcessManager, type Reaction } from '../../framework/process-man
 import { enterpriseIdSchema, idSchema, instantSchema, objectSchema, personIdSchema } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
-import { everMandated, type EnterpriseEvent, type EnterpriseState, type Mandate } from '../enterprise/state';
+import { everMandated, type EnterpriseState, type Mandate } from '../enterprise/state';
 import { partyStream } from '../entry/commands';
 import type { PersonState } from '../person/state';
+import type { EnterpriseEvent } from '../enterprise/events';
 import type { Join, JoinEvent } from './events';
 
 const input = objectSchema({

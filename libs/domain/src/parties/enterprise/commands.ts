@@ -33,16 +33,8 @@ import type { LegalIdentityState } from '../legal-identity/state';
 import { GiveMandate, TakeMandateBack } from './elected';
 import { AppointDelegate, ConfirmMandate, EndMandate, isRegistered } from './mandates';
 import { LocatePlot } from './plots';
-import {
-  enterpriseKindSchema,
-  enterpriseSizeSchema,
-  evolveEnterprise,
-  isMember,
-  memberNumberSchema,
-  noEnterprise,
-  type EnterpriseEvent,
-  type EnterpriseState,
-} from './state';
+import { evolveEnterprise, isMember, noEnterprise, type EnterpriseState } from './state';
+import { enterpriseKindSchema, enterpriseSizeSchema, memberNumberSchema, type EnterpriseEvent } from './events';
 
 const registerEnterpriseInput = objectSchema({
   enterpriseId: described(enterpriseIdSchema, 'The enterprise record that owns the reserved registration number.'),

@@ -11,7 +11,8 @@ import {
 } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
-import { mandateScopesSchema, type EnterpriseEvent, type EnterpriseState } from './state';
+import type { EnterpriseState } from './state';
+import { mandateScopesSchema, type EnterpriseEvent } from './events';
 
 const mandateIds = { enterpriseId: enterpriseIdSchema, mandateId: idSchema };
 

@@ -1,8 +1,9 @@
 import type { EnterpriseId, NewFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { noFacts, type FactTable } from '../../framework/fact-table';
-import { forJoinEvents } from '../duplicates/events';
-import type { EnterpriseEvent, EnterpriseState } from './state';
+import { forJoinEvents } from '../duplicates/state';
+import type { EnterpriseState } from './state';
+import type { EnterpriseEvent } from './events';
 
 /** Who was a member, and when. Participation is measured against the members. */
 export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {

@@ -31,7 +31,8 @@ import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, objectSche
 import { enterpriseStream } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import { duplicateRefusal, personIsNoDuplicate } from '../duplicates/is-duplicate';
-import { isMandateInForce, mandateScopesSchema, type EnterpriseEvent, type EnterpriseState } from './state';
+import { isMandateInForce, type EnterpriseState } from './state';
+import { mandateScopesSchema, type EnterpriseEvent } from './events';
 
 /** The enterprise must exist and not be erased. */
 export const isRegistered: Policy<unknown, EnterpriseState, unknown> = (_command, enterprise) =>

@@ -8,7 +8,8 @@ import { refusal } from '../../framework/refusals';
 import { enterpriseIdSchema, plotSchema, objectSchema, textSchema } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
 import { isRegistered } from './mandates';
-import { actsFor, type EnterpriseEvent, type EnterpriseState } from './state';
+import { actsFor, type EnterpriseState } from './state';
+import type { EnterpriseEvent } from './events';
 
 const degreesSchema = textSchema(40);
 

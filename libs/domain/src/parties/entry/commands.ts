@@ -30,12 +30,12 @@ import {
 } from '../../framework/streams';
 import { isInForce } from '../association/roles';
 import { newContactId } from '../contact/commands';
-import { contactSchema, type ContactEvent } from '../contact/state';
 import { isMember, type EnterpriseState } from '../enterprise/state';
 import type { IdentityState } from '../identity/state';
 import { personDetails } from '../person/details';
 import type { PersonState } from '../person/state';
 import type { SupplierState } from '../supplier/state';
+import { contactSchema, type ContactEvent } from '../contact/events';
 import { proposedCorrections, type CorrectionEvent } from './corrections';
 import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events';
 

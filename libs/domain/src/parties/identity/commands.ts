@@ -17,9 +17,10 @@ import { refusal } from '../../framework/refusals';
 import { idSchema, keyedHashSchema, personIdSchema, objectSchema } from '../../framework/schemas';
 import { defineProcessManager } from '../../framework/process-manager';
 import { identityStream, personStream, signInStream } from '../../framework/streams';
-import type { LoginConfirmed } from '../person/state';
 import { hasValidCodes, isStillTheirs, sheetAfterLoss, type SignInSheet, type SignInState } from '../sign-in/state';
-import { evolveIdentity, unlinked, type IdentityEvent, type IdentityState } from './state';
+import type { LoginConfirmed } from '../person/events';
+import { evolveIdentity, unlinked, type IdentityState } from './state';
+import type { IdentityEvent } from './events';
 
 const input = objectSchema({
   identity: described(keyedHashSchema, 'The keyed hash of the login’s issuer and subject.'),

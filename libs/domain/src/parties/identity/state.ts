@@ -1,35 +1,7 @@
-// The events and the state of a login: the person whom it belongs to.
-import { defineEvent, type EventOf, type PersonId } from '@jointly/kernel';
+// The state of a login: the person whom it belongs to.
+import type { PersonId } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
-import { idSchema, personIdSchema } from '../../framework/schemas';
-
-export const IdentityLinked = defineEvent(
-  'IdentityLinked',
-  'A login was connected to a person. The stream’s id is a keyed hash of the login.',
-  { personId: personIdSchema },
-);
-
-export const IdentityReleased = defineEvent('IdentityReleased', 'A login was disconnected from its person.', {
-  personId: personIdSchema,
-});
-
-export const SignedIn = defineEvent(
-  'SignedIn',
-  'A person signed in with a one-time code. The code can’t be used again.',
-  {
-    personId: personIdSchema,
-    sheetId: idSchema,
-    /**
-     * The person who approved the sheet of codes. For a code that the owner requested, the person who recorded the
-     * owner's login or contact.
-     */
-    codeFrom: personIdSchema,
-  },
-);
-
-export const identityEvents = [IdentityLinked, IdentityReleased, SignedIn];
-
-export type IdentityEvent = EventOf<typeof identityEvents>;
+import type { IdentityEvent } from './events';
 
 export interface IdentityState {
   readonly personId?: PersonId;

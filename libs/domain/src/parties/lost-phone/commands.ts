@@ -10,8 +10,9 @@ import { enterpriseIdSchema, idSchema, objectSchema, personIdSchema } from '../.
 import { associationStream, enterpriseStream, personStream } from '../../framework/streams';
 import { actsFor, everMandated, isMember } from '../enterprise/state';
 import { signedOutEverywhere } from '../person/sessions';
-import type { PersonEvent, PersonState } from '../person/state';
+import type { PersonState } from '../person/state';
 import { mayApproveSheets } from '../sign-in/commands';
+import type { PersonEvent } from '../person/events';
 import { lostPhoneStatus } from './state';
 
 export const newReportId = newIdOf('report');

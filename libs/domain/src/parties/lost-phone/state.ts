@@ -1,30 +1,6 @@
 // What follows when a person has lost the phone with which they sign in. An officer reports it and a second person
 // confirms it. A day later each of the two gets one half of a new code, so everybody has a day to object.
-import { days, defineEvent, later, type EventOf, type Instant, type PersonId } from '@jointly/kernel';
-import { idSchema, personIdSchema } from '../../framework/schemas';
-
-const report = { personId: personIdSchema, reportId: idSchema };
-
-export const LostPhoneReported = defineEvent(
-  'LostPhoneReported',
-  'An officer reported that a person has lost their phone. Another person has to confirm it.',
-  report,
-);
-
-export const LostPhoneConfirmed = defineEvent(
-  'LostPhoneConfirmed',
-  'Another person confirmed that a person has lost their phone. No codes are sent to their contacts any more. A day later, the two can hand out a new code.',
-  report,
-);
-
-export const LostPhoneCancelled = defineEvent(
-  'LostPhoneCancelled',
-  'The report of a lost phone was cancelled. Its code is not valid, and codes are sent to the person’s contacts again.',
-  report,
-);
-
-export const lostPhoneEvents = [LostPhoneReported, LostPhoneConfirmed, LostPhoneCancelled];
-export type LostPhoneEvent = EventOf<typeof lostPhoneEvents>;
+import { days, later, type Instant, type PersonId } from '@jointly/kernel';
 
 export interface LostPhone {
   readonly reportId: string;

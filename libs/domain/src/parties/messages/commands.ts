@@ -16,19 +16,8 @@ import { objectSchema } from '../../framework/schemas';
 import { messagesStream, personStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import type { PersonState } from '../person/state';
-import {
-  evolveMessages,
-  isOpen,
-  MessageClaimed,
-  MessageRefused,
-  MessagesBegun,
-  MessageSent,
-  messageChoice,
-  nextTry,
-  noMessages,
-  type MessageEvent,
-  type MessagesState,
-} from './state';
+import { evolveMessages, isOpen, nextTry, noMessages, type MessagesState } from './state';
+import { MessageClaimed, MessageRefused, MessagesBegun, MessageSent, messageChoice, type MessageEvent } from './events';
 
 const newMessageId = newIdOf('message');
 

@@ -1,71 +1,9 @@
 // The messages that a person got, and how the person wants to get them.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
-import { days, defineEvent, ifSet, later, optional, described, type EventOf, type Instant } from '@jointly/kernel';
+import type { Static, TObject } from '@sinclair/typebox';
+import { days, ifSet, later, type Instant } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
-import { idSchema, objectSchema, personIdSchema } from '../../framework/schemas';
-import { contactSchema, type Contact } from '../contact/state';
-
-/** The most tasks that one message can be about. */
-export const mostInMessage = 100;
-
-export const MessagesBegun = defineEvent(
-  'MessagesBegun',
-  'From now on, people get messages about their tasks. No message is sent about tasks that waited before.',
-  /** The log, and how often it was restored: after a restore, messages begin again. */
-  { log: idSchema },
-);
-
-export const MessageClaimed = defineEvent(
-  'MessageClaimed',
-  'A server took over sending a message to a person or a supplier. No other server sends it.',
-  {
-    /** The receiver, which can also be a supplier. */
-    personId: personIdSchema,
-    /** Also the id under which the message is sent. A message that is sent again keeps it. */
-    messageId: idSchema,
-    /** The tasks that wait for the person, each with its subject, its mutation, for whom it is, and its deadline. */
-    about: Type.Array(Type.String({ maxLength: 400 }), { maxItems: mostInMessage }),
-    /** Set if nothing is sent, because the tasks waited before messages began. */
-    isOld: optional(Type.Literal(true)),
-    /** The short link of a text message: a keyed hash of its random code, and the page that it opens. */
-    link: optional(objectSchema({ code: Type.String({ maxLength: 16 }), path: Type.String({ maxLength: 400 }) })),
-  },
-);
-
-export const MessageSent = defineEvent('MessageSent', 'The mail server or the message hook accepted a message.', {
-  personId: personIdSchema,
-  messageId: idSchema,
-  channel: contactSchema,
-});
-
-export const MessageRefused = defineEvent(
-  'MessageRefused',
-  'The mail server or the message hook said that the person’s address does not exist.',
-  {
-    ...MessageSent.schema.properties,
-    /** Absent in earlier versions, which also recorded a fault of the mail server in this way. */
-    isFinal: optional(Type.Literal(true)),
-  },
-);
-
-/** What a person can choose about messages. */
-export const messageChoice = {
-  stopped: described(Type.Array(contactSchema, { maxItems: 2 }), 'The ways on which they want no messages.'),
-  hour: optional(
-    Type.Integer({ minimum: 7, maximum: 20 }),
-    'The hour of the daily message, by the association’s clocks; 8 if absent.',
-  ),
-  language: optional(Type.String({ pattern: '^[a-z]{2}$' }), 'Their language; the association’s if absent.'),
-};
-
-export const MessagesChosen = defineEvent(
-  'MessagesChosen',
-  'A person chose how messages reach them, at which hour, and in which language.',
-  { personId: personIdSchema, ...messageChoice },
-);
-
-export const messageEvents = [MessagesBegun, MessageClaimed, MessageSent, MessageRefused, MessagesChosen];
-export type MessageEvent = EventOf<typeof messageEvents>;
+import type { Contact } from '../contact/state';
+import { messageChoice, type MessageEvent } from './events';
 
 /** The newest message to a person. */
 export interface Message {

@@ -4,7 +4,8 @@ import { accept, defineCommand, earliest, ifSet, partId, type StreamState } from
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { networkStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
-import type { Branch, Leadership, Network, NetworkEvent, NetworkState } from './state';
+import type { Branch, Network, NetworkState } from './state';
+import type { Leadership, NetworkEvent } from './events';
 
 /** The election of a leader that no other person has confirmed yet. */
 export const waitingElection = ({ leadership, awaits }: Network): Leadership | undefined =>

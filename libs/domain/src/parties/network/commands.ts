@@ -35,16 +35,8 @@ import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { moneyRefusal } from '../../parts/amounts';
 import { evidenceSchema } from '../../parts/evidence';
 import { branchFollowedEvents, confirmedLeader, FollowBranch, waitingElection } from './branches';
-import {
-  evolveNetwork,
-  leadershipFields,
-  maxEnterprisesOfLeader,
-  noNetwork,
-  type Leadership,
-  type Network,
-  type NetworkEvent,
-  type NetworkState,
-} from './state';
+import { evolveNetwork, noNetwork, type Network, type NetworkState } from './state';
+import { leadershipFields, maxEnterprisesOfLeader, type Leadership, type NetworkEvent } from './events';
 
 const formNetworkInput = objectSchema({
   name: nameSchema,

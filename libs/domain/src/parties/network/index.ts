@@ -1,3 +1,4 @@
 export * from './commands';
 export { networkMandatesProcess } from './mandates';
+export * from './events';
 export * from './state';

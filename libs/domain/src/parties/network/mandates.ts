@@ -1,7 +1,7 @@
 // Gives and ends the mandates of network leaders.
 import { partId, type EnterpriseId } from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
-import type { Leadership, NetworkEvent } from './state';
+import type { Leadership, NetworkEvent } from './events';
 
 /**
  * A leader gets one mandate from each enterprise in the network, like any delegate. So each action of the leader names

@@ -43,7 +43,8 @@ import { ConfirmCorrection, RejectCorrection } from '../entry/confirming';
 import { CancelLostPhone, ConfirmLostPhone, ReportLostPhone } from '../lost-phone/commands';
 import { personDetails } from './details';
 import { EndCopiedSession, EndSession, signedOutEverywhere } from './sessions';
-import { evolvePerson, noPerson, type PersonEvent, type PersonState } from './state';
+import { evolvePerson, noPerson, type PersonState } from './state';
+import type { PersonEvent } from './events';
 
 const registerPersonInput = objectSchema({
   name: described(nameSchema, 'Their full name. Stored encrypted.'),

@@ -5,7 +5,8 @@ import { idSchema, objectSchema, personIdSchema } from '../../framework/schemas'
 import { personStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import { ownProposalsRejected } from '../contact/state';
-import type { PersonEvent, PersonState } from './state';
+import type { PersonState } from './state';
+import type { PersonEvent } from './events';
 
 type NoLookups = Record<never, never>;
 

@@ -1,88 +1,12 @@
-// The events and the state of a person: their login and their contacts.
-import { Type } from '@sinclair/typebox';
-import {
-  defineEvent,
-  ifSet,
-  optional,
-  personal,
-  type EventOf,
-  type RecordedEvent,
-  type Instant,
-  type PersonId,
-} from '@jointly/kernel';
+// The state of a person: their login and their contacts.
+import { ifSet, type RecordedEvent, type Instant, type PersonId } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
-import {
-  recordedEmailSchema,
-  idSchema,
-  instantSchema,
-  keyedHashSchema,
-  nameSchema,
-  personIdSchema,
-  phoneSchema,
-} from '../../framework/schemas';
-import {
-  contactEvents,
-  evolveContacts,
-  noContacts,
-  recordedAlone,
-  type Contact,
-  type ContactEvent,
-  type Contacts,
-} from '../contact/state';
-import { joinFolds, type JoinEvent, type MayBeDuplicate } from '../duplicates/events';
-import { correctionFolds, type CorrectionEvent, type HasCorrections } from '../entry/corrections';
-import type { EntryEvent } from '../entry/events';
-import { lostPhoneEvents, type LostPhone } from '../lost-phone/state';
-import { sealedPersonDetails } from './details';
-
-export const PersonRegistered = defineEvent(
-  'PersonRegistered',
-  'A person who acts for a party was entered, with encrypted name and contact details.',
-  {
-    personId: personIdSchema,
-    name: personal(nameSchema, 'personId'),
-    phone: optional(personal(phoneSchema, 'personId')),
-    email: optional(personal(recordedEmailSchema, 'personId')),
-    ...sealedPersonDetails('personId'),
-    /** The login as a keyed hash; absent if the person does not sign in. */
-    identity: optional(keyedHashSchema),
-  },
-);
-
-/** `formerly` is the old login. A process releases it, so that its owner can use it. */
-export const LoginConfirmed = defineEvent(
-  'LoginConfirmed',
-  'Another person confirmed the correction of a login. The person can only sign in with the new one.',
-  { personId: personIdSchema, identity: keyedHashSchema, formerly: optional(keyedHashSchema) },
-);
-
-export const SignedOutEverywhere = defineEvent(
-  'SignedOutEverywhere',
-  'A person was signed out on every device. Their earlier sessions, tokens and codes are not valid any more.',
-  {
-    personId: personIdSchema,
-    /** Only where the log's clock is set by hand, since tokens are issued by the real time. */
-    realTime: optional(instantSchema),
-  },
-);
-
-export const SessionEnded = defineEvent('SessionEnded', 'A person was signed out in one browser or app.', {
-  personId: personIdSchema,
-  sessionId: idSchema,
-  /** Set if a refresh token was sent again after its successor had been used, so that two parties had it. */
-  wasCopied: optional(Type.Boolean()),
-});
-
-export const personEvents = [
-  PersonRegistered,
-  LoginConfirmed,
-  SignedOutEverywhere,
-  SessionEnded,
-  ...contactEvents,
-  ...lostPhoneEvents,
-];
-
-export type PersonEvent = EventOf<typeof personEvents> | EntryEvent | CorrectionEvent | JoinEvent;
+import { evolveContacts, noContacts, recordedAlone, type Contact, type Contacts } from '../contact/state';
+import { correctionFolds, type HasCorrections } from '../entry/corrections';
+import type { LostPhone } from '../lost-phone/state';
+import type { ContactEvent } from '../contact/events';
+import { joinFolds, type MayBeDuplicate } from '../duplicates/state';
+import type { PersonEvent } from './events';
 
 /** A login as a keyed hash, and the person who recorded it. */
 export interface Login {

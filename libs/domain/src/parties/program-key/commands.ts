@@ -18,16 +18,8 @@ import { commonRefusals, noSuch } from '../../framework/refusals';
 import { associationStream } from '../../framework/streams';
 import type { Restores } from '../../invoices/restores';
 import { bookkeepingRoles } from '../association/leaving-office';
-import {
-  hasKeyEnded,
-  keyFields,
-  keyStatusOf,
-  programKeyId,
-  programKeysStream,
-  secretHash,
-  type KeyEvent,
-  type KeysState,
-} from './state';
+import { hasKeyEnded, keyStatusOf, programKeysStream, type KeysState } from './state';
+import { keyFields, programKeyId, secretHash, type KeyEvent } from './events';
 
 export const keyRefusals = {
   KEY_END_OUT_OF_RANGE: ['Choose an end in the future, at most two years from now.', 'endsAt'],

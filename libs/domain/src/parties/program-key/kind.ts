@@ -3,9 +3,12 @@ import type { Aggregate } from '@jointly/kernel';
 import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
+import { collectEvents } from '../../framework/collect';
 import { ApproveProgramKey, CreateProgramKey, keyRefusals, ResumeProgramKey, RevokeProgramKey } from './commands';
 import { FeedRead, feedReader } from './feed-readers';
-import { evolveKeys, keyEvents, type KeyEvent, type KeysState } from './state';
+import { evolveKeys, type KeysState } from './state';
+import * as keyEvents from './events';
+import type { KeyEvent } from './events';
 
 const programKeys: Aggregate<KeysState, KeyEvent> = {
   category: 'programKeys',
@@ -35,7 +38,7 @@ const proposals: ProposalsOf<KeyEvent, KeysState> = {
   rejected: { ProgramKeyRevoked: 'programKeyId' },
 };
 
-const events = [...keyEvents, FeedRead];
+const events = collectEvents(keyEvents, [FeedRead]);
 
 export const programKeyKind: Kind = {
   refusals: ['Keys for programs', keyRefusals],

@@ -21,10 +21,11 @@ import { idSchema, instantSchema, personIdSchema, objectSchema } from '../../fra
 import { personStream, signInStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import type { Role } from '../association/roles';
-import { contactSchema } from '../contact/state';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isContactConfirmed, type PersonState } from '../person/state';
-import { evolveSignIns, hasValidCodes, isStillTheirs, mostOnSheet, type SignInEvent, type SignInState } from './state';
+import { contactSchema } from '../contact/events';
+import { evolveSignIns, hasValidCodes, isStillTheirs, type SignInState } from './state';
+import { mostOnSheet, type SignInEvent } from './events';
 
 /** How long codes are valid. */
 const validFor = days(3);

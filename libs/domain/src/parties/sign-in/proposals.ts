@@ -1,6 +1,6 @@
 import { contactsOf } from '../../framework/changes';
-import type { SignInEvent } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
+import type { SignInEvent } from './events';
 
 /**
  * What a second person decides on: a sheet of sign-in codes. `opened` turns an event into the proposal that it opens.

@@ -76,5 +76,3 @@ export const ClusterMinutesVoided = defineEvent('ClusterMinutesVoided', 'Wrong m
   ...minutesIds,
   reason: personal(reasonSchema, 'clusterId'),
 });
-
-export const bodyEvents = [ClusterBodySeated, ClusterMinutesRecorded, ClusterMinutesVoided] as const;

@@ -32,5 +32,3 @@ export const ClusterDutySettled = defineEvent(
   'It was recorded what became of a partner’s duty. It replaces what was recorded before.',
   { ...dutyIds, outcome: dutyOutcomeSchema, evidence: optional(evidenceAbout('clusterId')) },
 );
-
-export const dutyEvents = [ClusterDutyAgreed, ClusterDutySettled] as const;

@@ -12,7 +12,6 @@ import {
   personIdSchema,
   textSchema,
 } from '../../framework/schemas';
-import { ClusterStudied } from './study';
 
 export const clusterIndicatorSchema = enumSchema('ClusterIndicator', 'A figure that is computed from the log.', {
   TAKING_PART: 'The members that met an obligation in a joint action, each counted once.',
@@ -168,8 +167,3 @@ export const ClusterReadinessLapsed = defineEvent(
   'A member that would have taken part in an activity left the association.',
   { clusterId: idSchema, enterpriseId: enterpriseIdSchema, ...readinessFields },
 );
-
-export const planEvents = [
-  ...[ClusterStudied, ClusterPlanAdopted, ClusterFigureReported, ClusterFigureVoided],
-  ...[ClusterReadinessStated, ClusterReadinessWithdrawn, ClusterReadinessLapsed],
-] as const;

@@ -51,5 +51,3 @@ export const TrainingRemoved = defineEvent('TrainingRemoved', 'A wrong record of
   trainingId: idSchema,
   reason: personal(reasonSchema, 'clusterId'),
 });
-
-export const trainingEvents = [TrainingRecorded, TrainingCorrected, TrainingRemoved] as const;

@@ -166,20 +166,3 @@ export const ConflictOfInterestEnded = defineEvent(
   'Another officer found that a stated interest does not exist, or not any more.',
   { purchaseId: idSchema, personId: personIdSchema, reason: personal(reasonSchema, 'personId') },
 );
-
-export const awardEvents = [
-  BaselineDeclared,
-  BaselineVerified,
-  BaselineRejected,
-  OfferRecorded,
-  PaperBidEntered,
-  PaperBidConfirmed,
-  PaperBidRejected,
-  OfferExpired,
-  AwardProposed,
-  AwardApproved,
-  AwardRejected,
-  AwardWithdrawn,
-  ConflictOfInterestStated,
-  ConflictOfInterestEnded,
-] as const;

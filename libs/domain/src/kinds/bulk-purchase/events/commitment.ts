@@ -133,15 +133,3 @@ export const PurchaseFailed = defineEvent('PurchaseFailed', 'The purchase failed
   committedQuantity: quantitySchema,
   committedMembers: Type.Integer({ minimum: 0 }),
 });
-
-export const commitmentEvents = [
-  CommitmentMade,
-  CommitmentWithdrawn,
-  PurchasePartLapsed,
-  CommitmentsClosed,
-  CommitmentReleased,
-  PrepaymentChanged,
-  PurchaseConfirmed,
-  MemberShareConfirmed,
-  PurchaseFailed,
-] as const;

@@ -57,12 +57,3 @@ export const DemandClosed = defineEvent('DemandClosed', 'A coordinator closed th
   quantity: quantitySchema,
   members: Type.Integer({ minimum: 0 }),
 });
-
-export const demandEvents = [
-  EnterpriseInvited,
-  InvitationDeclined,
-  DemandRegistered,
-  DemandRevised,
-  DemandWithdrawn,
-  DemandClosed,
-] as const;

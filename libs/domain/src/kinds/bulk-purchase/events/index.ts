@@ -1,13 +1,14 @@
 import type { EventOf, RecordedEvent } from '@jointly/kernel';
 import type { TitleEvent } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
-import { awardEvents } from './award';
-import { commitmentEvents } from './commitment';
-import { demandEvents } from './demand';
-import { settlementEvents } from './settlement';
-import { handOutEvents } from '../hand-out/events';
-import { tenderEvents } from '../tender/events';
-import { termsEvents } from './terms';
+import * as handOutEvents from '../hand-out/events';
+import * as tenderEvents from '../tender/events';
+import { collectEvents } from '../../../framework/collect';
+import * as awardEvents from './award';
+import * as commitmentEvents from './commitment';
+import * as demandEvents from './demand';
+import * as settlementEvents from './settlement';
+import * as termsEvents from './terms';
 
 export * from './award';
 export * from './commitment';
@@ -15,15 +16,15 @@ export * from './demand';
 export * from './settlement';
 export * from './terms';
 
-export const bulkPurchaseEvents = [
-  ...termsEvents,
-  ...demandEvents,
-  ...tenderEvents,
-  ...awardEvents,
-  ...commitmentEvents,
-  ...settlementEvents,
-  ...handOutEvents,
-] as const;
+export const bulkPurchaseEvents = collectEvents(
+  termsEvents,
+  demandEvents,
+  tenderEvents,
+  awardEvents,
+  commitmentEvents,
+  settlementEvents,
+  handOutEvents,
+);
 
 export type BulkPurchaseEvent = EventOf<typeof bulkPurchaseEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;
 

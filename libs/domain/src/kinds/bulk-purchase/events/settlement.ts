@@ -264,21 +264,3 @@ export const BulkPurchaseCancelled = defineEvent(
     reason: reasonSchema,
   },
 );
-
-export const settlementEvents = [
-  DeliveryRecorded,
-  DeliveryInspected,
-  InspectionWithdrawn,
-  DeliveryCompleted,
-  MemberDeliveryShared,
-  InvoiceRecorded,
-  InvoiceApproved,
-  InvoiceQuestioned,
-  InvoiceVoided,
-  CostsAllocated,
-  MemberCostAllocated,
-  SettlementRecorded,
-  BulkPurchaseClosed,
-  BulkPurchaseReopened,
-  BulkPurchaseCancelled,
-] as const;

@@ -29,5 +29,3 @@ export const TermsChanged = defineEvent(
   'A coordinator changed the terms. Demand is open again, and members that stated a demand have to consent to the new version.',
   { purchaseId: idSchema, terms: termsSchema, termsVersion: termsVersionSchema },
 );
-
-export const termsEvents = [BulkPurchaseOpened, TermsChanged] as const;

@@ -41,5 +41,3 @@ export const HandOutRejected = defineEvent('HandOutRejected', 'A hand-out was re
   handOutId: idSchema,
   reason: personal(reasonSchema, 'purchaseId'),
 });
-
-export const handOutEvents = [HandOutRecorded, HandOutApproved, HandOutRejected] as const;

@@ -80,14 +80,3 @@ export const NoBidReceived = defineEvent(
     lateAt: optional(instantSchema, 'When it tried to bid after the deadline.'),
   },
 );
-
-export const tenderEvents = [
-  SuppliersInvited,
-  InvitationApproved,
-  InvitationWithdrawn,
-  BidderAnswered,
-  SuppliersReminded,
-  BidOpeningAgreed,
-  NoBidReceived,
-  BidLinksSent,
-] as const;

@@ -1,7 +1,7 @@
 import type { EventOf } from '@jointly/kernel';
 import type { FoldTable } from '../../../framework/fold-table';
 import type { BulkPurchaseState, Purchase } from '../state/purchase';
-import type { tenderEvents } from './events';
+import type * as tenderEvents from './events';
 import type { Tender } from './tender';
 
 const withTenderChange =

@@ -57,5 +57,3 @@ export const GuaranteeRecovered = defineEvent(
     open: amountSchema,
   },
 );
-
-export const guaranteeEvents = [GuaranteeIssued, GuaranteedDebtRecorded, GuaranteeCalled, GuaranteeRecovered] as const;

@@ -1,16 +1,17 @@
 import type { EventOf, RecordedEvent } from '@jointly/kernel';
 import type { TitleEvent } from '../../../parties/entry/events';
-import { guaranteeEvents } from './guarantee';
-import { meetingEvents } from './meeting';
-import { membershipEvents } from './membership';
-import { statutesEvents } from './statutes';
+import { collectEvents } from '../../../framework/collect';
+import * as guaranteeEvents from './guarantee';
+import * as meetingEvents from './meeting';
+import * as membershipEvents from './membership';
+import * as statutesEvents from './statutes';
 
 export * from './guarantee';
 export * from './meeting';
 export * from './membership';
 export * from './statutes';
 
-export const consortiumEvents = [...statutesEvents, ...meetingEvents, ...membershipEvents, ...guaranteeEvents] as const;
+export const consortiumEvents = collectEvents(statutesEvents, meetingEvents, membershipEvents, guaranteeEvents);
 
 /** The event of a corrected title is the same in every kind of joint action. */
 export type ConsortiumEvent = EventOf<typeof consortiumEvents> | TitleEvent;

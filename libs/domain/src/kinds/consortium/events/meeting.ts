@@ -169,16 +169,3 @@ export const MinutesRecorded = defineEvent('MinutesRecorded', 'The signed minute
   ...ofMeeting,
   evidence: evidenceAbout('consortiumId'),
 });
-
-export const meetingEvents = [
-  MeetingCalled,
-  MeetingCancelled,
-  MeetingOpened,
-  ProxyGiven,
-  BallotCast,
-  VotesReported,
-  ReportRejected,
-  ReportConfirmed,
-  VotesCounted,
-  MinutesRecorded,
-] as const;

@@ -193,21 +193,3 @@ export const ConsortiumDissolved = defineEvent(
   'The consortium was dissolved. Its last accounts are approved, and what was left is shared.',
   { consortiumId: idSchema },
 );
-
-export const membershipEvents = [
-  DecisionTaken,
-  SharesIssued,
-  SharesPaid,
-  SharesTransferred,
-  LeaveAnnounced,
-  LeaveWithdrawn,
-  SharesRedeemed,
-  RedemptionCorrected,
-  AccountsApproved,
-  DividendShared,
-  LoanReceived,
-  RelationRecorded,
-  OfficerElected,
-  OfficerDismissed,
-  ConsortiumDissolved,
-] as const;

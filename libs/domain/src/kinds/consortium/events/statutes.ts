@@ -125,15 +125,3 @@ export const ConsortiumAbandoned = defineEvent(
     charges: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, chargeId: idSchema }), { maxItems: 1000 }),
   },
 );
-
-export const statutesEvents = [
-  ConsortiumProposed,
-  StatutesChanged,
-  StatutesSigned,
-  SignatureWithdrawn,
-  SignatureLapsed,
-  ShareTransferAgreed,
-  ConsortiumFounded,
-  ConsortiumRegistered,
-  ConsortiumAbandoned,
-] as const;

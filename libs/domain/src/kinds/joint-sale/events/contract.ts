@@ -118,14 +118,3 @@ export const SaleContractRejected = defineEvent(
   'Another person rejected the contract. Another one can be proposed.',
   { ...saleIdField, contractId: idSchema, reason: personal(reasonSchema, 'saleId') },
 );
-
-export const contractEvents = [
-  JointSaleOpened,
-  SalePromised,
-  SalePromiseLapsed,
-  SaleOfferRecorded,
-  GatePricesNoted,
-  SaleContractProposed,
-  SaleContracted,
-  SaleContractRejected,
-] as const;

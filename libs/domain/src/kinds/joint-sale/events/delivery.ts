@@ -105,11 +105,3 @@ export const SaleLotJudged = defineEvent(
     evidence: evidenceAbout('buyerId'),
   },
 );
-
-export const deliveryEvents = [
-  SaleDelivered,
-  SaleHandOverEnded,
-  SalePromiseExcused,
-  SaleLotSent,
-  SaleLotJudged,
-] as const;

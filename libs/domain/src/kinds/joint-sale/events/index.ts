@@ -1,16 +1,17 @@
 import type { EventOf, RecordedEvent } from '@jointly/kernel';
 import type { TitleEvent } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
-import { contractEvents } from './contract';
-import { deliveryEvents } from './delivery';
-import { proceedsEvents } from './proceeds';
+import { collectEvents } from '../../../framework/collect';
+import * as contractEvents from './contract';
+import * as deliveryEvents from './delivery';
+import * as proceedsEvents from './proceeds';
 
 export * from './contract';
 export * from './delivery';
 export * from './proceeds';
 export * from './terms';
 
-export const jointSaleEvents = [...contractEvents, ...deliveryEvents, ...proceedsEvents] as const;
+export const jointSaleEvents = collectEvents(contractEvents, deliveryEvents, proceedsEvents);
 
 /** Other kinds of joint action also have the events of the pool's progress and of a corrected title. */
 export type JointSaleEvent = EventOf<typeof jointSaleEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;

@@ -97,12 +97,3 @@ export const JointSaleCancelled = defineEvent(
     lost: moneySchema,
   },
 );
-
-export const proceedsEvents = [
-  SaleCostRecorded,
-  SaleProceedsShared,
-  MemberProceedsShared,
-  SaleGainVerified,
-  SaleSettlementRecorded,
-  JointSaleCancelled,
-] as const;

@@ -119,15 +119,4 @@ export const RoundOrderCounted = defineEvent(
   'The order of a round was counted towards the ceiling of its agreement, with zero if it was cancelled.',
   { agreementId: idSchema, roundId: idSchema, orderedAt: instantSchema, amount: amountSchema },
 );
-
-export const agreementEvents = [
-  SupplyTermsProposed,
-  SupplyTermsApproved,
-  SupplyTermsRejected,
-  SupplyTermsLapsed,
-  SupplyAgreementEnded,
-  SupplierInterestStated,
-  SupplierInterestEnded,
-  RoundOrderCounted,
-];
-export type AgreementEvent = EventOf<typeof agreementEvents>;
+export type AgreementEvent = EventOf<typeof import('./events')>;

@@ -181,17 +181,3 @@ export const HireBaselineVerified = defineEvent(
   'A second person verified the baseline. It is fixed, and applies to uses handed over from now on.',
   { assetId: idSchema, baselineId: idSchema, basis: hireBasisSchema },
 );
-
-export const assetEvents = [
-  AssetRegistered,
-  AccessRulesChanged,
-  CustodiansNamed,
-  AcquisitionRecorded,
-  AssetAcquired,
-  AssetDepreciated,
-  AssetCommissioned,
-  AssetRetired,
-  TariffSet,
-  HireBaselineDeclared,
-  HireBaselineVerified,
-] as const;

@@ -224,21 +224,3 @@ export const BookingPromoted = defineEvent(
     requestedBy: optional(personIdSchema, 'The person who joined the waitlist. Absent if no approval is needed.'),
   },
 );
-
-export const bookingEvents = [
-  BookingRequested,
-  BookingHeld,
-  BookingConfirmed,
-  BookingDeclined,
-  BookingLapsed,
-  ReleaseCutOffPassed,
-  BookingReleased,
-  SeriesReleased,
-  BookingMissed,
-  BookingExcused,
-  BookingDisplaced,
-  RecurringBookingRequested,
-  WaitlistJoined,
-  WaitlistLeft,
-  BookingPromoted,
-] as const;

@@ -1,11 +1,12 @@
 import type { EventOf, RecordedEvent } from '@jointly/kernel';
 import type { TitleEvent } from '../../../parties/entry/events';
-import { assetEvents } from './asset';
-import { bookingEvents } from './booking';
-import { ownershipEvents } from './ownership';
-import { runEvents } from './run';
-import { upkeepEvents } from './upkeep';
-import { usageEvents } from './usage';
+import { collectEvents } from '../../../framework/collect';
+import * as assetEvents from './asset';
+import * as bookingEvents from './booking';
+import * as ownershipEvents from './ownership';
+import * as runEvents from './run';
+import * as upkeepEvents from './upkeep';
+import * as usageEvents from './usage';
 
 export * from './asset';
 export * from './booking';
@@ -14,14 +15,14 @@ export * from './run';
 export * from './upkeep';
 export * from './usage';
 
-export const sharedAssetEvents = [
-  ...assetEvents,
-  ...bookingEvents,
-  ...usageEvents,
-  ...upkeepEvents,
-  ...ownershipEvents,
-  ...runEvents,
-] as const;
+export const sharedAssetEvents = collectEvents(
+  assetEvents,
+  bookingEvents,
+  usageEvents,
+  upkeepEvents,
+  ownershipEvents,
+  runEvents,
+);
 
 export type SharedAssetEvent = EventOf<typeof sharedAssetEvents> | TitleEvent;
 

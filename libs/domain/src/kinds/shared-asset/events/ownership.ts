@@ -70,11 +70,3 @@ export const AssetCostVoided = defineEvent('AssetCostVoided', 'A wrong cost was 
   voidedBy: personIdSchema,
   reason: personal(reasonSchema, 'voidedBy'),
 });
-
-export const ownershipEvents = [
-  ShareIssued,
-  ShareTransferred,
-  AssetCostRecorded,
-  AssetCostApproved,
-  AssetCostVoided,
-] as const;

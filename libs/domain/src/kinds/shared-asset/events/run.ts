@@ -131,16 +131,3 @@ export const RunCostShared = defineEvent(
     replaces: optional(amountSchema),
   },
 );
-
-export const runEvents = [
-  RunScheduled,
-  RunJoined,
-  RunLeft,
-  RunPlaceLapsed,
-  RunJoiningClosed,
-  RunCancelled,
-  RunCompleted,
-  RunCostStated,
-  RunCostApproved,
-  RunCostShared,
-] as const;

@@ -92,13 +92,3 @@ export const MaintenanceCompleted = defineEvent(
     note: optional(personal(reasonSchema, 'doneBy'), 'What was done and found. Null if it was erased.'),
   },
 );
-
-export const upkeepEvents = [
-  DowntimeReported,
-  DowntimeEnded,
-  MaintenancePlanSet,
-  MaintenanceFellDue,
-  MaintenanceScheduled,
-  MaintenanceCancelled,
-  MaintenanceCompleted,
-] as const;

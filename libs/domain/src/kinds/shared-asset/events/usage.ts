@@ -176,16 +176,3 @@ export const DamageReported = defineEvent('DamageReported', 'Damage to the asset
   reportedBy: personIdSchema,
   ...damageFields,
 });
-
-export const usageEvents = [
-  AssetHandedOver,
-  ReturnOverdue,
-  AssetReturned,
-  UseCorrected,
-  MeterRead,
-  MeterReadingCorrected,
-  UsageBilled,
-  BookingFeeCharged,
-  BookingFeeWaived,
-  DamageReported,
-] as const;

@@ -2,10 +2,10 @@
 import { ifSet, type EventOf } from '@jointly/kernel';
 import { updateOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
-import type { awardEvents } from '../../events';
 import { inPurchaseCurrency, quotedIn } from '../exchange';
 import { withBidOnRecord } from '../../tender/state';
 import type { BulkPurchaseState, Offer, Purchase } from '../purchase';
+import type * as awardEvents from '../../events/award';
 
 type Recorded = EventOf<typeof awardEvents> & { readonly type: 'OfferRecorded' };
 

@@ -4,8 +4,8 @@ import { quantityOf, quantityToDecimal, type EnterpriseId, type EventOf, type Qu
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import { withWaiver } from '../../../../accounts/rules/waiver';
 import type { FoldTable } from '../../../../framework/fold-table';
-import type { commitmentEvents } from '../../events';
 import type { BulkPurchaseState, Purchase, Share } from '../purchase';
+import type * as commitmentEvents from '../../events/commitment';
 import { withResponse } from './demand';
 import { withoutOnePending, withPendingEvents } from './sharing';
 

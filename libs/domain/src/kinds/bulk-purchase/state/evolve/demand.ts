@@ -1,8 +1,9 @@
 // How invitations and demands change the state of a purchase.
 import { ifSet, type EnterpriseId, type EventOf } from '@jointly/kernel';
 import type { FoldTable } from '../../../../framework/fold-table';
-import type { RecordedBulkPurchaseEvent, demandEvents } from '../../events';
+import type { RecordedBulkPurchaseEvent } from '../../events';
 import type { BulkPurchaseState, Invitation, Purchase } from '../purchase';
+import type * as demandEvents from '../../events/demand';
 
 export const demandFolds: FoldTable<BulkPurchaseState, EventOf<typeof demandEvents>> = {
   EnterpriseInvited: (purchase, { data }) => withResponse(purchase, data.enterpriseId, 'NONE'),

@@ -2,8 +2,8 @@
 import { Map } from 'immutable';
 import type { EventOf, Quantity } from '@jointly/kernel';
 import type { FoldTable } from '../../../../framework/fold-table';
-import type { handOutEvents } from '../../hand-out/events';
 import type { BulkPurchaseState, Purchase } from '../purchase';
+import type * as handOutEvents from '../../hand-out/events';
 import { withPendingEvents } from './sharing';
 
 export const handOutFolds: FoldTable<BulkPurchaseState, EventOf<typeof handOutEvents>> = {

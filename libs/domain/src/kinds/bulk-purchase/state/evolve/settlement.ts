@@ -5,8 +5,9 @@ import { addMoney, Decimal, ifSet, money, type EventOf } from '@jointly/kernel';
 import { associationBook } from '../../../../framework/streams';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
-import type { RecordedBulkPurchaseEvent, settlementEvents } from '../../events';
+import type { RecordedBulkPurchaseEvent } from '../../events';
 import type { BulkPurchaseState, Invoice, MemberCost, Purchase } from '../purchase';
+import type * as settlementEvents from '../../events/settlement';
 import { withHandOutOf } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 

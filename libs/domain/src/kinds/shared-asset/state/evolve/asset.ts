@@ -3,9 +3,10 @@ import { List, Map, Set } from 'immutable';
 import type { EventOf } from '@jointly/kernel';
 import { updateOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
+import type * as assetEvents from '../../events/asset';
 import { priceItemOf } from '../../events/asset';
 import { dayOf, emptyCalendar } from '../calendar';
-import type { assetEvents, RecordedSharedAssetEvent } from '../../events';
+import type { RecordedSharedAssetEvent } from '../../events';
 import type { Asset, MeterReading, SharedAssetState, Tariff } from '../asset';
 
 export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>> = {

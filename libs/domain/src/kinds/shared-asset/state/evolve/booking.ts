@@ -3,10 +3,11 @@ import type { EventOf, RecordedEvent } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { unchanged, type FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking, withoutBooking } from '../bookings';
-import type { bookingEvents, RecordedSharedAssetEvent } from '../../events';
+import type { RecordedSharedAssetEvent } from '../../events';
 import type { Asset, BookingTerms, SharedAssetState } from '../asset';
 import type { BookingStatus } from '../../events/enums';
 import { feesByCause, tariffAt } from '../tariffs';
+import type * as bookingEvents from '../../events/booking';
 
 export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEvents>> = {
   BookingRequested: (asset, event) => {

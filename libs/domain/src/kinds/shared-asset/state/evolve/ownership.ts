@@ -2,8 +2,8 @@
 import type { EnterpriseId, EventOf } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
-import type { ownershipEvents } from '../../events';
 import type { Asset, SharedAssetState } from '../asset';
+import type * as ownershipEvents from '../../events/ownership';
 
 export const ownershipFolds: FoldTable<SharedAssetState, EventOf<typeof ownershipEvents>> = {
   ShareIssued: (asset, { data: { enterpriseId, shares } }) => withShares(asset, enterpriseId, shares),

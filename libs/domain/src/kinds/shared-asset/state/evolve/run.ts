@@ -4,9 +4,10 @@ import type { EventOf } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import { unchanged, type FoldTable } from '../../../../framework/fold-table';
 import { withoutBlock, withBlock, type Block } from '../calendar';
-import type { runEvents, RecordedSharedAssetEvent } from '../../events';
+import type { RecordedSharedAssetEvent } from '../../events';
 import type { Slot } from '../../events/schemas';
 import type { Asset, Run, RunBill, SharedAssetState } from '../asset';
+import type * as runEvents from '../../events/run';
 
 export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = {
   RunScheduled: (asset, { data: { assetId: _, title: _title, ...terms } }) => ({

@@ -4,8 +4,8 @@ import { ifSet, type EventOf } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import { withoutBlock, withBlock, type Block } from '../calendar';
-import type { upkeepEvents } from '../../events';
 import type { Asset, Downtime, Maintenance, MaintenancePlan, SharedAssetState } from '../asset';
+import type * as upkeepEvents from '../../events/upkeep';
 
 export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvents>> = {
   // A new report replaces the present downtime, for example with a later expected end.

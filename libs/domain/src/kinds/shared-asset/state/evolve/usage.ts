@@ -4,10 +4,10 @@ import { ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { unchanged, type FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking } from '../bookings';
-import type { usageEvents } from '../../events';
 import type { Asset, SharedAssetState } from '../asset';
 import { withoutFalseAlarm } from '../wear';
 import { readingCorrected, withReading } from '../readings';
+import type * as usageEvents from '../../events/usage';
 
 export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>> = {
   AssetHandedOver: (asset, { data }) => {

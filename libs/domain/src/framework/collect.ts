@@ -1,0 +1,25 @@
+// Finds the events and commands among the exports of modules, so that nobody has to list them.
+import { uniq } from 'es-toolkit';
+import type { AnyCommandDefinition, EventDefinitionsIn } from '@jointly/kernel';
+
+const hasField = (value: unknown, field: string): boolean =>
+  typeof value === 'object' && value !== null && field in value;
+
+/** The events that these modules export, or that these lists contain. */
+export const collectEvents = <Modules extends readonly object[]>(
+  ...modules: Modules
+): EventDefinitionsIn<Modules[number]>[] =>
+  modules.flatMap(Object.values).filter((value) => hasField(value, 'upcasters'));
+
+/**
+ * The commands that a module exports, each once.
+ * @param first the order of the released commands in the API's `viewerActions`, on which programs may rely. All others
+ * come after them, so a new command needs no entry.
+ */
+export function collectCommands<Module extends object>(
+  module: Module,
+  first: readonly (keyof Module)[] = [],
+): AnyCommandDefinition[] {
+  const exported = uniq([...first.map((name) => module[name]), ...Object.values(module)]);
+  return exported.filter((value) => hasField(value, 'policies'));
+}

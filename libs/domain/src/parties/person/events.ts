@@ -1,0 +1,64 @@
+// The events of a person.
+import { Type } from '@sinclair/typebox';
+import { defineEvent, optional, personal, type EventOf } from '@jointly/kernel';
+import {
+  recordedEmailSchema,
+  idSchema,
+  instantSchema,
+  keyedHashSchema,
+  nameSchema,
+  personIdSchema,
+  phoneSchema,
+} from '../../framework/schemas';
+import type { JoinEvent } from '../duplicates/events';
+import type { CorrectionEvent } from '../entry/corrections';
+import type { EntryEvent } from '../entry/events';
+import type { ContactEvent } from '../contact/events';
+import type { LostPhoneEvent } from '../lost-phone/events';
+import { sealedPersonDetails } from './details';
+
+export const PersonRegistered = defineEvent(
+  'PersonRegistered',
+  'A person who acts for a party was entered, with encrypted name and contact details.',
+  {
+    personId: personIdSchema,
+    name: personal(nameSchema, 'personId'),
+    phone: optional(personal(phoneSchema, 'personId')),
+    email: optional(personal(recordedEmailSchema, 'personId')),
+    ...sealedPersonDetails('personId'),
+    /** The login as a keyed hash; absent if the person does not sign in. */
+    identity: optional(keyedHashSchema),
+  },
+);
+
+/** `formerly` is the old login. A process releases it, so that its owner can use it. */
+export const LoginConfirmed = defineEvent(
+  'LoginConfirmed',
+  'Another person confirmed the correction of a login. The person can only sign in with the new one.',
+  { personId: personIdSchema, identity: keyedHashSchema, formerly: optional(keyedHashSchema) },
+);
+
+export const SignedOutEverywhere = defineEvent(
+  'SignedOutEverywhere',
+  'A person was signed out on every device. Their earlier sessions, tokens and codes are not valid any more.',
+  {
+    personId: personIdSchema,
+    /** Only where the log's clock is set by hand, since tokens are issued by the real time. */
+    realTime: optional(instantSchema),
+  },
+);
+
+export const SessionEnded = defineEvent('SessionEnded', 'A person was signed out in one browser or app.', {
+  personId: personIdSchema,
+  sessionId: idSchema,
+  /** Set if a refresh token was sent again after its successor had been used, so that two parties had it. */
+  wasCopied: optional(Type.Boolean()),
+});
+
+export type PersonEvent =
+  | EventOf<typeof import('./events')>
+  | ContactEvent
+  | LostPhoneEvent
+  | EntryEvent
+  | CorrectionEvent
+  | JoinEvent;

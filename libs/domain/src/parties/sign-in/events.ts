@@ -1,0 +1,47 @@
+// The events of the codes with which people sign in.
+import { Type } from '@sinclair/typebox';
+import { defineEvent, optional, type EventOf } from '@jointly/kernel';
+import { idSchema, instantSchema, personIdSchema } from '../../framework/schemas';
+import { contactSchema } from '../contact/events';
+
+/** The largest number of people on one sheet. */
+export const mostOnSheet = 200;
+
+export const SignInSheetPrepared = defineEvent(
+  'SignInSheetPrepared',
+  'A coordinator prepared a sheet of one-time codes for people to sign in with. Nobody has the codes yet.',
+  {
+    sheetId: idSchema,
+    personIds: Type.Array(personIdSchema, { minItems: 1, maxItems: mostOnSheet }),
+    /** The end of the meeting that the codes are for. */
+    expiresAt: optional(instantSchema),
+  },
+);
+
+export const SignInSheetApproved = defineEvent(
+  'SignInSheetApproved',
+  'Another person approved the sheet. This person hands out one half of each code, and the person who prepared it the other half.',
+  { sheetId: idSchema, expiresAt: instantSchema },
+);
+
+export const SignInSheetRejected = defineEvent(
+  'SignInSheetRejected',
+  'Another person rejected the sheet, so its codes are not valid.',
+  { sheetId: idSchema },
+);
+
+export const OwnSignInCodeGiven = defineEvent(
+  'OwnSignInCodeGiven',
+  'A person got a one-time code to open the console: with a token of their own, or sent to their telephone or e-mail address.',
+  {
+    sheetId: idSchema,
+    personId: personIdSchema,
+    /** The person who recorded the owner's login or contact. A session by this code depends on that person too. */
+    codeFrom: personIdSchema,
+    expiresAt: instantSchema,
+    /** Where the code was sent; absent for a code that was requested with a token. */
+    sentTo: optional(contactSchema),
+  },
+);
+
+export type SignInEvent = EventOf<typeof import('./events')>;
