@@ -221,9 +221,10 @@ module.exports = {
     },
     {
       name: 'no-cycle',
+      comment: "A file of events may name its own exports in a type: typeof import('./events').",
       severity: 'error',
       from: {},
-      to: { circular: true },
+      to: { circular: true, dependencyTypesNot: ['type-import'] },
     },
     {
       name: 'product-without-tests',

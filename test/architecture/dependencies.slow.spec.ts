@@ -101,6 +101,7 @@ const allowed: Readonly<Record<string, string>> = {
   'libs/processes/src/fine.ts':
     "import '@jointly/kernel'; import '@jointly/event-store'; import '@jointly/projections'; import '@jointly/domain';",
   'libs/event-store/src/fine.ts': "import './inner'; import 'node:fs'; import 'better-sqlite3';",
+  'libs/domain/src/events.ts': "export type Own = typeof import('./events');",
   'libs/kernel/src/fine.ts': "import './inner'; import 'decimal.js';",
   'libs/kernel/src/fine.spec.ts': "import './fine'; import 'node:fs'; import 'fast-check';",
   'libs/domain/src/kinds/kind/rules/fine.ts': "import '../state/fine'; import '../refusals';",
