@@ -13,10 +13,15 @@ export type { ProgressReport, ProjectionOptions } from './running/run-options';
 export * from './reading/file-status';
 export * from './reading/status';
 export {
+  documentKey,
   documents,
   rows,
+  wholeAssociation,
+  withChange,
   type AnyTable,
+  type Change,
   type Changed,
+  type DocumentId,
   type Documents,
   type DocumentTable,
   type Rows,

@@ -25,7 +25,7 @@ describe('A projection', () => {
     await database.destroy();
     expect(found).toEqual([
       {
-        key: 'counter-reop.sesame',
+        key: 'reop/counter-reop.sesame',
         association: 'reop',
         sequence: 3,
         document: '{"stream":"counter-reop.sesame","sum":12,"events":2}',

@@ -32,34 +32,55 @@ export interface RowTable<Row extends { [Column in keyof Row]: SqlValue }> {
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- it fits all types, which TypeScript can only write with any
 export type AnyTable = DocumentTable<any> | RowTable<any>;
 
-export const documents = <Document extends object, Column extends string = never>(
-  definition: Omit<DocumentTable<Document, Column>, 'kind' | '__document'>,
-): DocumentTable<Document, Column> => ({ kind: 'documents', ...definition });
+export const documents = <Document extends object, Column extends string = never>({
+  columns,
+  indexes = [],
+}: Partial<Pick<DocumentTable<Document, Column>, 'columns' | 'indexes'>> = {}): DocumentTable<Document, Column> => ({
+  kind: 'documents',
+  columns: columns ?? ({} as Record<Column, never>),
+  indexes,
+});
 
 export const rows = <Row extends { [Column in keyof Row]: SqlValue }>(
   definition: Omit<RowTable<Row>, 'kind' | '__row'>,
 ): RowTable<Row> => ({ kind: 'rows', ...definition });
 
-/** The functions of a document table that a fold can use. */
+/** An id may consist of several parts. */
+export type DocumentId = string | readonly string[];
+
+/** The id of a document about the association as a whole. */
+export const wholeAssociation: DocumentId = [];
+
+/** Ids are unique only within an association, so the key of a row begins with the association. */
+export const documentKey = (association: AssociationId, id: DocumentId): string =>
+  typeof id === 'string' ? `${association}/${id}` : [association, ...id].join('/');
+
+/** New values of a document's fields, or a function that returns them. The other fields stay. */
+export type Change<Document> = Partial<Document> | ((known: Document) => Partial<Document>);
+
+export const withChange = <Document>(known: Document, change: Change<Document>): Document => ({
+  ...known,
+  ...(typeof change === 'function' ? change(known) : change),
+});
+
+/** What a fold can do with a table of documents. It reaches only those of the event's association. */
 export interface Documents<Document extends object> {
-  get(key: string): Document | undefined;
+  get(id: DocumentId): Document | undefined;
   /** @throws MissingDocument */
-  getOrThrow(key: string): Document;
+  getOrThrow(id: DocumentId): Document;
   /** Stores a document. The caller must not change it afterwards. */
-  put(key: string, document: Document): void;
-  /** Changes a document that must exist. @throws MissingDocument */
-  update(key: string, change: (document: Document) => Document): void;
+  put(id: DocumentId, document: Document): void;
+  /** @throws MissingDocument */
+  update(id: DocumentId, change: Change<Document>): void;
   /**
    * Stores the result of `document` when the batch is written. This saves time for documents that are expensive to make
    * and change often.
    */
-  putLazily(key: string, document: () => Document): void;
+  putLazily(id: DocumentId, document: () => Document): void;
 }
 
 /** A document that is about to be written, and the one that is stored so far. */
 export interface Changed<Document> {
-  readonly key: string;
-  readonly association: AssociationId;
   readonly before: Document | undefined;
   readonly after: Document;
 }

@@ -1,18 +1,6 @@
-// Helpers for projections that store documents: keys, sealed fields, and changes by event type.
-import type { Recorded } from '@jointly/projections';
-import {
-  isSealed,
-  sealedAt,
-  type AssociationId,
-  type DomainEvent,
-  type SealedAt,
-  type SealedField,
-  type SealPlace,
-} from '@jointly/kernel';
-
-/** Ids are unique only within an association, so every key contains the association. */
-export const documentKey = (association: AssociationId, ...ids: readonly string[]): string =>
-  [association, ...ids].join('/');
+// Helpers for projections that store documents: sealed fields, and changes by event type.
+import { withChange, type Recorded, type Change } from '@jointly/projections';
+import { isSealed, sealedAt, type DomainEvent, type SealedAt, type SealedField, type SealPlace } from '@jointly/kernel';
 
 /** The document in a row. */
 export const parseDocument = <Document>(row: { readonly document: string }): Document =>
@@ -70,14 +58,6 @@ export const applyFold = <Tables, E extends DomainEvent>(
  * state of the event's stream.
  */
 export const documentsUnchanged = (): void => {};
-
-/** A change of a document: new values of fields, or a function that returns them. */
-export type Change<Document> = Partial<Document> | ((known: Document) => Partial<Document>);
-
-export const withChange = <Document>(known: Document, change: Change<Document>): Document => ({
-  ...known,
-  ...(typeof change === 'function' ? change(known) : change),
-});
 
 /** Applies a change to the items of a list that have these values. */
 export const withChangesWhere = <Item>(

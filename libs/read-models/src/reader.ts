@@ -1,9 +1,9 @@
 // The only way to the tables of a read model. A reader is bound to one association, and finds nothing of another.
 import type { AssociationId } from '@jointly/kernel';
-import type { AnswerCache, SchemaOf } from '@jointly/projections';
+import { documentKey, wholeAssociation, type AnswerCache, type SchemaOf, type DocumentId } from '@jointly/projections';
 import { CompiledQuery, sql, type AliasedSelectQueryBuilder, type Kysely } from 'kysely';
 import type { RawBuilder, SelectQueryBuilder } from 'kysely';
-import { documentKey, parseShared } from './documents';
+import { parseShared } from './documents';
 import { firstPage, reversed, type Page, type PageRequest } from './paging';
 
 interface ReadModel {
@@ -21,9 +21,6 @@ type Document<Model extends ReadModel, Name> = Model['tables'][Name & keyof Mode
 
 /** A query on one table, to which conditions and columns can be added. */
 export type Select<Model, Name extends Table<Model>> = SelectQueryBuilder<SchemaOf<Model>, Name, object>;
-
-/** An id may consist of several parts. */
-type Id = string | readonly string[];
 
 /**
  * Several callers may get the same document or list, so nobody may change one. The SQL for documents is put together
@@ -43,17 +40,17 @@ export class Reader<Model extends ReadModel> {
     return this.cache?.answer(this.model.name, JSON.stringify([this.association, question]), read) ?? read();
   }
 
-  key(id: Id): string {
-    return typeof id === 'string' ? documentKey(this.association, id) : documentKey(this.association, ...id);
+  key(id: DocumentId): string {
+    return documentKey(this.association, id);
   }
 
   /** Without an id, it is the document about the association itself. */
-  async get<Name extends Table<Model>>(table: Name, id: Id = []): Promise<Document<Model, Name> | undefined> {
+  async get<Name extends Table<Model>>(table: Name, id = wholeAssociation): Promise<Document<Model, Name> | undefined> {
     return (await this.documents(table, 'key = ?', [this.key(id)]))[0];
   }
 
   /** The documents come in no particular order. Ids that do not exist are left out. */
-  byIds<Name extends Table<Model>>(table: Name, ids: readonly Id[]): Promise<Document<Model, Name>[]> {
+  byIds<Name extends Table<Model>>(table: Name, ids: readonly DocumentId[]): Promise<Document<Model, Name>[]> {
     // All keys are one parameter, so that one prepared statement serves for any number of them.
     const keys = JSON.stringify(ids.map((id) => this.key(id)));
     return this.documents(table, 'key IN (SELECT value FROM json_each(?))', [keys]);

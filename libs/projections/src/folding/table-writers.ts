@@ -6,6 +6,8 @@ import {
   columnsOf,
   indexesOf,
   quote,
+  documentKey,
+  withChange,
   type AnyTable,
   type Changed,
   type DocumentTable,
@@ -14,6 +16,8 @@ import {
   type RowTable,
   type Rows,
   type SqlValue,
+  type Change,
+  type DocumentId,
 } from '../tables';
 
 /** The place of the event that is being folded. All writers share one object, which changes with each event. */
@@ -46,11 +50,11 @@ export const writerOf = (database: Database, name: string, table: AnyTable, plac
 
 const maxCachedDocuments = 5_000;
 
-type Change<Document> = { readonly document: () => Document } & Readonly<Place>;
+type Waiting<Document> = { readonly document: () => Document } & Readonly<Place>;
 
 class DocumentWriter<Document extends object> implements Documents<Document>, TableWriter {
   /** Documents that wait to be written. */
-  private readonly changed = new Map<string, Change<Document>>();
+  private readonly changed = new Map<string, Waiting<Document>>();
   /** A cache of documents as the file contains them. */
   private readonly known = new LRUCache<string, Document>({ max: maxCachedDocuments });
   private readonly select: Statement<[string], string>;
@@ -79,32 +83,33 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
     return this.changed.size;
   }
 
-  get(key: string): Document | undefined {
+  get(id: DocumentId): Document | undefined {
+    const key = this.key(id);
     return this.changed.get(key)?.document() ?? this.known.get(key) ?? this.read(key);
   }
 
-  getOrThrow(key: string): Document {
-    const document = this.get(key);
-    if (!document) throw new MissingDocument(key);
+  getOrThrow(id: DocumentId): Document {
+    const document = this.get(id);
+    if (!document) throw new MissingDocument(this.key(id));
     return document;
   }
 
-  update(key: string, change: (document: Document) => Document): void {
-    this.put(key, change(this.getOrThrow(key)));
+  update(id: DocumentId, change: Change<Document>): void {
+    this.put(id, withChange(this.getOrThrow(id), change));
   }
 
-  put(key: string, document: Document): void {
-    this.putLazily(key, () => document);
+  put(id: DocumentId, document: Document): void {
+    this.putLazily(id, () => document);
   }
 
-  putLazily(key: string, document: () => Document): void {
-    this.changed.set(key, { document, association: this.place.association, sequence: this.place.sequence });
+  putLazily(id: DocumentId, document: () => Document): void {
+    this.changed.set(this.key(id), { document, association: this.place.association, sequence: this.place.sequence });
   }
 
   *changes(): Generator<Changed<Document> & Place> {
     const inOrder = [...this.changed].sort(([, one], [, other]) => one.sequence - other.sequence);
     for (const [key, { document, ...place }] of inOrder)
-      yield { key, before: this.known.get(key) ?? this.read(key), after: document(), ...place };
+      yield { before: this.known.get(key) ?? this.read(key), after: document(), ...place };
   }
 
   flush(): void {
@@ -123,6 +128,10 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
   afterRollback(): void {
     this.changed.clear();
     this.known.clear();
+  }
+
+  private key(id: DocumentId): string {
+    return documentKey(this.place.association, id);
   }
 
   private read(key: string): Document | undefined {

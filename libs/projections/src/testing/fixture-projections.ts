@@ -1,6 +1,6 @@
 import type { Aggregate } from '@jointly/kernel';
 import { defineProjection, documentProjection, type Recorded, type StreamStates } from '../projection';
-import { documents, rows } from '../tables';
+import { documents, rows, wholeAssociation } from '../tables';
 import type { Counted } from './fixture-log';
 
 interface Total {
@@ -41,8 +41,8 @@ export const grandTotals = defineProjection({
     sums.put(stream, { sum: (sums.get(stream)?.sum ?? 0) + data.amount });
   },
   totals: {
-    sums: ({ association, before, after }, { all }) =>
-      all.put(association, { sum: (all.get(association)?.sum ?? 0) - (before?.sum ?? 0) + after.sum }),
+    sums: ({ before, after }, { all }) =>
+      all.put(wholeAssociation, { sum: (all.get(wholeAssociation)?.sum ?? 0) - (before?.sum ?? 0) + after.sum }),
   },
 });
 

@@ -14,7 +14,7 @@ export function enterIntoBooks(event: Posted, tables: AccountTables): void {
   // `book` is null for the association's own book.
   const { book = null, itemId, action, lines, amount } = data;
   const { datedAt, belongsAt } = moveToOpenYear(accountingDateOf(event), event, tables);
-  const times = { at, datedAt, belongsAt, day: localDay(datedAt, event.association, tables) };
+  const times = { at, datedAt, belongsAt, day: localDay(datedAt, tables) };
   const entry = {
     book,
     ...times,

@@ -1,19 +1,19 @@
 // Accounting dates as days of the association. A payment that is entered for today has the day's first moment, and
 // still comes after this morning's bill.
 import type { AssociationEvent } from '@jointly/domain';
-import type { AssociationId, Instant } from '@jointly/kernel';
-import type { Recorded } from '@jointly/projections';
+import type { Instant } from '@jointly/kernel';
+import { wholeAssociation, type Recorded } from '@jointly/projections';
 import type { AccountTables } from './tables';
 
 export function noteTimeZone(event: Recorded<AssociationEvent>, { timeZones }: AccountTables): void {
-  if (event.type === 'AssociationFounded') timeZones.put(event.association, { timeZone: event.data.timeZone });
+  if (event.type === 'AssociationFounded') timeZones.put(wholeAssociation, { timeZone: event.data.timeZone });
 }
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** The day, such as "2026-12-31". */
-export function localDay(at: Instant, association: AssociationId, { timeZones }: AccountTables): string {
-  const { timeZone } = timeZones.getOrThrow(association);
+export function localDay(at: Instant, { timeZones }: AccountTables): string {
+  const { timeZone } = timeZones.getOrThrow(wholeAssociation);
   // Swedish writes days as ISO 8601 does.
   if (!formats.has(timeZone)) formats.set(timeZone, new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short' }));
   return formats.get(timeZone)!.format(Date.parse(at));

@@ -2,15 +2,16 @@
 import { accountingDateOf, paymentOfDifference, type AccountEvent } from '@jointly/domain';
 import { money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { documentKey } from '../documents';
 import { isWriteOff, type ItemDocument } from './documents';
 import { dateOpenAmounts } from './open-by-date';
 import type { AccountTables } from './tables';
 import { moveToOpenYear } from './years/closings';
-import { changedBy, changeItem, getItem } from './change-item';
 import { classifyItem, describeOwnBusiness } from './item-kind';
 
 type EventOfType<Type extends AccountEvent['type']> = Recorded<Extract<AccountEvent, { type: Type }>>;
+
+/** Marks an item as changed by the event's command, so that the answer to the command lists it. */
+export const changedBy = ({ metadata }: Recorded) => ({ changedBy: metadata.commandId ?? null });
 
 function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>): ItemDocument {
   const { itemId: id, party, book: bookId = null, amount, action, undoes, paidAt, dueAt, bound, document } = event.data;
@@ -56,7 +57,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>): ItemDocument
 
 export function enterItem(event: EventOfType<'ItemEntered'>, { items }: AccountTables): void {
   const { itemId, reference, reason, meantFor, evidence, countsFrom } = event.data;
-  items.put(documentKey(event.association, itemId), {
+  items.put(itemId, {
     ...newItem(event),
     status: 'ENTERED',
     enteredById: event.metadata.actor,
@@ -73,29 +74,28 @@ export function enterItem(event: EventOfType<'ItemEntered'>, { items }: AccountT
 /** An item takes effect when it is posted. */
 export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables): void {
   const { itemId, undoes, amount, lines } = event.data;
-  const key = documentKey(event.association, itemId);
-  const entered = tables.items.get(key);
+  const entered = tables.items.get(itemId);
   const date = accountingDateOf(event);
   // A posting without lines changes no year.
   const dates = lines.length > 0 ? moveToOpenYear(date, event, tables) : { datedAt: date };
   const item: ItemDocument = entered
     ? { ...entered, status: 'POSTED', decidedById: event.metadata.actor }
     : newItem(event);
-  tables.items.put(key, { ...item, ...dates, recordedAt: event.recordedAt });
+  tables.items.put(itemId, { ...item, ...dates, recordedAt: event.recordedAt });
   const paymentId = paymentOfDifference(itemId);
-  if (undoes !== undefined) reduceAmount(undoes, Math.abs(amount.minor), event, tables);
-  else if (paymentId) changeItem(paymentId, event, tables, { differenceId: itemId });
+  if (undoes !== undefined) reduceAmount(undoes, Math.abs(amount.minor), tables);
+  else if (paymentId) tables.items.update(paymentId, { differenceId: itemId });
 }
 
 /** Takes back a part of an item. If the item is itself a reversal, what it had taken back is restored. */
-function reduceAmount(id: string, minor: number, event: EventOfType<'ItemPosted'>, tables: AccountTables): void {
-  const { amount, undoesId } = getItem(id, event, tables);
-  changeItem(id, event, tables, { amount: money(amount.minor - minor, event.data.amount.currency) });
-  if (undoesId !== null) reduceAmount(undoesId, -minor, event, tables);
+function reduceAmount(id: string, minor: number, tables: AccountTables): void {
+  const { amount, undoesId } = tables.items.getOrThrow(id);
+  tables.items.update(id, { amount: money(amount.minor - minor, amount.currency) });
+  if (undoesId !== null) reduceAmount(undoesId, -minor, tables);
 }
 
 export function rejectItem(event: EventOfType<'ItemRejected'>, tables: AccountTables): void {
-  changeItem(event.data.itemId, event, tables, {
+  tables.items.update(event.data.itemId, {
     status: 'REJECTED',
     decidedById: event.metadata.actor,
     ...changedBy(event),
@@ -115,9 +115,9 @@ export function updateOpenAmounts(
   dateOpenAmounts(event, tables);
   const happenedAt = 'paidAt' in data && data.paidAt !== undefined ? data.paidAt : occurredAt;
   for (const { itemId, open: unmatched, dueAt } of data.standing) {
-    const open = isWriteOff(getItem(itemId, event, tables)) ? 0 : unmatched;
+    const open = isWriteOff(tables.items.getOrThrow(itemId)) ? 0 : unmatched;
     tables.standings.append({ book: data.book ?? null, item: itemId, at: occurredAt, open, dueAt: dueAt ?? null });
-    changeItem(itemId, event, tables, (known) => ({
+    tables.items.update(itemId, (known) => ({
       open: money(open, known.open.currency),
       dueAt: dueAt ?? null,
       ...changedBy(event),
@@ -131,5 +131,5 @@ export function freeAdvances(event: EventOfType<'AdvancesFreed'>, tables: Accoun
   const { action, standing } = event.data;
   updateOpenAmounts(event, tables);
   for (const { itemId } of standing.filter((item) => item.action?.id === action.id))
-    changeItem(itemId, event, tables, { isReserved: false });
+    tables.items.update(itemId, { isReserved: false });
 }

@@ -5,13 +5,13 @@ import type { Recorded } from '@jointly/projections';
 import type { FoldsInto } from '../documents';
 import type { ItemDocument } from './documents';
 import type { AccountTables } from './tables';
-import { changedBy, changeItem, getItem } from './change-item';
+import { changedBy } from './items';
 
 type Notice = NonNullable<ItemDocument['paymentNotice']>;
 type NoticeEvent = Extract<AccountEvent, { type: 'PaymentReported' | `PaymentNotice${string}` }>;
 
 function changeNotice(event: Recorded<NoticeEvent>, tables: AccountTables, change: Partial<Notice>): void {
-  changeItem(event.data.itemId, event, tables, (bill) => ({
+  tables.items.update(event.data.itemId, (bill) => ({
     paymentNotice: { ...bill.paymentNotice!, ...change },
     ...changedBy(event),
   }));
@@ -32,7 +32,7 @@ export const noticeFolds: FoldsInto<AccountTables, NoticeEvent> = {
       reportedAt: event.recordedAt,
       reportedById: event.metadata.actor,
     };
-    changeItem(itemId, event, tables, { paymentNotice, ...changedBy(event) });
+    tables.items.update(itemId, { paymentNotice, ...changedBy(event) });
   },
   PaymentNoticeWithdrawn: (event, tables) => changeNotice(event, tables, { status: 'WITHDRAWN', pauseEndsAt: null }),
   PaymentNoticeDismissed: (event, tables) =>
@@ -50,8 +50,8 @@ export function updateAnsweredNotices(
   event: Recorded<Extract<AccountEvent, { type: 'ItemEntered' | 'ItemPosted' | 'ItemRejected' }>>,
   tables: AccountTables,
 ): void {
-  const { takesUp: billIds = [], status } = getItem(event.data.itemId, event, tables);
+  const { takesUp: billIds = [], status } = tables.items.getOrThrow(event.data.itemId);
   const change = noticeByPaymentStatus[status];
   for (const id of billIds)
-    changeItem(id, event, tables, (bill) => ({ paymentNotice: { ...bill.paymentNotice!, ...change } }));
+    tables.items.update(id, (bill) => ({ paymentNotice: { ...bill.paymentNotice!, ...change } }));
 }

@@ -6,7 +6,6 @@ import type { Recorded } from '@jointly/projections';
 import { isWriteOff } from './documents';
 import type { AccountTables } from './tables';
 import { moveToOpenYear } from './years/closings';
-import { changeItem, getItem } from './change-item';
 
 type MatchingEvent = Recorded<Extract<AccountEvent, { data: { standing: unknown } }>>;
 
@@ -18,22 +17,22 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
   const { book = null, matches, standing } = event.data;
   const eventDate = event.type === 'ItemPosted' ? accountingDateOf(event) : event.occurredAt;
   const addToOpen = (id: string, minor: number, datedAt: Instant): void => {
-    const item = getItem(id, event, tables);
+    const item = tables.items.getOrThrow(id);
     // Nobody owes a write-off.
     if (minor === 0 || isWriteOff(item)) return;
     tables.openChanges.append({ book, item: id, minor, ...moveToOpenYear(datedAt, event, tables) });
-    if (minor > 0 && datedAt > item.openedAt) changeItem(id, event, tables, { openedAt: datedAt });
+    if (minor > 0 && datedAt > item.openedAt) tables.items.update(id, { openedAt: datedAt });
   };
   const matched = new Map<string, number>();
   for (const { debit, credit, minor } of matches)
     for (const id of [debit, credit]) matched.set(id, (matched.get(id) ?? 0) + minor);
   // What no match explains is the posting itself: a new item, or a reversal of one.
   for (const { itemId, open } of standing)
-    addToOpen(itemId, open - getItem(itemId, event, tables).open.minor + (matched.get(itemId) ?? 0), eventDate);
+    addToOpen(itemId, open - tables.items.getOrThrow(itemId).open.minor + (matched.get(itemId) ?? 0), eventDate);
   for (const { debit, credit, minor } of matches) {
     // Two items settle each other from the date on which both are open.
     const date = [debit, credit]
-      .map((id) => getItem(id, event, tables))
+      .map((id) => tables.items.getOrThrow(id))
       .map(({ openedAt, belongsAt, datedAt }) => (minor > 0 ? openedAt : (belongsAt ?? datedAt)))
       .reduce(latest, eventDate);
     for (const id of [debit, credit]) addToOpen(id, -minor, date);

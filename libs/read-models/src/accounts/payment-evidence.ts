@@ -2,21 +2,20 @@
 import type { AccountEvent } from '@jointly/domain';
 import { sealedAt } from '@jointly/kernel';
 import { omit } from 'es-toolkit';
-import { documentKey, type FoldsInto } from '../documents';
+import { type FoldsInto } from '../documents';
 import type { AccountTables } from './tables';
-import { changedBy, changeItem } from './change-item';
+import { changedBy } from './items';
 
 export const evidenceFolds: FoldsInto<AccountTables, Extract<AccountEvent, { type: `PaymentEvidence${string}` }>> = {
   PaymentEvidenceAdded: (event, tables) => {
     const { itemId, evidence } = event.data;
     const addedEvidence = { ...evidence, uri: sealedAt(evidence.uri, event) };
-    changeItem(itemId, event, tables, { addedEvidence, ...changedBy(event) });
+    tables.items.update(itemId, { addedEvidence, ...changedBy(event) });
   },
-  PaymentEvidenceConfirmed: ({ association, data }, { items }) =>
-    items.update(documentKey(association, data.itemId), ({ addedEvidence, ...item }) => ({
-      ...omit(item, ['countedAt']),
-      evidence: addedEvidence!,
-    })),
-  PaymentEvidenceRejected: ({ association, data }, { items }) =>
-    items.update(documentKey(association, data.itemId), (item) => omit(item, ['addedEvidence'])),
+  PaymentEvidenceConfirmed: ({ data: { itemId } }, { items }) => {
+    const { addedEvidence, ...item } = items.getOrThrow(itemId);
+    items.put(itemId, { ...omit(item, ['countedAt']), evidence: addedEvidence! });
+  },
+  PaymentEvidenceRejected: ({ data: { itemId } }, { items }) =>
+    items.put(itemId, omit(items.getOrThrow(itemId), ['addedEvidence'])),
 };

@@ -9,7 +9,6 @@ import { updateAnsweredNotices, noticeFolds } from './notices';
 import { evidenceFolds } from './payment-evidence';
 import { tables, type AccountTables } from './tables';
 import { yearFolds } from './years/closings';
-import { changeItem } from './change-item';
 
 const folds: FoldsInto<AccountTables, AccountEvent> = {
   ItemEntered: (event, tables) => {
@@ -31,14 +30,14 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
   ItemDisputed: (event, tables) => {
     const { itemId, disputeId = null } = event.data;
     updateOpenAmounts(event, tables);
-    changeItem(itemId, event, tables, { disputeId });
+    tables.items.update(itemId, { disputeId });
   },
   ReductionReplaced: documentsUnchanged,
   ...evidenceFolds,
   ...noticeFolds,
   WaiverChanged: documentsUnchanged,
   PrepaymentBilled: documentsUnchanged,
-  ObligationLapsed: (event, tables) => changeItem(event.data.itemId, event, tables, { lapsedAt: event.occurredAt }),
+  ObligationLapsed: (event, tables) => tables.items.update(event.data.itemId, { lapsedAt: event.occurredAt }),
 };
 
 /** The read model of accounts: every item with its history, and every entry in the books. */

@@ -5,9 +5,9 @@ import type { BookYears } from './years/documents';
 
 export const tables = {
   /** The time zone of each association, by its id. */
-  timeZones: documents<{ readonly timeZone: string }>({ columns: {}, indexes: [] }),
+  timeZones: documents<{ readonly timeZone: string }>(),
   /** The closings and account numbers of each book. */
-  years: documents<BookYears>({ columns: {}, indexes: [['association']] }),
+  years: documents<BookYears>({ indexes: [['association']] }),
   /** The lines of the books in double entry. */
   entries: rows<EntryRow>({
     columns: [

@@ -1,9 +1,9 @@
 // Computes the read model of dues and opening lists from their events.
 import { batchCategory, totalOfLines, type BatchEvent } from '@jointly/domain';
 import { sealedAt, subtractMoney } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
+import { defineProjection, documents, type Recorded, type Writers, type Change } from '@jointly/projections';
 import { omit } from 'es-toolkit';
-import { applyFold, documentKey, withChange, withSealPlaces, type Change, type FoldsInto } from '../documents';
+import { applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import { proposalOn } from '../proposals';
 import type { BatchDocument, BatchLineDocument } from './documents';
 
@@ -13,12 +13,10 @@ const tables = {
     indexes: [['association', 'book', 'kind', 'since']],
   }),
   /** The lines of each batch are apart from it, so that a list of batches stays small. */
-  lines: documents<{ readonly lines: readonly BatchLineDocument[] }>({ columns: {}, indexes: [] }),
+  lines: documents<{ readonly lines: readonly BatchLineDocument[] }>(),
 };
 type Tables = Writers<typeof tables>;
 type EventOfType<Type extends BatchEvent['type']> = Recorded<Extract<BatchEvent, { type: Type }>>;
-
-const batchKey = ({ association, data }: Recorded<BatchEvent>): string => documentKey(association, data.batchId);
 
 function addBatch(
   event: EventOfType<'DuesProposed' | 'OpeningListProposed'>,
@@ -28,7 +26,7 @@ function addBatch(
   const { batchId: id, book: bookId = null, datedAt, lines } = event.data;
   const people = { proposedById: event.metadata.actor, decidedById: null, reason: null };
   const waiting = { status: 'PROPOSED', proposalId: proposalOn(id), since: event.sequence } as const;
-  tables.batches.put(batchKey(event), {
+  tables.batches.put(id, {
     id,
     bookId,
     datedAt,
@@ -37,7 +35,7 @@ function addBatch(
     ...people,
     ...waiting,
   });
-  tables.lines.put(batchKey(event), {
+  tables.lines.put(id, {
     lines: lines.map(({ party, dueAt = ofKind.dues?.dueAt ?? null, document = null, ...line }) => {
       return { ...line, partyId: party?.id ?? null, dueAt, document, isReversed: false };
     }),
@@ -45,7 +43,7 @@ function addBatch(
 }
 
 const update = (event: Recorded<BatchEvent>, { batches }: Tables, change: Change<BatchDocument>): void =>
-  batches.update(batchKey(event), (batch) => withChange(batch, change));
+  batches.update(event.data.batchId, change);
 
 /** No proposal to reverse the batch waits any longer. */
 const noReversal = { proposalId: null, reasonToReverse: undefined };
@@ -76,9 +74,9 @@ const folds: FoldsInto<Tables, BatchEvent> = {
     }),
   BatchReversed: (event, tables) => {
     const reversed = new Set(event.data.lines.map(({ itemId }) => itemId));
-    const before = tables.lines.getOrThrow(batchKey(event)).lines;
+    const before = tables.lines.getOrThrow(event.data.batchId).lines;
     const lines = before.map((line) => (reversed.has(line.itemId) ? { ...line, isReversed: true } : line));
-    tables.lines.put(batchKey(event), { lines });
+    tables.lines.put(event.data.batchId, { lines });
     update(event, tables, ({ total, reasonToReverse }) => ({
       ...noReversal,
       status: lines.every(({ isReversed }) => isReversed) ? 'REVERSED' : 'APPROVED',

@@ -15,7 +15,7 @@ import { bookIdOf } from '../document';
 import type { ActionDocument, PurchaseDocument, Volume } from './documents';
 
 /** Makes the entry from the state that decisions are based on, and from the stored document. */
-export function actionOf(
+export function toAction(
   association: AssociationId,
   state: BulkPurchaseState,
   { openedBy, phaseSince, since: firstEvent }: PurchaseDocument,

@@ -1,8 +1,8 @@
 // Keeps each member's own part of a purchase up to date: invitation, demand, commitment and costs.
 import type { BulkPurchaseEvent, BulkPurchaseState, Consent, Purchase } from '@jointly/domain';
 import { money, type EnterpriseId, type EventMetadata } from '@jointly/kernel';
-import type { Recorded } from '@jointly/projections';
-import { withChange, withChangesWhere, documentKey, type Change, type FoldsInto } from '../documents';
+import { withChange, type Recorded, type Change } from '@jointly/projections';
+import { withChangesWhere, type FoldsInto } from '../documents';
 import { consentFieldsOf } from '../consent';
 import type { ParticipantDocument } from './documents';
 import type { BulkPurchaseTables } from './tables';
@@ -17,13 +17,13 @@ interface OfMember {
  * nothing.
  */
 function updateParticipant(
-  { association, data, sequence }: Pick<Recorded<BulkPurchaseEvent>, 'association' | 'sequence'> & { data: OfMember },
+  { data, sequence }: { readonly data: OfMember; readonly sequence: number },
   { participants }: BulkPurchaseTables,
   change: Change<ParticipantDocument>,
 ): void {
   const { purchaseId, enterpriseId } = data;
   if (enterpriseId === undefined) return;
-  const key = documentKey(association, purchaseId, enterpriseId);
+  const key = [purchaseId, enterpriseId];
   const known = participants.get(key) ?? { ...newParticipant, purchaseId, enterpriseId, since: sequence };
   participants.put(key, withChange(known, change));
 }

@@ -8,8 +8,8 @@ import {
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
-import { documentsUnchanged, applyFold, documentKey, type FoldsInto } from '../documents';
-import { actionOf } from './action';
+import { documentsUnchanged, applyFold, type FoldsInto } from '../documents';
+import { toAction } from './action';
 import { changesPrepayment, participantFolds, updateHandOut, updatePrepayment } from './participants';
 import { purchaseFolds } from './purchase';
 import { tables, type BulkPurchaseTables } from './tables';
@@ -49,11 +49,10 @@ export const bulkPurchases = defineProjection({
     // What waits for confirmation is shown as a proposal, and changes nothing here.
     if (isAboutConfirmation(event)) return;
     applyFold(folds, event, tables);
-    const key = documentKey(event.association, parseStreamId(event.stream).id);
-    if (phaseOf(before) !== phaseOf(after))
-      tables.purchases.update(key, (known) => ({ ...known, phaseSince: event.occurredAt }));
+    const key = parseStreamId(event.stream).id;
+    if (phaseOf(before) !== phaseOf(after)) tables.purchases.update(key, { phaseSince: event.occurredAt });
     const purchase = tables.purchases.getOrThrow(key);
-    tables.actions.putLazily(key, () => actionOf(event.association, after, purchase));
+    tables.actions.putLazily(key, () => toAction(event.association, after, purchase));
     if (event.type === 'MemberDeliveryShared') updateHandOut(event, tables, after);
     if (changesPrepayment(event)) updatePrepayment(event, tables, after);
   },

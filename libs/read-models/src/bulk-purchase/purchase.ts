@@ -1,30 +1,21 @@
-// Keeps the part of a purchase that all members share up to date: offers, award, deliveries and invoices. Personal
-// fields stay encrypted, and `withSealPlaces` adds what is needed to open them later.
+// Keeps the part of a purchase that all members share up to date: offers, award, deliveries and invoices.
 import type { BulkPurchaseEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import type { Recorded } from '@jointly/projections';
-import {
-  withChange,
-  withChangesWhere,
-  documentKey,
-  documentsUnchanged,
-  withSealPlaces,
-  type Change,
-  type FoldsInto,
-} from '../documents';
+import type { Recorded, Change } from '@jointly/projections';
+import { withChangesWhere, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
 import type { PurchaseDocument } from './documents';
 import type { BulkPurchaseTables } from './tables';
 
 type EventOfType<Type extends BulkPurchaseEvent['type']> = Recorded<Extract<BulkPurchaseEvent, { type: Type }>>;
 
 const update = (
-  { association, stream }: Recorded<BulkPurchaseEvent>,
+  { stream }: Recorded<BulkPurchaseEvent>,
   { purchases }: BulkPurchaseTables,
   change: Change<PurchaseDocument>,
-): void =>
-  purchases.update(documentKey(association, parseStreamId(stream).id), (purchase) => withChange(purchase, change));
+): void => purchases.update(parseStreamId(stream).id, change);
 
 type Baseline = PurchaseDocument['baselines'][number];
+type Invoice = PurchaseDocument['invoices'][number];
 type Delivery = PurchaseDocument['deliveries'][number];
 
 function addOffer(event: EventOfType<'OfferRecorded' | 'PaperBidEntered'>, tables: BulkPurchaseTables): void {
@@ -35,19 +26,22 @@ function addOffer(event: EventOfType<'OfferRecorded' | 'PaperBidEntered'>, table
   }));
 }
 
-const setExpired = (
-  event: EventOfType<'OfferExpired' | 'PaperBidConfirmed'>,
-  tables: BulkPurchaseTables,
-  expired: boolean,
-): void =>
-  update(event, tables, ({ offers }) => ({
-    offers: withChangesWhere(offers, { id: event.data.offerId }, { expired }),
-  }));
+const setExpired =
+  (expired: boolean) => (event: EventOfType<'OfferExpired' | 'PaperBidConfirmed'>, tables: BulkPurchaseTables) =>
+    update(event, tables, ({ offers }) => ({
+      offers: withChangesWhere(offers, { id: event.data.offerId }, { expired }),
+    }));
+
+const changeInvoice =
+  (change: Partial<Invoice>) =>
+  (event: EventOfType<`Invoice${'Approved' | 'Questioned' | 'Voided'}`>, tables: BulkPurchaseTables) =>
+    update(event, tables, ({ invoices }) => ({
+      invoices: withChangesWhere(invoices, { id: event.data.invoiceId }, change),
+    }));
 
 /** The changes, by event type. */
 export const purchaseFolds = {
-  BulkPurchaseOpened: (event, { purchases }) =>
-    purchases.put(documentKey(event.association, event.data.purchaseId), newPurchase(event)),
+  BulkPurchaseOpened: (event, { purchases }) => purchases.put(event.data.purchaseId, newPurchase(event)),
   TermsChanged: (event, tables) => update(event, tables, { terms: event.data.terms }),
   BaselineDeclared: (event, tables) => {
     const { baselineId: id, ...declared } = withSealPlaces(event.data, event);
@@ -66,9 +60,9 @@ export const purchaseFolds = {
     })),
   OfferRecorded: addOffer,
   PaperBidEntered: addOffer,
-  PaperBidConfirmed: (event, tables) => setExpired(event, tables, false),
+  PaperBidConfirmed: setExpired(false),
   PaperBidRejected: documentsUnchanged,
-  OfferExpired: (event, tables) => setExpired(event, tables, true),
+  OfferExpired: setExpired(true),
   AwardProposed: (event, tables) => {
     const { approvalsNeeded: approvalsOutstanding, ...proposed } = withSealPlaces(event.data, event);
     const decisions = { proposedById: event.metadata.actor, approvedByIds: [], approvalsOutstanding };
@@ -116,18 +110,9 @@ export const purchaseFolds = {
   DeliveryCompleted: (event, tables) => update(event, tables, { acceptedQuantity: event.data.accepted }),
   InvoiceRecorded: (event, tables) =>
     update(event, tables, ({ invoices }) => ({ invoices: [...invoices, newInvoice(event)] })),
-  InvoiceApproved: (event, tables) =>
-    update(event, tables, ({ invoices }) => ({
-      invoices: withChangesWhere(invoices, { id: event.data.invoiceId }, { awaitsApproval: false }),
-    })),
-  InvoiceQuestioned: (event, tables) =>
-    update(event, tables, ({ invoices }) => ({
-      invoices: withChangesWhere(invoices, { id: event.data.invoiceId }, { awaitsApproval: true }),
-    })),
-  InvoiceVoided: (event, tables) =>
-    update(event, tables, ({ invoices }) => ({
-      invoices: withChangesWhere(invoices, { id: event.data.invoiceId }, { voided: true }),
-    })),
+  InvoiceApproved: changeInvoice({ awaitsApproval: false }),
+  InvoiceQuestioned: changeInvoice({ awaitsApproval: true }),
+  InvoiceVoided: changeInvoice({ voided: true }),
   CostsAllocated: (event, tables) => {
     const { allocationId, invoiceIds, again } = event.data;
     if (again) return;
@@ -173,7 +158,7 @@ const newPurchase = ({
   endReason: null,
 });
 
-const newInvoice = ({ data, ...event }: EventOfType<'InvoiceRecorded'>): PurchaseDocument['invoices'][number] => ({
+const newInvoice = ({ data, ...event }: EventOfType<'InvoiceRecorded'>): Invoice => ({
   id: data.invoiceId,
   supplierId: data.supplierId,
   number: data.number,

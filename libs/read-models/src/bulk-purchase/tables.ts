@@ -9,7 +9,7 @@ export const tables = {
     indexes: [['association', 'since']],
   }),
   /** The details of each purchase, without the members' own parts. */
-  purchases: documents<PurchaseDocument>({ columns: {}, indexes: [] }),
+  purchases: documents<PurchaseDocument>(),
   participants: documents<ParticipantDocument, 'purchase' | 'enterprise' | 'since'>({
     columns: {
       purchase: 'purchaseId',

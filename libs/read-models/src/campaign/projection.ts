@@ -1,9 +1,8 @@
-// Computes the read model of campaigns from the events of campaigns, fundings and accounts. Personal fields stay
-// encrypted, and `withSealPlaces` adds what is needed to open them later.
+// Computes the read model of campaigns from the events of campaigns, fundings and accounts.
 import { account, campaign, funding, type AccountEvent, type CampaignEvent, type FundingEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded } from '@jointly/projections';
-import { withChangesWhere, documentKey, withSealPlaces } from '../documents';
+import { defineProjection, documents, withChange, type Recorded, type Change } from '@jointly/projections';
+import { withChangesWhere, withSealPlaces } from '../documents';
 import type { CampaignDocument, CampaignPhase } from './documents';
 
 type EventOfType<Type extends CampaignEvent['type']> = Recorded<Extract<CampaignEvent, { type: Type }>>;
@@ -81,19 +80,19 @@ export const campaigns = defineProjection({
     }),
   },
   fold(event: Recorded<CampaignEvent | FundingEvent | AccountEvent>, { campaigns }) {
-    const { association, stream, data, type } = event;
+    const { stream, data, type } = event;
     /** The stream of a funding has the same id as the joint action that is funded. */
-    const update = (change: (known: CampaignDocument) => Partial<CampaignDocument>, id = parseStreamId(stream).id) => {
+    const update = (change: Change<CampaignDocument>, id = parseStreamId(stream).id) => {
       // Fundings and accounts also have events about joint actions of other kinds.
       if (!id.startsWith('campaign_')) return;
-      campaigns.update(documentKey(association, id), (known) => {
-        const next = { ...known, ...change(known) };
+      campaigns.update(id, (known) => {
+        const next = withChange(known, change);
         return { ...next, phase: phaseOf(next) };
       });
     };
-    if (type === 'CampaignOpened') campaigns.put(documentKey(association, data.campaignId), newCampaign(event));
+    if (type === 'CampaignOpened') campaigns.put(data.campaignId, newCampaign(event));
     else if (type in folds) update((known) => folds[type as LaterType](event as never, known));
-    else if (type in fundingAfter) update(() => ({ isFunding: fundingAfter[type]! }));
+    else if (type in fundingAfter) update({ isFunding: fundingAfter[type]! });
     // Events of accounts list the open amount of each item that they changed.
     else if ('standing' in data)
       for (const { action, itemId, open } of data.standing)

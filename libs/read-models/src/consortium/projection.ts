@@ -1,5 +1,4 @@
-// Computes the read model of consortia from their events. Personal fields stay encrypted, and `withSealPlaces` adds what
-// is needed to open them later.
+// Computes the read model of consortia from their events.
 import {
   ballotsOn,
   consortium as aggregate,
@@ -13,7 +12,8 @@ import {
   type RulePackEvent,
 } from '@jointly/domain';
 import { defineProjection, documents, rows, type Recorded, type StreamStates } from '@jointly/projections';
-import { documentKey, withSealPlaces } from '../documents';
+import { pick, sum } from 'es-toolkit';
+import { withSealPlaces } from '../documents';
 import type { ConsortiumDocument, MeetingDocument, RulePackDocument } from './documents';
 
 /** The number of shares that an enterprise holds from a point in time on. */
@@ -44,7 +44,7 @@ const tables = {
     columns: ['consortium', 'at', 'enterprise', 'shares'],
     indexes: [['association', 'consortium', 'at']],
   }),
-  rulePacks: documents<RulePackDocument>({ columns: {}, indexes: [['association']] }),
+  rulePacks: documents<RulePackDocument>({ indexes: [['association']] }),
 };
 
 /** The read model of consortia: their present state, their meetings, and the history of their shares. */
@@ -55,27 +55,25 @@ export const consortia = defineProjection({
   aggregates: [aggregate],
   tables,
   fold(event: Recorded<ConsortiumEvent | RulePackEvent>, tables, { before, after }: StreamStates<ConsortiumState>) {
-    const { association, sequence, data } = event;
+    const { sequence, data } = event;
     if (event.type === 'RulePackWritten') {
       const { rulePackId: id, ...written } = event.data;
-      return tables.rulePacks.put(documentKey(association, id), { id, ...written });
+      return tables.rulePacks.put(id, { id, ...written });
     }
     const consortium = after as Consortium;
     const { consortiumId } = consortium;
-    const key = documentKey(association, consortiumId);
-    const since = tables.consortia.get(key)?.since ?? sequence;
-    tables.consortia.put(key, documentOf(consortium, since));
+    const since = tables.consortia.get(consortiumId)?.since ?? sequence;
+    tables.consortia.put(consortiumId, toDocument(consortium, since));
     for (const [enterprise, shares] of changedHoldings(before, consortium))
       tables.holdings.append({ consortium: consortiumId, at: event.occurredAt, enterprise, shares });
     if (!('meetingId' in data)) return;
-    const meetingKey = documentKey(association, data.meetingId);
-    const known = tables.meetings.get(meetingKey);
+    const known = tables.meetings.get(data.meetingId);
     // A cancelled meeting is no longer in the consortium's state.
-    const meeting = meetingOf(consortium, data.meetingId, signedLists(event, known)) ?? known!;
+    const meeting = toMeeting(consortium, data.meetingId, signedLists(event, known)) ?? known!;
     const minutes =
       event.type === 'MinutesRecorded' ? withSealPlaces(event.data.evidence, event) : (known?.minutes ?? null);
     const isCancelled = event.type === 'MeetingCancelled';
-    tables.meetings.put(meetingKey, {
+    tables.meetings.put(data.meetingId, {
       ...meeting,
       consortiumId,
       minutes,
@@ -84,10 +82,7 @@ export const consortia = defineProjection({
     });
     const { secondCallOf } = meeting;
     if (secondCallOf !== undefined && (event.type === 'MeetingCalled' || isCancelled))
-      tables.meetings.update(documentKey(association, secondCallOf), (first) => ({
-        ...first,
-        isCalledAgain: isCalledAgain(consortium, secondCallOf),
-      }));
+      tables.meetings.update(secondCallOf, { isCalledAgain: isCalledAgain(consortium, secondCallOf) });
   },
 });
 
@@ -95,29 +90,12 @@ export const consortia = defineProjection({
 const isCalledAgain = ({ meetings }: Consortium, meetingId: string): boolean =>
   meetings.some(({ secondCallOf }) => secondCallOf === meetingId);
 
-const sumOf = (shares: Iterable<number>): number => [...shares].reduce((sum, one) => sum + one, 0);
-
-function documentOf(consortium: Consortium, since: number): ConsortiumDocument {
-  const {
-    consortiumId: id,
-    clusterId,
-    title,
-    registrationDueAt,
-    currency,
-    rules,
-    law,
-    version,
-    enterpriseId,
-    registrationNumber,
-    exchange,
-  } = consortium;
-  const { officers, signatures, shares, accounts, guarantees, relations } = consortium;
+function toDocument(consortium: Consortium, since: number): ConsortiumDocument {
+  const { consortiumId: id, enterpriseId, registrationNumber, exchange, officers, signatures, shares } = consortium;
+  const { rules, law, version, accounts, guarantees, relations } = consortium;
   return {
     id,
-    clusterId,
-    title,
-    registrationDueAt,
-    currency,
+    ...pick(consortium, ['clusterId', 'title', 'registrationDueAt', 'currency']),
     rules: [...rules],
     law: [...law],
     statutesVersion: version,
@@ -128,7 +106,7 @@ function documentOf(consortium: Consortium, since: number): ConsortiumDocument {
     ...(exchange && { exchange }),
     officers: [...officers].map(([personId, { office }]) => ({ personId, office })),
     members: shares.size,
-    shares: sumOf(shares.values()),
+    shares: sum([...shares.values()]),
     accounts: accounts ?? null,
     guarantees: [...guarantees].map(([guaranteeId, { claimed = null, loss: _, ...guarantee }]) => ({
       id: guaranteeId,
@@ -157,7 +135,7 @@ function signedLists(event: Recorded<ConsortiumEvent>, known: MeetingDocument | 
     : lists;
 }
 
-function meetingOf(consortium: Consortium, id: string, lists: ReturnType<typeof signedLists>) {
+function toMeeting(consortium: Consortium, id: string, lists: ReturnType<typeof signedLists>) {
   const meeting = consortium.meetings.get(id);
   if (!meeting) return undefined;
   const { title, startsAt, endsAt, byTellers, secondCallOf, items, proxies, opened } = meeting;
@@ -176,7 +154,7 @@ function meetingOf(consortium: Consortium, id: string, lists: ReturnType<typeof 
       result: item.result ?? null,
       reportId: isCounted(item) ? null : (item.report?.reportId ?? null),
       signedList: item.report ? (lists.get(itemId) ?? null) : null,
-      ballots: opened ? ballotsOn(consortium, meeting, item).map(ballotOf) : [],
+      ballots: opened ? ballotsOn(consortium, meeting, item).map(toBallot) : [],
       // The presence, while voting is open.
       standing: opened && !isCounted(item) ? turnoutOf(consortium, meeting, item) : null,
     })),
@@ -184,7 +162,7 @@ function meetingOf(consortium: Consortium, id: string, lists: ReturnType<typeof 
   };
 }
 
-const ballotOf = ({ choice, proxyId, ...ballot }: ReturnType<typeof ballotsOn>[number]) => ({
+const toBallot = ({ choice, proxyId, ...ballot }: ReturnType<typeof ballotsOn>[number]) => ({
   ...ballot,
   choice: choice ?? null,
   ...(proxyId && { proxyId }),

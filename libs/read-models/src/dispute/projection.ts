@@ -1,17 +1,8 @@
-// Computes the read model of disputes from their events. Personal fields stay encrypted, and `withSealPlaces` adds what
-// is needed to open them later.
+// Computes the read model of disputes from their events.
 import { dispute, type DisputeEvent } from '@jointly/domain';
 import { money } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
-import {
-  withChange,
-  withChangesWhere,
-  applyFold,
-  documentKey,
-  withSealPlaces,
-  type Change,
-  type FoldsInto,
-} from '../documents';
+import { defineProjection, documents, type Recorded, type Writers, type Change } from '@jointly/projections';
+import { withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import type { DisputeDocument } from './documents';
 
 const tables = {
@@ -31,14 +22,13 @@ type EventOfType<Type extends DisputeEvent['type'] = DisputeEvent['type']> = Rec
 const folds: FoldsInto<Tables, DisputeEvent> = {
   DisputeOpened: (event, { disputes }) => {
     const { disputeId: id, lineId: subjectId, action, enterpriseId, side, reason, amount, endsAt } = event.data;
-    const key = documentKey(event.association, id);
     // A dispute that was withdrawn or lapsed can be opened again. It keeps its statements and outcomes.
-    const { since, statements, outcomes } = disputes.get(key) ?? {
+    const { since, statements, outcomes } = disputes.get(id) ?? {
       since: event.sequence,
       statements: [],
       outcomes: [],
     };
-    disputes.put(key, {
+    disputes.put(id, {
       id,
       status: 'OPENED',
       action,
@@ -53,11 +43,11 @@ const folds: FoldsInto<Tables, DisputeEvent> = {
       amount: amount ? money(Math.abs(amount.minor), amount.currency) : null,
       openedAt: event.occurredAt,
       endsAt,
-      statements: [...statements, statementIn(event)],
+      statements: [...statements, toStatement(event)],
     });
   },
   DisputeStatementAdded: (event, tables) =>
-    update(event, tables, ({ statements }) => ({ statements: [...statements, statementIn(event)] })),
+    update(event, tables, ({ statements }) => ({ statements: [...statements, toStatement(event)] })),
   DisputeWithdrawn: (event, tables) => end(event, tables, 'WITHDRAWN'),
   DisputeOutcomeProposed: (event, tables) => {
     const { outcomeId: id, amount, excused, grounds } = withSealPlaces(event.data, event);
@@ -97,15 +87,15 @@ const withDecision = (
   status: Outcomes[number]['status'],
 ): Outcomes => withChangesWhere(outcomes, { id: data.outcomeId }, { status, decidedById, decidedAt });
 
-function statementIn(
+function toStatement(
   event: EventOfType<'DisputeOpened' | 'DisputeStatementAdded'>,
 ): DisputeDocument['statements'][number] {
   const { statement, evidence = null } = withSealPlaces(event.data, event);
   return { saidById: event.metadata.actor, saidAt: event.occurredAt, statement, evidence };
 }
 
-const update = ({ association, data }: EventOfType, { disputes }: Tables, change: Change<DisputeDocument>): void =>
-  disputes.update(documentKey(association, data.disputeId), (document) => withChange(document, change));
+const update = ({ data }: EventOfType, { disputes }: Tables, change: Change<DisputeDocument>): void =>
+  disputes.update(data.disputeId, change);
 
 const end = (event: EventOfType, tables: Tables, status: DisputeDocument['status']): void =>
   update(event, tables, ({ outcomes }) => ({

@@ -11,8 +11,8 @@ import {
   type SavingsState,
   type SavingsSums,
 } from '@jointly/indicators';
-import type { AssociationId, Fact, Instant } from '@jointly/kernel';
-import type { Changed } from '@jointly/projections';
+import type { Fact, Instant } from '@jointly/kernel';
+import { wholeAssociation, type Changed, type DocumentId } from '@jointly/projections';
 import type { MemberTotals, PartDocument, PartTotals, SavingsTotals } from './documents';
 import { notePart } from './projection';
 import { totalParticipation, totalSavings } from './totals';
@@ -47,8 +47,12 @@ export const figuresFrom = (totals: FigureTotals, asOf: Instant): Omit<FiguresAt
 
 /** A table of documents in memory, with the functions that folds use. */
 class InMemory<Document extends object> extends Map<string, Document> {
-  put(key: string, document: Document): void {
-    this.set(key, document);
+  override get(id: DocumentId): Document | undefined {
+    return super.get(String(id));
+  }
+
+  put(id: DocumentId, document: Document): void {
+    this.set(String(id), document);
   }
 }
 
@@ -56,14 +60,14 @@ class InMemory<Document extends object> extends Map<string, Document> {
 class PartsInMemory<State> extends InMemory<PartDocument<State>> {
   private readonly before = new Map<string, PartDocument<State> | undefined>();
 
-  override put(key: string, document: PartDocument<State>): void {
-    if (!this.before.has(key)) this.before.set(key, this.get(key));
-    super.put(key, document);
+  override put(id: string, document: PartDocument<State>): void {
+    if (!this.before.has(id)) this.before.set(id, this.get(id));
+    super.put(id, document);
   }
 
   /** Passes every document that was changed to `total`, which updates the totals. */
-  addUp(association: AssociationId, total: (changed: Changed<PartDocument<State>>) => void): void {
-    for (const [key, before] of this.before) total({ key, association, before, after: this.get(key)! });
+  addUp(total: (changed: Changed<PartDocument<State>>) => void): void {
+    for (const [id, before] of this.before) total({ before, after: this.get(id)! });
     this.before.clear();
   }
 }
@@ -79,8 +83,6 @@ export class PastFigures {
     savingsTotals: new InMemory<SavingsTotals>(),
   };
 
-  constructor(private readonly association: AssociationId) {}
-
   take(fact: RecordedFact): void {
     this.sequence = fact.since;
     if (!('enterprise' in fact)) return;
@@ -90,12 +92,12 @@ export class PastFigures {
 
   /** The figures at a moment after the last fact. */
   at(asOf: Instant): FiguresAt {
-    const { participation, savings, totals, association, sequence } = this;
-    participation.addUp(association, (part) => totalParticipation(part, totals));
-    savings.addUp(association, (part) => totalSavings(part, totals));
+    const { participation, savings, totals, sequence } = this;
+    participation.addUp((part) => totalParticipation(part, totals));
+    savings.addUp((part) => totalSavings(part, totals));
     const figureTotals = {
       members: totals.memberTotals.values(),
-      sums: totals.savingsTotals.get(association)?.sums ?? {},
+      sums: totals.savingsTotals.get(wholeAssociation)?.sums ?? {},
       actions: new Set([...participation.values()].map(({ actionId }) => actionId)).size,
       declined: declinesOf([...participation.values()].flatMap(({ state }) => Object.values(state))),
     };

@@ -6,12 +6,13 @@ import {
   defineProjection,
   documents,
   rows,
+  documentKey,
+  wholeAssociation,
   type Documents,
   type Recorded,
   type StreamStates,
   type Writers,
 } from '@jointly/projections';
-import { documentKey } from '../documents';
 import type {
   AssociationTime,
   DeclineDocument,
@@ -47,17 +48,17 @@ const factTables = {
   savings: parts<IndicatorStates['savings']>(),
   reliability: parts<IndicatorStates['reliability']>(),
   memberships: parts<IndicatorStates['memberships']>(),
-  partTotals: documents<PartTotals>({ columns: {}, indexes: [] }),
-  memberTotals: documents<MemberTotals>({ columns: {}, indexes: [['association']] }),
-  savingsTotals: documents<SavingsTotals>({ columns: {}, indexes: [] }),
+  partTotals: documents<PartTotals>(),
+  memberTotals: documents<MemberTotals>({ indexes: [['association']] }),
+  savingsTotals: documents<SavingsTotals>(),
   /** An empty document for each joint action, so that they can be counted. */
-  actions: documents<object>({ columns: {}, indexes: [['association']] }),
+  actions: documents<object>({ indexes: [['association']] }),
   declines: documents<DeclineDocument, 'reason' | 'part'>({
     columns: { reason: 'reason', part: 'part' },
     indexes: [['association', 'reason', 'part']],
   }),
   outcomes: documents<OutcomeDocument, 'at'>({ columns: { at: 'at' }, indexes: [['association', 'at']] }),
-  times: documents<AssociationTime>({ columns: {}, indexes: [] }),
+  times: documents<AssociationTime>(),
 };
 
 /**
@@ -74,14 +75,14 @@ export const facts = defineProjection({
     const asOf = noteTime(event, tables.times);
     noteOutcome(event, after, tables.outcomes);
     for (const fact of factsIn(before, event, after)) {
-      tables.facts.append(rowOf(fact, asOf));
+      tables.facts.append(toRow(fact, asOf));
       if (!('enterprise' in fact)) continue;
-      const key = keyOfPart(fact);
-      notePart(fact, asOf, folds.participation, tables.participation, key);
-      noteAction(fact, key, tables);
-      notePart(fact, asOf, folds.savings, tables.savings, key);
-      notePart(fact, asOf, folds.reliability, tables.reliability, key);
-      notePart(fact, asOf, folds.memberships, tables.memberships, key);
+      const partId = idOfPart(fact);
+      notePart(fact, asOf, folds.participation, tables.participation, partId);
+      noteAction(fact, partId, tables);
+      notePart(fact, asOf, folds.savings, tables.savings, partId);
+      notePart(fact, asOf, folds.reliability, tables.reliability, partId);
+      notePart(fact, asOf, folds.memberships, tables.memberships, partId);
     }
   },
   totals: { participation: totalParticipation, savings: totalSavings },
@@ -89,8 +90,8 @@ export const facts = defineProjection({
 
 type FactOfEnterprise = Extract<Fact, { readonly enterprise: EnterpriseId }>;
 
-const keyOfPart = ({ association, enterprise, action: { kind, id, part } }: FactOfEnterprise): string =>
-  documentKey(association, kind, id, enterprise, ...(part === undefined ? [] : [part]));
+const idOfPart = ({ enterprise, action: { kind, id, part } }: FactOfEnterprise): string =>
+  [kind, id, enterprise, ...(part === undefined ? [] : [part])].join('/');
 
 /** Notes what a fact changes in the state of its part in an action. @param asOf the association's time */
 export function notePart<State>(
@@ -98,33 +99,33 @@ export function notePart<State>(
   asOf: Instant,
   { initial, evolve }: Fold<State>,
   table: Pick<Documents<PartDocument<State>>, 'get' | 'put'>,
-  key = keyOfPart(fact),
+  partId = idOfPart(fact),
 ): void {
-  const before = table.get(key)?.state ?? initial;
+  const before = table.get(partId)?.state ?? initial;
   const state = evolve(before, fact);
-  if (state !== before) table.put(key, { actionId: fact.action.id, enterprise: fact.enterprise, state, asOf });
+  if (state !== before) table.put(partId, { actionId: fact.action.id, enterprise: fact.enterprise, state, asOf });
 }
 
 /** Lists the action once an enterprise is involved in it, and notes why an invitation was declined. */
 function noteAction(
   fact: FactOfEnterprise,
-  key: string,
+  partId: string,
   tables: Writers<Pick<typeof factTables, 'participation' | 'actions' | 'declines'>>,
 ): void {
-  const part = tables.participation.get(key);
+  const part = tables.participation.get(partId);
   // Some facts, such as a membership, involve nobody in an action.
   if (!part) return;
-  const action = documentKey(fact.association, fact.action.id);
-  if (!tables.actions.get(action)) tables.actions.put(action, {});
+  if (!tables.actions.get(fact.action.id)) tables.actions.put(fact.action.id, {});
   if (fact.fact !== 'responded') return;
   // The state of a single part has only one entry.
   const [involvement] = Object.values(part.state);
   const reason = reasonOf(involvement!);
   // If the enterprise takes part after all, null replaces its earlier reason.
-  if (reason !== null || tables.declines.get(key)) tables.declines.put(key, { reason, part: key });
+  if (reason !== null || tables.declines.get(partId))
+    tables.declines.put(partId, { reason, part: documentKey(fact.association, partId) });
 }
 
-const rowOf = (fact: Fact, asOf: Instant): FactRow => ({
+const toRow = (fact: Fact, asOf: Instant): FactRow => ({
   id: fact.id,
   fact: fact.fact,
   actionKind: fact.action.kind,
@@ -137,19 +138,18 @@ const rowOf = (fact: Fact, asOf: Instant): FactRow => ({
 function noteOutcome(event: Recorded, after: unknown, outcomes: Documents<OutcomeDocument>): void {
   const outcome = orderOutcomeIn(event, after);
   if (!outcome) return;
-  const key = documentKey(event.association, outcome.actionId, outcome.of);
-  outcomes.putLazily(key, () => ({ ...outcome, isKept: outcome.isKept() }));
+  outcomes.putLazily([outcome.actionId, outcome.of], () => ({ ...outcome, isKept: outcome.isKept() }));
 }
 
 function noteTime(event: Recorded, times: Documents<AssociationTime>): Instant {
-  const { association, sequence, recordedAt } = event;
-  const known = times.get(association);
+  const { sequence, recordedAt } = event;
+  const known = times.get(wholeAssociation);
   const asOf = known ? latest(known.asOf, recordedAt) : recordedAt;
-  times.put(association, { sequence, asOf, rules: rulesIn(event) ?? known?.rules ?? null });
+  times.put(wholeAssociation, { sequence, asOf, rules: findRules(event) ?? known?.rules ?? null });
   return asOf;
 }
 
-function rulesIn(event: DomainEvent): AssociationTime['rules'] | undefined {
+function findRules(event: DomainEvent): AssociationTime['rules'] | undefined {
   const associationEvent = event as AssociationEvent;
   return associationEvent.type === 'AssociationFounded' || associationEvent.type === 'RulesChanged'
     ? associationEvent.data.rules

@@ -101,7 +101,7 @@ export class IndicatorQueries {
 
   /** The figures at each of these moments, which must be in order. */
   async overTime(scope: Scope, moments: readonly Instant[]): Promise<FiguresAt[]> {
-    const past = new PastFigures(this.reader.association);
+    const past = new PastFigures();
     const figures: FiguresAt[] = [];
     for await (const page of this.facts(scope, moments.at(-1)))
       for (const fact of page) {

@@ -6,8 +6,7 @@ import {
   sumsOf,
   type IndicatorStates,
 } from '@jointly/indicators';
-import type { Changed, Documents } from '@jointly/projections';
-import { documentKey } from '../documents';
+import { wholeAssociation, type Changed, type Documents } from '@jointly/projections';
 import type { MemberTotals, PartDocument, PartTotals, SavingsTotals } from './documents';
 
 /**
@@ -28,26 +27,26 @@ type ChangedPart<Name extends keyof IndicatorStates> = Changed<PartDocument<Indi
  * such as an obligation that comes due next week.
  */
 export function totalParticipation(
-  { association, before, after }: ChangedPart<'participation'>,
+  { before, after }: ChangedPart<'participation'>,
   { partTotals, memberTotals }: Totals,
 ): void {
   const { actionId, enterprise, asOf } = after;
   // The state of a single part has only one entry.
   const [earlier, current] = [before, after].map((part) => part && Object.values(part.state)[0]);
   // The pieces of a part, such as bookings, are added up here. The member's total counts each step once.
-  const partKey = documentKey(association, actionId, enterprise);
-  const earlierCourse = partTotals.get(partKey)?.course ?? {};
+  const partId = [actionId, enterprise];
+  const earlierCourse = partTotals.get(partId)?.course ?? {};
   const earlierCounts = earlier ? timelineOfPiece(earlier, asOf) : {};
   const course = updatedTotal(earlierCourse, earlierCounts, timelineOfPiece(current!, asOf), asOf);
-  partTotals.put(partKey, { course });
-  const memberKey = documentKey(association, enterprise);
-  const total = memberTotals.get(memberKey)?.course ?? {};
+  partTotals.put(partId, { course });
+  const total = memberTotals.get(enterprise)?.course ?? {};
   const changed = updatedTotal(total, timelineOfSteps(earlierCourse), timelineOfSteps(course), asOf);
-  memberTotals.put(memberKey, { enterprise, course: changed });
+  memberTotals.put(enterprise, { enterprise, course: changed });
 }
 
 /** The same when the savings of a part have changed. */
-export function totalSavings({ association, before, after }: ChangedPart<'savings'>, { savingsTotals }: Totals): void {
+export function totalSavings({ before, after }: ChangedPart<'savings'>, { savingsTotals }: Totals): void {
   const [earlier, current] = [before, after].map((part) => sumsOf(Object.values(part?.state ?? {})));
-  savingsTotals.put(association, { sums: changedSums(savingsTotals.get(association)?.sums ?? {}, earlier!, current!) });
+  const sums = savingsTotals.get(wholeAssociation)?.sums ?? {};
+  savingsTotals.put(wholeAssociation, { sums: changedSums(sums, earlier!, current!) });
 }

@@ -8,7 +8,7 @@ import {
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
-import { documentKey, withSealPlaces } from '../documents';
+import { withSealPlaces } from '../documents';
 import { mostSteps } from './observed';
 import { observeApprovals, observeRules } from './observe/controls';
 import { observeChanges, observePayment, observeRelief } from './observe/money';
@@ -42,7 +42,6 @@ export const findings = defineProjection({
 
 function addNote(event: Recorded<FindingEvent>, { notes }: Tables): void {
   const { findingId, personId: writtenById, note: text } = withSealPlaces(event.data, event);
-  const key = documentKey(event.association, findingId);
-  const all = [...(notes.get(key)?.notes ?? []), { writtenById, writtenAt: event.recordedAt, text }];
-  notes.put(key, { findingId, notes: all.slice(-mostSteps), sequence: event.sequence });
+  const all = [...(notes.get(findingId)?.notes ?? []), { writtenById, writtenAt: event.recordedAt, text }];
+  notes.put(findingId, { findingId, notes: all.slice(-mostSteps), sequence: event.sequence });
 }

@@ -97,7 +97,11 @@ function findingOf(
   const [first, last] = [all[0]!, all.at(-1)!];
   const answer = notes.get(id);
   return {
-    ...{ id, rule, personIds: [], firstAt: first.at, lastAt: last.at },
+    id,
+    rule,
+    personIds: [],
+    firstAt: first.at,
+    lastAt: last.at,
     ...details,
     parts: parts.slice(-mostSteps),
     sequences: all.slice(-mostSteps - 1).map(({ sequence }) => sequence),

@@ -1,12 +1,9 @@
 import type { AssociationRules, RoleGrant } from '@jointly/domain';
 import type { Instant } from '@jointly/kernel';
-import { documents, type Recorded, type Writers } from '@jointly/projections';
-import { documentKey } from '../documents';
+import { documents, type Writers } from '@jointly/projections';
 import type { FindingNote } from './documents';
 import type { Change, Observation, Step } from './observed';
 import { conflictingUses } from './rules/papers';
-
-const lookedUp = <Document extends object>() => documents<Document>({ columns: {}, indexes: [] });
 
 /** Something that waits for a second person. A payment also has its date and whether it has a paper. */
 export interface Proposed extends Step {
@@ -22,32 +19,31 @@ export const tables = {
     indexes: [['association', 'kind', 'sequence']],
   }),
   notes: documents<{ readonly findingId: string; readonly notes: readonly FindingNote[]; readonly sequence: number }>({
-    columns: {},
     indexes: [['association']],
   }),
   // Only the fold reads the other tables.
-  associations: lookedUp<{ readonly rules: AssociationRules; readonly grants: readonly RoleGrant[] }>(),
-  proposed: lookedUp<Proposed>(),
+  associations: documents<{ readonly rules: AssociationRules; readonly grants: readonly RoleGrant[] }>(),
+  proposed: documents<Proposed>(),
   /** The names of the articles of a price list, by their codes. */
-  articles: lookedUp<{ readonly names: readonly (readonly [code: string, name: string])[] }>(),
+  articles: documents<{ readonly names: readonly (readonly [code: string, name: string])[] }>(),
   /** The last change that concerns a party, or the account that members pay to. */
-  changes: lookedUp<{ readonly change?: Change }>(),
+  changes: documents<{ readonly change?: Change }>(),
   /** The enterprises for which a person was appointed. */
-  delegates: lookedUp<{ readonly enterpriseIds: readonly string[] }>(),
+  delegates: documents<{ readonly enterpriseIds: readonly string[] }>(),
 };
 export type Tables = Writers<typeof tables>;
 
 /** The observation of one kind with this id, and a way to store it. */
 export function observation<Kind extends Observation['kind']>(
   { observed }: Tables,
-  { association }: Pick<Recorded, 'association'>,
+
   kind: Kind,
   id: string,
 ) {
   type One = Extract<Observation, { kind: Kind }>;
-  const key = documentKey(association, kind, id);
+
   return {
-    known: observed.get(key) as One | undefined,
-    put: (fields: Omit<One, 'kind'>): void => observed.put(key, { ...fields, kind } as One),
+    known: observed.get([kind, id]) as One | undefined,
+    put: (fields: Omit<One, 'kind'>): void => observed.put([kind, id], { ...fields, kind } as One),
   };
 }

@@ -1,17 +1,15 @@
-// Computes the read model of fundings from their events. Personal fields stay encrypted, and `withSealPlaces` adds what
-// is needed to open them later.
+// Computes the read model of fundings from their events.
 import { funding, isAboutConfirmation, type FundingEvent } from '@jointly/domain';
 import { money, sumMoney, type Money } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
 import {
+  defineProjection,
+  documents,
   withChange,
-  withChangesWhere,
-  applyFold,
-  documentKey,
-  withSealPlaces,
+  type Recorded,
+  type Writers,
   type Change,
-  type FoldsInto,
-} from '../documents';
+} from '@jointly/projections';
+import { withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import type { FundingDocument, PledgeDocument } from './documents';
 
 const tables = {
@@ -26,8 +24,7 @@ type EventOfType<Type extends FundingEvent['type'] = FundingEvent['type']> = Rec
 >;
 
 const folds: FoldsInto<Tables, FundingEvent> = {
-  FundingOpened: (event, { fundings }) =>
-    fundings.put(documentKey(event.association, event.data.fundingId), newFunding(event)),
+  FundingOpened: (event, { fundings }) => fundings.put(event.data.fundingId, newFunding(event)),
   ContributionPledged: (event, tables) => {
     const { enterpriseId, pledgeId: id, amount } = event.data;
     const notCalledYet = { called: null, chargeId: null, dueAt: null, borne: null };
@@ -112,8 +109,8 @@ const withoutCall = (pledges: readonly PledgeDocument[]): readonly PledgeDocumen
   withChangesWhere(pledges, { status: 'PLEDGED' }, { status: 'NOT_CALLED' });
 
 /** Changes a funding, and computes its totals from the pledges and grants that are in effect. */
-const update = ({ association, data }: EventOfType, { fundings }: Tables, change: Change<FundingDocument>): void =>
-  fundings.update(documentKey(association, data.fundingId), (known) => {
+const update = ({ data }: EventOfType, { fundings }: Tables, change: Change<FundingDocument>): void =>
+  fundings.update(data.fundingId, (known) => {
     const funding = withChange(known, change);
     const { target } = funding;
     const sumOf = (parts: readonly { readonly amount: Money }[]) =>

@@ -1,7 +1,6 @@
 import { actingCategories, associationStream, titledStream } from '@jointly/domain';
 import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
 import { defineProjection, documents, rows, type Documents, type Recorded } from '@jointly/projections';
-import { documentKey } from '../documents';
 import { decisionStepsOf, papersIn } from './decisions';
 import type { EventRow, Mention, TitledDocument } from './documents';
 import { topicOf } from './topics';
@@ -30,16 +29,16 @@ export const history = defineProjection({
     mentions.append({ id: eventId, as: 'EVENT' });
     // If no event led to the command, the command itself is the cause.
     if (metadata.causationId !== metadata.commandId) mentions.append({ id: metadata.causationId, as: 'CAUSE' });
-    for (const id of subjectsOf(event)) mentions.append({ id, as: 'THING' });
+    for (const id of findSubjects(event)) mentions.append({ id, as: 'THING' });
     const papers = new Set(papersIn(event.data).map(({ sha256 }) => sha256));
     for (const id of papers) mentions.append({ id, as: 'PAPER' });
     for (const step of decisionStepsOf(event)) mentions.append(step);
-    events.append(rowOf(event, papers.size > 0));
+    events.append(toRow(event, papers.size > 0));
     noteTitle(event, titled);
   },
 });
 
-function rowOf({ type, stream, data, metadata: { actor }, recordedAt: at }: Recorded, hasPaper: boolean): EventRow {
+function toRow({ type, stream, data, metadata: { actor }, recordedAt: at }: Recorded, hasPaper: boolean): EventRow {
   const { enterpriseId } = data;
   const enterprise = typeof enterpriseId === 'string' ? enterpriseId : null;
   return {
@@ -60,15 +59,14 @@ function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
   if (typeof title !== 'string' || (revision > 0 && type !== 'TitleCorrected')) return;
   const { id, category } = parseStreamId(stream);
   if (category !== 'qualityMark' && titledStream({ association, data: { id } }) !== stream) return;
-  const key = documentKey(association, id);
-  titled.put(key, { id, stream, topic: topicOf(stream), since, openedAt, ...titled.get(key), title });
+  titled.put(id, { id, stream, topic: topicOf(stream), since, openedAt, ...titled.get(id), title });
 }
 
 /**
  * The ids of everything and everybody that an event is about: in its stream, its metadata, and every field whose name
  * ends in `Id` or `Ids`.
  */
-function subjectsOf({ association, stream, data, metadata: { actor, onBehalfOf } }: Recorded): Set<string> {
+function findSubjects({ association, stream, data, metadata: { actor, onBehalfOf } }: Recorded): Set<string> {
   const found = new Set<string>();
   const add = (id: JsonValue | undefined): unknown => typeof id === 'string' && found.add(id);
   const addNamedIn = (part: JsonValue): void => {

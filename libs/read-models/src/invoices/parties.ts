@@ -2,7 +2,7 @@
 import { associationBook } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { documentKey, withSealPlaces } from '../documents';
+import { withSealPlaces } from '../documents';
 import type { BilledParty } from './documents';
 import type { InvoiceTables } from './tables';
 
@@ -24,6 +24,6 @@ export function updateParty(event: Recorded, { parties }: InvoiceTables): void {
   const { category, id } = parseStreamId(event.stream);
   const change = changes[`${category} ${event.type}`];
   if (!change) return;
-  const key = documentKey(event.association, category === 'association' ? associationBook : id);
+  const key = category === 'association' ? associationBook : id;
   parties.put(key, { ...parties.get(key), ...change(withSealPlaces<unknown>(event.data, event) as unknown as Data) });
 }

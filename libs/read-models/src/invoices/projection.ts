@@ -12,7 +12,6 @@ import {
 } from '@jointly/domain';
 import { money, parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded } from '@jointly/projections';
-import { documentKey } from '../documents';
 import { bookIdOf } from '../document';
 import { toBillingDetails, type UnissuedInvoice } from './documents';
 import { partyCategories, updateParty } from './parties';
@@ -41,25 +40,24 @@ function toUnissuedInvoice(
 
 function addInvoice(bill: Bill, event: Recorded, { invoices, billings }: InvoiceTables): void {
   const invoice = toUnissuedInvoice(bill, event);
-  const billing = documentKey(event.association, bill.billingId);
-  invoices.put(documentKey(event.association, invoice.id), invoice);
-  billings.put(billing, { invoiceIds: [...(billings.get(billing)?.invoiceIds ?? []), invoice.id] });
+  invoices.put(invoice.id, invoice);
+  billings.put(bill.billingId, { invoiceIds: [...(billings.get(bill.billingId)?.invoiceIds ?? []), invoice.id] });
 }
 
 function issueInvoices(event: Recorded<InvoicesNumberedEvent>, { invoices, billings, parties }: InvoiceTables): void {
   const { action, billingId, series, first } = event.data;
-  const key = (id: string): string => documentKey(event.association, id);
-  const book = parties.get(key(bookOf(action.id)));
-  const seller = toBillingDetails(book, book?.registeredAs === undefined ? book : parties.get(key(book.registeredAs)));
-  for (const [place, id] of billings.getOrThrow(key(billingId)).invoiceIds.entries()) {
-    const { corrects, ...content } = invoices.getOrThrow(key(id)) as UnissuedInvoice;
-    invoices.put(key(id), {
+
+  const book = parties.get(bookOf(action.id));
+  const seller = toBillingDetails(book, book?.registeredAs === undefined ? book : parties.get(book.registeredAs));
+  for (const [place, id] of billings.getOrThrow(billingId).invoiceIds.entries()) {
+    const { corrects, ...content } = invoices.getOrThrow(id) as UnissuedInvoice;
+    invoices.put(id, {
       ...content,
       number: printedNumber(series, first + place),
-      correctsNumber: (corrects && invoices.get(key(corrects))?.number) ?? null,
+      correctsNumber: (corrects && invoices.get(corrects)?.number) ?? null,
       issuedAt: event.recordedAt,
       seller,
-      buyer: toBillingDetails(parties.get(key(content.enterpriseId))),
+      buyer: toBillingDetails(parties.get(content.enterpriseId)),
     });
   }
 }

@@ -4,9 +4,9 @@ import type { BilledParty, MemberInvoiceDocument, UnissuedInvoice } from './docu
 
 export const tables = {
   /** The present details of enterprises and books, by their ids. */
-  parties: documents<BilledParty>({ columns: {}, indexes: [] }),
+  parties: documents<BilledParty>(),
   /** The ids of each billing's invoices, in the order in which they get their numbers. */
-  billings: documents<{ readonly invoiceIds: readonly string[] }>({ columns: {}, indexes: [] }),
+  billings: documents<{ readonly invoiceIds: readonly string[] }>(),
   invoices: documents<MemberInvoiceDocument | UnissuedInvoice, 'status' | 'book' | 'enterprise' | 'action' | 'since'>({
     columns: {
       status: ({ number }) => (number === undefined ? 'UNISSUED' : 'ISSUED'),

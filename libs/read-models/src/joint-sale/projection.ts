@@ -1,5 +1,4 @@
-// Computes the read model of joint sales from their events. Personal fields stay encrypted, and `withSealPlaces` adds
-// what is needed to open them later.
+// Computes the read model of joint sales from their events.
 import {
   creditedTo,
   isAboutConfirmation,
@@ -13,7 +12,7 @@ import {
 } from '@jointly/domain';
 import { quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
-import { documentKey, withSealPlaces } from '../documents';
+import { withSealPlaces } from '../documents';
 import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
 
 /** What lists and pages need and the sale's own state does not contain. */
@@ -27,12 +26,12 @@ interface Extras {
 
 const tables = {
   /** What the sale's state does not contain, kept until the next event. */
-  beside: documents<Extras>({ columns: {}, indexes: [] }),
+  beside: documents<Extras>(),
   sales: documents<JointSaleDocument, 'since'>({
     columns: { since: 'since' },
     indexes: [['association', 'since']],
   }),
-  details: documents<SaleDetails>({ columns: {}, indexes: [] }),
+  details: documents<SaleDetails>(),
   parts: documents<SalePartDocument, 'sale' | 'since'>({
     columns: { sale: 'saleId', since: 'since' },
     indexes: [['association', 'sale', 'since']],
@@ -49,22 +48,21 @@ export const jointSales = defineProjection({
   fold(event: Recorded<JointSaleEvent>, tables, { before, after }: StreamStates<JointSaleState>) {
     // What waits for confirmation is shown as a proposal, and changes nothing here.
     if (isAboutConfirmation(event)) return;
-    const { association, sequence } = event;
+    const { sequence } = event;
     const sale = after as Sale;
-    const key = documentKey(association, sale.saleId);
-    const known = tables.beside.get(key) ?? { since: sequence, phaseSince: event.occurredAt, papers: {} };
+    const known = tables.beside.get(sale.saleId) ?? { since: sequence, phaseSince: event.occurredAt, papers: {} };
     const isSamePhase = event.type === 'JointSaleOpened' || salePhase(before as Sale) === salePhase(sale);
     const phaseSince = isSamePhase ? known.phaseSince : event.occurredAt;
     const papers = event.type === 'SaleOfferRecorded' ? withEvidence(known, event) : known.papers;
     const extras = { ...known, phaseSince, papers };
-    tables.beside.put(key, extras);
-    tables.sales.putLazily(key, () => documentOf(sale, extras));
-    tables.details.putLazily(key, () => detailsOf(sale, extras));
+    tables.beside.put(sale.saleId, extras);
+    tables.sales.putLazily(sale.saleId, () => toDocument(sale, extras));
+    tables.details.putLazily(sale.saleId, () => toDetails(sale, extras));
     if (!('enterpriseId' in event.data)) return;
     const { enterpriseId } = event.data;
-    const partKey = documentKey(association, sale.saleId, enterpriseId);
+    const partKey = [sale.saleId, enterpriseId];
     const since = tables.parts.get(partKey)?.since ?? sequence;
-    tables.parts.putLazily(partKey, () => ({ ...partOf(sale, enterpriseId), since }));
+    tables.parts.putLazily(partKey, () => ({ ...toPart(sale, enterpriseId), since }));
   },
 });
 
@@ -76,10 +74,10 @@ function withEvidence(
   return { ...papers, [buyerId]: evidence };
 }
 
-const allOf = ({ item }: Sale, all: readonly { readonly quantity: Quantity }[]): Quantity =>
+const totalQuantity = ({ item }: Sale, all: readonly { readonly quantity: Quantity }[]): Quantity =>
   quantityOf(totalOf(all), item.unit);
 
-function documentOf(sale: Sale, { since, phaseSince }: Extras): JointSaleDocument {
+function toDocument(sale: Sale, { since, phaseSince }: Extras): JointSaleDocument {
   const { saleId: id, clusterId, title, item, terms, currency, openedAt, progress, promises, deliveries } = sale;
   // All participants see the same coarse step, so that it reveals no member's quantity.
   const publishedPercent = progress.told;
@@ -95,13 +93,13 @@ function documentOf(sale: Sale, { since, phaseSince }: Extras): JointSaleDocumen
     phaseSince,
     phase: salePhase(sale),
     progress: publishedPercent,
-    promised: allOf(sale, [...promises.values()].flat()),
-    handedOver: allOf(sale, [...deliveries.values()]),
+    promised: totalQuantity(sale, [...promises.values()].flat()),
+    handedOver: totalQuantity(sale, [...deliveries.values()]),
     contract: sale.contract ?? null,
   };
 }
 
-function detailsOf(sale: Sale, { papers }: Extras): SaleDetails {
+function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
   const { gatePrices, offers, lots, costs, deliveries } = sale;
   return {
     gatePrices,
@@ -130,7 +128,7 @@ function detailsOf(sale: Sale, { papers }: Extras): SaleDetails {
   };
 }
 
-function partOf(sale: Sale, enterpriseId: EnterpriseId): Omit<SalePartDocument, 'since'> {
+function toPart(sale: Sale, enterpriseId: EnterpriseId): Omit<SalePartDocument, 'since'> {
   const { saleId, promises, excused, deliveries } = sale;
   const { inAll: creditedAmount, share = null } = creditedTo(sale, enterpriseId);
   return {

@@ -1,22 +1,23 @@
 // Computes the read model of networks from their events.
 import type { NetworkEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
-import { withChange, documentsUnchanged, applyFold, documentKey, type Change, type FoldsInto } from '../documents';
+import { defineProjection, documents, type Recorded, type Writers, type Change } from '@jointly/projections';
+import { omit } from 'es-toolkit';
+import { documentsUnchanged, applyFold, type FoldsInto } from '../documents';
 import type { NetworkDocument } from './documents';
 
 /** A network without the number of its members, which is counted when somebody asks. */
 export type OwnNetwork = Omit<NetworkDocument, 'members'>;
 
-const tables = { networks: documents<OwnNetwork>({ columns: {}, indexes: [['association']] }) };
+const tables = { networks: documents<OwnNetwork>({ indexes: [['association']] }) };
 type Tables = Writers<typeof tables>;
 
 const noLeader = { leaderId: null, leadershipEndsAt: null, scopes: [] };
 
 const folds: FoldsInto<Tables, NetworkEvent> = {
-  NetworkFormed: ({ association, data, sequence: since }, { networks }) => {
+  NetworkFormed: ({ data, sequence: since }, { networks }) => {
     const { networkId: id, name, parentId = null } = data;
-    networks.put(documentKey(association, id), { id, name, parentId, ...noLeader, enterpriseIds: [], since });
+    networks.put(id, { id, name, parentId, ...noLeader, enterpriseIds: [], since });
   },
   TitleCorrected: (event, tables) => update(event, tables, { name: event.data.title }),
   NetworkJoined: (event, tables) =>
@@ -38,24 +39,21 @@ const folds: FoldsInto<Tables, NetworkEvent> = {
     replaceLeader(event, tables, (leader) => (leader.electionId === event.data.electionId ? noLeader : leader)),
 };
 
-const update = (
-  { association, stream }: Recorded<NetworkEvent>,
-  { networks }: Tables,
-  change: Change<OwnNetwork>,
-): void => networks.update(documentKey(association, parseStreamId(stream).id), (known) => withChange(known, change));
+const update = ({ stream }: Recorded<NetworkEvent>, { networks }: Tables, change: Change<OwnNetwork>): void =>
+  networks.update(parseStreamId(stream).id, change);
 
 type Leader = Pick<OwnNetwork, 'leaderId' | 'leadershipEndsAt' | 'scopes' | 'most' | 'electionId'>;
 
 /** The limit of the previous leader, `most`, ends even if the next one has none. */
 const replaceLeader = (
-  { association, stream }: Recorded<NetworkEvent>,
+  { stream }: Recorded<NetworkEvent>,
   { networks }: Tables,
   leaderAfter: (leader: Leader) => Leader,
-): void =>
-  networks.update(documentKey(association, parseStreamId(stream).id), ({ most, electionId, ...network }) => ({
-    ...network,
-    ...leaderAfter({ ...network, ...(most && { most }), ...(electionId && { electionId }) }),
-  }));
+): void => {
+  const { id } = parseStreamId(stream);
+  const network = networks.getOrThrow(id);
+  networks.put(id, { ...omit(network, ['most', 'electionId']), ...leaderAfter(network) });
+};
 
 /** The read model of networks and their leaders. */
 export const networks = defineProjection({

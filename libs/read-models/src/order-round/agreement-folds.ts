@@ -1,15 +1,7 @@
 // How the events of price lists and supply agreements change their documents.
 import type { AgreementEvent, PriceListEvent } from '@jointly/domain';
-import type { Recorded } from '@jointly/projections';
-import {
-  documentKey,
-  documentsUnchanged,
-  withChange,
-  withChangesWhere,
-  withSealPlaces,
-  type Change,
-  type FoldsInto,
-} from '../documents';
+import type { Recorded, Change } from '@jointly/projections';
+import { documentsUnchanged, withChangesWhere, withSealPlaces, type FoldsInto } from '../documents';
 import type { SupplyAgreementDocument, SupplyVersionDocument } from './documents';
 import type { RoundTables } from './tables';
 
@@ -17,7 +9,7 @@ const update = (
   event: Recorded<AgreementEvent>,
   { agreements }: RoundTables,
   change: Change<SupplyAgreementDocument>,
-) => agreements.update(documentKey(event.association, event.data.agreementId), (known) => withChange(known, change));
+) => agreements.update(event.data.agreementId, change);
 
 const withVersion =
   (version: number, change: Change<SupplyVersionDocument>) =>
@@ -30,16 +22,16 @@ const withoutCurrent = ({ versions }: SupplyAgreementDocument) => ({
 });
 
 export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEvent> = {
-  ArticlesListed: ({ association, data, sequence: since, occurredAt: importedAt }, { priceLists }) => {
+  ArticlesListed: ({ data, sequence: since, occurredAt: importedAt }, { priceLists }) => {
     const { priceListId: id, supplierId, articles, isLast: isComplete } = data;
-    const known = priceLists.get(documentKey(association, id)) ?? {
+    const known = priceLists.get(id) ?? {
       id,
       supplierId,
       since,
       importedAt,
       articleCount: 0,
     };
-    priceLists.put(documentKey(association, id), {
+    priceLists.put(id, {
       ...known,
       isComplete,
       articleCount: known.articleCount + articles.length,
@@ -47,9 +39,8 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
   },
   SupplyTermsProposed: (event, { agreements }) => {
     const { agreementId: id, supplierId, code, pricesAlone, ...terms } = withSealPlaces(event.data, event);
-    const key = documentKey(event.association, id);
     const first = { id, supplierId, code, since: event.sequence, hasEnded: false, endReason: null, nextRoundNumber: 1 };
-    const known = agreements.get(key) ?? { ...first, versions: [], interests: [] };
+    const known = agreements.get(id) ?? { ...first, versions: [], interests: [] };
     const version: SupplyVersionDocument = {
       ...terms,
       ...(pricesAlone && { pricesAloneAt: pricesAlone.quotedAt, pricesAloneEvidence: pricesAlone.evidence }),
@@ -59,7 +50,7 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
       proposedAt: event.occurredAt,
       approvedByIds: [],
     };
-    agreements.put(key, { ...known, versions: [version, ...known.versions] });
+    agreements.put(id, { ...known, versions: [version, ...known.versions] });
   },
   SupplyTermsApproved: (event, tables) => {
     const { version, approvalsOutstanding } = event.data;

@@ -1,37 +1,27 @@
-// How the events of a round change its document, and the list of who has answered.
+// How the events of a round change its document, and the list of who has storeAnswer.
 import type { RoundEvent } from '@jointly/domain';
 import { parseStreamId, type EnterpriseId } from '@jointly/kernel';
-import type { Recorded } from '@jointly/projections';
-import {
-  documentKey,
-  documentsUnchanged,
-  withChange,
-  withChangesWhere,
-  withSealPlaces,
-  type Change,
-  type FoldsInto,
-} from '../documents';
+import type { Recorded, Change } from '@jointly/projections';
+import { documentsUnchanged, withChangesWhere, withSealPlaces, type FoldsInto } from '../documents';
 import type { AnswerDocument, OrderRoundDocument } from './documents';
 import type { RoundTables } from './tables';
 
 type Event<Type extends RoundEvent['type']> = Recorded<Extract<RoundEvent, { type: Type }>>;
 
-const keyOf = ({ association, stream }: Recorded<RoundEvent>): string =>
-  documentKey(association, parseStreamId(stream).id);
-
 /** Makes the fold of an event that changes only the round's document. */
 const changes =
   <One extends Recorded<RoundEvent>>(change: (event: One) => Change<OrderRoundDocument>) =>
   (event: One, { rounds }: RoundTables): void =>
-    rounds.update(keyOf(event), (known) => withChange(known, change(event)));
+    rounds.update(parseStreamId(event.stream).id, change(event));
 
-function answered(
+function storeAnswer(
   event: Recorded<RoundEvent> & { readonly data: { readonly enterpriseId: EnterpriseId } },
   { rounds, answers }: RoundTables,
   answer: Pick<AnswerDocument, 'status' | 'leftOutReason'>,
 ): void {
-  const [{ id: roundId, agreementId, since }, { enterpriseId }] = [rounds.getOrThrow(keyOf(event)), event.data];
-  answers.put(documentKey(event.association, roundId, enterpriseId), {
+  const { id: roundId, agreementId, since } = rounds.getOrThrow(parseStreamId(event.stream).id);
+  const { enterpriseId } = event.data;
+  answers.put([roundId, enterpriseId], {
     roundId,
     agreementId,
     enterpriseId,
@@ -40,22 +30,39 @@ function answered(
   });
 }
 
-function opened(event: Event<'OrderRoundOpened'>, { rounds, agreements }: RoundTables): void {
+function openRound(event: Event<'OrderRoundOpened'>, { rounds, agreements }: RoundTables): void {
   const { roundId: id, ...round } = event.data;
-  rounds.put(keyOf(event), {
-    ...{ id, ...round, since: event.sequence, phase: 'OPEN', work: 'NONE', openedAt: event.occurredAt },
+  rounds.put(id, {
+    id,
+    ...round,
+    since: event.sequence,
+    phase: 'OPEN',
+    work: 'NONE',
+    openedAt: event.occurredAt,
     progress: round.terms.minimumOrder?.minor ? 0 : null,
-    ...{ orderedAt: null, receivedAt: null, billedAt: null, calledOffAt: null, cancelReason: null },
-    ...{ orderTotal: null, deliveryNote: null, invoices: [] },
+    orderedAt: null,
+    receivedAt: null,
+    billedAt: null,
+    calledOffAt: null,
+    cancelReason: null,
+    orderTotal: null,
+    deliveryNote: null,
+    invoices: [],
   });
   const nextRoundNumber = round.number + 1;
-  agreements.update(documentKey(event.association, round.agreementId), (known) => ({ ...known, nextRoundNumber }));
+  agreements.update(round.agreementId, { nextRoundNumber });
 }
 
-function invoiceOf(event: Event<'RoundInvoiceRecorded'>): OrderRoundDocument['invoices'][number] {
+function newInvoice(event: Event<'RoundInvoiceRecorded'>): OrderRoundDocument['invoices'][number] {
   const { invoiceId: id, number, credits, grounds, total, freight, invoicedAt, dueAt, evidence } = event.data;
   return {
-    ...{ id, number, grounds, total, freight, invoicedAt, dueAt },
+    id,
+    number,
+    grounds,
+    total,
+    freight,
+    invoicedAt,
+    dueAt,
     isCreditNote: credits !== undefined,
     status: grounds.length > 0 ? 'WAITING' : 'OWED',
     recordedById: event.metadata.actor,
@@ -63,20 +70,21 @@ function invoiceOf(event: Event<'RoundInvoiceRecorded'>): OrderRoundDocument['in
   };
 }
 
-const invoiceIs =
+const setInvoiceStatus =
   (status: 'OWED' | 'VOIDED') =>
   ({ data }: Event<'RoundInvoiceApproved' | 'RoundInvoiceVoided'>): Change<OrderRoundDocument> =>
   ({ invoices }) => ({ invoices: withChangesWhere(invoices, { id: data.invoiceId }, { status }), work: 'WAITS' });
 
 export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
-  OrderRoundOpened: opened,
+  OrderRoundOpened: openRound,
   TitleCorrected: changes(({ data: { title } }) => ({ title })),
   RoundDeadlineChanged: changes(({ data: { closesAt } }) => ({ closesAt, phase: 'OPEN', work: 'NONE' })),
   PoolProgressTold: changes(({ data: { progress } }) => ({ progress })),
-  BasketSet: (event, tables) => answered(event, tables, { status: event.data.lines.length > 0 ? 'FILLED' : 'EMPTY' }),
-  BasketDropped: (event, tables) => answered(event, tables, { status: 'EMPTY' }),
+  BasketSet: (event, tables) =>
+    storeAnswer(event, tables, { status: event.data.lines.length > 0 ? 'FILLED' : 'EMPTY' }),
+  BasketDropped: (event, tables) => storeAnswer(event, tables, { status: 'EMPTY' }),
   BasketLeftOut: (event, tables) =>
-    answered(event, tables, { status: 'LEFT_OUT', leftOutReason: withSealPlaces(event.data, event).reason }),
+    storeAnswer(event, tables, { status: 'LEFT_OUT', leftOutReason: withSealPlaces(event.data, event).reason }),
   BasketsClosed: changes(() => ({ phase: 'CLOSED', work: 'WAITS' })),
   RoundOrderPlaced: changes(({ data, occurredAt }) => ({
     phase: 'ORDERED',
@@ -97,11 +105,11 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   })),
   RoundGoodsHandedOut: changes(() => ({ work: 'WAITS' })),
   RoundInvoiceRecorded: changes((event) => ({ invoices }) => ({
-    invoices: [...invoices, invoiceOf(event)],
+    invoices: [...invoices, newInvoice(event)],
     work: 'WAITS',
   })),
-  RoundInvoiceApproved: changes(invoiceIs('OWED')),
-  RoundInvoiceVoided: changes(invoiceIs('VOIDED')),
+  RoundInvoiceApproved: changes(setInvoiceStatus('OWED')),
+  RoundInvoiceVoided: changes(setInvoiceStatus('VOIDED')),
   RoundBilled: changes(({ occurredAt }) => ({ billedAt }) => ({
     phase: 'BILLED',
     work: 'NONE',

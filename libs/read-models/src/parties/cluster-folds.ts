@@ -1,34 +1,39 @@
 // Keeps the directory's clusters up to date, with their plans, trainings, partners and the reports of their firms.
 import { readinessOf, type ClusterEvent, type FirmReportEvent } from '@jointly/domain';
-import type { Recorded } from '@jointly/projections';
-import { documentKey, withSealPlaces, type FoldsInto } from '../documents';
+import type { Recorded, Change } from '@jointly/projections';
+import { withSealPlaces, type FoldsInto } from '../documents';
 import type { ClusterDocument } from './cluster-documents';
 import type { DirectoryTables } from './tables';
 
 const updateCluster = (
-  { association, data }: Recorded<Extract<ClusterEvent, { data: { clusterId: string } }>>,
+  { data }: Recorded<Extract<ClusterEvent, { data: { clusterId: string } }>>,
   { clusters }: DirectoryTables,
-  change: (known: ClusterDocument) => Partial<ClusterDocument>,
-): void => clusters.update(documentKey(association, data.clusterId), (known) => ({ ...known, ...change(known) }));
+  change: Change<ClusterDocument>,
+): void => clusters.update(data.clusterId, change);
 
 /** The order of the log decides: a report that raced the publishing of its year's totals does not count. */
-function noteReport(
-  { association, type, data }: Recorded<FirmReportEvent>,
-  { clusters, firmReports }: DirectoryTables,
-): void {
+function noteReport({ type, data }: Recorded<FirmReportEvent>, { clusters, firmReports }: DirectoryTables): void {
   const { consent: _, ...report } = data;
   const { clusterId, enterpriseId, year } = report;
-  if (clusters.getOrThrow(documentKey(association, clusterId)).publishedYears.includes(year)) return;
+  if (clusters.getOrThrow(clusterId).publishedYears.includes(year)) return;
   const isWithdrawn = type === 'FirmReportWithdrawn';
-  firmReports.put(documentKey(association, enterpriseId, String(year)), { practices: [], ...report, isWithdrawn });
+  firmReports.put([enterpriseId, String(year)], { practices: [], ...report, isWithdrawn });
 }
+
+const endReadiness = (
+  event: Recorded<Extract<ClusterEvent, { type: `ClusterReadiness${string}` }>>,
+  tables: DirectoryTables,
+): void =>
+  updateCluster(event, tables, ({ ready }) => ({
+    ready: ready.filter((one) => readinessOf(one) !== readinessOf(event.data)),
+  }));
 
 export const clusterFolds: FoldsInto<
   DirectoryTables,
   Exclude<ClusterEvent, { type: 'TitleCorrected' }> | FirmReportEvent
 > = {
-  ClusterCreated: ({ association, data: { clusterId: id, ...cluster }, occurredAt, sequence }, { clusters }) =>
-    clusters.put(documentKey(association, id), {
+  ClusterCreated: ({ data: { clusterId: id, ...cluster }, occurredAt, sequence }, { clusters }) =>
+    clusters.put(id, {
       id,
       ...cluster,
       stageChangedAt: occurredAt,
@@ -47,7 +52,7 @@ export const clusterFolds: FoldsInto<
     }),
   ClusterStageProposed: (event, tables) => {
     const { to, evidence } = withSealPlaces(event.data, event);
-    updateCluster(event, tables, () => ({ proposedStage: to, proposedEvidence: evidence }));
+    updateCluster(event, tables, { proposedStage: to, proposedEvidence: evidence });
   },
   ClusterStageChanged: (event, tables) =>
     updateCluster(event, tables, ({ proposedEvidence = null }) => ({
@@ -57,7 +62,7 @@ export const clusterFolds: FoldsInto<
       // Only a stage that was proposed has evidence.
       stageEvidence: event.data.stageId === undefined ? null : proposedEvidence,
     })),
-  ClusterStageRejected: (event, tables) => updateCluster(event, tables, () => ({ proposedStage: null })),
+  ClusterStageRejected: (event, tables) => updateCluster(event, tables, { proposedStage: null }),
   ClusterStudied: (event, tables) => {
     const { clusterId: _, ...study } = withSealPlaces(event.data, event);
     updateCluster(event, tables, ({ firstStudiedAt = event.occurredAt }) => ({
@@ -106,24 +111,17 @@ export const clusterFolds: FoldsInto<
     const { activity, enterpriseId } = event.data;
     updateCluster(event, tables, ({ ready }) => ({ ready: [...ready, { activity, enterpriseId }] }));
   },
-  ClusterReadinessWithdrawn: (event, tables) =>
-    updateCluster(event, tables, ({ ready }) => ({
-      ready: ready.filter((one) => readinessOf(one) !== readinessOf(event.data)),
-    })),
-  ClusterReadinessLapsed: (event, tables) =>
-    updateCluster(event, tables, ({ ready }) => ({
-      ready: ready.filter((one) => readinessOf(one) !== readinessOf(event.data)),
-    })),
+  ClusterReadinessWithdrawn: endReadiness,
+  ClusterReadinessLapsed: endReadiness,
   TrainingRecorded: (event, { trainings }) => {
     const { trainingId: id, ...training } = withSealPlaces(event.data, event);
-    trainings.put(documentKey(event.association, id), { id, ...training });
+    trainings.put(id, { id, ...training });
   },
   TrainingCorrected: (event, { trainings }) => {
     const { trainingId: id, ...training } = withSealPlaces(event.data, event);
-    trainings.update(documentKey(event.association, id), ({ evidence }) => ({ id, evidence, ...training }));
+    trainings.put(id, { id, evidence: trainings.getOrThrow(id).evidence, ...training });
   },
-  TrainingRemoved: ({ association, data }, { trainings }) =>
-    trainings.update(documentKey(association, data.trainingId), (known) => ({ ...known, isRemoved: true })),
+  TrainingRemoved: ({ data }, { trainings }) => trainings.update(data.trainingId, { isRemoved: true }),
   ClusterTwinned: (event, tables) => {
     const { twinId: id, name, territory } = event.data;
     updateCluster(event, tables, ({ twins }) => ({ twins: [...twins, { id, name, territory, results: [] }] }));

@@ -9,8 +9,9 @@ import {
   type SupplierEvent,
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import type { Recorded } from '@jointly/projections';
-import { documentKey, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
+import { wholeAssociation, type Recorded, type Change } from '@jointly/projections';
+import { omit } from 'es-toolkit';
+import { documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
 import type { WithCorrections } from './corrections';
 import type { PersonDocument } from './documents';
 import { joinFolds } from './join-folds';
@@ -22,12 +23,11 @@ function updateEntry(
   tables: DirectoryTables,
   change: (known: WithCorrections) => object,
 ): void {
-  const key = documentKey(event.association, event.data.subjectId);
-  const update = <Document extends object>(known: Document): Document => ({ ...known, ...change(known) });
+  const { subjectId } = event.data;
   const { category } = parseStreamId(event.stream);
-  if (category === 'person') tables.persons.update(key, update);
-  else if (category === 'enterprise') tables.enterprises.update(key, update);
-  else tables.suppliers.update(key, update);
+  if (category === 'person') tables.persons.update(subjectId, change);
+  else if (category === 'enterprise') tables.enterprises.update(subjectId, change);
+  else tables.suppliers.update(subjectId, change);
 }
 
 const nothingKnown: Omit<PersonDocument, 'id' | 'name'> = {
@@ -43,15 +43,15 @@ const nothingKnown: Omit<PersonDocument, 'id' | 'name'> = {
 };
 
 const updatePerson = (
-  { association, data }: Recorded<ContactEvent>,
+  { data }: Recorded<ContactEvent>,
   { persons }: DirectoryTables,
-  change: (known: PersonDocument) => Partial<PersonDocument>,
-): void => persons.update(documentKey(association, data.personId), (known) => ({ ...known, ...change(known) }));
+  change: Change<PersonDocument>,
+): void => persons.update(data.personId, change);
 
 const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = {
   ContactProposed: (event, tables) => {
     const { phone: newPhone, email: newEmail } = withSealPlaces(event.data, event);
-    updatePerson(event, tables, () => ({ ...(newPhone && { newPhone }), ...(newEmail && { newEmail }) }));
+    updatePerson(event, tables, { ...(newPhone && { newPhone }), ...(newEmail && { newEmail }) });
   },
   ContactConfirmed: (event, tables) =>
     updatePerson(event, tables, ({ newPhone, newEmail, confirmedContacts }) => {
@@ -61,7 +61,7 @@ const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = {
       return { ...(proposalId && changed), confirmedContacts: [...new Set([...confirmedContacts, contact])] };
     }),
   ContactRejected: (event, tables) =>
-    updatePerson(event, tables, () => (event.data.contact === 'PHONE' ? { newPhone: null } : { newEmail: null })),
+    updatePerson(event, tables, event.data.contact === 'PHONE' ? { newPhone: null } : { newEmail: null }),
   ContactRemoved: (event, tables) =>
     updatePerson(event, tables, ({ confirmedContacts }) => ({
       ...(event.data.contact === 'PHONE' ? { phone: null, newPhone: null } : { email: null, newEmail: null }),
@@ -89,8 +89,8 @@ const correctionFolds: FoldsInto<DirectoryTables, CorrectionEvent> = {
 const identityFolds: FoldsInto<DirectoryTables, IdentityEvent> = {
   IdentityLinked: documentsUnchanged,
   IdentityReleased: documentsUnchanged,
-  SignedIn: ({ association, data: { sheetId, personId } }, { usedCodes }) =>
-    usedCodes.put(documentKey(association, sheetId, personId), { sheetId, personId }),
+  SignedIn: ({ data: { sheetId, personId } }, { usedCodes }) =>
+    usedCodes.put([sheetId, personId], { sheetId, personId }),
 };
 
 /** Events about people, their logins and suppliers, and corrections of any entry. */
@@ -100,7 +100,7 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   ...contactFolds,
   ...correctionFolds,
   EntryCorrected: (event, tables) => {
-    const { subjectId: _, identity: __, ...entry } = withSealPlaces(event.data, event);
+    const entry = omit(withSealPlaces(event.data, event), ['subjectId', 'identity']);
     updateEntry(event, tables, () => entry);
   },
   EntryErased: (event, tables) => {
@@ -110,21 +110,20 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   },
   PersonRegistered: (event, { persons }) => {
     const { personId: id, identity: _, ...entered } = withSealPlaces(event.data, event);
-    persons.put(documentKey(event.association, id), { id, ...nothingKnown, ...entered });
+    persons.put(id, { id, ...nothingKnown, ...entered });
   },
   LoginConfirmed: documentsUnchanged,
   SignedOutEverywhere: documentsUnchanged,
   SessionEnded: documentsUnchanged,
-  LostPhoneReported: ({ association, data }, { associations }) =>
-    associations.update(association, (known) => ({
-      ...known,
+  LostPhoneReported: ({ data }, { associations }) =>
+    associations.update(wholeAssociation, (known) => ({
       lostPhoneIds: [...new Set([...(known.lostPhoneIds ?? []), data.personId])],
     })),
   LostPhoneConfirmed: documentsUnchanged,
   LostPhoneCancelled: documentsUnchanged,
   SupplierRegistered: (event, { suppliers }) => {
     const { supplierId: id, institution = null, ...entered } = withSealPlaces(event.data, event);
-    suppliers.put(documentKey(event.association, id), {
+    suppliers.put(id, {
       id,
       institution,
       ...entered,
@@ -132,6 +131,5 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
       since: event.sequence,
     });
   },
-  SupplierDeactivated: ({ association, data }, { suppliers }) =>
-    suppliers.update(documentKey(association, data.supplierId), (known) => ({ ...known, status: 'INACTIVE' })),
+  SupplierDeactivated: ({ data }, { suppliers }) => suppliers.update(data.supplierId, { status: 'INACTIVE' }),
 };

@@ -11,7 +11,7 @@ import type {
 } from './documents';
 
 export const tables = {
-  associations: documents<AssociationDocument>({ columns: {}, indexes: [] }),
+  associations: documents<AssociationDocument>(),
   clusters: documents<ClusterDocument, 'since'>({
     columns: { since: 'since' },
     indexes: [['association', 'since']],
@@ -47,8 +47,8 @@ export const tables = {
     columns: { since: 'since' },
     indexes: [['association', 'since']],
   }),
-  persons: documents<PersonDocument>({ columns: {}, indexes: [] }),
-  usedCodes: documents<UsedCodeDocument>({ columns: {}, indexes: [] }),
+  persons: documents<PersonDocument>(),
+  usedCodes: documents<UsedCodeDocument>(),
 };
 
 export type DirectoryTables = Writers<typeof tables>;

@@ -1,8 +1,7 @@
-// Computes the read model of quality marks from their events. Personal fields stay encrypted, and `withSealPlaces` adds
-// what is needed to open them later.
+// Computes the read model of quality marks from their events.
 import { holderIn, qualityMark, type QualityMark, type QualityMarkEvent, type QualityMarkState } from '@jointly/domain';
 import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
-import { documentKey, withSealPlaces } from '../documents';
+import { withSealPlaces } from '../documents';
 import type { MarkHolderDocument, QualityMarkDocument } from './documents';
 
 /** `since` is the number of the first event about a mark or a holder. */
@@ -30,14 +29,13 @@ export const qualityMarks = defineProjection({
     const { association, sequence } = event;
     const mark = after as QualityMark;
     const { markId, title } = mark;
-    const key = documentKey(association, markId);
     if (event.type === 'QualityMarkSetUp' || event.type === 'MarkCriteriaChanged') {
-      const { since, criteria } = tables.marks.get(key) ?? { since: sequence, criteria: [] };
-      tables.marks.put(key, { id: markId, title, since, criteria: [...criteria, criteriaIn(event, mark)] });
+      const { since, criteria } = tables.marks.get(markId) ?? { since: sequence, criteria: [] };
+      tables.marks.put(markId, { id: markId, title, since, criteria: [...criteria, toCriteria(event, mark)] });
       return;
     }
     const { enterpriseId } = event.data;
-    const holderKey = documentKey(association, markId, enterpriseId);
+    const holderKey = [markId, enterpriseId];
     const { since, audits } = tables.holders.get(holderKey) ?? { since: sequence, audits: [] };
     const { code, licences, application = null } = holderIn(mark, enterpriseId);
     const holder = { association, markId, enterpriseId, since, licences, application };
@@ -51,7 +49,7 @@ export const qualityMarks = defineProjection({
 
 type EventOfType<Type extends QualityMarkEvent['type']> = Recorded<Extract<QualityMarkEvent, { type: Type }>>;
 
-function criteriaIn(event: EventOfType<'QualityMarkSetUp' | 'MarkCriteriaChanged'>, mark: QualityMark) {
+function toCriteria(event: EventOfType<'QualityMarkSetUp' | 'MarkCriteriaChanged'>, mark: QualityMark) {
   const { requirements, years, evidence } = withSealPlaces(event.data, event);
   // `mark.years` has one entry for each version of the criteria.
   return { version: mark.years.length, requirements, years, evidence, decidedAt: event.occurredAt };
@@ -60,7 +58,7 @@ function criteriaIn(event: EventOfType<'QualityMarkSetUp' | 'MarkCriteriaChanged
 type Audits = NonNullable<MarkHolderDocument['audits']>;
 
 function auditsAfter(audits: Audits, event: Recorded<QualityMarkEvent>): Audits {
-  if (event.type === 'MarkAudited') return [...audits, auditIn(event)];
+  if (event.type === 'MarkAudited') return [...audits, toAudit(event)];
   if (event.type !== 'MarkNoticeAnswered') return audits;
   const { reply } = withSealPlaces(event.data, event);
   // A member can only answer the latest audit of its licence.
@@ -68,7 +66,7 @@ function auditsAfter(audits: Audits, event: Recorded<QualityMarkEvent>): Audits 
   return audits.map((audit) => (audit === answeredAudit ? { ...audit, reply } : audit));
 }
 
-function auditIn(event: EventOfType<'MarkAudited'>): Audits[number] {
+function toAudit(event: EventOfType<'MarkAudited'>): Audits[number] {
   const { auditId: id, subject, passed, findings, evidence, decision, decidableAt } = withSealPlaces(event.data, event);
   return {
     id,

@@ -9,7 +9,7 @@ import type { AssetDetails } from './file-documents';
  * Makes the entry from the state that decisions are based on, and from the stored details, which contain what this
  * state does not keep.
  */
-export function assetOf(state: SharedAssetState, details: AssetDetails, event: Recorded): AssetDocument {
+export function toAsset(state: SharedAssetState, details: AssetDetails, event: Recorded): AssetDocument {
   const asset = state as Asset;
   const { meterUnit, acquisition = null, shareCapital, commissionedAt = null, downtime, plan } = asset;
   return {

@@ -7,10 +7,10 @@ import {
   type SharedAssetEvent,
   type SharedAssetState,
 } from '@jointly/domain';
-import { parseStreamId, type AssociationId } from '@jointly/kernel';
+import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
-import { applyFold, documentKey, type FoldsInto } from '../documents';
-import { assetOf } from './asset';
+import { applyFold, type FoldsInto } from '../documents';
+import { toAsset } from './asset';
 import { assetFolds } from './folds/asset';
 import { bookingFolds } from './folds/booking';
 import { ownershipFolds } from './folds/ownership';
@@ -38,25 +38,20 @@ export const sharedAssets = defineProjection({
   fold(event: Recorded<SharedAssetEvent | FundingEvent>, tables, { after }: StreamStates<SharedAssetState>) {
     // What waits for confirmation is shown as a proposal, and changes nothing here.
     if (isAboutConfirmation(event)) return;
-    if ('fundingId' in event.data) return markFundingBegun(event.association, event.data.action, tables);
+    if ('fundingId' in event.data) return markFundingBegun(event.data.action, tables);
     const assetEvent = event as Recorded<SharedAssetEvent>;
     applyFold(folds, assetEvent, tables);
-    const key = documentKey(assetEvent.association, parseStreamId(assetEvent.stream).id);
+    const key = parseStreamId(assetEvent.stream).id;
     // `assets` contains what lists show, and `files` contains the details that lists do not need. What lists show is made
     // from these details and from the state after the event.
     const details = tables.files.getOrThrow(key);
-    tables.assets.putLazily(key, () => assetOf(after, details, assetEvent));
+    tables.assets.putLazily(key, () => toAsset(after, details, assetEvent));
   },
 });
 
 /** Notes that people were asked to fund the asset. The funding itself has a read model of its own. */
-function markFundingBegun(
-  association: AssociationId,
-  { kind, id }: FundingEvent['data']['action'],
-  tables: AssetTables,
-): void {
+function markFundingBegun({ kind, id }: FundingEvent['data']['action'], tables: AssetTables): void {
   if (kind !== sharedAsset.category) return;
-  const key = documentKey(association, id);
-  tables.files.update(key, (details) => ({ ...details, isFunded: true }));
-  tables.assets.update(key, (asset) => ({ ...asset, phase: asset.phase === 'PROPOSED' ? 'FUNDING' : asset.phase }));
+  tables.files.update(id, { isFunded: true });
+  tables.assets.update(id, (asset) => ({ phase: asset.phase === 'PROPOSED' ? 'FUNDING' : asset.phase }));
 }

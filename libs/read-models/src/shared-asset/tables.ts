@@ -19,7 +19,7 @@ export const tables = {
     indexes: [['association', 'since']],
   }),
   /** The details of each asset that lists do not need. */
-  files: documents<AssetDetails>({ columns: {}, indexes: [] }),
+  files: documents<AssetDetails>(),
   bookings: documents<BookingDocument, BookingColumn>({
     columns: {
       asset: 'assetId',
@@ -45,7 +45,7 @@ export const tables = {
       ['association', 'since', 'start'],
     ],
   }),
-  series: documents<SeriesDocument>({ columns: {}, indexes: [] }),
+  series: documents<SeriesDocument>(),
   blocks: documents<BlockDocument, 'asset' | 'of' | 'takesTime' | 'start' | 'end' | 'since'>({
     columns: {
       asset: 'assetId',

@@ -1,7 +1,7 @@
 // Computes the read model of distributions from their events.
 import { sharingOut, type SharingOutEvent } from '@jointly/domain';
 import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
-import { documentsUnchanged, applyFold, documentKey, type FoldsInto } from '../documents';
+import { documentsUnchanged, applyFold, type FoldsInto } from '../documents';
 import type { DistributionDocument } from './documents';
 
 const tables = {
@@ -16,32 +16,26 @@ const folds: FoldsInto<Tables, SharingOutEvent> = {
   SharingAgreed: documentsUnchanged,
   TakingsCounted: documentsUnchanged,
   AdvancesReleased: documentsUnchanged,
-  DistributionProposed: ({ association, data, sequence: since }, { distributions }) => {
+  DistributionProposed: ({ data, sequence: since }, { distributions }) => {
     const { distributionId: id, proposedBy: proposedById, ...proposed } = data;
     const status = { status: 'PROPOSED', decidedById: null } as const;
-    distributions.put(documentKey(association, id), { id, ...proposed, ...status, proposedById, since });
+    distributions.put(id, { id, ...proposed, ...status, proposedById, since });
   },
   DistributionApproved: (event, tables) => {
     const { undoes } = storeDecision(event, tables, 'APPROVED');
-    const earlier = undoes === undefined ? undefined : documentKey(event.association, undoes);
-    if (earlier) tables.distributions.update(earlier, (known) => ({ ...known, status: 'TAKEN_BACK' }));
+    if (undoes !== undefined) tables.distributions.update(undoes, { status: 'TAKEN_BACK' });
   },
   DistributionRejected: (event, tables) => void storeDecision(event, tables, 'REJECTED'),
   SurplusShared: documentsUnchanged,
 };
 
 function storeDecision(
-  {
-    association,
-    data,
-    metadata,
-  }: Recorded<Extract<SharingOutEvent, { type: `Distribution${'Approved' | 'Rejected'}` }>>,
+  { data, metadata }: Recorded<Extract<SharingOutEvent, { type: `Distribution${'Approved' | 'Rejected'}` }>>,
   { distributions }: Tables,
   status: DistributionDocument['status'],
 ): DistributionDocument {
-  const key = documentKey(association, data.distributionId);
-  distributions.update(key, (known) => ({ ...known, status, decidedById: metadata.actor }));
-  return distributions.getOrThrow(key);
+  distributions.update(data.distributionId, { status, decidedById: metadata.actor });
+  return distributions.getOrThrow(data.distributionId);
 }
 
 /** The read model of distributions: how the surplus of joint actions was shared. */

@@ -108,7 +108,7 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
     events: (page) => models.indicators.sources(factKinds, only, page),
     async around(sequence, asOf) {
       const { rules } = (await foldStream(associationStream(association), sequence, log)).after as ActiveAssociation;
-      const past = new PastFigures(association);
+      const past = new PastFigures();
       const obligations: RecordedFact[] = [];
       const take = (fact: RecordedFact): void => {
         past.take(fact);

@@ -7,7 +7,7 @@ import {
   WithdrawFromPurchase,
 } from '@jointly/domain';
 import { delegateOf, memberId, PurchaseStory, testAssociation } from '@jointly/domain/testing';
-import { actionOf, bulkPurchaseShape, type PurchaseDocument } from '@jointly/read-models';
+import { toAction, bulkPurchaseShape, type PurchaseDocument } from '@jointly/read-models';
 import { visiblePart } from '../../core/rights/visibility';
 
 const [spy, rival] = [memberId(1), memberId(2)];
@@ -21,7 +21,7 @@ function spiedOn(rivalTakes: string): unknown[] {
     const { termsVersion } = story.purchase;
     const bid = { quantity: story.kg(own), maximumLandedUnitPrice: story.price('1000'), termsVersion };
     const answer = story.tries(MakeCommitment, { enterpriseId: spy, ...bid }, delegateOf(spy));
-    const action = visiblePart({ own: [spy] }, bulkPurchaseShape, actionOf(testAssociation, story.state, opened));
+    const action = visiblePart({ own: [spy] }, bulkPurchaseShape, toAction(testAssociation, story.state, opened));
     const price = quote(story.purchase, spy, story.kg(own), { banded: true })!;
     const { estimatedCost } = story.purchase.commitments.get(spy)!;
     story.does(WithdrawFromPurchase, { enterpriseId: spy, reason: 'Only looking.' }, delegateOf(spy));
@@ -34,7 +34,7 @@ it('Demands from a purchase with coarse totals stay hidden when the association 
   const rules = { ...defaultRules('ETB'), disclosure: 'OPEN', version: 2 };
   story.world.tell(associationStream(testAssociation), { type: 'RulesChanged', data: { rules } });
   const later = new PurchaseStory({}, story.world).open();
-  const shown = [story, later].map(({ state }) => actionOf(testAssociation, state, opened).disclosure);
+  const shown = [story, later].map(({ state }) => toAction(testAssociation, state, opened).disclosure);
   expect(shown).toEqual(['BANDED', 'OPEN']);
 });
 

@@ -1,17 +1,13 @@
 // Keeps the closings of each book, and moves what is posted late to the first open day.
 import { associationBook, type YearEvent } from '@jointly/domain';
-import { latest, type AssociationId, type Instant } from '@jointly/kernel';
-import type { Recorded } from '@jointly/projections';
-import { documentKey, withSealPlaces, withChange, type FoldsInto, type Change } from '../../documents';
+import { latest, type Instant } from '@jointly/kernel';
+import { withChange, type Recorded, type Change } from '@jointly/projections';
+import { withSealPlaces, type FoldsInto } from '../../documents';
 import { localDay } from '../days';
 import type { AccountTables } from '../tables';
-import { changeItem } from '../change-item';
 import type { BookYears, Closing } from './documents';
 
 export const noYears: BookYears = { book: null, closings: [], proposed: null, waiting: null, numbers: {} };
-
-const yearsKey = (association: AssociationId, book?: string | null): string =>
-  documentKey(association, book ?? associationBook);
 
 /** The closings that were not reopened. Their years follow each other without gaps. */
 export const standingClosings = ({ closings }: BookYears): Closing[] =>
@@ -19,13 +15,12 @@ export const standingClosings = ({ closings }: BookYears): Closing[] =>
 
 /** An event in a book. Without `book`, it is the association's own. */
 interface BookEvent {
-  readonly association: AssociationId;
   readonly data: { readonly book?: string };
 }
 
 /** A date in a closed year moves to the first open day. `belongsAt` then keeps it, and is otherwise null. */
-export function moveToOpenYear(date: Instant, { association, data }: BookEvent, { years }: AccountTables) {
-  const openFrom = standingClosings(years.get(yearsKey(association, data.book)) ?? noYears).at(-1)?.endsAt ?? date;
+export function moveToOpenYear(date: Instant, { data }: BookEvent, { years }: AccountTables) {
+  const openFrom = standingClosings(years.get(data.book ?? associationBook) ?? noYears).at(-1)?.endsAt ?? date;
   return { datedAt: latest(date, openFrom), belongsAt: date < openFrom ? date : null };
 }
 
@@ -34,22 +29,22 @@ function returnLatePostings(
   event: Recorded<Extract<YearEvent, { type: 'YearReopened' }>>,
   tables: AccountTables,
 ): void {
-  const { association, data } = event;
+  const { data } = event;
   const onFirstDay = { book: data.book ?? null, datedAt: data.yearEndsAt };
   const moveBack = <Row extends { readonly belongsAt: Instant | null }>(row: Row): Row =>
     row.belongsAt ? { ...row, ...moveToOpenYear(row.belongsAt, event, tables) } : row;
   tables.openChanges.amend(onFirstDay, moveBack);
   tables.entries.amend(onFirstDay, (row) => {
     const entry = moveBack(row);
-    changeItem(row.itemId, event, tables, (item) => (item.datedAt === data.yearEndsAt ? moveBack(item) : item));
-    return { ...entry, day: localDay(entry.datedAt, association, tables) };
+    tables.items.update(row.itemId, (item) => (item.datedAt === data.yearEndsAt ? moveBack(item) : item));
+    return { ...entry, day: localDay(entry.datedAt, tables) };
   });
 }
 
-function changeYears({ association, data }: BookEvent, { years }: AccountTables, update: Change<BookYears>): void {
-  const key = yearsKey(association, data.book);
-  const known = years.get(key) ?? { ...noYears, book: data.book ?? null };
-  years.put(key, withChange(known, update));
+function changeYears({ data }: BookEvent, { years }: AccountTables, update: Change<BookYears>): void {
+  const id = data.book ?? associationBook;
+  const known = years.get(id) ?? { ...noYears, book: data.book ?? null };
+  years.put(id, withChange(known, update));
 }
 
 export const yearFolds: FoldsInto<AccountTables, YearEvent> = {

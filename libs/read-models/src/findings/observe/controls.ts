@@ -7,8 +7,7 @@ import {
   type AssociationState,
   type Role,
 } from '@jointly/domain';
-import type { Recorded, StreamStates } from '@jointly/projections';
-import { documentKey } from '../../documents';
+import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
 import { stepOf, withStep } from '../observed';
 import { observation, type Tables } from '../tables';
 
@@ -27,12 +26,12 @@ const looseness = (rules: AssociationRules): Record<string, number> => ({
 
 export function observeRules(event: Recorded, tables: Tables, { before, after }: StreamStates<AssociationState>): void {
   if (after.status !== 'ACTIVE') return;
-  tables.associations.put(event.association, { rules: after.rules, grants: after.grants });
+  tables.associations.put(wholeAssociation, { rules: after.rules, grants: after.grants });
   if (before.status !== 'ACTIVE' || event.type !== 'RulesChanged') return;
   const earlier = looseness(before.rules);
   for (const [name, value] of Object.entries(looseness(after.rules))) {
     if (value === earlier[name]) continue;
-    const { put } = observation(tables, event, 'rule', `${event.sequence}/${name}`);
+    const { put } = observation(tables, 'rule', `${event.sequence}/${name}`);
     put({ ...stepOf(event), name, isLooser: value > earlier[name]! });
   }
 }
@@ -40,25 +39,25 @@ export function observeRules(event: Recorded, tables: Tables, { before, after }:
 const approvingRoles: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE', 'VERIFIER'];
 
 export function observeApprovals(event: Recorded, tables: Tables): void {
-  const { association, metadata, data } = event;
+  const { metadata, data } = event;
   const opened = lookUp(allProposals.opened, event);
   if (opened) {
     const { id, paidAt, proposedById: by = metadata.actor } = opened;
-    tables.proposed.put(documentKey(association, id), { ...stepOf(event), by, paidAt, hasPaper: 'evidence' in data });
+    tables.proposed.put(id, { ...stepOf(event), by, paidAt, hasPaper: 'evidence' in data });
   }
   for (const approved of [lookUp(allProposals.approved, event) ?? []].flat()) {
     const id = typeof approved === 'string' ? approved : approved.partly;
-    const proposal = tables.proposed.get(documentKey(association, id));
+    const proposal = tables.proposed.get(id);
     if (proposal && proposal.by !== metadata.actor) countApproval(event, [proposal.by, metadata.actor].sort(), tables);
   }
 }
 
 function countApproval(event: Recorded, personIds: readonly string[], tables: Tables): void {
-  const grants = tables.associations.get(event.association)?.grants ?? [];
+  const grants = tables.associations.get(wholeAssociation)?.grants ?? [];
   const inOffice = grants.filter((grant) => approvingRoles.includes(grant.role) && isInForce(grant, event.recordedAt));
   const officers = new Set<string>(inOffice.map(({ personId }) => personId));
   if (officers.size < 3 || !personIds.every((id) => officers.has(id))) return;
   const year = event.recordedAt.slice(0, 4);
-  const { known, put } = observation(tables, event, 'approvals', [year, ...personIds].join('/'));
+  const { known, put } = observation(tables, 'approvals', [year, ...personIds].join('/'));
   put({ year, personIds, count: (known?.count ?? 0) + 1, steps: withStep(known?.steps ?? [], stepOf(event)) });
 }

@@ -11,7 +11,6 @@ import {
 } from '@jointly/domain';
 import { days, later, money, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { documentKey } from '../../documents';
 import { stepOf, withStep, type Change, type Payments, type Step } from '../observed';
 import { observation, type Proposed, type Tables } from '../tables';
 
@@ -27,7 +26,7 @@ type Posted = Recorded<Extract<AccountEvent, { type: 'ItemPosted' }>>;
 /** Only payments that a person entered and another confirmed count. */
 export function observePayment(event: Recorded<AccountEvent>, tables: Tables): void {
   if (event.type !== 'ItemPosted' || event.data.kind !== 'PAYMENT' || event.data.undoes) return;
-  const entry = tables.proposed.get(documentKey(event.association, event.data.itemId));
+  const entry = tables.proposed.get(event.data.itemId);
   if (!entry) return;
   noteIfLate(event, entry, tables);
   noteIfAfterChange(event, entry, tables);
@@ -36,7 +35,7 @@ export function observePayment(event: Recorded<AccountEvent>, tables: Tables): v
 function noteIfLate(event: Posted, { sequence, at, paidAt, hasPaper }: Proposed, tables: Tables): void {
   if (!paidAt || at <= later(paidAt, days(hasPaper ? lateAfterDays.withPaper : lateAfterDays.withoutPaper))) return;
   const { amount } = event.data;
-  const { known, put } = observation(tables, event, 'late', [at.slice(0, 7), hasPaper, amount.currency].join('/'));
+  const { known, put } = observation(tables, 'late', [at.slice(0, 7), hasPaper, amount.currency].join('/'));
   put({ hasPaper, ...withPayment(known, amount, { sequence, at }) });
 }
 
@@ -45,11 +44,11 @@ function noteIfAfterChange(event: Posted, { by, paidAt = event.recordedAt }: Pro
   const { party, amount, against, book } = event.data;
   const isToAccount = against !== 'cash' && book === undefined;
   const concerned = amount.minor > 0 ? [party.id, by, event.metadata.actor] : isToAccount ? [payTo] : [];
-  const changes = concerned.flatMap((id) => tables.changes.get(documentKey(event.association, id))?.change ?? []);
+  const changes = concerned.flatMap((id) => tables.changes.get(id)?.change ?? []);
   for (const change of new Map(changes.map((one) => [one.sequence, one])).values()) {
     // People often give only the day of a payment, which is stored as its first moment.
     if (paidAt <= later(change.at, -days(1)) || paidAt > later(change.at, days(daysAfterChange))) continue;
-    const { known, put } = observation(tables, event, 'change', `${change.sequence}/${amount.currency}`);
+    const { known, put } = observation(tables, 'change', `${change.sequence}/${amount.currency}`);
     put({ change, ...withPayment(known, amount, stepOf(event)) });
   }
 }
@@ -63,17 +62,15 @@ const withPayment = (known: Payments | undefined, amount: Money, step: Step): Pa
 type PartyEvent = Recorded<AssociationEvent | ContactEvent | EnterpriseEvent | SupplierEvent>;
 
 export function observeChanges(event: PartyEvent, { changes, delegates }: Tables): void {
-  const keyOf = (id: string) => documentKey(event.association, id);
-  const enterprisesOf = (personId: string) => delegates.get(keyOf(personId))?.enterpriseIds ?? [];
+  const enterprisesOf = (personId: string) => delegates.get(personId)?.enterpriseIds ?? [];
   const changed = (id: string, about: Omit<Change, keyof Step>) =>
-    changes.put(keyOf(id), { change: { ...stepOf(event), ...about } });
+    changes.put(id, { change: { ...stepOf(event), ...about } });
   if (event.type === 'DelegateAppointed' || event.type === 'MandateMoved') {
     const { personId, enterpriseId } = event.data;
-    delegates.put(keyOf(personId), { enterpriseIds: [...new Set([...enterprisesOf(personId), enterpriseId])] });
+    delegates.put(personId, { enterpriseIds: [...new Set([...enterprisesOf(personId), enterpriseId])] });
   }
   // The first account replaces none.
-  if (event.type === 'PaymentAccountConfirmed')
-    return changes.get(keyOf(payTo)) ? changed(payTo, {}) : changes.put(keyOf(payTo), {});
+  if (event.type === 'PaymentAccountConfirmed') return changes.get(payTo) ? changed(payTo, {}) : changes.put(payTo, {});
   // Without a `contactId`, the contact from the person's registration is confirmed.
   if (event.type === 'ContactConfirmed' && event.data.contactId) {
     const { personId } = event.data;
@@ -92,7 +89,7 @@ function supplierWithNewContact({ type, data, stream }: PartyEvent): string | un
 
 export function observeRelief(event: Recorded<AccountEvent | SharedAssetEvent | JointSaleEvent>, tables: Tables): void {
   const note = (id: string, enterpriseId: string, isUndone: boolean): void => {
-    const { known, put } = observation(tables, event, 'relief', id);
+    const { known, put } = observation(tables, 'relief', id);
     if (!isUndone) put({ ...stepOf(event), enterpriseId });
     else if (known) put({ ...known, isUndone });
   };
@@ -105,6 +102,6 @@ export function observeRelief(event: Recorded<AccountEvent | SharedAssetEvent | 
   const { kind, itemId, undoes, party, amount } = event.data;
   if (undoes) return note(undoes, party.id, true);
   // A small difference of a payment is written off by itself. Nobody proposed it.
-  const wasProposed = () => tables.proposed.get(documentKey(event.association, itemId)) !== undefined;
+  const wasProposed = () => tables.proposed.get(itemId) !== undefined;
   if (kind === 'WRITE_OFF' && amount.minor < 0 && wasProposed()) note(itemId, party.id, false);
 }

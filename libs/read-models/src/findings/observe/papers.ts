@@ -28,7 +28,7 @@ export function observePapers(event: Recorded, tables: Tables): void {
   // One price list serves a supplier's offers in many purchases.
   const thing = { BILL: `${id} ${number}`, OFFER: supplierId ?? buyerId ?? '', BASELINE: id }[as];
   const { sha256 } = evidence;
-  const { known, put } = observation(tables, event, 'paper', sha256);
+  const { known, put } = observation(tables, 'paper', sha256);
   const uses = known?.uses ?? [];
   if (uses.some((use) => use.as === as && use.thing === thing)) return;
   put({ sha256, uses: withStep(uses, { ...stepOf(event), as, thing, actionId: id }) });

@@ -12,8 +12,8 @@ import {
   type RoundEvent,
 } from '@jointly/domain';
 import { canonicalJson, money, parseStreamId, type Money } from '@jointly/kernel';
-import type { Recorded, StreamStates } from '@jointly/projections';
-import { documentKey, withSealPlaces } from '../../documents';
+import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
+import { withSealPlaces } from '../../documents';
 import { stepOf, type Award, type LimitsKept, type Purchase, type Step } from '../observed';
 import { observation, type Tables } from '../tables';
 
@@ -21,21 +21,21 @@ type PurchaseEvent = Recorded<BulkPurchaseEvent>;
 
 export function observePurchase(event: PurchaseEvent, tables: Tables, { after }: StreamStates<BulkPurchaseState>) {
   const { id } = parseStreamId(event.stream);
-  const { known, put } = observation(tables, event, 'purchase', id);
+  const { known, put } = observation(tables, 'purchase', id);
   if (event.type === 'BulkPurchaseOpened') {
     const { title, item } = event.data;
     return put({ id, title, opened: stepOf(event), goods: item.name, unit: item.unit, baselines: [], offers: [] });
   }
-  const change = known && changeOf(event, known, after as PurchaseState, tables);
+  const change = known && findChange(event, known, after as PurchaseState, tables);
   if (change) put({ ...known, ...change });
 }
 
 /** Offers count from the award on. Sealed bids are opened before it, so no rule sees an unopened bid. */
-function changeOf(event: PurchaseEvent, known: Purchase, state: PurchaseState, tables: Tables) {
+function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState, tables: Tables) {
   const step = stepOf(event);
   switch (event.type) {
     case 'BaselineDeclared':
-      return { baselines: [...known.baselines, ...baselineOf(event, step)] };
+      return { baselines: [...known.baselines, ...toBaseline(event, step)] };
     case 'BaselineRejected':
       return { baselines: known.baselines.filter(({ baselineId }) => baselineId !== event.data.baselineId) };
     case 'InvitationApproved':
@@ -46,7 +46,7 @@ function changeOf(event: PurchaseEvent, known: Purchase, state: PurchaseState, t
     case 'PaperBidConfirmed':
       return { offers: [...known.offers, { ...step, offerId: event.data.offerId, supplierId: event.data.supplierId }] };
     case 'AwardProposed':
-      return { award: awardOf(event, known, state, tables) };
+      return { award: toAward(event, known, state, tables) };
     case 'AwardRejected':
     case 'AwardWithdrawn':
       return { award: undefined };
@@ -63,13 +63,13 @@ function changeOf(event: PurchaseEvent, known: Purchase, state: PurchaseState, t
 }
 
 /** A baseline counts with its highest price. */
-function baselineOf({ data }: RecordedBulkPurchaseEvent<'BaselineDeclared'>, step: Step) {
+function toBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineDeclared'>, step: Step) {
   const prices = [...(data.schedule ?? []), ...(data.memberPrices ?? [])].map(({ unitPrice }) => unitPrice);
   const [price] = prices.sort((one, other) => Number(other.amount) - Number(one.amount));
   return price ? [{ ...step, baselineId: data.baselineId, price }] : [];
 }
 
-function awardOf(
+function toAward(
   event: Recorded<Extract<BulkPurchaseEvent, { type: 'AwardProposed' }>>,
   { offers }: Purchase,
   state: PurchaseState,
@@ -81,7 +81,7 @@ function awardOf(
       .filter((offer) => offer.offerId === id)
       .map((offer) => ({ ...offer, total, priceList: canonicalJson(state.offers.get(id)!.tiers) })),
   );
-  const rules = tables.associations.get(event.association)?.rules;
+  const rules = tables.associations.get(wholeAssociation)?.rules;
   const sealedBids = !state.tender && rules && limitsKept(value, rules).SEALED_BIDS;
   const limits = { ...(sealedBids && { SEALED_BIDS: sealedBids }), ...(limit && { APPROVALS: limit }) };
   const isCheapest = isBestOffer(state, offerId);
@@ -97,23 +97,22 @@ function limitsKept(value: Money, { sealedBidsAbove, directAwardLimit, awardAppr
 }
 
 export function observeRound(event: Recorded<RoundEvent | PriceListEvent>, tables: Tables): void {
-  const { association } = event;
-  const namesIn = (list: string) => tables.articles.get(documentKey(association, list))?.names ?? [];
+  const articleNames = (list: string) => tables.articles.get(list)?.names ?? [];
   if (event.type === 'ArticlesListed') {
     const { priceListId, articles } = event.data;
-    const names = [...namesIn(priceListId), ...articles.map(({ code, name }) => [code, name] as const)];
-    return tables.articles.put(documentKey(association, priceListId), { names });
+    const names = [...articleNames(priceListId), ...articles.map(({ code, name }) => [code, name] as const)];
+    return tables.articles.put(priceListId, { names });
   }
   const { id } = parseStreamId(event.stream);
-  const { known, put } = observation(tables, event, 'round', id);
+  const { known, put } = observation(tables, 'round', id);
   if (event.type === 'OrderRoundOpened') {
     const { title, supplierId, priceListId, terms } = event.data;
-    const limits = limitsKept(terms.ceiling, tables.associations.get(association)!.rules);
+    const limits = limitsKept(terms.ceiling, tables.associations.get(wholeAssociation)!.rules);
     if (Object.keys(limits).length > 0) put({ id, title, supplierId, priceListId, limits });
   }
   if (known && event.type === 'OrderRoundCancelled') put({ ...known, order: undefined });
   if (known && event.type === 'RoundOrderPlaced') {
-    const names = new Map(namesIn(known.priceListId));
+    const names = new Map(articleNames(known.priceListId));
     const lines = event.data.lines.map(({ article, quantity, unitPrice }) => ({
       goods: names.get(article) ?? article,
       value: money(minorAt(unitPrice, quantity), unitPrice.currency),

@@ -1,13 +1,12 @@
-// Keeps an asset's file up to date. It contains the details: opening hours, tariffs and prices for comparison. Personal
-// fields stay encrypted, and `withSealPlaces` adds what is needed to open them later.
+// Keeps an asset's file up to date. It contains the details: opening hours, tariffs and prices for comparison.
 import { sealedAt } from '@jointly/kernel';
-import { withChangesWhere, documentsUnchanged, documentKey, withSealPlaces } from '../../documents';
+import { withChangesWhere, documentsUnchanged, withSealPlaces } from '../../documents';
 import type { AssetDetails } from '../file-documents';
 import { updateAssetDetails, type AssetFolds, type EventOfType } from './update';
 import { noteReading } from './readings';
 
 export const assetFolds = {
-  AssetRegistered: (event, { files }) => files.put(documentKey(event.association, event.data.assetId), newFile(event)),
+  AssetRegistered: (event, { files }) => files.put(event.data.assetId, newFile(event)),
   TitleCorrected: (event, tables) => updateAssetDetails(event, tables, { title: event.data.title }),
   // The new rules apply to bookings from the time when they were recorded, even if the event has an earlier date.
   AccessRulesChanged: (event, tables) =>

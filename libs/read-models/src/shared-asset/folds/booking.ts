@@ -1,7 +1,7 @@
-// Keeps bookings up to date until the asset is handed over. Personal fields stay encrypted, and `withSealPlaces` adds
-// what is needed to open them later.
+// Keeps bookings up to date until the asset is handed over.
 import { earliest, sealedAt, type Instant, type SealedAt } from '@jointly/kernel';
-import { documentKey, withSealPlaces } from '../../documents';
+import { omit } from 'es-toolkit';
+import { withSealPlaces } from '../../documents';
 import type { BookingDocument, BookingEnding } from '../booking-documents';
 import type { AssetTables } from '../tables';
 import { updateBooking, updateAssetDetails, type AssetFolds, type EventOfType } from './update';
@@ -38,18 +38,18 @@ export const bookingFolds = {
     updateBooking(event, tables, { excused });
   },
   BookingDisplaced: (event, tables) => {
-    const { assetId: _, bookingId: __, enterpriseId: ___, ...displacement } = event.data;
+    const displacement = omit(event.data, ['assetId', 'bookingId', 'enterpriseId']);
     // The answer to a command lists the bookings that it displaced.
     const displacedBy = event.metadata.commandId ?? null;
     updateBooking(event, tables, { ...asEnded(event, 'DISPLACED'), displacement, displacedBy });
   },
-  RecurringBookingRequested: ({ association, data }, { series }) => {
+  RecurringBookingRequested: ({ data }, { series }) => {
     const { seriesId: id, ...requested } = data;
-    series.put(documentKey(association, id), { id, ...requested, releasedBecause: null });
+    series.put(id, { id, ...requested, releasedBecause: null });
   },
   SeriesReleased: (event, { series }) => {
     const { seriesId, reason: releasedBecause = null } = withSealPlaces(event.data, event);
-    series.update(documentKey(event.association, seriesId), (document) => ({ ...document, releasedBecause }));
+    series.update(seriesId, { releasedBecause });
   },
   WaitlistLeft: (event, tables) => {
     const { cause, reason = null } = withSealPlaces(event.data, event);
@@ -60,7 +60,7 @@ export const bookingFolds = {
 /** If a booking was released with its whole series, the reason that was given for the series. */
 function reasonOf(event: EventOfType<'BookingReleased'>, { series }: AssetTables): SealedAt | null {
   const { seriesId, reason = null } = withSealPlaces(event.data, event);
-  return seriesId === undefined ? reason : series.getOrThrow(documentKey(event.association, seriesId)).releasedBecause;
+  return seriesId === undefined ? reason : series.getOrThrow(seriesId).releasedBecause;
 }
 
 /** The status of a booking that leaves the waiting list, by the cause. */
@@ -77,7 +77,7 @@ function addBooking(
   entry: Pick<BookingDocument, 'status' | 'takenUntil' | 'expiresAt'>,
   tables: AssetTables,
 ): void {
-  const { association, data, occurredAt: requestedAt, recordedAt: changedAt, sequence: since } = event;
+  const { data, occurredAt: requestedAt, recordedAt: changedAt, sequence: since } = event;
   const { bookingId: id, consent: _, ...requested } = data;
   const known = {
     ...withSealPlaces(requested, event),
@@ -87,7 +87,7 @@ function addBooking(
     movedAt: changedAt,
     since,
   };
-  tables.bookings.put(documentKey(association, id), { id, ...known, ...notUsedYet, ...entry });
+  tables.bookings.put(id, { id, ...known, ...notUsedYet, ...entry });
   noteLength(event, data.start, data.end, tables);
 }
 
@@ -118,7 +118,7 @@ export function noteLength(
   tables: AssetTables,
 ): void {
   const length = Date.parse(until) - Date.parse(from);
-  if (length > tables.files.getOrThrow(documentKey(event.association, event.data.assetId)).longestBooking)
+  if (length > tables.files.getOrThrow(event.data.assetId).longestBooking)
     updateAssetDetails(event, tables, { longestBooking: length });
 }
 

@@ -1,6 +1,5 @@
 // Keeps the ownership shares and the costs of an asset up to date.
 import { type EnterpriseId } from '@jointly/kernel';
-import { documentKey } from '../../documents';
 import type { AssetDetails } from '../file-documents';
 import type { AssetTables } from '../tables';
 import { updateAssetDetails, type AssetFolds, type EventOfType } from './update';
@@ -17,9 +16,9 @@ export const ownershipFolds = {
     }));
   },
   AssetCostRecorded: (event, tables) => {
-    const { association, sequence } = event;
+    const { sequence } = event;
     const { costId: id, evidence: _, ...cost } = event.data;
-    tables.costs.put(documentKey(association, id), {
+    tables.costs.put(id, {
       id,
       awaitsApproval: false,
       ...cost,
@@ -28,13 +27,13 @@ export const ownershipFolds = {
     });
     enterCost(event.data, cost.amount.minor, tables);
   },
-  AssetCostApproved: ({ association, data }, tables) => {
-    tables.costs.update(documentKey(association, data.costId), (cost) => ({ ...cost, awaitsApproval: false }));
+  AssetCostApproved: ({ data }, tables) => {
+    tables.costs.update(data.costId, { awaitsApproval: false });
     enterCost(data, data.amount.minor, tables);
   },
   AssetCostVoided: (event, tables) => {
-    const { association, data, occurredAt: voidedAt } = event;
-    tables.costs.update(documentKey(association, data.costId), (cost) => ({ ...cost, voidedAt }));
+    const { data, occurredAt: voidedAt } = event;
+    tables.costs.update(data.costId, { voidedAt });
     // The cost is deducted from the period in which it was incurred.
     enterCost(data, -data.amount.minor, tables);
   },

@@ -1,6 +1,5 @@
 // Keeps the readings of an asset's meter up to date.
 import { sealedAt } from '@jointly/kernel';
-import { documentKey } from '../../documents';
 import type { ReadingDocument } from '../documents';
 import type { AssetTables } from '../tables';
 import type { EventOfType } from './update';
@@ -9,27 +8,25 @@ type ReadingEvent = EventOfType<'AssetCommissioned' | 'AssetHandedOver' | 'Asset
 
 /** Adds a reading. Its field `of` is the occasion, such as a return. */
 export function noteReading(
-  { association, data, sequence }: ReadingEvent,
+  { data, sequence }: ReadingEvent,
   reading: Pick<ReadingDocument, 'id' | 'of' | 'at' | 'reading'>,
   { readings }: AssetTables,
 ): void {
   const { assetId } = data;
   const bookingId = 'bookingId' in data ? data.bookingId : null;
   const document = { ...reading, assetId, bookingId, corrections: [], since: sequence };
-  readings.put(documentKey(association, reading.id), document);
+  readings.put(reading.id, document);
 }
 
 /** Keeps the wrong reading on record, and shows the right one at the hand-over or return. */
 export function correctReading(event: EventOfType<'MeterReadingCorrected'>, tables: AssetTables): void {
-  const { association, data } = event;
-  const key = documentKey(association, data.readingId);
+  const { data } = event;
   const { was, correctedBy: correctedById, reading } = data;
   const correction = { was, correctedById, correctedAt: event.occurredAt, reason: sealedAt(data.reason, event) };
-  const known = tables.readings.getOrThrow(key);
-  tables.readings.put(key, { ...known, reading, corrections: [...known.corrections, correction] });
+  const known = tables.readings.getOrThrow(data.readingId);
+  tables.readings.update(data.readingId, { reading, corrections: [...known.corrections, correction] });
   if (known.bookingId !== null)
-    tables.bookings.update(documentKey(association, known.bookingId), (booking) => ({
-      ...booking,
+    tables.bookings.update(known.bookingId, (booking) => ({
       handOver: booking.handOver && withReading(booking.handOver, data.readingId, reading),
       return: booking.return && withReading(booking.return, data.readingId, reading),
     }));

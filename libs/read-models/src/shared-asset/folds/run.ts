@@ -1,6 +1,8 @@
 // Keeps the joint runs of an asset up to date, with their members, costs and income.
 import { Decimal, earliest, quantityOf, quantityToDecimal } from '@jointly/kernel';
-import { withChangesWhere, documentKey, type Change } from '../../documents';
+import type { SharedAssetEvent } from '@jointly/domain';
+import { type Change } from '@jointly/projections';
+import { withChangesWhere } from '../../documents';
 import type { RunDocument, RunPart } from '../block-documents';
 import type { LedgerRow } from '../documents';
 import type { AssetTables } from '../tables';
@@ -20,7 +22,7 @@ export const runFolds = {
       cancelledFor: null,
       isMinimumReached: null,
     } as const;
-    blocks.put(documentKey(event.association, terms.assetId, id), {
+    blocks.put([terms.assetId, id], {
       ...run,
       ...withParts(terms, []),
       ...firstRecorded(event),
@@ -32,10 +34,8 @@ export const runFolds = {
       withParts(run, [...partsOfOthers(run, enterpriseId), { enterpriseId, quantity, share: null }]),
     );
   },
-  RunLeft: (event, tables) =>
-    updateRun(event, tables, (run) => withParts(run, partsOfOthers(run, event.data.enterpriseId))),
-  RunPlaceLapsed: (event, tables) =>
-    updateRun(event, tables, (run) => withParts(run, partsOfOthers(run, event.data.enterpriseId))),
+  RunLeft: leaveRun,
+  RunPlaceLapsed: leaveRun,
   RunJoiningClosed: (event, tables) => {
     const { leftOut } = event.data;
     updateRun(event, tables, (run) => ({
@@ -68,6 +68,10 @@ export const runFolds = {
   },
 } satisfies AssetFolds;
 
+function leaveRun(event: EventOfType<'RunLeft' | 'RunPlaceLapsed'>, tables: AssetTables): void {
+  updateRun(event, tables, (run) => withParts(run, partsOfOthers(run, event.data.enterpriseId)));
+}
+
 type Costing = EventOfType<`RunCost${'Stated' | 'Approved'}`>;
 
 function updateCost(event: Costing, tables: AssetTables): void {
@@ -77,9 +81,7 @@ function updateCost(event: Costing, tables: AssetTables): void {
 }
 
 const updateRun = (
-  event:
-    | Costing
-    | EventOfType<`Run${'Joined' | 'Left' | 'PlaceLapsed' | 'JoiningClosed' | 'Cancelled' | 'Completed' | 'CostShared'}`>,
+  event: EventOfType<`Run${string}` & SharedAssetEvent['type']>,
   tables: AssetTables,
   change: Change<RunDocument>,
 ): void => updateBlock<'RUN'>(event, event.data.runId, tables, change);

@@ -1,8 +1,8 @@
 // Changes the stored documents of an asset and of its bookings.
 import type { SharedAssetEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import type { Recorded } from '@jointly/projections';
-import { withChange, documentKey, type Change, type FoldsInto } from '../../documents';
+import { withChange, type Recorded, type Change } from '@jointly/projections';
+import { type FoldsInto } from '../../documents';
 import type { BookingDocument } from '../booking-documents';
 import type { AssetDetails } from '../file-documents';
 import type { AssetTables } from '../tables';
@@ -10,22 +10,22 @@ import type { AssetTables } from '../tables';
 type Type = SharedAssetEvent['type'];
 export type EventOfType<T extends Type = Type> = Recorded<Extract<SharedAssetEvent, { type: T }>>;
 
-/** The functions for some event types. What lists show of an asset is made by `assetOf` in asset.ts. */
+/** The functions for some event types. What lists show of an asset is made by `toAsset` in asset.ts. */
 export type AssetFolds = Partial<FoldsInto<AssetTables, SharedAssetEvent>>;
 
 /** Changes the details of an asset that lists do not need. */
 export const updateAssetDetails = (
-  { association, stream }: EventOfType,
+  { stream }: EventOfType,
   { files }: AssetTables,
   change: Change<AssetDetails>,
-): void => files.update(documentKey(association, parseStreamId(stream).id), (file) => withChange(file, change));
+): void => files.update(parseStreamId(stream).id, change);
 
 export const updateBooking = (
-  { association, data, recordedAt }: EventOfType & { readonly data: { readonly bookingId: string } },
+  { data, recordedAt }: EventOfType & { readonly data: { readonly bookingId: string } },
   { bookings }: AssetTables,
   change: Change<BookingDocument>,
 ): void =>
-  bookings.update(documentKey(association, data.bookingId), (booking) => {
+  bookings.update(data.bookingId, (booking) => {
     const next = withChange(booking, change);
     // Some viewers see only that the time is taken. Their calendars show `movedAt` as the time of the last change.
     const isMoved = next.takenFrom !== booking.takenFrom || next.takenUntil !== booking.takenUntil;

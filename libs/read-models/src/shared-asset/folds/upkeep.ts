@@ -1,7 +1,7 @@
-// Keeps the downtimes and the maintenance of an asset up to date. Personal fields stay encrypted, and `withSealPlaces`
-// adds what is needed to open them later.
+// Keeps the downtimes and the maintenance of an asset up to date.
 import { sealedAt } from '@jointly/kernel';
-import { withChange, documentsUnchanged, documentKey, withSealPlaces, type Change } from '../../documents';
+import { withChange, type Change } from '@jointly/projections';
+import { documentsUnchanged, withSealPlaces } from '../../documents';
 import type { BlockDocument, MaintenanceDocument } from '../block-documents';
 import type { AssetTables } from '../tables';
 import type { AssetFolds, EventOfType } from './update';
@@ -10,7 +10,7 @@ export const upkeepFolds = {
   DowntimeReported: (event, { blocks }) => {
     const { downtimeId: id, reportedBy: reportedById, ...downtime } = withSealPlaces(event.data, event);
     const started = { of: 'DOWNTIME', id, ...downtime, end: null, reportedById, takesTime: true } as const;
-    blocks.put(documentKey(event.association, downtime.assetId, id), { ...started, ...firstRecorded(event) });
+    blocks.put([downtime.assetId, id], { ...started, ...firstRecorded(event) });
   },
   DowntimeEnded: (event, tables) =>
     updateBlock<'DOWNTIME'>(event, event.data.downtimeId, tables, { end: event.data.end }),
@@ -26,7 +26,7 @@ export const upkeepFolds = {
       completedAt: null,
       takesTime: true,
     } as const;
-    blocks.put(documentKey(event.association, scheduled.assetId, id), { ...planned, ...firstRecorded(event) });
+    blocks.put([scheduled.assetId, id], { ...planned, ...firstRecorded(event) });
   },
   MaintenanceCancelled: (event, tables) =>
     updateBlock<'MAINTENANCE'>(event, event.data.maintenanceId, tables, {
@@ -44,12 +44,12 @@ type Block<Of extends Kind> = Extract<BlockDocument, { of: Of }>;
 
 /** Changes a downtime, maintenance or a joint run. Their ids are never equal, so the id alone finds the document. */
 export const updateBlock = <Of extends Kind>(
-  { association, data, recordedAt }: EventOfType & { readonly data: { readonly assetId: string } },
+  { data, recordedAt }: EventOfType & { readonly data: { readonly assetId: string } },
   id: string,
   { blocks }: AssetTables,
   change: Change<Block<Of>>,
 ): void =>
-  blocks.update(documentKey(association, data.assetId, id), (block) => ({
+  blocks.update([data.assetId, id], (block) => ({
     ...withChange(block as Block<Of>, change),
     changedAt: recordedAt,
   }));
@@ -84,5 +84,5 @@ function addUnplanned(event: EventOfType<'MaintenanceCompleted'>, { blocks }: As
     ...slot,
     ...asCompleted(slot, event),
   } as const;
-  blocks.put(documentKey(event.association, assetId, event.eventId), { ...block, ...firstRecorded(event) });
+  blocks.put([assetId, event.eventId], { ...block, ...firstRecorded(event) });
 }

@@ -1,8 +1,7 @@
-// Keeps bookings up to date from the hand-over of the asset to the bill. Personal fields stay encrypted, and
-// `withSealPlaces` adds what is needed to open them later.
+// Keeps bookings up to date from the hand-over of the asset to the bill.
 import { Decimal, earliest, latest } from '@jointly/kernel';
-import { documentKey, withSealPlaces } from '../../documents';
-import type { BillDocument, BookingDocument } from '../booking-documents';
+import { withSealPlaces } from '../../documents';
+import type { BillDocument } from '../booking-documents';
 import type { LedgerRow } from '../documents';
 import type { AssetTables } from '../tables';
 import { updateBooking, updateAssetDetails, type AssetFolds, type EventOfType } from './update';
@@ -43,7 +42,7 @@ export const usageFolds = {
       handOver: handOver && { ...handOver, at: handedOverAt },
       return: returned && { ...returned, at, usedMinutes, lateMinutes },
     }));
-    const { takenFrom, end } = bookingOf(event, tables);
+    const { takenFrom, end } = tables.bookings.getOrThrow(event.data.bookingId);
     noteLength(event, takenFrom, latest(end, at), tables);
   },
   MeterRead: (event, tables) => {
@@ -53,7 +52,7 @@ export const usageFolds = {
   MeterReadingCorrected: correctReading,
   UsageBilled: (event, tables) => {
     const { baselines: comparisons, owner: _, replaces, ...billed } = event.data;
-    const billBefore = bookingOf(event, tables).bill;
+    const billBefore = tables.bookings.getOrThrow(event.data.bookingId).bill;
     updateBooking(event, tables, {
       status: 'BILLED',
       bill: { ...billed, comparisons, billedAt: event.occurredAt, replaced: replaces?.amount ?? null },
@@ -91,7 +90,7 @@ function noteReadingAndLength(
 ): void {
   const { readingId: id, at, reading } = event.data;
   if (id !== undefined && reading !== undefined) noteReading(event, { id, of, at, reading }, tables);
-  const { takenFrom, end } = bookingOf(event, tables);
+  const { takenFrom, end } = tables.bookings.getOrThrow(event.data.bookingId);
   noteLength(event, takenFrom, latest(end, at), tables);
 }
 
@@ -110,7 +109,7 @@ function appendToLedger(
     at: event.occurredAt,
     kind,
     enterprise: enterpriseId,
-    member: bookingOf(event, tables).member ? 1 : 0,
+    member: tables.bookings.getOrThrow(event.data.bookingId).member ? 1 : 0,
     reference: bookingId,
     minor,
     units: units?.toFixed() ?? null,
@@ -119,8 +118,3 @@ function appendToLedger(
 
 const unitsIn = (interval: BillDocument['interval'] | undefined): Decimal =>
   interval ? new Decimal(interval.to).minus(interval.from) : new Decimal(0);
-
-const bookingOf = (
-  { association, data }: Charged | EventOfType<'AssetHandedOver' | 'AssetReturned' | 'UseCorrected'>,
-  { bookings }: AssetTables,
-): BookingDocument => bookings.getOrThrow(documentKey(association, data.bookingId));
