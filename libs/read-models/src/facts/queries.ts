@@ -27,7 +27,7 @@ import type { Reader } from '../reader';
 import type { AssociationTime, PartDocument } from './documents';
 import { figuresFrom, PastFigures, type FiguresAt, type LogTime, type RecordedFact } from './past';
 import type { facts } from './projection';
-import { totalsOf } from './stored-totals';
+import { readTotals } from './stored-totals';
 
 /** What a figure is about: an association, an enterprise, joint actions, or an enterprise in joint actions. */
 export interface Scope {
@@ -200,7 +200,7 @@ export class IndicatorQueries {
 
   private memberTotal(): Promise<FiguresAt> {
     return this.reader.cached(['memberTotal'], async () => {
-      const totals = await totalsOf(this.reader);
+      const totals = await readTotals(this.reader);
       // Read after the totals. They contain timelines, which can't be read for a moment before their last change.
       const { sequence, asOf } = await this.time();
       return { ...figuresFrom(totals, asOf), sequence, asOf };

@@ -3,7 +3,7 @@ import type { FigureTotals } from './past';
 import type { facts } from './projection';
 
 /** Reads what the figures of all members are computed from: few rows, however many events there are. */
-export async function totalsOf(reader: Reader<typeof facts>): Promise<FigureTotals> {
+export async function readTotals(reader: Reader<typeof facts>): Promise<FigureTotals> {
   const members = await reader.find('memberTotals');
   const saved = await reader.get('savingsTotals');
   const actions = await reader.count('actions', {});

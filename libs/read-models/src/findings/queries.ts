@@ -44,7 +44,7 @@ export class FindingQueries {
     const all: Finding[][] = [];
     for (const rule of names) {
       const found = parts.flatMap(rules[rule]).filter(({ steps }) => steps.every(({ at }) => isWithin(limits, at)));
-      const shown = found.map((one) => findingOf(rule, one, notes));
+      const shown = found.map((one) => toFinding(rule, one, notes));
       all.push(shown.sort((one, other) => other.sequences.at(-1)! - one.sequences.at(-1)!));
       await nextTurn();
     }
@@ -87,7 +87,7 @@ function byAction({ purchase = [], paper = [] }: Observed, limits: Limits): Obse
   return [...purchases.map((one) => ({ purchase: [one] })), ...papers.map((one) => ({ paper: [one] }))];
 }
 
-function findingOf(
+function toFinding(
   rule: FindingRule,
   { key, steps, parts = [], ...details }: Found,
   notes: Map<string, Notes>,

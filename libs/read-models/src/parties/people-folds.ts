@@ -26,7 +26,7 @@ function updateEntry(
   const { subjectId } = event.data;
   const { category } = parseStreamId(event.stream);
   if (category === 'person') tables.persons.update(subjectId, change);
-  else if (category === 'enterprise') tables.enterprises.update(subjectId, change);
+  else if (category === 'enterprise') tables.enterprises.update(subjectId, (known) => change(known as WithCorrections));
   else tables.suppliers.update(subjectId, change);
 }
 

@@ -25,7 +25,7 @@ export async function calendar(
   question: CalendarQuestion,
 ): Promise<CalendarEntry[]> {
   const [bookings, blocks] = await Promise.all([
-    bookingsIn(reader, question).select('document').execute(),
+    selectBookings(reader, question).select('document').execute(),
     blocksTaken(reader, question),
   ]);
   const bookingEntries = bookings
@@ -40,31 +40,31 @@ export async function calendar(
  */
 export async function takenTime(reader: Reader<typeof sharedAssets>, question: CalendarQuestion): Promise<Calendar> {
   const [bookings, blocks] = await Promise.all([
-    bookingsIn(reader, question).select(['key', 'takenFrom', 'takenUntil']).execute(),
+    selectBookings(reader, question).select(['key', 'takenFrom', 'takenUntil']).execute(),
     blocksTaken(reader, question),
   ]);
   return [
-    ...bookings.map(({ key, ...row }) => ({ id: key, of: 'BOOKING' as const, ...slotIn(row) })),
+    ...bookings.map(({ key, ...row }) => ({ id: key, of: 'BOOKING' as const, ...takenSlot(row) })),
     ...blocks,
   ].reduce(withBlock, emptyCalendar);
 }
 
-const slotIn = (row: { readonly takenFrom: unknown; readonly takenUntil: unknown }): Slot => ({
+const takenSlot = (row: { readonly takenFrom: unknown; readonly takenUntil: unknown }): Slot => ({
   start: row.takenFrom as Instant,
   end: row.takenUntil as Instant,
 });
 
-const bookingsIn = (reader: Reader<typeof sharedAssets>, question: CalendarQuestion) =>
+const selectBookings = (reader: Reader<typeof sharedAssets>, question: CalendarQuestion) =>
   bookingsAround(reader, question)
     .where('takenUntil', '>', question.period.from)
     .where('takenFrom', '<', question.period.until);
 
 /** A downtime without an end is found for any period, even if it is expected to end before that. */
 async function blocksTaken(reader: Reader<typeof sharedAssets>, question: CalendarQuestion): Promise<CalendarEntry[]> {
-  const found = await blocksIn(reader, question).select('document').execute();
+  const found = await selectBlocks(reader, question).select('document').execute();
   return found
     .map(parseDocument<BlockDocument>)
-    .map((block) => ({ ...entryOf(block), ...slotOf(block, question.now) }))
+    .map((block) => ({ ...toCalendarEntry(block), ...occupiedSlot(block, question.now) }))
     .filter(({ end }) => end > question.period.from);
 }
 
@@ -82,7 +82,7 @@ export const bookingsAround = (
     .where('start', '<', instant(Date.parse(period.until) + longestBooking))
     .orderBy('start');
 
-export const blocksIn = (
+export const selectBlocks = (
   reader: Reader<typeof sharedAssets>,
   { asset, period }: Pick<CalendarQuestion, 'asset' | 'period'>,
 ) => reader.from('blocks', { asset, takesTime: 1 }).where('end', '>', period.from).where('start', '<', period.until);
@@ -91,7 +91,7 @@ export const blocksIn = (
  * `movedAt` is the last change that viewers without a right to the details may see. Everybody may see these entries in
  * full, so it is the last change of any kind.
  */
-const entryOf = (block: BlockDocument) => ({
+const toCalendarEntry = (block: BlockDocument) => ({
   id: block.id,
   of: block.of,
   title: 'title' in block ? block.title : null,
@@ -100,7 +100,7 @@ const entryOf = (block: BlockDocument) => ({
 });
 
 /** A downtime that has not ended occupies the asset until its expected end, or until now if that is later. */
-export const slotOf = (block: BlockDocument, now: Instant): Slot => ({
+export const occupiedSlot = (block: BlockDocument, now: Instant): Slot => ({
   start: block.start,
   end: block.of === 'DOWNTIME' ? (block.end ?? latest(block.expectedEndAt, now)) : block.end,
 });

@@ -5,7 +5,7 @@ import type { Instant } from '@jointly/kernel';
 import { parseDocument } from '../documents';
 import type { Reader } from '../reader';
 import type { BlockDocument } from './block-documents';
-import { blocksIn, bookingsAround, slotOf, type CalendarQuestion } from './calendar';
+import { selectBlocks, bookingsAround, occupiedSlot, type CalendarQuestion } from './calendar';
 import type { LedgerRow } from './documents';
 import type { sharedAssets } from './projection';
 
@@ -37,11 +37,11 @@ export async function periodOfAsset(
 ): Promise<PeriodOfAsset> {
   const [bookings, blocks, ledger] = await Promise.all([
     bookedTimes(reader, question),
-    blocksIn(reader, question).select('document').execute(),
-    ledgerIn(reader, question.asset, question.period),
+    selectBlocks(reader, question).select('document').execute(),
+    readLedger(reader, question.asset, question.period),
   ]);
   const takenTimes = blocks.map(parseDocument<BlockDocument>).map((block) => {
-    const { start, end } = slotOf(block, question.now);
+    const { start, end } = occupiedSlot(block, question.now);
     return { from: start, until: end, of: block.of, completed: block.of === 'RUN' && block.status === 'COMPLETED' };
   });
   const blocksOf = (kind: BlockDocument['of']) => takenTimes.filter((block) => block.of === kind);
@@ -61,8 +61,8 @@ async function bookedTimes(reader: Reader<typeof sharedAssets>, question: Calend
     status: row.status as BookingStatus,
     member: row.member === 1,
     start: row.start as Instant,
-    taken: periodOf(row.takenFrom, row.takenUntil),
-    used: periodOf(row.usedFrom, row.status === 'IN_USE' ? question.now : row.usedUntil),
+    taken: toPeriod(row.takenFrom, row.takenUntil),
+    used: toPeriod(row.usedFrom, row.status === 'IN_USE' ? question.now : row.usedUntil),
   }));
 }
 
@@ -70,13 +70,13 @@ async function bookedTimes(reader: Reader<typeof sharedAssets>, question: Calend
 const bookingsInUse = (reader: Reader<typeof sharedAssets>, { asset, period }: CalendarQuestion) =>
   reader.from('bookings', { asset, status: 'IN_USE' }).where('start', '<', period.until);
 
-const periodOf = (from: unknown, until: unknown): Period | undefined =>
+const toPeriod = (from: unknown, until: unknown): Period | undefined =>
   typeof from === 'string' && typeof until === 'string'
     ? { from: from as Instant, until: until as Instant }
     : undefined;
 
 /** Returns entries in the order of time. */
-export async function ledgerIn(
+export async function readLedger(
   reader: Reader<typeof sharedAssets>,
   asset: string,
   { from, until }: Period,

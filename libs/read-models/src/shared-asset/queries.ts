@@ -9,9 +9,9 @@ import { calendar, takenTime, type CalendarQuestion } from './calendar';
 import type { CalendarEntry } from './calendar-documents';
 import type { AssetDocument, CostDocument, LedgerRow, ReadingDocument } from './documents';
 import type { AssetDetails } from './file-documents';
-import { ledgerIn, periodOfAsset } from './period-of-asset';
+import { readLedger, periodOfAsset } from './period-of-asset';
 import type { sharedAssets } from './projection';
-import { statementOf, type AssetStatement } from './statement';
+import { buildStatement, type AssetStatement } from './statement';
 
 export interface AssetFilter {
   readonly clusterId?: string;
@@ -92,12 +92,12 @@ export class SharedAssetQueries {
     // The asset may have events that are newer than the last one that the caller knows.
     const { sequence, asOf } = asset.sequence > last.sequence ? asset : last;
     const during = await periodOfAsset(this.reader, questionAbout(details, period, asOf));
-    return statementOf(asset, details, during, { sequence, asOf });
+    return buildStatement(asset, details, during, { sequence, asOf });
   }
 
   /** Income from use and costs of the asset within a period, in the order of time. */
   ledger(asset: string, period: Period): Promise<(LedgerRow & { sequence: number })[]> {
-    return ledgerIn(this.reader, asset, period);
+    return readLedger(this.reader, asset, period);
   }
 
   /** Downtimes, maintenance or joint runs, the latest recorded first. */

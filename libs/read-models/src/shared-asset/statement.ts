@@ -11,6 +11,7 @@ import {
 } from '@jointly/indicators';
 import { depreciation, openings } from '@jointly/domain';
 import { Decimal, earliest, instantSchema, latest, money, described, type Money } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
 import type { LogTime } from '../facts';
 import { defineDocument, type DocumentOf } from '../document';
 import type { AssetDocument, LedgerRow } from './documents';
@@ -34,7 +35,7 @@ export type AssetStatement = DocumentOf<typeof statementShape>;
  * Computes the statement. A period that has not ended counts with all its hours and all its depreciation, but a use
  * that has not ended counts only until now. For figures up to now, ask for a period that ends now.
  */
-export function statementOf(
+export function buildStatement(
   asset: AssetDocument,
   details: AssetDetails,
   during: PeriodOfAsset,
@@ -46,13 +47,13 @@ export function statementOf(
     .flatMap(({ used, member }) => (used ? [{ ...used, member }] : []))
     .filter(({ from, until }) => from < period.until && until > period.from);
   const bookedTimes = [...bookings.flatMap(({ taken }) => taken ?? []), ...during.runs];
-  const openTimes = openIn(asset, details, period);
-  const dueBookings = dueIn(bookings, period);
+  const openTimes = openingTimes(asset, details, period);
+  const dueBookings = countDueBookings(bookings, period);
   const usage = utilisation(
     { open: openTimes, maintenance, downtime, booked: bookedTimes, uses, runs, bookings: dueBookings },
     period,
   );
-  const account = { ...accountOf(ledger, asset), depreciation: depreciationIn(asset, period) };
+  const account = { ...sumLedger(ledger, asset), depreciation: depreciationDuring(asset, period) };
   return {
     start: period.from,
     end: period.until,
@@ -67,7 +68,7 @@ export function statementOf(
 }
 
 /** The opening hours of each time within the period, between commissioning and retirement. */
-function openIn(asset: AssetDocument, { openings: versions }: AssetDetails, period: Period): Period[] {
+function openingTimes(asset: AssetDocument, { openings: versions }: AssetDetails, period: Period): Period[] {
   const { rules, timeZone, commissionedAt, retiredAt } = asset;
   if (commissionedAt === null) return [];
   const [first, last] = [latest(commissionedAt, period.from), earliest(retiredAt ?? period.until, period.until)];
@@ -82,20 +83,20 @@ function openIn(asset: AssetDocument, { openings: versions }: AssetDetails, peri
 }
 
 /** Bookings that began within the period and were used or missed. */
-function dueIn(bookings: readonly BookedTime[], { from, until }: Period): { due: number; missed: number } {
+function countDueBookings(bookings: readonly BookedTime[], { from, until }: Period): { due: number; missed: number } {
   const expected = bookings.filter(
     ({ start, status, used }) => start >= from && start < until && (used !== undefined || status === 'NO_SHOW'),
   );
   return { due: expected.length, missed: expected.filter(({ status }) => status === 'NO_SHOW').length };
 }
 
-function accountOf(
+function sumLedger(
   ledger: readonly LedgerRow[],
   { currency, meterUnit }: AssetDocument,
 ): Omit<CostAccount, 'depreciation' | 'usedHours'> {
   const sum = (rows: readonly LedgerRow[]): Money =>
     money(
-      rows.reduce((total, { minor }) => total + minor, 0),
+      sumBy(rows, ({ minor }) => minor),
       currency,
     );
   const of = (...kinds: LedgerRow['kind'][]): LedgerRow[] => ledger.filter(({ kind }) => kinds.includes(kind));
@@ -117,7 +118,7 @@ function accountOf(
 }
 
 /** Depreciation between acquisition and retirement. */
-function depreciationIn({ acquisition, retiredAt, currency }: AssetDocument, { from, until }: Period): Money {
+function depreciationDuring({ acquisition, retiredAt, currency }: AssetDocument, { from, until }: Period): Money {
   const end = earliest(retiredAt ?? until, until);
   return acquisition && from < end ? depreciation(acquisition, from, end) : money(0, currency);
 }

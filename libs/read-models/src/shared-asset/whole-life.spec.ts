@@ -5,7 +5,7 @@ import { assetLife, chapters, newPress } from '../testing/asset-life';
 import { lookAt } from '../testing/look-at';
 import type { CalendarEntry } from './calendar-documents';
 
-const blocksIn = ({ calendar }: Asset): Block[] => [
+const selectBlocks = ({ calendar }: Asset): Block[] => [
   ...new Map([...calendar.byDay.values()].flatMap((day) => [...day]).map((block) => [block.id, block])).values(),
 ];
 
@@ -28,7 +28,7 @@ describe('A history of an asset with every event type', () => {
         calendar: await sharedAssets.calendar(story.id, month, month.from),
       }));
 
-      const [shown, known] = [calendar.map(blockOf), blocksIn(state)];
+      const [shown, known] = [calendar.map(blockOf), selectBlocks(state)];
       expect(shown).toEqual(expect.arrayContaining(known));
       expect(bookings.map(standing)).toEqual(bookings.map(({ id }) => standing(state.bookings.get(id)!)));
       expect(bookings).toHaveLength(state.bookings.size);

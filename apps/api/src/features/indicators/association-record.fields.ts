@@ -27,13 +27,13 @@ class YearArgs {
 }
 
 /** So many months from the first of a month on. January is month 0. */
-function monthsOf(timeZone: string, year: number, month: number, months: number): Period {
+function monthSpan(timeZone: string, year: number, month: number, months: number): Period {
   const january = localTime(instant(Date.UTC(year, 5)), timeZone).with({ month: 1, day: 1 });
   const beginOf = (after: number): Instant => instant(january.add({ months: after }).startOfDay().epochMilliseconds);
   return { from: beginOf(month), until: beginOf(month + months) };
 }
 
-async function casesIn(period: Period, models: ReadModels): Promise<Observed[]> {
+async function findCases(period: Period, models: ReadModels): Promise<Observed[]> {
   const { associationRecord, promptness } = models;
   const items = await promptness.cases(period);
   const invoices = items.filter(({ of }) => of === 'suppliersPaid');
@@ -49,8 +49,8 @@ async function casesIn(period: Period, models: ReadModels): Promise<Observed[]> 
   ];
 }
 
-async function loyaltyIn(timeZone: string, year: number, models: ReadModels) {
-  const years = [monthsOf(timeZone, year, -12, 12), monthsOf(timeZone, year, 0, 12)] as const;
+async function computeLoyalty(timeZone: string, year: number, models: ReadModels) {
+  const years = [monthSpan(timeZone, year, -12, 12), monthSpan(timeZone, year, 0, 12)] as const;
   return yearRecord(
     await models.indicators.participants(years[0]),
     await models.associationRecord.stakes(years[0]),
@@ -72,10 +72,10 @@ export const record = defineField('Query', 'associationRecord', {
     const isShown = ({ from, until }: Period): boolean =>
       until <= now && from >= (start ?? from) && until <= (end ?? until);
     const year = asked.year ?? localTime(now, timeZone).subtract({ months: 3 }).year;
-    const quarters = [0, 3, 6, 9].map((month) => monthsOf(timeZone, year, month, 3)).filter(isShown);
-    const cases = quarters.length > 0 ? await casesIn(monthsOf(timeZone, year, 0, 12), models) : [];
-    const loyalty = isShown(monthsOf(timeZone, year, -12, 24))
-      ? await loyaltyIn(timeZone, year, models)
+    const quarters = [0, 3, 6, 9].map((month) => monthSpan(timeZone, year, month, 3)).filter(isShown);
+    const cases = quarters.length > 0 ? await findCases(monthSpan(timeZone, year, 0, 12), models) : [];
+    const loyalty = isShown(monthSpan(timeZone, year, -12, 24))
+      ? await computeLoyalty(timeZone, year, models)
       : { returning: null, growingStakes: null };
     return { year, quarters: quarters.map((quarter) => quarterRecord(cases, quarter)), ...loyalty };
   },

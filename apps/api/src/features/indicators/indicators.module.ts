@@ -4,6 +4,7 @@ import * as associationRecordFields from './association-record.fields';
 import * as enterpriseFiguresFields from './enterprise-figures.fields';
 import * as forecastsFields from './forecasts.fields';
 import * as indicatorsFields from './indicators.fields';
+import * as monthsFields from './months.fields';
 import * as resultsFields from './results.fields';
 
 /** Figures about participation, savings and reliability. */
@@ -13,6 +14,7 @@ import * as resultsFields from './results.fields';
     enterpriseFiguresFields,
     forecastsFields,
     indicatorsFields,
+    monthsFields,
     resultsFields,
   ),
 })

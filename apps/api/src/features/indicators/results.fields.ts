@@ -9,7 +9,7 @@ import { Fault } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { monthEndsIn, periodIn } from '../../core/lists/period';
 import { association } from '../parties/association.fields';
-import { clusterOf, scopeOf } from '../programme/programme.fields';
+import { requireCluster, findClusterScope } from '../programme/cluster-actions';
 import { participation } from './indicators.fields';
 
 const maxYears = 20;
@@ -40,7 +40,7 @@ export const results = defineField('Query', 'results', {
     if (!viewer.holds('COORDINATOR', 'TREASURER'))
       throw new Fault('FORBIDDEN', 'Only coordinators and treasurers can see the results of a period.');
     const period = periodIn({ start, end }, maxYears * 366);
-    if (clusterId) await clusterOf(clusterId, models);
+    if (clusterId) await requireCluster(clusterId, models);
     const { timeZone, currency } = await association.answer(viewer, {}, models);
     const { entries } = await models.directory.enterprises(wholeList, clusterId ? { clusterId } : {});
     const members = entries
@@ -48,7 +48,7 @@ export const results = defineField('Query', 'results', {
         memberships.some((span) => span.start < end && (span.end === null || span.end >= end)),
       )
       .map(({ id }) => id);
-    const scope = clusterId ? await scopeOf(viewer, clusterId, models) : {};
+    const scope = clusterId ? await findClusterScope(viewer, clusterId, models) : {};
     const monthEnds = [...monthEndsIn(start, end, timeZone)];
     return models.periods.results(scope, period, { monthEnds, currency, members });
   },

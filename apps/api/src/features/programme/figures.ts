@@ -4,11 +4,11 @@ import { actedTogether, type ActedTogether } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, moneyToDecimal, type Instant } from '@jointly/kernel';
 import type { ClusterDocument, Scope } from '@jointly/read-models';
-import { totalsOf } from './firm-totals';
+import { sumFirmReports } from './firm-totals';
 import { trainedUntil } from './training.fields';
 
 /** What members did together until `asOf`, or until now. */
-export async function togetherIn(
+export async function readActedTogether(
   scope: Scope,
   indicators: ReadModels['indicators'],
   asOf?: Instant,
@@ -24,16 +24,21 @@ export async function togetherIn(
 async function firmFiguresAt(cluster: ClusterDocument, { directory }: ReadModels, asOf?: Instant) {
   const { currency, timeZone } = (await directory.association())!;
   const year = Math.max(0, ...cluster.publishedYears.filter((one) => !asOf || one < localTime(asOf, timeZone).year));
-  const { jobs, women, young, sales, exports } = totalsOf(
+  const { jobs, women, young, sales, exports } = sumFirmReports(
     year,
     await directory.firmReports(cluster.id, year),
     currency,
   );
-  const [SALES, EXPORTS] = [sales && moneyToDecimal(sales), exports && moneyToDecimal(exports)];
-  return { JOBS: jobs, JOBS_OF_WOMEN: women, JOBS_OF_YOUNG: young, SALES, EXPORTS };
+  return {
+    JOBS: jobs,
+    JOBS_OF_WOMEN: women,
+    JOBS_OF_YOUNG: young,
+    SALES: sales && moneyToDecimal(sales),
+    EXPORTS: exports && moneyToDecimal(exports),
+  };
 }
 
-export type FigureOf = (target: { readonly indicator?: ClusterIndicator; readonly name: string }) => string | null;
+export type FindFigure = (target: { readonly indicator?: ClusterIndicator; readonly name: string }) => string | null;
 
 /** The figures of a cluster at a moment, or now if it is left out. */
 export async function figuresAt(
@@ -41,7 +46,7 @@ export async function figuresAt(
   scope: Scope,
   models: ReadModels,
   asOf?: Instant,
-): Promise<FigureOf> {
+): Promise<FindFigure> {
   const { directory, indicators, ties } = models;
   const { currency } = (await directory.association())!;
   const isKnown = (at: Instant | undefined) => at !== undefined && (!asOf || at <= asOf);
@@ -51,7 +56,7 @@ export async function figuresAt(
   );
   const twinned = cluster.twins.flatMap(({ results }) => results).filter(({ happenedAt }) => isKnown(happenedAt));
   const computed: Readonly<Record<ClusterIndicator, Decimal | number | null>> = {
-    ...actedTogether(await togetherIn(scope, indicators, asOf), currency),
+    ...actedTogether(await readActedTogether(scope, indicators, asOf), currency),
     ...(await firmFiguresAt(cluster, models, asOf)),
     TRAINED: trainedUntil(trainings, asOf),
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),

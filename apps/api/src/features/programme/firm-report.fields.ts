@@ -3,8 +3,8 @@ import { ArgsType, Int } from '@nestjs/graphql';
 import { clusterShape, directory, firmReportShape } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
-import { firmTotalsShape, totalsOf } from './firm-totals';
-import { clusterOf } from './programme.fields';
+import { firmTotalsShape, sumFirmReports } from './firm-totals';
+import { requireCluster } from './cluster-actions';
 
 @ArgsType()
 export class YearArgs {
@@ -34,9 +34,9 @@ export const totals = defineField(clusterShape, 'firmTotals', {
   waitsFor: [directory],
   answer: async (_viewer, { id }, models) => {
     const { currency } = (await models.directory.association())!;
-    const years = (await clusterOf(id, models)).publishedYears.toSorted((one, other) => other - one);
+    const years = (await requireCluster(id, models)).publishedYears.toSorted((one, other) => other - one);
     return Promise.all(
-      years.map(async (year) => totalsOf(year, await models.directory.firmReports(id, year), currency)),
+      years.map(async (year) => sumFirmReports(year, await models.directory.firmReports(id, year), currency)),
     );
   },
 });

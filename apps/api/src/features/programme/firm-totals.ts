@@ -1,8 +1,9 @@
 // The totals of what a cluster's firms reported, in a form that reveals no single firm.
 import { Type, type Static } from '@sinclair/typebox';
 import { practiceSchema, reportYearSchema } from '@jointly/domain';
-import { described, groupBy, money, moneySchema, nullable } from '@jointly/kernel';
+import { described, money, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, type FirmReportDocument } from '@jointly/read-models';
+import { countBy, sum } from 'es-toolkit';
 import { smallestGroup } from './training.fields';
 
 const unlessFew = 'Null if fewer than three firms have a part in it.';
@@ -33,25 +34,25 @@ export const firmTotalsShape = defineDocument(
 export type FirmTotals = Static<typeof firmTotalsShape>;
 
 /** A sum in which only one or two firms have a part would be their own figure. */
-function sumOf(values: readonly (number | undefined)[]): number | null {
+function sumUnlessFew(values: readonly (number | undefined)[]): number | null {
   const given = values.filter((value) => value !== undefined);
   const parts = given.filter((value) => value > 0);
   const isShown = (parts.length === 0 ? given : parts).length >= smallestGroup;
-  return isShown ? parts.reduce((sum, value) => sum + value, 0) : null;
+  return isShown ? sum(parts) : null;
 }
 
-export function totalsOf(year: number, reports: readonly FirmReportDocument[], currency: string): FirmTotals {
-  const people = (name: 'jobs' | 'women' | 'young') => sumOf(reports.map((report) => report[name]));
+export function sumFirmReports(year: number, reports: readonly FirmReportDocument[], currency: string): FirmTotals {
+  const people = (name: 'jobs' | 'women' | 'young') => sumUnlessFew(reports.map((report) => report[name]));
   const amount = (name: 'sales' | 'exports') => {
-    const minor = sumOf(reports.map((report) => report[name]?.minor));
+    const minor = sumUnlessFew(reports.map((report) => report[name]?.minor));
     return minor === null ? null : money(minor, currency);
   };
-  const adopted = groupBy(
+  const adopted = countBy(
     reports.flatMap(({ practices }) => practices),
     (practice) => practice,
   );
-  const practices = [...adopted.values()]
-    .map((all) => ({ practice: all[0]!, firms: all.length }))
+  const practices = Object.entries(adopted)
+    .map(([practice, firms]) => ({ practice: practice as keyof typeof adopted, firms }))
     .filter(({ firms }) => firms >= smallestGroup)
     .sort((one, other) => other.firms - one.firms);
   const counted = { jobs: people('jobs'), women: people('women'), young: people('young') };

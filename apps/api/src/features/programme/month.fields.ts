@@ -5,15 +5,17 @@ import { actedTogether } from '@jointly/indicators';
 import { instantSchema } from '@jointly/domain';
 import { nullable, quantityValueSchema, described, type Instant } from '@jointly/kernel';
 import { clusterShape, defineDocument, type ClusterDocument } from '@jointly/read-models';
+import { sumBy } from 'es-toolkit';
 import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { association } from '../parties/association.fields';
 import { periodIn, monthEndsIn } from '../../core/lists/period';
-import { clusterOf, scopeOf, targetResults } from './programme.fields';
+import { targetResults } from './programme.fields';
 import { nullIfHidden } from './period.args';
 import { membersOverTime, ties } from './tie.fields';
 import { trainedUntil } from './training.fields';
+import { requireCluster, findClusterScope } from './cluster-actions';
 
 const count = Type.Integer();
 
@@ -43,7 +45,7 @@ const maxDays = 3 * 366;
 function meetingsUntil(minutes: ClusterDocument['minutes'], asOf: Instant) {
   const held = minutes.filter(({ heldAt }) => heldAt < asOf);
   const counted = held.filter(({ present, invited }) => present !== undefined && invited !== undefined);
-  const sum = (name: 'present' | 'invited') => counted.reduce((all, one) => all + one[name]!, 0);
+  const sum = (name: 'present' | 'invited') => sumBy(counted, (one) => one[name]!);
   const attendance = counted.length > 0 ? String(Math.round((100 * sum('present')) / sum('invited'))) : null;
   return { meetings: held.length, attendance };
 }
@@ -57,7 +59,6 @@ class MonthsArgs {
   end!: Instant;
 }
 
-/** For viewers who may see totals over all members; null for others. */
 export const months = defineField(clusterShape, 'months', {
   description: `What it had reached month by month. ${nullIfHidden}`,
   type: [monthShape],
@@ -70,10 +71,10 @@ export const months = defineField(clusterShape, 'months', {
     const { from, until } = periodIn(asked, maxDays);
     const { timeZone, currency } = await association.answer(viewer, {}, models);
     const ends = [...monthEndsIn(from, until, timeZone)];
-    const { plans, minutes } = await clusterOf(id, models);
+    const { plans, minutes } = await requireCluster(id, models);
     const trainings = await models.directory.trainings(id);
     const memberCounts = await membersOverTime(id, ends, models);
-    const scope = await scopeOf(viewer, id, models);
+    const scope = await findClusterScope(viewer, id, models);
     const figures = await models.indicators.overTime(scope, ends);
     return ends.map((asOf, month) => {
       const together = actedTogether(figures[month]!, currency);

@@ -25,7 +25,7 @@ export const partnerShape = defineDocument(
   },
 );
 
-export async function partnersIn(
+export async function findPartners(
   clusterId: string,
   actions: readonly string[],
   { accounts, directory }: ReadModels,

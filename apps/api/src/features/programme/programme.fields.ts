@@ -5,25 +5,15 @@ import { IsInt, Min } from 'class-validator';
 import { declineCountShape, type Participation } from '@jointly/indicators';
 import { targetSchema } from '@jointly/domain';
 import { nullable, quantityValueSchema } from '@jointly/kernel';
-import {
-  clusterFigureShape,
-  clusterShape,
-  defineDocument,
-  directory,
-  facts,
-  type ClusterDocument,
-  type Scope,
-} from '@jointly/read-models';
-import type { ReadModels } from '@jointly/installation';
+import { clusterFigureShape, clusterShape, defineDocument, directory, facts } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
-import { notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { jointActions } from '../joint-actions/joint-action.fields';
-import type { Viewer } from '../../core/rights/viewer';
 import { stuck } from '../joint-actions/stuck.queries';
 import { toDoShape } from '../joint-actions/to-do.queries';
 import { figuresAt } from './figures';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
+import { requireCluster, findClusterScope } from './cluster-actions';
 
 const targetResultShape = defineDocument('TargetResult', 'A target beside the figures so far.', {
   ...targetSchema.properties,
@@ -43,7 +33,6 @@ class TargetsArgs extends SomePeriodArgs {
   version?: number | null;
 }
 
-/** A cluster’s targets with their figures, for viewers who may see totals over all members; null for others. */
 export const targetResults = defineField(clusterShape, 'targets', {
   description: `The targets of its plan with the figures so far, most of them computed from the log. ${nullIfHidden}`,
   type: [targetResultShape],
@@ -54,14 +43,14 @@ export const targetResults = defineField(clusterShape, 'targets', {
   waitsFor: [facts, directory, ...jointActions.waitsFor],
   answer: async (viewer, { id, version, start, end }, models): Promise<TargetResult[] | null> => {
     if (!viewer.seesTotals) return null;
-    const cluster = await clusterOf(id, models);
+    const cluster = await requireCluster(id, models);
     // The requested version of the plan, or the latest one that was adopted before the end of the period.
     const planIndex = cluster.plans.findLastIndex((one) =>
       version ? one.version === version : !end || one.adoptedAt < end,
     );
     const plan = cluster.plans[planIndex];
     if (!plan) return [];
-    const scope = await scopeOf(viewer, id, models);
+    const scope = await findClusterScope(viewer, id, models);
     const until = end ?? cluster.plans[planIndex + 1]?.adoptedAt;
     const [figureAtStart, latestFigure] = await Promise.all(
       [start ?? plan.startsAt, until].map((asOf) => figuresAt(cluster, scope, models, asOf)),
@@ -70,8 +59,7 @@ export const targetResults = defineField(clusterShape, 'targets', {
   },
 });
 
-/** Why members declined, for viewers who may see totals over all members; null for others. */
-export const declinesIn = defineField(clusterShape, 'declined', {
+export const declines = defineField(clusterShape, 'declined', {
   description: `Why members declined its joint actions, and how often. ${nullIfHidden}`,
   type: [declineCountShape],
   nullable: true,
@@ -79,44 +67,19 @@ export const declinesIn = defineField(clusterShape, 'declined', {
   waitsFor: targetResults.waitsFor,
   answer: async (viewer, { id }, models): Promise<Participation['declined'] | null> => {
     if (!viewer.seesTotals) return null;
-    const scope = await scopeOf(viewer, id, models);
+    const scope = await findClusterScope(viewer, id, models);
     const { figure } = await models.indicators.participation(scope);
     return [...figure.declined].sort((one, other) => other.count - one.count);
   },
 });
 
-/** The figures that people reported about a cluster, for viewers who may see totals of all members; null for others. */
 export const reportedFigures = defineField(clusterShape, 'figures', {
   description: `What people reported because the log can’t know it, such as jobs. ${nullIfHidden}`,
   type: [clusterFigureShape],
   nullable: true,
   waitsFor: [directory],
-  answer: async ({ seesTotals }, { id }, models) => (seesTotals ? (await clusterOf(id, models)).figures : null),
+  answer: async ({ seesTotals }, { id }, models) => (seesTotals ? (await requireCluster(id, models)).figures : null),
 });
-
-/** @throws Fault NOT_FOUND */
-export async function clusterOf(id: string, models: ReadModels): Promise<ClusterDocument> {
-  const [cluster] = await models.directory.clustersById([id]);
-  if (!cluster) throw notFound('cluster');
-  return cluster;
-}
-
-/** The joint actions of a cluster. If an association has no other cluster, they are all that it has. */
-export async function scopeOf(viewer: Viewer, clusterId: string, models: ReadModels): Promise<Scope> {
-  const { total } = await models.directory.clusters({ first: 1 });
-  return total === 1 ? {} : { action: await actionsOf(viewer, clusterId, models) };
-}
-
-/** The ids of a cluster’s joint actions, the newest first. */
-export async function actionsOf(viewer: Viewer, clusterId: string, models: ReadModels): Promise<string[]> {
-  const ids: string[] = [];
-  for (let after: string | null = null; ;) {
-    const { nodes, pageInfo } = await jointActions.answer(viewer, { first: 100, after, clusterId }, models);
-    ids.push(...nodes.map(({ id }) => id));
-    if (!pageInfo.hasNextPage) return ids;
-    after = pageInfo.endCursor;
-  }
-}
 
 export const stuckTasks = defineField('Query', 'stuck', {
   description:

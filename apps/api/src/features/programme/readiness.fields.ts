@@ -4,7 +4,7 @@ import { enterpriseIdSchema, nameSchema } from '@jointly/domain';
 import { groupBy, nullable, described, type EnterpriseId } from '@jointly/kernel';
 import { clusterShape, defineDocument, directory } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { clusterOf } from './programme.fields';
+import { requireCluster } from './cluster-actions';
 
 const readinessShape = defineDocument('Readiness', 'Who would take part in an activity of a cluster’s plan.', {
   activity: described(nameSchema, 'The activity, by its name in the plan.'),
@@ -25,7 +25,7 @@ export const readiness = defineField(clusterShape, 'readiness', {
   cost: 100,
   waitsFor: [directory],
   answer: async (viewer, { id }, models): Promise<Static<typeof readinessShape>[]> => {
-    const { ready: all, plans } = await clusterOf(id, models);
+    const { ready: all, plans } = await requireCluster(id, models);
     const planned = new Set(plans.at(-1)?.activities.map(({ name }) => name));
     const ready = all.filter(({ activity }) => planned.has(activity));
     const own = await viewer.ownEnterprises(models.directory);

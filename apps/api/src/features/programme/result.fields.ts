@@ -5,9 +5,10 @@ import { idSchema } from '@jointly/domain';
 import { moneySchema, described, roundMoney } from '@jointly/kernel';
 import { clusterShape, defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { togetherIn } from './figures';
-import { actionsOf, targetResults } from './programme.fields';
+import { readActedTogether } from './figures';
+import { targetResults } from './programme.fields';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
+import { listClusterActions } from './cluster-actions';
 
 const resultShape = defineDocument('ActionResult', 'What came of a joint action in a period.', {
   actionId: described(idSchema, 'The joint action.'),
@@ -15,7 +16,6 @@ const resultShape = defineDocument('ActionResult', 'What came of a joint action 
   saved: described(moneySchema, 'What members saved or gained by it in the period.'),
 });
 
-/** For viewers who may see totals over all members; null for others. */
 export const results = defineField(clusterShape, 'results', {
   description: `The joint actions in which something happened in a period, with what came of them. ${nullIfHidden}`,
   type: [resultShape],
@@ -26,9 +26,9 @@ export const results = defineField(clusterShape, 'results', {
   answer: async (viewer, { id, start, end }, models): Promise<Static<typeof resultShape>[] | null> => {
     if (!viewer.seesTotals) return null;
     const { currency } = (await models.directory.association())!;
-    const found = (await actionsOf(viewer, id, models)).map(async (actionId) => {
+    const found = (await listClusterActions(viewer, id, models)).map(async (actionId) => {
       const togetherUntil = (moment?: typeof end) =>
-        togetherIn({ action: actionId }, models.indicators, moment ?? undefined);
+        readActedTogether({ action: actionId }, models.indicators, moment ?? undefined);
       const [before, after] = [start ? await togetherUntil(start) : undefined, await togetherUntil(end)];
       const total = actedTogether(after, currency);
       const saved = total.SAVED.minus(before ? actedTogether(before, currency).SAVED : 0);

@@ -18,8 +18,9 @@ import { Decimal, described, nullable, optional, quantityValueSchema } from '@jo
 import { defineDocument, evidence, sealedText, withSealPlaces } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
-import { figuresAt, type FigureOf } from './figures';
-import { scopeOf, targetResults } from './programme.fields';
+import { figuresAt, type FindFigure } from './figures';
+import { targetResults } from './programme.fields';
+import { findClusterScope } from './cluster-actions';
 
 const candidateShape = defineDocument('Candidate', 'A cluster that may be chosen for support.', {
   clusterId: described(idSchema, 'The cluster, as `clusters` lists it.'),
@@ -62,7 +63,7 @@ const strategyShape = defineDocument('ProgrammeStrategy', 'What several clusters
   ),
 });
 
-export const programmeOf = async ({ association, load }: ReadModels): Promise<Programme> =>
+export const loadProgramme = async ({ association, load }: ReadModels): Promise<Programme> =>
   (await load<Programme>(programmeStream(association))).state;
 
 /** A role that is limited to some clusters does not show how the others do. */
@@ -76,7 +77,7 @@ export const selection = defineField('Query', 'clusterSelection', {
   waitsFor: [],
   answer: async (viewer, _args, models) => {
     if (!seesAll(viewer)) return null;
-    const programme = await programmeOf(models);
+    const programme = await loadProgramme(models);
     const { criteria, decision } = programme;
     const decided = decision && { ...withSealPlaces(decision.data, decision), decidedAt: decision.occurredAt };
     return { criteria, candidates: rankingOf(programme), decision: decided ?? null };
@@ -90,16 +91,16 @@ export const strategy = defineField('Query', 'programmeStrategy', {
   cost: 10_000,
   waitsFor: targetResults.waitsFor,
   answer: async (viewer, _args, models): Promise<Static<typeof strategyShape> | null> => {
-    const { strategy: adopted } = await programmeOf(models);
+    const { strategy: adopted } = await loadProgramme(models);
     if (!adopted || !viewer.seesTotals) return null;
     const { entries } = await models.directory.clusters({ first: maxClusters });
     const covered = adopted.clusterIds.length > 0 ? await models.directory.clustersById(adopted.clusterIds) : entries;
     const asOf = adopted.endsAt < models.clock.now() ? adopted.endsAt : undefined;
-    const figures: FigureOf[] = [];
+    const figures: FindFigure[] = [];
     for (const cluster of covered)
-      figures.push(await figuresAt(cluster, await scopeOf(viewer, cluster.id, models), models, asOf));
+      figures.push(await figuresAt(cluster, await findClusterScope(viewer, cluster.id, models), models, asOf));
     const targets = adopted.targets.map((target) => {
-      const known = figures.flatMap((figureOf) => figureOf(target) ?? []);
+      const known = figures.flatMap((findFigure) => findFigure(target) ?? []);
       return { ...target, reached: known.length > 0 ? Decimal.sum(...known).toFixed() : null };
     });
     return { ...adopted, targets };

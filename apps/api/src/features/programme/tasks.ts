@@ -12,7 +12,7 @@ import type { ClusterDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import type { Viewer } from '../../core/rights/viewer';
 import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch, type ToDo } from '../joint-actions/tasks';
-import { programmeOf } from './selection.fields';
+import { loadProgramme } from './selection.fields';
 
 const monthsIn = { MONTH: 1, QUARTER: 3, HALF_YEAR: 6, YEAR: 12 } as const;
 const daysToReport = 30;
@@ -57,7 +57,8 @@ async function findFirmReportsDue(
   now: Now,
   { own, models }: TaskSearch,
 ): Promise<PossibleTask[]> {
-  const [plan, year] = [cluster.plans.at(-1), localTime(now.at, now.timeZone).year - 1];
+  const plan = cluster.plans.at(-1);
+  const year = localTime(now.at, now.timeZone).year - 1;
   const isAsked =
     plan?.targets.some(({ indicator }) => reportedByFirms.includes(indicator)) &&
     localTime(later(plan.endsAt, -1), now.timeZone).year >= year;
@@ -71,7 +72,7 @@ async function findDiagnosticsDue(
   clusters: readonly ClusterDocument[],
   { viewer, models }: TaskSearch,
 ): Promise<PossibleTask[]> {
-  const chosen = viewer.hasOfficeAnywhere ? ((await programmeOf(models)).decision?.data.clusterIds ?? []) : [];
+  const chosen = viewer.hasOfficeAnywhere ? ((await loadProgramme(models)).decision?.data.clusterIds ?? []) : [];
   return clusters
     .filter(({ id, study }) => !study && chosen.includes(id))
     .map(({ id }) => ({ definition: RecordClusterStudy, input: { clusterId: id }, subjectId: id }));

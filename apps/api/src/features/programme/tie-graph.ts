@@ -4,7 +4,7 @@ import { connectedComponents } from 'graphology-components';
 import type { Tie } from '@jointly/read-models';
 
 /** Each edge leads from a member to a joint action. Others than these members are left out. */
-export function graphOf(members: ReadonlySet<string>, ties: readonly Tie[]): UndirectedGraph {
+export function buildGraph(members: ReadonlySet<string>, ties: readonly Tie[]): UndirectedGraph {
   const graph = new UndirectedGraph();
   for (const { actionId, parties } of ties)
     for (const party of parties) if (members.has(party)) graph.mergeEdge(party, actionId);
@@ -12,24 +12,24 @@ export function graphOf(members: ReadonlySet<string>, ties: readonly Tie[]): Und
 }
 
 /** How many members are linked: those in the largest group that acted together, directly or through others. */
-export function linkedIn(graph: UndirectedGraph, members: ReadonlySet<string>): number {
+export function countLinked(graph: UndirectedGraph, members: ReadonlySet<string>): number {
   const groups = connectedComponents(graph).map((group) => group.filter((one) => members.has(one)).length);
   const largest = Math.max(0, ...groups);
   return largest > 1 ? largest : 0;
 }
 
 /** The same if the member that took part in most joint actions had not been there. */
-export function linkedWithoutFirst(graph: UndirectedGraph, members: ReadonlySet<string>): number {
+export function countLinkedWithoutFirst(graph: UndirectedGraph, members: ReadonlySet<string>): number {
   const [first] = graph
     .filterNodes((one) => members.has(one))
     .sort((one, other) => graph.degree(other) - graph.degree(one));
   const others = graph.copy();
   if (first) others.dropNode(first);
-  return linkedIn(others, members);
+  return countLinked(others, members);
 }
 
 /** The others with whom a member acted. */
-export const partnersOf = (graph: UndirectedGraph, member: string): ReadonlySet<string> =>
+export const findNeighbours = (graph: UndirectedGraph, member: string): ReadonlySet<string> =>
   new Set(
     graph.hasNode(member)
       ? graph.neighbors(member).flatMap((action) => graph.neighbors(action).filter((one) => one !== member))

@@ -14,11 +14,12 @@ import {
   type EnterpriseDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { sumBy } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import { withoutAgents } from './agents';
-import { partnerShape, partnersIn } from './partners';
+import { partnerShape, findPartners } from './partners';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
-import { graphOf, linkedIn, linkedWithoutFirst, partnersOf } from './tie-graph';
+import { buildGraph, countLinked, countLinkedWithoutFirst, findNeighbours } from './tie-graph';
 
 const count = Type.Integer();
 
@@ -47,7 +48,7 @@ const tiesShape = defineDocument('Ties', 'Who acted together with whom in a clus
   partners: described(Type.Array(partnerShape), 'The institutions, suppliers and buyers that members worked with.'),
 });
 
-/** For viewers who may see totals over all members; null for others. Only coordinators and treasurers see names. */
+/** Only coordinators and treasurers see names. */
 export const ties = defineField(clusterShape, 'ties', {
   description: `Who acted together with whom in a period. ${nullIfHidden}`,
   type: tiesShape,
@@ -57,27 +58,27 @@ export const ties = defineField(clusterShape, 'ties', {
   waitsFor: [facts, directory, history, accounts],
   answer: async (viewer, { id, start, end }, models): Promise<Static<typeof tiesShape> | null> => {
     if (!viewer.seesTotals) return null;
-    const { entries } = await membersOf(id, models);
+    const { entries } = await models.directory.enterprises(wholeList, { clusterId: id, membership: 'MEMBER' });
     const ids = entries.map((one) => one.id);
     const enterpriseIds = viewer.seesMembers ? ids : shuffled(ids);
     const members = new Set<string>(enterpriseIds);
     const all = (await models.ties.all()).filter(
       ({ recordedAt }) => (!start || recordedAt >= start) && (!end || recordedAt < end),
     );
-    const graph = graphOf(members, all);
+    const graph = buildGraph(members, all);
     const pairs = (members.size * (members.size - 1)) / 2;
     // Each pair is counted for both of its members.
-    const linkedPairs = enterpriseIds.reduce((sum, one) => sum + partnersOf(graph, one).size, 0) / 2;
+    const linkedPairs = sumBy(enterpriseIds, (one) => findNeighbours(graph, one).size) / 2;
     // The nodes of the graph are members and joint actions.
     const actions = graph.filterNodes((node) => !members.has(node));
     return {
       members: members.size,
-      linked: linkedIn(graph, members),
+      linked: countLinked(graph, members),
       density: String(Number((linkedPairs / (pairs || 1)).toFixed(6))),
-      withoutAgent: linkedIn(graphOf(members, await withoutAgents(all, models)), members),
-      withoutFirst: linkedWithoutFirst(graph, members),
+      withoutAgent: countLinked(buildGraph(members, await withoutAgents(all, models)), members),
+      withoutFirst: countLinkedWithoutFirst(graph, members),
       enterpriseIds: viewer.seesMembers ? enterpriseIds : [],
-      partners: await partnersIn(id, actions, models),
+      partners: await findPartners(id, actions, models),
       actions: actions.map((actionId) => ({
         actionId,
         places: graph
@@ -96,13 +97,10 @@ const shuffled = (ids: readonly EnterpriseId[]): EnterpriseId[] =>
     .sort((one, other) => (one.at < other.at ? -1 : 1))
     .map(({ id }) => id);
 
-const membersOf = (clusterId: string, models: ReadModels) =>
-  models.directory.enterprises(wholeList, { clusterId, membership: 'MEMBER' });
-
 const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
   memberships.some(({ start, end }) => start <= at && (end === null || at < end));
 
-/** How many enterprises of a cluster were members at each of these moments, how many were linked, and in how many joint actions they acted without an agent. */
+/** For each moment: the members of a cluster, those that were linked, and their joint actions without an agent. */
 export async function membersOverTime(clusterId: string, moments: readonly Instant[], models: ReadModels) {
   const { entries } = await models.directory.enterprises(wholeList, { clusterId });
   const all = await models.ties.all();
@@ -116,6 +114,6 @@ export async function membersOverTime(clusterId: string, moments: readonly Insta
       ({ recordedAt, parties }) => recordedAt <= at && parties.some((one) => members.has(one)),
     );
     const withoutAgent = new Set(own.map(({ actionId }) => actionId)).size;
-    return { members: members.size, linked: linkedIn(graphOf(members, earlierTies), members), withoutAgent };
+    return { members: members.size, linked: countLinked(buildGraph(members, earlierTies), members), withoutAgent };
   });
 }

@@ -10,7 +10,7 @@ import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { association } from '../parties/association.fields';
-import { togetherIn } from './figures';
+import { readActedTogether } from './figures';
 import { smallestGroup } from './training.fields';
 
 const totalsShape = defineDocument('QuarterTotals', 'What all members did together in a quarter that is over.', {
@@ -42,34 +42,28 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     const { timeZone, currency } = await association.answer(viewer, {}, models);
     const local = localTime(at, timeZone);
     const first = local.with({ month: local.month - ((local.month - 1) % 3), day: 1 }).startOfDay();
-    const [start, end] = [first, first.add({ months: 3 })].map((one) => instant(one.epochMilliseconds)) as [
-      Instant,
-      Instant,
-    ];
+    const start = instant(first.epochMilliseconds);
+    const end = instant(first.add({ months: 3 }).epochMilliseconds);
     if (!(viewer.holds('PROGRAMME') || viewer.seesTotals) || end > models.clock.now()) return null;
     const rate = await models.indicators.participationRate({ from: start, until: end });
     const { k: takingPart, n: members } = rate.figure;
     if (takingPart < smallestGroup) return null;
-    // What members had saved by the start and by the end of the quarter. `{}` stands for the whole association.
-    const [savedByStart, savedByEnd] = await Promise.all(
-      [start, end].map(async (moment) => {
-        const together = await togetherIn({}, models.indicators, moment);
-        return actedTogether(together, currency).SAVED;
-      }),
-    );
-    const hasEnoughSavers = (await saversIn(start, end, models)) >= smallestGroup;
+    const savedUntil = async (moment: Instant) =>
+      actedTogether(await readActedTogether({}, models.indicators, moment), currency).SAVED;
+    const saved = (await savedUntil(end)).minus(await savedUntil(start));
+    const hasEnoughSavers = (await countSavers(start, end, models)) >= smallestGroup;
     return {
       start,
       end,
       members,
       takingPart,
-      saved: hasEnoughSavers ? roundMoney(savedByEnd!.minus(savedByStart!), currency) : null,
+      saved: hasEnoughSavers ? roundMoney(saved, currency) : null,
     };
   },
 });
 
 /** How many members’ savings were recorded in a period. */
-async function saversIn(start: Instant, end: Instant, models: ReadModels): Promise<number> {
+async function countSavers(start: Instant, end: Instant, models: ReadModels): Promise<number> {
   const savers = new Set<string>();
   for await (const page of models.indicators.facts({ start }, end))
     for (const one of page) if (one.fact === 'saving') savers.add(one.enterprise);

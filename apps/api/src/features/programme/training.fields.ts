@@ -10,6 +10,7 @@ import {
   type TrainingDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { uniq } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
@@ -63,12 +64,11 @@ export const trainings = defineField(clusterShape, 'trainings', {
   answer: async (viewer, { id }, models) => {
     const held = await models.directory.trainings(id);
     if (!viewer.seesTotals) return held.map(withoutWhoCame);
-    const count = await attendanceIn(viewer, held, models);
+    const count = await attendanceCounter(viewer, held, models);
     return held.map((one) => ({ ...one, attendance: count([one]) }));
   },
 });
 
-/** Of all trainings and visits in a period, for viewers who may see totals over all members; null for others. */
 export const attendance = defineField(clusterShape, 'attendance', {
   description: `How many came to its trainings and visits in a period. ${nullIfHidden}`,
   type: attendanceShape,
@@ -79,7 +79,7 @@ export const attendance = defineField(clusterShape, 'attendance', {
   answer: async (viewer, { id, start, end }, models): Promise<Attendance | null> => {
     if (!viewer.seesTotals) return null;
     const held = await models.directory.trainings(id);
-    const count = await attendanceIn(viewer, held, models);
+    const count = await attendanceCounter(viewer, held, models);
     return count(held.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end)));
   },
 });
@@ -89,17 +89,17 @@ export const attendance = defineField(clusterShape, 'attendance', {
  * the sex or age of one person. So only coordinators, treasurers and development agents get these counts, and others
  * who may see totals get the number of members.
  */
-async function attendanceIn(viewer: Viewer, all: readonly TrainingDocument[], models: ReadModels) {
+async function attendanceCounter(viewer: Viewer, all: readonly TrainingDocument[], models: ReadModels) {
   const { seesMembers } = viewer;
   const isAgent = viewer.holds('CDA');
   const mandates = await models.directory.mandates();
   const led = mandates.flatMap(({ given, enterpriseId }) => (given === 'ELECTED' ? [enterpriseId] : []));
-  const ledEnterprises = await models.directory.enterprisesById([...new Set(led)]);
+  const ledEnterprises = await models.directory.enterprisesById(uniq(led));
   const consortia = new Set(ledEnterprises.flatMap(({ id, kind }) => (kind === 'CONSORTIUM' ? [id] : [])));
   const delegates = delegatesAt(models.clock.now(), mandates, consortia);
-  const people = await models.directory.personsById([
-    ...new Set([...delegates.values(), ...all.flatMap(({ guestIds = [] }) => guestIds)]),
-  ]);
+  const people = await models.directory.personsById(
+    uniq([...delegates.values(), ...all.flatMap(({ guestIds = [] }) => guestIds)]),
+  );
   // `models.name` decrypts any personal field.
   const known = new Map(
     people.map(({ id, sex, yearOfBirth }) => [id, { sex: models.name(sex), born: Number(models.name(yearOfBirth)) }]),
@@ -108,7 +108,7 @@ async function attendanceIn(viewer: Viewer, all: readonly TrainingDocument[], mo
     const members = new Set(held.flatMap(({ enterpriseIds }) => enterpriseIds));
     const guests = new Set(held.flatMap(({ guestIds = [] }) => guestIds));
     const speakers = [...members].map((id) => delegates.get(id));
-    const came = [...new Set([...speakers, ...guests])].flatMap((id) => known.get(id!) ?? []);
+    const came = uniq([...speakers, ...guests]).flatMap((id) => known.get(id!) ?? []);
     const year = Number(held.at(-1)?.heldAt.slice(0, 4));
     const ofSex = came.filter(({ sex }) => sex !== null);
     const ofAge = came.filter(({ born }) => born > 0);

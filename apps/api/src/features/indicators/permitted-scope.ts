@@ -1,0 +1,54 @@
+// Which figures a viewer may see.
+import type { Participation } from '@jointly/indicators';
+import { earliest, type EnterpriseId, type Instant } from '@jointly/kernel';
+import type { Scope } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { inspect } from '../../core/rights/inspect';
+import { Fault, notFound } from '../../core/http/fault';
+import type { Viewer } from '../../core/rights/viewer';
+import { requireCluster, findClusterScope } from '../programme/cluster-actions';
+import { type ScopeArgs } from './scope.args';
+
+/**
+ * The figures of one enterprise are for viewers who may see it. Those of all members together are for people with a
+ * role. @throws Fault
+ */
+export async function requireScope(person: Viewer, args: ScopeArgs, models: ReadModels): Promise<Scope> {
+  const { enterpriseId, actionId, clusterId } = args;
+  // Roles that are limited to other clusters or joint actions do not count here. Without an id, no limited role counts.
+  const viewer = await person.within(actionId ?? clusterId ?? '');
+  if (clusterId) await requireCluster(clusterId, models);
+  const scope = {
+    ...(clusterId && (await findClusterScope(viewer, clusterId, models))),
+    ...(enterpriseId && { enterprise: enterpriseId as EnterpriseId }),
+    ...(actionId && { action: actionId }),
+  };
+  // Auditors see the period that their permit covers, and `inspect` records what they look at.
+  if (viewer.isAuditing || (viewer.permit && !viewer.seesTotals)) {
+    const { start } = await inspect(viewer, { at: 'FIGURES', about: actionId ?? clusterId ?? enterpriseId }, models);
+    return { ...scope, ...(start && { start }) };
+  }
+  if (enterpriseId && !(await viewer.sees(enterpriseId))) throw notFound('enterprise');
+  if (!enterpriseId && !viewer.seesTotals)
+    throw new Fault(
+      'FORBIDDEN',
+      'Only people with a role can see the figures of all members together. Name your enterprise.',
+    );
+  return scope;
+}
+
+/** The requested moment, or the end of the auditor's permit, which hides everything after it. */
+export function permittedMoment({ permit, seesTotals, isAuditing }: Viewer, { asOf }: ScopeArgs): Instant | undefined {
+  const permitEnd = seesTotals && !isAuditing ? undefined : permit?.scope.end;
+  return asOf && permitEnd ? earliest(asOf, permitEnd) : (asOf ?? permitEnd);
+}
+
+/** Removes the figures of single enterprises for viewers who may not see them. */
+export const visibleFigure = <Figure extends Participation>(
+  viewer: Viewer,
+  { enterprise }: Scope,
+  figure: Figure,
+): Figure => {
+  const maySeeMembers = viewer.seesMembers || viewer.permit || enterprise !== undefined;
+  return { ...figure, members: maySeeMembers ? figure.members : [] };
+};

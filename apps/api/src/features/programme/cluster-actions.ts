@@ -1,0 +1,30 @@
+// Finds a cluster and its joint actions.
+import type { ClusterDocument, Scope } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { notFound } from '../../core/http/fault';
+import { jointActions } from '../joint-actions/joint-action.fields';
+import type { Viewer } from '../../core/rights/viewer';
+
+/** @throws Fault NOT_FOUND */
+export async function requireCluster(id: string, models: ReadModels): Promise<ClusterDocument> {
+  const [cluster] = await models.directory.clustersById([id]);
+  if (!cluster) throw notFound('cluster');
+  return cluster;
+}
+
+/** The joint actions of a cluster. If an association has no other cluster, they are all that it has. */
+export async function findClusterScope(viewer: Viewer, clusterId: string, models: ReadModels): Promise<Scope> {
+  const { total } = await models.directory.clusters({ first: 1 });
+  return total === 1 ? {} : { action: await listClusterActions(viewer, clusterId, models) };
+}
+
+/** The ids of a cluster’s joint actions, the newest first. */
+export async function listClusterActions(viewer: Viewer, clusterId: string, models: ReadModels): Promise<string[]> {
+  const ids: string[] = [];
+  for (let after: string | null = null; ;) {
+    const { nodes, pageInfo } = await jointActions.answer(viewer, { first: 100, after, clusterId }, models);
+    ids.push(...nodes.map(({ id }) => id));
+    if (!pageInfo.hasNextPage) return ids;
+    after = pageInfo.endCursor;
+  }
+}
