@@ -20,35 +20,43 @@ export function commandsIn<
   Lookups extends Record<string, StreamState>,
   Common = unknown,
 >({
-  allowed,
+  allowed = [],
   input = objectSchema,
   ...common
 }: Pick<CommandDefinition<Common, State, Lookups, E>, 'stream' | 'lookups' | 'onBehalfOf'> & {
   /** These are checked before a command's own rules. */
-  readonly allowed: readonly Policy<Common, State, Lookups>[];
+  readonly allowed?: readonly Policy<Common, State, Lookups>[];
   /** Adds the common fields to a command's own. */
   readonly input?: (fields: TProperties) => TObject;
 }) {
   type Data<Fields extends TProperties> = Static<TObject<Fields>> & Common;
 
-  interface Options<Fields, Input> extends Pick<
-    CommandDefinition<Input, State, Lookups, E>,
+  interface Options<Fields, Input, Known extends Lookups = Lookups> extends Pick<
+    CommandDefinition<Input, State, Known, E>,
     'type' | 'description' | 'decide'
   > {
     readonly fields?: Fields;
-    readonly rules?: readonly Policy<Input, State, Lookups>[];
+    /** For a command that needs more streams than the common ones. It names all of them. */
+    readonly lookups?: NoInfer<CommandDefinition<Input, State, Known, E>['lookups'] & {}>;
+    readonly rules?: readonly Policy<Input, State, Known>[];
   }
 
-  const define = <Input extends Common>({ fields = {}, rules = [], ...own }: Options<TProperties, Input>) =>
-    defineCommand<Input, State, Lookups, E>({
-      ...common,
+  const define = <Input extends Common, Known extends Lookups>({
+    fields = {},
+    rules = [],
+    ...own
+  }: Options<TProperties, Input, Known>) =>
+    defineCommand<Input, State, Known, E>({
+      ...(common as Pick<CommandDefinition<Input, State, Known, E>, 'stream'>),
       ...own,
       input: input(fields),
       policies: [...allowed, ...rules],
     });
 
   return {
-    command: <Fields extends TProperties = NoFields>(options: Options<Fields, Data<Fields>>) => define(options),
+    command: <Fields extends TProperties = NoFields, Known extends Lookups = Lookups>(
+      options: Options<Fields, Data<Fields>, Known>,
+    ) => define(options),
 
     /** The two commands by which a second person approves or rejects a proposal. */
     approval: <

@@ -65,8 +65,13 @@ export const noCluster: ClusterState = { status: 'ABSENT' };
 export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
   ClusterCreated: {
     creates: ({ data: { clusterId, stage } }) => ({
-      ...{ status: 'CREATED', clusterId, stage, plans: 0, activities: [] },
-      ...{ records: Set<string>(), ready: Set<string>() },
+      status: 'CREATED',
+      clusterId,
+      stage,
+      plans: 0,
+      activities: [],
+      records: Set(),
+      ready: Set(),
     }),
   },
   TitleCorrected: unchanged,

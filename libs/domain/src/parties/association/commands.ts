@@ -3,7 +3,6 @@ import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
   currencyDigits,
-  defineCommand,
   InvalidMoney,
   optional,
   platform,
@@ -17,17 +16,18 @@ import {
 import { personIsKnown, requiresOperator, type PersonLookups, type PlatformLookups } from '../../authority';
 import { refusal, noSuch } from '../../framework/refusals';
 import { currencySchema, nameSchema, personIdSchema, objectSchema } from '../../framework/schemas';
-import { associationStream, personStream, platformStream } from '../../framework/streams';
+import { personStream, platformStream } from '../../framework/streams';
 import { timeZoneRefusal } from '../../parts/time-zone';
 import type { PersonState } from '../person/state';
 import { ChangeLanguage, localeRefusal } from './language';
 import { ConfirmRole, GrantRole, RevokeRole } from './officers';
 import { ConfirmPaymentAccount, ProposePaymentAccount, RejectPaymentAccount } from './payment-account';
-import { roleSchema } from './roles';
+import { roleField } from './roles';
 import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
 import { defaultRules, foreignAmount, someRulesSchema, withRules } from './rules';
 import { evolveAssociation, noAssociation, type AssociationState } from './state';
 import type { AssociationEvent } from './events';
+import { associationCommand } from './define';
 
 const createAssociationInput = objectSchema({
   name: nameSchema,
@@ -39,16 +39,7 @@ const createAssociationInput = objectSchema({
   locale: optional(Type.String({ minLength: 2, maxLength: 35 }), 'Its language, as a tag of BCP 47: am-ET, fr-SN.'),
   personId: described(personIdSchema, 'Its first coordinator.'),
   officers: described(
-    Type.Array(
-      objectSchema({
-        personId: personIdSchema,
-        role: described(roleSchema, 'The office, which decides what its holder may see and do.'),
-      }),
-      {
-        minItems: 1,
-        maxItems: 20,
-      },
-    ),
+    Type.Array(objectSchema({ personId: personIdSchema, role: roleField }), { minItems: 1, maxItems: 20 }),
     'The other officers from the first day. At least one is needed, because every later role takes two people.',
   ),
   rules: optional(someRulesSchema, 'Its rules. Rules that are left out get their default values.'),
@@ -67,17 +58,17 @@ const profileRefusal = ({
   locale = 'en',
   rules,
 }: Omit<CreateAssociationInput, 'personId' | 'officers'>): Refusal | undefined =>
-  (succeeds(() => currencyDigits(currency), InvalidMoney) ? undefined : refusal('UNKNOWN_CURRENCY')) ??
+  currencyRefusal(currency) ??
   timeZoneRefusal(timeZone) ??
   localeRefusal(locale) ??
   (rules && foreignAmount(rules, currency, 'rules.'));
 
-function succeeds(attempt: () => unknown, expected: new (message: string) => Error): boolean {
+function currencyRefusal(currency: string): Refusal | undefined {
   try {
-    attempt();
-    return true;
+    currencyDigits(currency);
+    return undefined;
   } catch (error) {
-    if (error instanceof expected) return false;
+    if (error instanceof InvalidMoney) return refusal('UNKNOWN_CURRENCY');
     throw error;
   }
 }
@@ -93,7 +84,7 @@ const officersAreKnown: CreateAssociationRule = ({ data }, _state, known) => {
  * Two different people are needed, since one person could not control themselves. An auditor's role must have an end,
  * which can't be given here.
  */
-const officersCheck: CreateAssociationRule = ({ data: { personId, officers } }) => {
+const officersAreSeparatePeople: CreateAssociationRule = ({ data: { personId, officers } }) => {
   if (officers.some(({ role }) => role === 'AUDITOR')) return refusal('AUDIT_NOT_BOUNDED', { field: 'officers' });
   return officers.some((officer) => officer.personId === personId)
     ? refusal('SAME_PERSON', { field: 'officers' })
@@ -101,23 +92,22 @@ const officersCheck: CreateAssociationRule = ({ data: { personId, officers } }) 
 };
 
 /** The operator who founds the association has no rights in it afterwards. */
-export const CreateAssociation = defineCommand<CreateAssociationInput, AssociationState, Lookups, AssociationEvent>({
+export const CreateAssociation = associationCommand({
   type: 'CreateAssociation',
   description: 'An operator creates an association and names its first coordinator.',
-  stream: ({ association }) => associationStream(association),
   lookups: ({ association, data }): { readonly [Name in keyof Lookups]: StreamId } => ({
     platform: platformStream(),
     person: personStream(association, data.personId),
     ...Object.fromEntries(data.officers.map(({ personId: id }) => [`officer:${id}`, personStream(association, id)])),
   }),
-  input: createAssociationInput,
-  policies: [
+  fields: createAssociationInput.properties,
+  rules: [
     requiresOperator,
     idIsFree,
     ({ data }) => profileRefusal(data),
     personIsKnown,
     officersAreKnown,
-    officersCheck,
+    officersAreSeparatePeople,
   ],
   decide: ({ data: { personId, officers, rules, ...profile } }) =>
     accept<AssociationEvent>(
@@ -139,7 +129,16 @@ export const association: Aggregate<AssociationState, AssociationEvent> = {
   initial: noAssociation,
   evolve: evolveAssociation,
   commands: [
-    ...[CreateAssociation, ChangeRules, ChangeLanguage, GrantRole, ConfirmRole, RevokeRole],
-    ...[ProposePaymentAccount, ConfirmPaymentAccount, RejectPaymentAccount, ConfirmRules, RejectRules],
+    CreateAssociation,
+    ChangeRules,
+    ChangeLanguage,
+    GrantRole,
+    ConfirmRole,
+    RevokeRole,
+    ProposePaymentAccount,
+    ConfirmPaymentAccount,
+    RejectPaymentAccount,
+    ConfirmRules,
+    RejectRules,
   ],
 };

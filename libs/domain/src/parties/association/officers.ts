@@ -1,15 +1,6 @@
 // Roles in an association. A coordinator grants a role, and it takes effect once another person has confirmed it.
 import type { Static } from '@sinclair/typebox';
-import {
-  accept,
-  defineCommand,
-  optional,
-  described,
-  recordAs,
-  type Command,
-  type PersonId,
-  type Policy,
-} from '@jointly/kernel';
+import { accept, optional, recordAs, type Command, type PersonId, type Policy } from '@jointly/kernel';
 import {
   holdsOffice,
   personIsKnown,
@@ -25,7 +16,7 @@ import { requireExisting } from '../../framework/existing';
 import { lookUpPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, instantSchema, personIdSchema, reasonSchema, objectSchema } from '../../framework/schemas';
-import { associationStream, enterpriseStream, personStream } from '../../framework/streams';
+import { enterpriseStream } from '../../framework/streams';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { actsFor, everMandated, isMember, type EnterpriseState } from '../enterprise/state';
 import {
@@ -35,12 +26,13 @@ import {
   limitedRoles,
   limitFields,
   rolesWithInterests,
-  roleSchema,
   waitingGrant,
+  roleField,
   type RoleGrant,
 } from './roles';
 import type { AssociationState } from './state';
-import { onlyProposed, type AssociationEvent } from './events';
+import { onlyProposed } from './events';
+import { associationCommand } from './define';
 
 export const byCoordinator: Policy<unknown, AssociationState, unknown> = (command, association) =>
   roleRefusal(association, command, ['COORDINATOR']);
@@ -60,7 +52,7 @@ export function isLastCoordinator(grants: readonly RoleGrant[], person: PersonId
 
 const grantRoleInput = objectSchema({
   personId: personIdSchema,
-  role: described(roleSchema, 'The office, which decides what its holder may see and do.'),
+  role: roleField,
   scope: optional(auditScopeSchema, 'What an auditor may look at.'),
   ...limitFields,
   end: optional(instantSchema, 'When the role ends. Absent for no end; an auditor’s role always has one.'),
@@ -119,14 +111,13 @@ const predecessorHoldsRole: GrantRoleRule = ({ now, data: { personId, role, pred
     ? undefined
     : refusal('ROLE_NOT_HELD', { field: 'predecessorId' });
 
-export const GrantRole = defineCommand<GrantRoleInput, AssociationState, PersonLookups, AssociationEvent>({
+export const GrantRole = associationCommand({
   type: 'GrantRole',
   description:
     'A coordinator gives a person a role, or gives it again with another end or scope. It takes effect once another person has confirmed it.',
-  stream: ({ association }) => associationStream(association),
   lookups: lookUpPerson,
-  input: grantRoleInput,
-  policies: [
+  fields: grantRoleInput.properties,
+  rules: [
     byCoordinator,
     personIsKnown,
     personIsNoDuplicate,
@@ -157,7 +148,7 @@ export const isDelegateOfAnother = (member: EnterpriseState, { actor, now }: Act
 
 const confirmRoleInput = objectSchema({
   personId: personIdSchema,
-  role: described(roleSchema, 'The office, which decides what its holder may see and do.'),
+  role: roleField,
   identity: loginHashField,
   ...memberIdField,
 });
@@ -186,20 +177,15 @@ const aCoordinatorStillStays: ConfirmRoleRule = (command, association, known) =>
   return aLastingCoordinatorStays({ ...command, data }, association, known);
 };
 
-const loginIsKnown: Policy<ConfirmRoleInput, AssociationState, ConfirmRoleLookups> = (command, association, known) =>
-  loginRefusal(association, command, known);
+const loginIsKnown: ConfirmRoleRule = (command, association, known) => loginRefusal(association, command, known);
 
-export const ConfirmRole = defineCommand<ConfirmRoleInput, AssociationState, ConfirmRoleLookups, AssociationEvent>({
+export const ConfirmRole = associationCommand({
   type: 'ConfirmRole',
   description:
     'Another person confirms a role that a coordinator gave, and the identity of its holder. The role takes effect.',
-  stream: ({ association }) => associationStream(association),
-  lookups: ({ association, data }) => ({
-    person: personStream(association, data.personId),
-    ...lookUpMember({ association, data }),
-  }),
-  input: confirmRoleInput,
-  policies: [
+  lookups: (command) => ({ ...lookUpPerson(command), ...lookUpMember(command) }),
+  fields: confirmRoleInput.properties,
+  rules: [
     isSecondPerson,
     isProposedByAnother,
     personIsKnown,
@@ -213,7 +199,7 @@ export const ConfirmRole = defineCommand<ConfirmRoleInput, AssociationState, Con
 
 const revokeRoleInput = objectSchema({
   personId: personIdSchema,
-  role: described(roleSchema, 'The office, which decides what its holder may see and do.'),
+  role: roleField,
   onlyProposed,
   reason: optional(reasonSchema, 'Why the role is revoked. Stored encrypted.'),
 });
@@ -249,12 +235,11 @@ const anotherCoordinatorStays: RevokeRoleRule = ({ data: { personId, role, onlyP
 const reasonCanBeKept: RevokeRoleRule = ({ data: { reason } }, _association, { person }) =>
   reason !== undefined && person.state.status === 'ERASED' ? refusal('PERSON_ERASED') : undefined;
 
-export const RevokeRole = defineCommand<RevokeRoleInput, AssociationState, PersonLookups, AssociationEvent>({
+export const RevokeRole = associationCommand({
   type: 'RevokeRole',
   description: 'A coordinator revokes a role.',
-  stream: ({ association }) => associationStream(association),
   lookups: lookUpPerson,
-  input: revokeRoleInput,
-  policies: [mayRevoke, isHeld, anotherCoordinatorStays, reasonCanBeKept],
+  fields: revokeRoleInput.properties,
+  rules: [mayRevoke, isHeld, anotherCoordinatorStays, reasonCanBeKept],
   decide: recordAs('RoleRevoked'),
 });

@@ -18,6 +18,8 @@ export const roleSchema = enumSchema('Role', 'What a person may do in an associa
 });
 export type Role = Static<typeof roleSchema>;
 
+export const roleField = described(roleSchema, 'The office, which decides what its holder may see and do.');
+
 const auditLimits = {
   actions: optional(
     Type.Array(idSchema, { minItems: 1, maxItems: 100, uniqueItems: true }),

@@ -1,5 +1,6 @@
 // Changes of an association's rules. Somebody who could loosen a rule alone could act under it and tighten it again, so
 // a change needs a second person unless it is stricter or declared harmless here.
+import { pick } from 'es-toolkit';
 import type { Static } from '@sinclair/typebox';
 import { accept, canonicalJson, Decimal, defineCommand, ifSet, newIdOf, optional, type Policy } from '@jointly/kernel';
 import { holdsOffice, roleRefusal, type EnterpriseLookups } from '../../authority';
@@ -46,9 +47,6 @@ export const changedRules = (rules: SomeRules, present: StatedRules): RuleName[]
 const mayBeChangedAlone = <Name extends RuleName>(name: Name, rules: SomeRules, present: StatedRules): boolean =>
   mayChangeAlone[name]?.(rules[name] as Required<StatedRules>[Name], present[name]) ?? false;
 
-const only = (names: readonly RuleName[], rules: SomeRules): SomeRules =>
-  Object.fromEntries(names.map((name) => [name, rules[name]]));
-
 function rulesChangedEvent({ rules: before }: ActiveAssociation, data: SomeRules, confirmed?: true): AssociationEvent {
   const rules = { ...withRules(before, data), version: before.version + 1 };
   return { type: 'RulesChanged', data: { rules, ...ifSet({ confirmed }) } };
@@ -72,9 +70,9 @@ export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<nev
     if (waiting.length === 0) return accept(rulesChangedEvent(association, data));
     const atOnce = changed.filter((name) => !waiting.includes(name));
     // The proposal comes last, because RulesChanged ends the one that waits.
-    return accept(...(atOnce.length > 0 ? [rulesChangedEvent(association, only(atOnce, data))] : []), {
+    return accept(...(atOnce.length > 0 ? [rulesChangedEvent(association, pick(data, atOnce))] : []), {
       type: 'RulesProposed',
-      data: { ruleChangeId: newIdOf('ruleChange')(id), rules: only(waiting, data) },
+      data: { ruleChangeId: newIdOf('ruleChange')(id), rules: pick(data, waiting) },
     });
   },
 });

@@ -27,9 +27,6 @@ export interface ActiveAssociation {
   readonly paymentAccount?: AccountDetails;
 }
 
-const withoutProposedAccount = ({ proposedAccount: _, ...association }: ActiveAssociation): ActiveAssociation =>
-  association;
-
 export type AssociationState = { readonly status: 'ABSENT' } | ActiveAssociation;
 
 export const noAssociation: AssociationState = { status: 'ABSENT' };
@@ -71,5 +68,5 @@ export const evolveAssociation = evolveByType<AssociationState, AssociationEvent
     const { provider, number, holder } = proposedAccount!;
     return { ...association, paymentAccount: { provider, number, holder } };
   },
-  PaymentAccountRejected: withoutProposedAccount,
+  PaymentAccountRejected: ({ proposedAccount: _, ...association }) => association,
 });

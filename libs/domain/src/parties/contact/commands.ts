@@ -1,16 +1,13 @@
 // A second person confirms or rejects the telephone numbers and e-mail addresses to which sign-in codes are sent.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, newIdOf, described, recordAs, type Policy } from '@jointly/kernel';
+import { accept, newIdOf, described, recordAs, type Policy } from '@jointly/kernel';
 import { requiresOffice, type AssociationLookups } from '../../authority';
-import { commandsIn } from '../../framework/commands-in';
-import { withAssociation } from '../../framework/lookups';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, personIdSchema, objectSchema } from '../../framework/schemas';
-import { personStream } from '../../framework/streams';
 import type { PersonState } from '../person/state';
-import type { PersonEvent } from '../person/events';
 import type { Contact } from './state';
 import { contactSchema } from './events';
+import { personCommand, personApproval } from '../person/define';
 
 /** The id of a new telephone number or e-mail address, from the id of the command that proposes it. */
 export const newContactId = newIdOf('contact');
@@ -28,13 +25,8 @@ const deciderDidNotRecordLogin: Policy<Decision, PersonState, AssociationLookups
   { contacts, login },
 ) => (contacts?.proposed[data.contact]?.signInBy === actor && login?.by === actor ? refusal('SAME_PERSON') : undefined);
 
-const { approval } = commandsIn<PersonState, PersonEvent, AssociationLookups, Decision>({
-  stream: ({ association, data }) => personStream(association, data.personId),
-  lookups: withAssociation,
-  allowed: [requiresOffice],
-});
-
-export const [ConfirmContact, RejectContact] = approval({
+export const [ConfirmContact, RejectContact] = personApproval({
+  rules: [requiresOffice],
   fields: thisContact.properties,
   findProposal: ({ contacts }, data) => {
     const proposed = contacts?.proposed[data.contact];
@@ -55,16 +47,13 @@ export const [ConfirmContact, RejectContact] = approval({
 });
 
 const contactKinds = Object.keys(contactSchema.words) as Contact[];
-const input = objectSchema({ personId: personIdSchema });
 
-export const ConfirmFirstContacts = defineCommand<Static<typeof input>, PersonState, AssociationLookups, PersonEvent>({
+export const ConfirmFirstContacts = personCommand({
   type: 'ConfirmFirstContacts',
   description:
     'The person who confirms a role or a mandate also confirms the telephone number and the e-mail address with which its holder was entered.',
-  stream: ({ association, data }) => personStream(association, data.personId),
-  lookups: withAssociation,
-  input,
-  policies: [requiresOffice],
+  fields: { personId: personIdSchema },
+  rules: [requiresOffice],
   decide: ({ actor, data: { personId } }, { contacts }) =>
     accept(
       ...contactKinds

@@ -7,6 +7,8 @@ export const contactSchema = enumSchema('Contact', 'A way to reach a person.', {
   EMAIL: 'The e-mail address.',
 });
 
+const contactField = described(contactSchema, 'Which of the two.');
+
 export const ContactProposed = defineEvent(
   'ContactProposed',
   'A person or a coordinator entered another telephone number or e-mail address for the person. It applies once another person has confirmed it.',
@@ -23,7 +25,7 @@ export const ContactConfirmed = defineEvent(
   'Another person confirmed a person’s telephone number or e-mail address.',
   {
     personId: personIdSchema,
-    contact: described(contactSchema, 'Which of the two.'),
+    contact: contactField,
     /**
      * The proposal that was confirmed. Absent for a contact from the person's registration, which is confirmed together
      * with their role or mandate.
@@ -35,12 +37,12 @@ export const ContactConfirmed = defineEvent(
 export const ContactRejected = defineEvent(
   'ContactRejected',
   'Another person rejected a proposed telephone number or e-mail address, or its owner entered it and was then signed out everywhere. The previous one stays.',
-  { personId: personIdSchema, contact: described(contactSchema, 'Which of the two.'), contactId: idSchema },
+  { personId: personIdSchema, contact: contactField, contactId: idSchema },
 );
 
 export const ContactRemoved = defineEvent(
   'ContactRemoved',
   'A person or a coordinator removed the person’s telephone number or e-mail address. No codes are sent there any more.',
-  { personId: personIdSchema, contact: described(contactSchema, 'Which of the two.') },
+  { personId: personIdSchema, contact: contactField },
 );
 export type ContactEvent = EventOf<typeof import('./events')>;

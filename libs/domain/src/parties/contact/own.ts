@@ -1,13 +1,13 @@
 // People keep their own telephone number and e-mail address up to date.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, defineCommand, optional } from '@jointly/kernel';
+import { accept, defineCommand, optional, ifSet, type CommandId, type PersonId } from '@jointly/kernel';
 import { personIsKnown, type PersonLookups } from '../../authority';
 import { emailSchema, objectSchema, phoneSchema } from '../../framework/schemas';
 import { personStream } from '../../framework/streams';
 import type { PersonState } from '../person/state';
 import type { PersonEvent } from '../person/events';
 import { newContactId } from './commands';
-import { contactSchema } from './events';
+import { contactSchema, type ContactEvent } from './events';
 
 const input = objectSchema({
   phone: optional(phoneSchema, 'Their new telephone number.'),
@@ -15,8 +15,24 @@ const input = objectSchema({
   removes: optional(Type.Array(contactSchema, { maxItems: 2 }), 'What they can’t be reached by any more.'),
 });
 
+type ContactChanges = Static<typeof input>;
+
+export const removedContacts = (personId: PersonId, { removes = [] }: ContactChanges): ContactEvent[] =>
+  removes.map((contact) => ({ type: 'ContactRemoved', data: { personId, contact } }));
+
+/** One proposal for the telephone number and one for the e-mail address, where they are given. */
+export const proposedContacts = (
+  personId: PersonId,
+  { phone, email }: ContactChanges,
+  command: CommandId,
+): ContactEvent[] =>
+  Object.entries(ifSet({ phone, email })).map(([field, value]) => ({
+    type: 'ContactProposed',
+    data: { personId, contactId: newContactId(command), [field]: value },
+  }));
+
 /** An officer confirms a new contact. Otherwise whoever borrows a phone could have its owner's codes sent elsewhere. */
-export const ChangeOwnContacts = defineCommand<Static<typeof input>, PersonState, PersonLookups, PersonEvent>({
+export const ChangeOwnContacts = defineCommand<ContactChanges, PersonState, PersonLookups, PersonEvent>({
   type: 'ChangeOwnContacts',
   description:
     'A person enters their own telephone number or e-mail address. It replaces the old one once an officer has confirmed it. A removal applies at once.',
@@ -24,14 +40,5 @@ export const ChangeOwnContacts = defineCommand<Static<typeof input>, PersonState
   lookups: ({ association, actor }) => ({ person: personStream(association, actor) }),
   input,
   policies: [personIsKnown],
-  decide: ({ id, actor: personId, data: { phone, email, removes = [] } }) => {
-    const contacts = [phone !== undefined && { phone }, email !== undefined && { email }].filter(
-      (one) => one !== false,
-    );
-    const proposed = { personId, contactId: newContactId(id) };
-    return accept<PersonEvent>(
-      ...removes.map((contact) => ({ type: 'ContactRemoved' as const, data: { personId, contact } })),
-      ...contacts.map((contact) => ({ type: 'ContactProposed' as const, data: { ...proposed, ...contact } })),
-    );
-  },
+  decide: ({ id, actor, data }) => accept(...removedContacts(actor, data), ...proposedContacts(actor, data, id)),
 });

@@ -1,16 +1,14 @@
 // Two officers join two entries of one enterprise or person.
-import type { Static } from '@sinclair/typebox';
 import {
   accept,
-  defineCommand,
   newIdOf,
   recordAs,
-  type AssociationId,
   type Instant,
   type PersonId,
   type Policy,
   type Refusal,
   type StreamState,
+  type Command,
 } from '@jointly/kernel';
 import { holdsOffice, isClusterAgent, requiresOffice, requiresRole, type AssociationLookups } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
@@ -25,6 +23,7 @@ import type { EnterpriseEvent } from '../enterprise/events';
 import { duplicateIdSchema, joinFields, type Join, type JoinEvent } from './events';
 import { refusal } from './refusals';
 import type { MayBeDuplicate } from './state';
+import { commandsIn } from '../../framework/commands-in';
 
 type Entry = PersonState | EnterpriseState;
 type Lookups = AssociationLookups & {
@@ -33,31 +32,33 @@ type Lookups = AssociationLookups & {
 };
 type Pair = Pick<Join, 'duplicateId' | 'originalId'>;
 
-interface Request<Data> {
-  readonly association: AssociationId;
-  readonly data: Data;
-}
+const { command: joinCommand } = commandsIn<
+  Entry,
+  JoinEvent | EnterpriseEvent,
+  AssociationLookups,
+  Pick<Join, 'duplicateId'>
+>({
+  stream: ({ association, data }) => partyStream({ association, data: { id: data.duplicateId } }),
+  lookups: withAssociation,
+});
 
-const stream = ({ association, data }: Request<Pick<Join, 'duplicateId'>>) =>
-  partyStream({ association, data: { id: data.duplicateId } });
-
-const lookups = ({ association, data }: Request<Pair>) => ({
+const lookups = ({ association, data }: Command<Pair>) => ({
   ...withAssociation({ association, data }),
   original: partyStream({ association, data: { id: data.originalId } }),
   account: accountStream(association, data.duplicateId),
 });
 
-const joinOf = (entry: Entry): MayBeDuplicate['join'] => ('join' in entry ? entry.join : undefined);
-const kindOf = (id: string) => /^(enterprise|person)_/.exec(id)?.[1];
+const findJoin = (entry: Entry): MayBeDuplicate['join'] => ('join' in entry ? entry.join : undefined);
+const entryKind = (id: string) => /^(enterprise|person)_/.exec(id)?.[1];
 const isMemberEntry = (entry: Entry): boolean => 'membership' in entry && isMember(entry);
 
 const areJoinable: Policy<Pair, Entry, Lookups> = ({ data: { duplicateId, originalId } }, duplicate, known) => {
   const original = known.original.state;
-  if (duplicateId === originalId || !kindOf(duplicateId) || kindOf(duplicateId) !== kindOf(originalId))
+  if (duplicateId === originalId || !entryKind(duplicateId) || entryKind(duplicateId) !== entryKind(originalId))
     return refusal('NOT_JOINABLE');
   if (duplicate.status !== 'REGISTERED') return noSuch('entry', 'duplicateId');
   if (original.status !== 'REGISTERED') return noSuch('entry', 'originalId');
-  if ([duplicate, original].some((entry) => joinOf(entry)?.isConfirmed)) return refusal('ENTRY_IS_DUPLICATE');
+  if ([duplicate, original].some((entry) => findJoin(entry)?.isConfirmed)) return refusal('ENTRY_IS_DUPLICATE');
   return isMemberEntry(duplicate) && !isMemberEntry(original) ? refusal('ORIGINAL_IS_NO_MEMBER') : undefined;
 };
 
@@ -100,14 +101,13 @@ const joiningRules: readonly Policy<Pair, Entry, Lookups>[] = [
 
 const proposal = objectSchema(joinFields);
 
-export const JoinEntries = defineCommand<Static<typeof proposal>, Entry, Lookups, JoinEvent>({
+export const JoinEntries = joinCommand({
   type: 'JoinEntries',
   description:
     'A coordinator joins two entries of one enterprise or person, if the duplicate has no history. Once another officer confirms it, the duplicate leaves all lists, and its confirmed mandates pass to the original.',
-  stream,
   lookups,
-  input: proposal,
-  policies: [
+  fields: proposal.properties,
+  rules: [
     requiresRole('COORDINATOR'),
     ...joiningRules,
     ({ data, now }, _duplicate, known) => holderRefusal(data, now, known),
@@ -116,15 +116,14 @@ export const JoinEntries = defineCommand<Static<typeof proposal>, Entry, Lookups
 });
 
 const rejection = objectSchema({ joinId: idSchema, duplicateId: duplicateIdSchema });
-const confirmation = objectSchema({ ...rejection.properties, originalId: joinFields.originalId });
 
-function waiting(duplicate: Entry, joinId: string) {
-  const join = joinOf(duplicate);
+function findWaitingJoin(duplicate: Entry, joinId: string) {
+  const join = findJoin(duplicate);
   return join?.terms.joinId === joinId && !join.isConfirmed ? join : undefined;
 }
 
 /** A duplicate enterprise is no member any more, and nobody acts for it. */
-function endsOf(duplicate: Entry): EnterpriseEvent[] {
+function eventsThatEndDuplicate(duplicate: Entry): EnterpriseEvent[] {
   if (!('mandates' in duplicate)) return [];
   const { enterpriseId, mandates } = duplicate;
   const running = [...mandates.filter(({ endedAt }) => !endedAt).keys()].sort();
@@ -135,56 +134,49 @@ function endsOf(duplicate: Entry): EnterpriseEvent[] {
   ];
 }
 
-export const ConfirmJoin = defineCommand<Static<typeof confirmation>, Entry, Lookups, JoinEvent | EnterpriseEvent>({
+export const ConfirmJoin = joinCommand({
   type: 'ConfirmJoin',
   description: 'Another officer confirms that two entries are one enterprise or person.',
-  stream,
   lookups,
-  input: confirmation,
-  policies: [
+  fields: { ...rejection.properties, originalId: joinFields.originalId },
+  rules: [
     requiresOffice,
     ({ actor, data }, duplicate) => {
-      const join = waiting(duplicate, data.joinId);
+      const join = findWaitingJoin(duplicate, data.joinId);
       return secondPersonRefusal(actor, join?.terms.originalId === data.originalId ? join : noSuch('proposal'));
     },
     ...joiningRules,
-    ({ now }, duplicate, known) => holderRefusal(joinOf(duplicate)!.terms, now, known),
+    ({ now }, duplicate, known) => holderRefusal(findJoin(duplicate)!.terms, now, known),
   ],
   decide: (_command, duplicate) =>
     accept<JoinEvent | EnterpriseEvent>(
-      { type: 'EntriesJoined', data: joinOf(duplicate)!.terms },
-      ...endsOf(duplicate),
+      { type: 'EntriesJoined', data: findJoin(duplicate)!.terms },
+      ...eventsThatEndDuplicate(duplicate),
     ),
 });
 
-export const RejectJoin = defineCommand<Static<typeof rejection>, Entry, AssociationLookups, JoinEvent>({
+export const RejectJoin = joinCommand({
   type: 'RejectJoin',
   description: 'An officer rejects the joining of two entries, or its proposer takes it back.',
-  stream,
-  lookups: withAssociation,
-  input: rejection,
-  policies: [
+  fields: rejection.properties,
+  rules: [
     requiresOffice,
-    ({ data }, duplicate) => (waiting(duplicate, data.joinId) ? undefined : noSuch('proposal')),
+    ({ data }, duplicate) => (findWaitingJoin(duplicate, data.joinId) ? undefined : noSuch('proposal')),
   ],
   decide: recordAs('JoinRejected'),
 });
 
-const separation = objectSchema({ duplicateId: duplicateIdSchema });
-
 /** One person is enough, since it gives nobody a right. */
-export const SeparateEntries = defineCommand<Static<typeof separation>, Entry, AssociationLookups, JoinEvent>({
+export const SeparateEntries = joinCommand({
   type: 'SeparateEntries',
   description:
     'A coordinator takes back the joining of two entries. The duplicate is listed again, and the mandates that had passed end. Its membership and its own mandates have to be given anew.',
-  stream,
-  lookups: withAssociation,
-  input: separation,
-  policies: [
+  fields: { duplicateId: duplicateIdSchema },
+  rules: [
     requiresRole('COORDINATOR'),
-    (_command, duplicate) => (joinOf(duplicate)?.isConfirmed ? undefined : noSuch('joined entry', 'duplicateId')),
+    (_command, duplicate) => (findJoin(duplicate)?.isConfirmed ? undefined : noSuch('joined entry', 'duplicateId')),
   ],
-  decide: (_command, duplicate) => accept({ type: 'EntriesSeparated', data: joinOf(duplicate)!.terms }),
+  decide: (_command, duplicate) => accept({ type: 'EntriesSeparated', data: findJoin(duplicate)!.terms }),
 });
 
 export const joinCommands = [JoinEntries, ConfirmJoin, RejectJoin, SeparateEntries];

@@ -1,44 +1,38 @@
 // Moves the mandates of a duplicate to the original, and ends them if the two are separated again.
-import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, ifSet, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
+import { accept, ifSet, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
-import { enterpriseIdSchema, idSchema, instantSchema, objectSchema, personIdSchema } from '../../framework/schemas';
-import { enterpriseStream } from '../../framework/streams';
-import { systemOnly } from '../../framework/system-only';
+import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema } from '../../framework/schemas';
 import { everMandated, type EnterpriseState, type Mandate } from '../enterprise/state';
 import { partyStream } from '../entry/commands';
 import type { PersonState } from '../person/state';
 import type { EnterpriseEvent } from '../enterprise/events';
 import type { Join, JoinEvent } from './events';
-
-const input = objectSchema({
-  joinId: idSchema,
-  duplicateId: idSchema,
-  joinedAt: instantSchema,
-  /** The new mandate is of this enterprise, for this person. */
-  enterpriseId: enterpriseIdSchema,
-  personId: personIdSchema,
-});
+import { enterpriseSystemCommand } from '../enterprise/define';
 type Lookups = { readonly duplicate: StreamState<EnterpriseState | PersonState> };
 
-const mandateIdOf = (joinId: string, enterpriseId: string, personId: string) =>
+const movedMandateId = (joinId: string, enterpriseId: string, personId: string) =>
   partId('mandate', joinId, `${enterpriseId} ${personId}`);
 
 const mayPass = ({ awaits, isElected, endedAt, end }: Mandate, joinedAt: Instant): boolean =>
   !awaits && !isElected && (!endedAt || endedAt >= joinedAt) && (!end || end > joinedAt);
 
 /** Nothing passes to a person who has a mandate of the enterprise, or lost one, so a join undoes no decision. */
-export const MoveMandate = defineCommand<Static<typeof input>, EnterpriseState, Lookups, EnterpriseEvent>({
+export const MoveMandate = enterpriseSystemCommand({
   type: 'MoveMandate',
   description: 'The system passes the mandate of a duplicate entry to the original.',
-  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
   lookups: ({ association, data }) => ({ duplicate: partyStream({ association, data: { id: data.duplicateId } }) }),
-  input,
-  policies: [systemOnly],
+  fields: {
+    joinId: idSchema,
+    duplicateId: idSchema,
+    joinedAt: instantSchema,
+    /** The new mandate is of this enterprise, for this person. */
+    enterpriseId: enterpriseIdSchema,
+    personId: personIdSchema,
+  },
   decide: (
     { data: { joinId, duplicateId, joinedAt, enterpriseId, personId } },
     enterprise,
-    { duplicate: { state } },
+    { duplicate: { state } }: Lookups,
   ) => {
     const join = 'join' in state ? state.join : undefined;
     if (enterprise.status !== 'REGISTERED' || join?.terms.joinId !== joinId) return accept();
@@ -51,26 +45,26 @@ export const MoveMandate = defineCommand<Static<typeof input>, EnterpriseState, 
     if (!passing || everMandated(enterprise, personId)) return accept(...ended);
     const { scopes, most, start, end } = passing;
     const terms = { scopes: [...scopes], start, ...ifSet({ most, end }) };
-    const mandateId = mandateIdOf(joinId, enterpriseId, personId);
+    const mandateId = movedMandateId(joinId, enterpriseId, personId);
     const moved = { enterpriseId, mandateId, personId, ...terms, joinId, recordedBy: join.by };
     return accept<EnterpriseEvent>({ type: 'MandateMoved', data: moved }, ...ended);
   },
 });
 
 /** The enterprise and the person of each mandate that a join can give. */
-const holdersOf = ({ originalId, personIds, enterpriseIds }: Join) => [
+const mandateHolders = ({ originalId, personIds, enterpriseIds }: Join) => [
   ...personIds.map((personId) => ({ enterpriseId: originalId, personId })),
   ...enterpriseIds.map((enterpriseId) => ({ enterpriseId, personId: originalId as PersonId })),
 ];
 
 export const joinProcess = defineProcessManager<JoinEvent>('joined-entries', {
   EntriesJoined: ({ data, occurredAt: joinedAt }) =>
-    holdersOf(data).map((holder): Reaction => {
+    mandateHolders(data).map((holder): Reaction => {
       return { type: 'MoveMandate', data: { joinId: data.joinId, duplicateId: data.duplicateId, joinedAt, ...holder } };
     }),
   EntriesSeparated: ({ data }) =>
-    holdersOf(data).map(({ enterpriseId, personId }): Reaction => {
-      const mandateId = mandateIdOf(data.joinId, enterpriseId, personId);
+    mandateHolders(data).map(({ enterpriseId, personId }): Reaction => {
+      const mandateId = movedMandateId(data.joinId, enterpriseId, personId);
       return { type: 'TakeMandateBack', data: { enterpriseId, mandateId } };
     }),
 });

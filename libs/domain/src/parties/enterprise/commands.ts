@@ -1,15 +1,6 @@
 // Enters enterprises, admits them as members, and ends memberships.
 import type { Static } from '@sinclair/typebox';
-import {
-  accept,
-  defineCommand,
-  optional,
-  described,
-  type Aggregate,
-  type StreamState,
-  type Policy,
-  recordAs,
-} from '@jointly/kernel';
+import { accept, optional, described, recordAs, type Aggregate, type StreamState, type Policy } from '@jointly/kernel';
 import {
   clusterExists,
   requiresRole,
@@ -17,7 +8,6 @@ import {
   type AssociationLookups,
   type ClusterLookups,
 } from '../../authority';
-import { withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import {
   clusterIdSchema,
@@ -27,7 +17,7 @@ import {
   reasonSchema,
   objectSchema,
 } from '../../framework/schemas';
-import { associationStream, clusterStream, enterpriseStream, legalIdentityStream } from '../../framework/streams';
+import { associationStream, clusterStream, legalIdentityStream } from '../../framework/streams';
 import { MoveMandate } from '../duplicates/mandates';
 import type { LegalIdentityState } from '../legal-identity/state';
 import { GiveMandate, TakeMandateBack } from './elected';
@@ -35,6 +25,7 @@ import { AppointDelegate, ConfirmMandate, EndMandate, isRegistered } from './man
 import { LocatePlot } from './plots';
 import { evolveEnterprise, isMember, noEnterprise, type EnterpriseState } from './state';
 import { enterpriseKindSchema, enterpriseSizeSchema, memberNumberSchema, type EnterpriseEvent } from './events';
+import { enterpriseCommand } from './define';
 
 const registerEnterpriseInput = objectSchema({
   enterpriseId: described(enterpriseIdSchema, 'The enterprise record that owns the reserved registration number.'),
@@ -69,30 +60,18 @@ const isNew: RegisterEnterpriseRule = (_command, { status }) =>
   status === 'ABSENT' ? undefined : refusal('ALREADY_REGISTERED');
 
 /** The second step of a registration, after the registration number was reserved for this record. */
-export const RegisterEnterprise = defineCommand<
-  RegisterEnterpriseInput,
-  EnterpriseState,
-  RegisterEnterpriseLookups,
-  EnterpriseEvent
->({
+export const RegisterEnterprise = enterpriseCommand({
   type: 'RegisterEnterprise',
   description: 'A coordinator enters an enterprise. Only a keyed hash of its registration number is stored.',
-  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
   lookups: ({ association, data }) => ({
     association: associationStream(association),
     cluster: clusterStream(association, data.clusterId),
     legalIdentity: legalIdentityStream(association, data.legalIdentity),
   }),
-  input: registerEnterpriseInput,
-  policies: [coordinatesAll, clusterExists, ownsItsLegalIdentity, isNew],
+  fields: registerEnterpriseInput.properties,
+  rules: [coordinatesAll, clusterExists, ownsItsLegalIdentity, isNew],
   // The event needs no hash, since the stream of the legal identity is named after it.
   decide: ({ data: { legalIdentity: _hash, ...data } }) => accept({ type: 'EnterpriseRegistered', data }),
-});
-
-const admission = objectSchema({ enterpriseId: enterpriseIdSchema });
-const ending = objectSchema({
-  enterpriseId: enterpriseIdSchema,
-  reason: described(reasonSchema, 'Why the membership ends. Stored encrypted.'),
 });
 type MembershipRule = Policy<unknown, EnterpriseState, AssociationLookups>;
 
@@ -103,34 +82,26 @@ const isAMember: MembershipRule = (_command, enterprise) =>
   isMember(enterprise) ? undefined : refusal('NOT_A_MEMBER');
 
 /** A former member gets back its old record with its history. */
-export const AdmitMember = defineCommand<
-  Static<typeof admission>,
-  EnterpriseState,
-  AssociationLookups,
-  EnterpriseEvent
->({
+export const AdmitMember = enterpriseCommand({
   type: 'AdmitMember',
   description: 'A coordinator admits an enterprise as a member, for the first time or again.',
-  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
-  lookups: withAssociation,
-  input: admission,
-  policies: [requiresRole('COORDINATOR'), isRegistered, isNoMember],
+  fields: { enterpriseId: enterpriseIdSchema },
+  rules: [requiresRole('COORDINATOR'), isRegistered, isNoMember],
   decide: recordAs('MemberAdmitted'),
 });
 
 /** Mandates stay in force, since a former member still pays what it owes. */
-export const EndMembership = defineCommand<Static<typeof ending>, EnterpriseState, AssociationLookups, EnterpriseEvent>(
-  {
-    type: 'EndMembership',
-    description:
-      'A coordinator ends a membership. Its demands, bookings, pledges and whatever else binds nobody yet end with it. What the enterprise owes stays owed.',
-    stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
-    lookups: withAssociation,
-    input: ending,
-    policies: [requiresRole('COORDINATOR'), isRegistered, isAMember],
-    decide: recordAs('MembershipEnded'),
+export const EndMembership = enterpriseCommand({
+  type: 'EndMembership',
+  description:
+    'A coordinator ends a membership. Its demands, bookings, pledges and whatever else binds nobody yet end with it. What the enterprise owes stays owed.',
+  fields: {
+    enterpriseId: enterpriseIdSchema,
+    reason: described(reasonSchema, 'Why the membership ends. Stored encrypted.'),
   },
-);
+  rules: [requiresRole('COORDINATOR'), isRegistered, isAMember],
+  decide: recordAs('MembershipEnded'),
+});
 
 export const enterprise: Aggregate<EnterpriseState, EnterpriseEvent> = {
   category: 'enterprise',

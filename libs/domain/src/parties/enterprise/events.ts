@@ -74,18 +74,22 @@ export const MembershipEnded = defineEvent(
   { enterpriseId: enterpriseIdSchema, reason: personal(reasonSchema, 'enterpriseId') },
 );
 
+export const mandateFields = {
+  enterpriseId: enterpriseIdSchema,
+  mandateId: idSchema,
+  personId: personIdSchema,
+  scopes: mandateScopesSchema,
+  /** The largest amount of one commitment under the mandate; absent if there is no limit. */
+  most: optional(amountSchema),
+  start: instantSchema,
+  end: optional(instantSchema),
+};
+
 export const DelegateAppointed = defineEvent(
   'DelegateAppointed',
   'A person was given a mandate to act for the enterprise, within its scopes and dates. It was given by the enterprise’s delegate, or by a signed paper that another person still has to confirm.',
   {
-    enterpriseId: enterpriseIdSchema,
-    mandateId: idSchema,
-    personId: personIdSchema,
-    scopes: mandateScopesSchema,
-    /** The largest amount of one commitment under the mandate; absent if there is no limit. */
-    most: optional(amountSchema),
-    start: instantSchema,
-    end: optional(instantSchema),
+    ...mandateFields,
     /**
      * How the enterprise agreed. A signed mandate is a paper about the person, so it is sealed with the person's key.
      */
@@ -97,13 +101,7 @@ export const MandateMoved = defineEvent(
   'MandateMoved',
   'Two officers joined two entries, so a confirmed mandate of the duplicate passed to the original.',
   {
-    enterpriseId: enterpriseIdSchema,
-    mandateId: idSchema,
-    personId: personIdSchema,
-    scopes: mandateScopesSchema,
-    most: optional(amountSchema),
-    start: instantSchema,
-    end: optional(instantSchema),
+    ...mandateFields,
     joinId: idSchema,
     /** The coordinator who proposed to join the entries. */
     recordedBy: personIdSchema,

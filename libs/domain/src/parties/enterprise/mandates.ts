@@ -1,16 +1,7 @@
 // Who may act for an enterprise. The enterprise decides this itself, through a delegate or on a paper that a second
 // person confirmed.
 import type { Static } from '@sinclair/typebox';
-import {
-  accept,
-  defineCommand,
-  newIdOf,
-  optional,
-  described,
-  recordAs,
-  type Command,
-  type Policy,
-} from '@jointly/kernel';
+import { accept, newIdOf, optional, described, recordAs, type Command, type Policy } from '@jointly/kernel';
 import {
   enterpriseRefusal,
   isClusterAgent,
@@ -25,14 +16,14 @@ import {
 } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
-import { withAssociation, withPerson } from '../../framework/lookups';
+import { withPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, objectSchema } from '../../framework/schemas';
-import { enterpriseStream } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import { duplicateRefusal, personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isMandateInForce, type EnterpriseState } from './state';
-import { mandateScopesSchema, type EnterpriseEvent } from './events';
+import { mandateScopesSchema } from './events';
+import { enterpriseCommand } from './define';
 
 /** The enterprise must exist and not be erased. */
 export const isRegistered: Policy<unknown, EnterpriseState, unknown> = (_command, enterprise) =>
@@ -89,19 +80,13 @@ const endsLater: AppointDelegateRule = ({ now, data: { start = now, end } }) =>
 /** The id of the mandate that this command gives. */
 export const newMandateId = newIdOf('mandate');
 
-export const AppointDelegate = defineCommand<
-  AppointDelegateInput,
-  EnterpriseState,
-  AppointDelegateLookups,
-  EnterpriseEvent
->({
+export const AppointDelegate = enterpriseCommand({
   type: 'AppointDelegate',
   description:
     'An enterprise’s delegate passes the mandate on, or a coordinator records a mandate that the enterprise signed. The signed one takes effect once another person has confirmed it.',
-  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
   lookups: withPerson,
-  input: appointDelegateInput,
-  policies: [isRegistered, isAuthorised, personIsKnown, personIsNoDuplicate, isNoAgent, endsLater],
+  fields: appointDelegateInput.properties,
+  rules: [isRegistered, isAuthorised, personIsKnown, personIsNoDuplicate, isNoAgent, endsLater],
   decide: (command, enterprise) => {
     const { identity: _, evidence, ...mandate } = command.data;
     const own = ownMandate(enterprise, command);
@@ -130,19 +115,13 @@ const isProposedByAnother: ConfirmMandateRule = ({ actor, data }, enterprise) =>
   return refused ?? (data.personId === actor ? refusal('OWN_MATTER') : undefined);
 };
 
-export const ConfirmMandate = defineCommand<
-  ConfirmMandateInput,
-  EnterpriseState,
-  AppointDelegateLookups,
-  EnterpriseEvent
->({
+export const ConfirmMandate = enterpriseCommand({
   type: 'ConfirmMandate',
   description:
     'Another person confirms that the enterprise signed a mandate, and the identity of its holder. The mandate takes effect.',
-  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
   lookups: withPerson,
-  input: confirmMandateInput,
-  policies: [
+  fields: confirmMandateInput.properties,
+  rules: [
     isRegistered,
     (command, enterprise, { association }) => confirmingRefusal(association.state, enterprise, command),
     isProposedByAnother,
@@ -175,12 +154,10 @@ const hasNotEnded: EndMandateRule = ({ data }, enterprise) => {
   return mandate && mandate.endedAt === undefined ? undefined : noSuch('mandate', 'mandateId');
 };
 
-export const EndMandate = defineCommand<EndMandateInput, EnterpriseState, AssociationLookups, EnterpriseEvent>({
+export const EndMandate = enterpriseCommand({
   type: 'EndMandate',
   description: 'A coordinator or its holder ends a mandate. What was done under it stays valid.',
-  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
-  lookups: withAssociation,
-  input: endMandateInput,
-  policies: [isRegistered, itsHolderOrACoordinator, hasNotEnded],
+  fields: endMandateInput.properties,
+  rules: [isRegistered, itsHolderOrACoordinator, hasNotEnded],
   decide: recordAs('MandateEnded'),
 });

@@ -1,15 +1,13 @@
 // Where the plots of an enterprise are, so that a buyer can see where a harvest grew.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, optional, described, type Policy } from '@jointly/kernel';
+import { accept, optional, described, type Policy } from '@jointly/kernel';
 import { roleRefusal, type AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
-import { withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { enterpriseIdSchema, plotSchema, objectSchema, textSchema } from '../../framework/schemas';
-import { enterpriseStream } from '../../framework/streams';
 import { isRegistered } from './mandates';
 import { actsFor, type EnterpriseState } from './state';
-import type { EnterpriseEvent } from './events';
+import { enterpriseCommand } from './define';
 
 const degreesSchema = textSchema(40);
 
@@ -22,7 +20,7 @@ const locating = objectSchema({
 type Rule = Policy<Static<typeof locating>, EnterpriseState, AssociationLookups>;
 
 /** Degrees with a point and an ordinary minus. Undefined if the text is no number up to `maxDegrees`. */
-function degreesIn(text: string, maxDegrees: number): string | undefined {
+function readDegrees(text: string, maxDegrees: number): string | undefined {
   const plain = text.trim().replace(',', '.').replace('−', '-').replace(/°$/, '');
   return /^-?\d{1,3}(\.\d{1,10})?$/.test(plain) && Math.abs(Number(plain)) <= maxDegrees ? plain : undefined;
 }
@@ -30,8 +28,8 @@ function degreesIn(text: string, maxDegrees: number): string | undefined {
 const isOnEarth: Rule = ({ data: { latitude, longitude } }) => {
   if (latitude === undefined && longitude === undefined) return undefined;
   // If only one of them is given, the other is refused.
-  if (degreesIn(latitude ?? '', 90) === undefined) return refusal('NO_PLACE', { field: 'latitude' });
-  return degreesIn(longitude ?? '', 180) === undefined ? refusal('NO_PLACE', { field: 'longitude' }) : undefined;
+  if (readDegrees(latitude ?? '', 90) === undefined) return refusal('NO_PLACE', { field: 'latitude' });
+  return readDegrees(longitude ?? '', 180) === undefined ? refusal('NO_PLACE', { field: 'longitude' }) : undefined;
 };
 
 const mayLocate: Rule = (command, enterprise, { association }) =>
@@ -39,18 +37,16 @@ const mayLocate: Rule = (command, enterprise, { association }) =>
     ? undefined
     : roleRefusal(association.state, command, ['COORDINATOR', 'INSPECTOR'], 'its delegate');
 
-export const LocatePlot = defineCommand<Static<typeof locating>, EnterpriseState, AssociationLookups, EnterpriseEvent>({
+export const LocatePlot = enterpriseCommand({
   type: 'LocatePlot',
   description:
     'A delegate, a coordinator or an inspector records where a plot of an enterprise is. Recording it again replaces the earlier place. Stored encrypted.',
-  stream: ({ association, data }) => enterpriseStream(association, data.enterpriseId),
-  lookups: withAssociation,
-  input: locating,
-  policies: [isRegistered, mayLocate, isOnEarth],
+  fields: locating.properties,
+  rules: [isRegistered, mayLocate, isOnEarth],
   decide: ({ data: { latitude, longitude, ...plotIds } }) => {
     const place = latitude !== undefined && {
-      latitude: degreesIn(latitude, 90)!,
-      longitude: degreesIn(longitude!, 180)!,
+      latitude: readDegrees(latitude, 90)!,
+      longitude: readDegrees(longitude!, 180)!,
     };
     return accept({ type: 'PlotLocated', data: { ...plotIds, ...place } });
   },

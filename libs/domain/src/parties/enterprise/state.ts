@@ -1,4 +1,5 @@
 // The state of an enterprise: its membership, and who may act for it.
+import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import type { EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -70,8 +71,7 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
     const { awaits: _, ...mandate } = getOrThrow(enterprise.mandates, data.mandateId);
     return withMandate(enterprise, mandate);
   },
-  MandateMoved: (enterprise, { data: { enterpriseId: _, joinId: __, recordedBy: ___, ...mandate } }) =>
-    withMandate(enterprise, mandate),
+  MandateMoved: (enterprise, { data }) => withMandate(enterprise, omit(data, ['enterpriseId', 'joinId', 'recordedBy'])),
   ...joinFolds,
   PlotLocated: unchanged,
   MandateEnded: (enterprise, { data, occurredAt }) =>

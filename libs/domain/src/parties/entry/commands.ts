@@ -1,4 +1,5 @@
 // Corrects names and titles, and erases personal data.
+import { omit } from 'es-toolkit';
 import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
@@ -29,7 +30,6 @@ import {
   platformStream,
 } from '../../framework/streams';
 import { isInForce } from '../association/roles';
-import { newContactId } from '../contact/commands';
 import { isMember, type EnterpriseState } from '../enterprise/state';
 import type { IdentityState } from '../identity/state';
 import { personDetails } from '../person/details';
@@ -38,6 +38,7 @@ import type { SupplierState } from '../supplier/state';
 import { contactSchema, type ContactEvent } from '../contact/events';
 import { proposedCorrections, type CorrectionEvent } from './corrections';
 import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events';
+import { proposedContacts, removedContacts } from '../contact/own';
 
 type Entry = PersonState | EnterpriseState | SupplierState;
 interface OfEntry {
@@ -73,7 +74,7 @@ const notFound = noSuch('entry', 'id');
 interface HasStatus {
   readonly status: string;
 }
-const isThere: Policy<OfEntry, HasStatus, unknown> = (_command, { status }) =>
+const exists: Policy<OfEntry, HasStatus, unknown> = (_command, { status }) =>
   status === 'ABSENT' ? notFound : undefined;
 
 const correction = objectSchema({
@@ -97,8 +98,7 @@ const isNotErased: CorrectionRule = (_command, { status }) => (status === 'ERASE
 const personalFields = ['phone', 'email', 'removes', 'identity', ...Object.keys(personDetails)];
 
 const onlyPeopleHaveContacts: CorrectionRule = ({ data }) => {
-  const { phone: _, email: __, ...others } = data;
-  const checkedData = data.id.startsWith('supplier_') ? others : data;
+  const checkedData = data.id.startsWith('supplier_') ? omit(data, ['phone', 'email']) : data;
   return !data.id.startsWith('person_') && personalFields.some((field) => field in checkedData)
     ? refusal('NO_CONTACT')
     : undefined;
@@ -115,21 +115,19 @@ const correctedAtOnce = (subjectId: string, fields: Omit<Correction, 'id' | 'rem
   Object.keys(fields).length > 0 ? [{ type: 'EntryCorrected', data: { subjectId, ...fields } }] : [];
 
 /** An enterprise or a supplier. Only suppliers have contacts. */
-function ofFirm(command: Command<Correction>): CorrectionEvents {
+function firmCorrections(command: Command<Correction>): CorrectionEvents {
   const { id, phone, email, ...others } = command.data;
   return [...correctedAtOnce(id, others), ...proposedCorrections(command, { phone, email })];
 }
 
-function ofPerson(command: Command<Correction>): CorrectionEvents {
-  const { id, name, phone, email, removes = [], ...others } = command.data;
+function personCorrections(command: Command<Correction>): CorrectionEvents {
+  const { id, name, ...details } = command.data;
   const personId = id as PersonId;
-  const contacts = [phone !== undefined && { phone }, email !== undefined && { email }].filter((one) => one !== false);
-  const proposed = { personId, contactId: newContactId(command.id) };
   return [
-    ...removes.map((contact) => ({ type: 'ContactRemoved' as const, data: { personId, contact } })),
-    ...correctedAtOnce(id, others),
+    ...removedContacts(personId, details),
+    ...correctedAtOnce(id, omit(details, ['phone', 'email', 'removes'])),
     ...proposedCorrections(command, { name }),
-    ...contacts.map((contact) => ({ type: 'ContactProposed' as const, data: { ...proposed, ...contact } })),
+    ...proposedContacts(personId, details, command.id),
   ];
 }
 
@@ -149,11 +147,11 @@ export const CorrectEntry = defineCommand<
     identity: identityStream(association, data.identity ?? 'none'),
   }),
   input: correction,
-  policies: [requiresRole('COORDINATOR'), isThere, isNotErased, onlyPeopleHaveContacts, loginIsFree],
+  policies: [requiresRole('COORDINATOR'), exists, isNotErased, onlyPeopleHaveContacts, loginIsFree],
   decide: (command) => {
     const { id: subjectId, name: title } = command.data;
     if (!titledStream(command))
-      return accept(...(subjectId.startsWith('person_') ? ofPerson(command) : ofFirm(command)));
+      return accept(...(subjectId.startsWith('person_') ? personCorrections(command) : firmCorrections(command)));
     return title === undefined ? accept() : accept({ type: 'TitleCorrected', data: { subjectId, title } });
   },
 });
@@ -187,12 +185,12 @@ const holdsNoRole: ErasureRule = ({ data, now }, _entry, { association }) => {
   return refusal('HOLDS_ROLES', { roles });
 };
 
-const booksIn = ({ books = [] }: Erasure): readonly string[] => [associationBook, ...books];
+const namedBooks = ({ books = [] }: Erasure): readonly string[] => [associationBook, ...books];
 
 /** A party that still has to pay or be paid, in any book, must stay known by name until then. */
 const isSettledEverywhere: ErasureRule = ({ data }, { status }, known) => {
   if (status === 'ERASED') return undefined;
-  const accounts = booksIn(data).map((book) => known[`account ${book}`]!.state as AccountState);
+  const accounts = namedBooks(data).map((book) => known[`account ${book}`]!.state as AccountState);
   if (!accounts.every(isSettled)) return refusal('ACCOUNT_OPEN');
   const consortia = (data.books ?? []).map((book) => known[book]!.state as BookOwnerState);
   const holdsShares = consortia.some((one) => one.status !== 'ABSENT' && one.shares.has(data.id as EnterpriseId));
@@ -211,11 +209,13 @@ export const EraseEntry = defineCommand<Erasure, Entry, Lookups, EntryEvent>({
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
     platform: platformStream(),
-    ...Object.fromEntries(booksIn(data).map((book) => [`account ${book}`, accountStream(association, data.id, book)])),
+    ...Object.fromEntries(
+      namedBooks(data).map((book) => [`account ${book}`, accountStream(association, data.id, book)]),
+    ),
     ...Object.fromEntries((data.books ?? []).map((book) => [book, consortiumStream(association, book)])),
   }),
   input: erasure,
-  policies: [oneselfOrWhoAdministers, isThere, hasLeft, holdsNoRole, isSettledEverywhere],
+  policies: [oneselfOrWhoAdministers, exists, hasLeft, holdsNoRole, isSettledEverywhere],
   decide: ({ data: { id: subjectId, reason } }, { status }) =>
     status === 'ERASED' ? accept() : accept({ type: 'EntryErased', data: { subjectId, reason } }),
 });

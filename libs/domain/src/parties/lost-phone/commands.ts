@@ -1,19 +1,20 @@
 // Two people sign out somebody who has lost their phone. In an association with two officers, the second person is a
 // member's delegate.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, described, newIdOf, optional, type Command, type Policy } from '@jointly/kernel';
-import { holdsOffice, requiresRole, type AssociationLookups, type MemberLookups } from '../../authority';
+import { accept, described, newIdOf, optional, type Command, type Policy } from '@jointly/kernel';
+import { holdsOffice, requiresRole, type MemberLookups } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
-import { withAssociation } from '../../framework/lookups';
 import { noSuch, refusal } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, objectSchema, personIdSchema } from '../../framework/schemas';
-import { associationStream, enterpriseStream, personStream } from '../../framework/streams';
+import { associationStream } from '../../framework/streams';
 import { actsFor, everMandated, isMember } from '../enterprise/state';
 import { signedOutEverywhere } from '../person/sessions';
 import type { PersonState } from '../person/state';
 import { mayApproveSheets } from '../sign-in/commands';
 import type { PersonEvent } from '../person/events';
 import { lostPhoneStatus } from './state';
+import { personCommand } from '../person/define';
+import { lookUpMember } from '../association/officers';
 
 export const newReportId = newIdOf('report');
 
@@ -29,14 +30,12 @@ const isSomebodyElse: Policy<OfPerson, PersonState, unknown> = ({ actor, data })
 const isRegistered: Policy<unknown, PersonState, unknown> = (_command, { status }) =>
   status === 'REGISTERED' ? undefined : noSuch('person', 'personId');
 
-export const ReportLostPhone = defineCommand<OfPerson, PersonState, AssociationLookups, PersonEvent>({
+export const ReportLostPhone = personCommand({
   type: 'ReportLostPhone',
   description:
     'An officer reports that another person has lost their phone. The person is signed out on all devices at once. Another officer or a member’s delegate has three days to confirm the report.',
-  stream: ({ association, data }) => personStream(association, data.personId),
-  lookups: withAssociation,
-  input: reportInput,
-  policies: [requiresRole(...mayApproveSheets), isSomebodyElse, isRegistered],
+  fields: reportInput.properties,
+  rules: [requiresRole(...mayApproveSheets), isSomebodyElse, isRegistered],
   decide: ({ id, data: { personId } }, person) =>
     accept<PersonEvent>(
       { type: 'LostPhoneReported', data: { personId, reportId: newReportId(id) } },
@@ -52,16 +51,10 @@ const decisionInput = objectSchema({
 type Decision = Static<typeof decisionInput>;
 type Rule = Policy<Decision, PersonState, MemberLookups>;
 
-const onReport = {
-  stream: ({ association, data }: Pick<Command<Decision>, 'association' | 'data'>) =>
-    personStream(association, data.personId),
-  lookups: ({ association, data }: Pick<Command<Decision>, 'association' | 'data'>) => ({
-    association: associationStream(association),
-    // A lookup needs an id. No enterprise has the id "none".
-    enterprise: enterpriseStream(association, data.memberId ?? 'none'),
-  }),
-  input: decisionInput,
-};
+const lookups = (command: Command<Decision>) => ({
+  association: associationStream(command.association),
+  ...lookUpMember(command),
+});
 
 const isDelegate = ({ actor, now }: Command<Decision>, { enterprise }: MemberLookups): boolean =>
   isMember(enterprise.state) && actsFor(enterprise.state, actor, now);
@@ -84,12 +77,13 @@ const isProposedByAnother: Rule = ({ actor, now, data }, { lostPhone }) => {
   return secondPersonRefusal(actor, waits ? { by: lostPhone.reportedBy } : noReport);
 };
 
-export const ConfirmLostPhone = defineCommand<Decision, PersonState, MemberLookups, PersonEvent>({
-  ...onReport,
+export const ConfirmLostPhone = personCommand({
   type: 'ConfirmLostPhone',
   description:
     'Another officer or a member’s delegate confirms that a person has lost their phone. The person is signed out again, no codes are sent to their contacts, and all members are told. A day later, the two each get one half of a new code.',
-  policies: [isSecondPerson, isSomebodyElse, isProposedByAnother],
+  fields: decisionInput.properties,
+  lookups,
+  rules: [isSecondPerson, isSomebodyElse, isProposedByAnother],
   decide: ({ data: { personId, reportId } }, person) =>
     accept<PersonEvent>(
       { type: 'LostPhoneConfirmed', data: { personId, reportId } },
@@ -113,11 +107,12 @@ const mayCancel: Rule = (command, person, known) => {
 
 const isReported: Rule = ({ data }, { lostPhone }) => (lostPhone?.reportId === data.reportId ? undefined : noReport);
 
-export const CancelLostPhone = defineCommand<Decision, PersonState, MemberLookups, PersonEvent>({
-  ...onReport,
+export const CancelLostPhone = personCommand({
   type: 'CancelLostPhone',
   description:
     'An officer, a member’s delegate or the person cancels the report of a lost phone, because it is wrong or the person has their number again. Its code is not valid, and codes are sent to their contacts again.',
-  policies: [mayCancel, isReported],
+  fields: decisionInput.properties,
+  lookups,
+  rules: [mayCancel, isReported],
   decide: ({ data: { personId, reportId } }) => accept({ type: 'LostPhoneCancelled', data: { personId, reportId } }),
 });

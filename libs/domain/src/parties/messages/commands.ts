@@ -6,16 +6,15 @@ import {
   defineCommand,
   newIdOf,
   optional,
+  recordAs,
   type Aggregate,
   type Command,
   type Decision,
-  type StreamState,
 } from '@jointly/kernel';
-import { personIsKnown } from '../../authority';
+import { personIsKnown, type PersonLookups } from '../../authority';
 import { objectSchema } from '../../framework/schemas';
 import { messagesStream, personStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
-import type { PersonState } from '../person/state';
 import { evolveMessages, isOpen, nextTry, noMessages, type MessagesState } from './state';
 import { MessageClaimed, MessageRefused, MessagesBegun, MessageSent, messageChoice, type MessageEvent } from './events';
 
@@ -44,7 +43,7 @@ export const BeginMessages = serverCommand<DataOf<'MessagesBegun'>>(
   'BeginMessages',
   'The installation begins to send messages.',
   MessagesBegun.schema.properties,
-  ({ data }) => accept({ type: 'MessagesBegun', data }),
+  recordAs('MessagesBegun'),
 );
 
 const { messageId: _, ...claimFields } = MessageClaimed.schema.properties;
@@ -74,24 +73,19 @@ export const RecordMessageSent = serverCommand<DataOf<'MessageSent'>>(
   'RecordMessageSent',
   'A server records that a message was accepted for delivery.',
   MessageSent.schema.properties,
-  ({ data }) => accept({ type: 'MessageSent', data }),
+  recordAs('MessageSent'),
 );
 
 export const RecordMessageRefused = serverCommand<DataOf<'MessageRefused'>>(
   'RecordMessageRefused',
   'A server records that a person’s address does not exist.',
   MessageRefused.schema.properties,
-  ({ data }) => accept({ type: 'MessageRefused', data }),
+  recordAs('MessageRefused'),
 );
 
 const choice = objectSchema(messageChoice);
 
-export const ChooseMessages = defineCommand<
-  Static<typeof choice>,
-  MessagesState,
-  { readonly person: StreamState<PersonState> },
-  MessageEvent
->({
+export const ChooseMessages = defineCommand<Static<typeof choice>, MessagesState, PersonLookups, MessageEvent>({
   type: 'ChooseMessages',
   description:
     'A person chooses how messages reach them, at which hour, and in which language. An hour or a language that is left out stays as it is.',

@@ -6,6 +6,7 @@ import { networkStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import type { Branch, Network, NetworkState } from './state';
 import type { Leadership, NetworkEvent } from './events';
+import type { Static } from '@sinclair/typebox';
 
 /** The election of a leader that no other person has confirmed yet. */
 export const waitingElection = ({ leadership, awaits }: Network): Leadership | undefined =>
@@ -62,7 +63,7 @@ export const branchFollowedEvents = (network: Network, upper: Leadership | undef
 const input = objectSchema({ networkId: idSchema, branchId: idSchema });
 
 export const FollowBranch = defineCommand<
-  (typeof input)['static'],
+  Static<typeof input>,
   NetworkState,
   { readonly branch: StreamState<NetworkState> },
   NetworkEvent

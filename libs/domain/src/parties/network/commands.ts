@@ -77,7 +77,7 @@ const { command: networkCommand, memberCommand: memberNetworkCommand } = command
 );
 
 /** Names the larger network, if there is one, in events that it has to learn of. */
-const inParent = ({ parentId }: Pick<Network, 'parentId'>) => (parentId === undefined ? {} : { parentId });
+const inParent = ({ parentId }: Network) => ifSet({ parentId });
 
 export const JoinNetwork = memberNetworkCommand({
   type: 'JoinNetwork',
@@ -178,7 +178,7 @@ type Confirming = Static<TObject<typeof confirmationFields>>;
  * What a confirmation covers: what was recorded from signed lists, and the election only if its leader is named. An
  * election does not cover lists that were recorded after it, since whoever confirms it may not have seen them.
  */
-function waitingIn(network: Network, { personId }: Confirming) {
+function coveredByConfirmation(network: Network, { personId }: Confirming) {
   const election = waitingElection(network);
   if (!election) return network.awaits;
   return network.awaits.deleteAll(
@@ -188,7 +188,7 @@ function waitingIn(network: Network, { personId }: Confirming) {
 
 /** Whoever recorded a list can confirm only those that others recorded. */
 const isProposedByAnother: ActionRule<Network, Confirming> = (network, { actor, data }) => {
-  const waiting = waitingIn(network, data);
+  const waiting = coveredByConfirmation(network, data);
   const electionBy = waiting.get(network.leadership?.electionId ?? '');
   const by = electionBy ?? waiting.find((recorder) => recorder !== actor) ?? waiting.first();
   return secondPersonRefusal(actor, by ? { by } : nothingWaits);
@@ -208,7 +208,7 @@ export const ConfirmNetwork = networkCommand({
   rules: [isProposedByAnother, (network, command, known: LeaderLookups) => hasThisLogin(command, network, known)],
   decide: ({ data, actor }, network) => {
     const { networkId, leadership: elected, enterprises, awaits } = network;
-    const waitingLists = waitingIn(network, data).filter((recorder) => recorder !== actor);
+    const waitingLists = coveredByConfirmation(network, data).filter((recorder) => recorder !== actor);
     const isElection = elected !== undefined && waitingLists.has(elected.electionId);
     const leadership = isElection ? elected : confirmedLeader(network);
     // A new leader gets mandates of all enterprises, and the present one only of those that are confirmed now.

@@ -12,6 +12,7 @@ import {
   type CommandId,
   type PersonId,
   type Policy,
+  type Command,
 } from '@jointly/kernel';
 import {
   administersPeople,
@@ -22,7 +23,6 @@ import {
   type PlatformLookups,
 } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
-import { withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
 import {
   emailSchema,
@@ -45,6 +45,7 @@ import { personDetails } from './details';
 import { EndCopiedSession, EndSession, signedOutEverywhere } from './sessions';
 import { evolvePerson, noPerson, type PersonState } from './state';
 import type { PersonEvent } from './events';
+import { personCommand } from './define';
 
 const registerPersonInput = objectSchema({
   name: described(nameSchema, 'Their full name. Stored encrypted.'),
@@ -58,6 +59,11 @@ const registerPersonInput = objectSchema({
 });
 type RegisterPersonInput = Static<typeof registerPersonInput>;
 type Lookups = AssociationLookups & PlatformLookups;
+
+const withPlatform = ({ association }: Command<unknown>) => ({
+  association: associationStream(association),
+  platform: platformStream(),
+});
 
 /** Operators enter people only before an association is founded. Afterwards this is refused. */
 const isNoOperatorAfterFounding: Policy<RegisterPersonInput, PersonState, Lookups> = (
@@ -76,7 +82,7 @@ export const RegisterPerson = defineCommand<RegisterPersonInput, PersonState, Lo
   type: 'RegisterPerson',
   description: 'A coordinator enters a person who acts for a party.',
   stream: ({ association, id }) => personStream(association, newPersonId(id)),
-  lookups: ({ association }) => ({ association: associationStream(association), platform: platformStream() }),
+  lookups: withPlatform,
   input: registerPersonInput,
   policies: [isNoOperatorAfterFounding, administersPeople()],
   // The id is derived from the command, so an existing person with this id was registered by this very command.
@@ -129,27 +135,22 @@ const isProposedByAnother: ConfirmsLogin = ({ actor }, { corrected }) =>
 const isTheirs: ConfirmsLogin = ({ data }, { corrected }) =>
   corrected!.identity === data.identity ? undefined : refusal('SIGNS_IN_OTHERWISE');
 
-export const ConfirmLogin = defineCommand<Static<typeof confirmation>, PersonState, AssociationLookups, PersonEvent>({
+export const ConfirmLogin = personCommand({
   type: 'ConfirmLogin',
   description: 'Another person confirms the correction of a login.',
-  stream: ({ association, data }) => personStream(association, data.personId),
-  lookups: withAssociation,
-  input: confirmation,
-  policies: [requiresOffice, isProposedByAnother, isTheirs],
+  fields: confirmation.properties,
+  rules: [requiresOffice, isProposedByAnother, isTheirs],
   decide: ({ data }, { login }) =>
     accept({ type: 'LoginConfirmed', data: { ...data, ...ifSet({ formerly: login?.identity }) } }),
 });
 
-const signOutInput = objectSchema({ personId: personIdSchema });
-
-export const SignOutEverywhere = defineCommand<Static<typeof signOutInput>, PersonState, Lookups, PersonEvent>({
+export const SignOutEverywhere = personCommand({
   type: 'SignOutEverywhere',
   description:
     'A person signs out on all devices, or a coordinator does it for them. Their earlier sessions, tokens and codes are refused from now on.',
-  stream: ({ association, data }) => personStream(association, data.personId),
-  lookups: ({ association }) => ({ association: associationStream(association), platform: platformStream() }),
-  input: signOutInput,
-  policies: [oneselfOrWhoAdministers, isRegistered],
+  lookups: withPlatform,
+  fields: { personId: personIdSchema },
+  rules: [oneselfOrWhoAdministers, isRegistered],
   decide: ({ data }, state) => accept(...signedOutEverywhere(data.personId, state)),
 });
 
@@ -160,7 +161,7 @@ export const EndTokens = defineCommand<Static<typeof realTimeInput>, PersonState
   description:
     'Where the clock is set by hand, the installation records the real time at which a person was signed out.',
   stream: ({ association, data }) => personStream(association, data.personId),
-  lookups: () => ({}),
+
   input: realTimeInput,
   policies: [systemOnly],
   decide: recordAs('SignedOutEverywhere'),

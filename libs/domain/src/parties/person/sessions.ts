@@ -24,7 +24,7 @@ export const EndSession = defineCommand<Static<typeof ownSession>, PersonState, 
   type: 'EndSession',
   description: 'A person signs out one of their browsers or apps. Its cookie or its tokens are refused from now on.',
   stream: ({ association, actor }) => personStream(association, actor),
-  lookups: () => ({}),
+
   input: ownSession,
   policies: [],
   decide: ({ actor: personId, data }, person) =>
@@ -37,7 +37,7 @@ export const EndCopiedSession = defineCommand<Static<typeof copiedSession>, Pers
   type: 'EndCopiedSession',
   description: 'The installation ends a session whose refresh token was sent again after its successor had been used.',
   stream: ({ association, data }) => personStream(association, data.personId),
-  lookups: () => ({}),
+
   input: copiedSession,
   policies: [systemOnly],
   decide: ({ data }, person) =>

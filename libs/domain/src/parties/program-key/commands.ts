@@ -7,6 +7,7 @@ import {
   logStream,
   newIdOf,
   refusals,
+  recordAs,
   type Policy,
   type RefusalTable,
   type StreamState,
@@ -71,15 +72,15 @@ interface OfKey {
   readonly programKeyId: string;
 }
 
-const keyIn = ({ keys }: KeysState, { programKeyId: id }: OfKey) => keys.find((key) => key.programKeyId === id);
+const findKey = ({ keys }: KeysState, { programKeyId: id }: OfKey) => keys.find((key) => key.programKeyId === id);
 
-const exists: Rule<OfKey> = ({ data }, state) => (keyIn(state, data) ? undefined : noSuch('key', 'programKeyId'));
+const exists: Rule<OfKey> = ({ data }, state) => (findKey(state, data) ? undefined : noSuch('key', 'programKeyId'));
 
 const hasNotEnded: Rule<OfKey> = ({ data, now }, state, known) =>
-  hasKeyEnded(keyStatusOf(keyIn(state, data)!, known, now)) ? refusal('KEY_ENDED') : undefined;
+  hasKeyEnded(keyStatusOf(findKey(state, data)!, known, now)) ? refusal('KEY_ENDED') : undefined;
 
 const isProposedByAnother: Rule<OfKey> = ({ actor, data }, state) => {
-  const by = keyIn(state, data)?.proposedBy;
+  const by = findKey(state, data)?.proposedBy;
   return secondPersonRefusal(actor, by ? { by } : noSuch('proposal'));
 };
 
@@ -93,7 +94,7 @@ export const ApproveProgramKey = keyCommand({
 });
 
 const isSuspended: Rule<OfKey> = ({ data, now }, state, known) =>
-  keyStatusOf(keyIn(state, data)!, known, now) === 'SUSPENDED' ? undefined : refusal('KEY_NOT_SUSPENDED');
+  keyStatusOf(findKey(state, data)!, known, now) === 'SUSPENDED' ? undefined : refusal('KEY_NOT_SUSPENDED');
 
 export const ResumeProgramKey = keyCommand({
   type: 'ResumeProgramKey',
@@ -102,7 +103,7 @@ export const ResumeProgramKey = keyCommand({
   fields: { programKeyId },
   rules: [exists, hasNotEnded, isSuspended],
   decide: ({ data }, state) => {
-    const { name, scopes, endsAt } = keyIn(state, data)!;
+    const { name, scopes, endsAt } = findKey(state, data)!;
     return accept({ type: 'ProgramKeyResumptionProposed', data: { ...data, name, scopes, endsAt } });
   },
 });
@@ -111,6 +112,6 @@ export const RevokeProgramKey = keyCommand({
   type: 'RevokeProgramKey',
   description: 'A coordinator or treasurer revokes a program’s key. It stops working at once, and for good.',
   fields: { programKeyId },
-  rules: [exists, ({ data }, state) => keyIn(state, data)!.isRevoked && refusal('KEY_ENDED')],
-  decide: ({ data }) => accept({ type: 'ProgramKeyRevoked', data }),
+  rules: [exists, ({ data }, state) => findKey(state, data)!.isRevoked && refusal('KEY_ENDED')],
+  decide: recordAs('ProgramKeyRevoked'),
 });
