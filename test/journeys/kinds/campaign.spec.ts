@@ -54,74 +54,81 @@ test('a campaign', async () => {
       ),
     ).toEqual({ phase });
 
-  await step('is paid by many, one of whom never pays and one late, and gives back what is left', async () => {
-    const { coordinator, treasurer, cashier, verifier } = village.by;
-    const { campaignId, grantId } = await raised();
-    const [first, second, third] = village.members.map(({ enterpriseId }) => enterpriseId) as [string, string, string];
-    const bridge = { grantId, partyId: second, evidence };
-    expect(await coordinator.isRefused('bridgeGrant', bridge)).toBe('NO_MANDATE');
-    await village.members[1]!.by.does('bridgeGrant', bridge);
-    await pays('MEMBER', first, 'IN', 300);
-    await pays('MEMBER', second, 'IN', 1_500);
+  await step(
+    'is funded by members and a late grant, and refunds what is left, although one member never pays',
+    async () => {
+      const { coordinator, treasurer, cashier, verifier } = village.by;
+      const { campaignId, grantId } = await raised();
+      const [first, second, third] = village.members.map(({ enterpriseId }) => enterpriseId) as [
+        string,
+        string,
+        string,
+      ];
+      const bridge = { grantId, partyId: second, evidence };
+      expect(await coordinator.isRefused('bridgeGrant', bridge)).toBe('NO_MANDATE');
+      await village.members[1]!.by.does('bridgeGrant', bridge);
+      await pays('MEMBER', first, 'IN', 300);
+      await pays('MEMBER', second, 'IN', 1_500);
 
-    const cost = { campaignId, line: 'Stands', supplierId: village.supplierId, evidence };
-    await treasurer.does('recordCampaignCost', { ...cost, amount: birr(1_800) });
-    const beyond = await treasurer.does('recordCampaignCost', { ...cost, amount: birr(400) }, proposals);
-    expect(await treasurer.isRefused('decide', verdict(beyond))).toBe('SAME_PERSON');
-    await cashier.does('decide', verdict(beyond, 'AGAINST', 'It is on the first invoice.'));
-    await pays('SUPPLIER', village.supplierId, 'OUT', 1_800);
+      const cost = { campaignId, line: 'Stands', supplierId: village.supplierId, evidence };
+      await treasurer.does('recordCampaignCost', { ...cost, amount: birr(1_800) });
+      const beyond = await treasurer.does('recordCampaignCost', { ...cost, amount: birr(400) }, proposals);
+      expect(await treasurer.isRefused('decide', verdict(beyond))).toBe('SAME_PERSON');
+      await cashier.does('decide', verdict(beyond, 'AGAINST', 'It is on the first invoice.'));
+      await pays('SUPPLIER', village.supplierId, 'OUT', 1_800);
 
-    const [{ by }] = village.members as [Village['members'][number]];
-    const sold = { campaignId, enterpriseId: first, amount: birr(5_000) };
-    const sales = await by.does('reportCampaignSales', sold, proposals);
-    const waiting = 'proposals { amount { amount } }';
-    expect(await look(campaignId, waiting, verifier)).toEqual({ proposals: [{ amount: { amount: '5000.00' } }] });
-    expect(await look(campaignId, waiting, village.by.inspector)).toEqual({ proposals: [] });
-    await verifier.does('decide', verdict(sales));
-    await coordinator.does('endCampaign', { campaignId, enterpriseIds: [first, second, third] });
-    await isAt(campaignId, 'SETTLING');
+      const [{ by }] = village.members as [Village['members'][number]];
+      const sold = { campaignId, enterpriseId: first, amount: birr(5_000) };
+      const sales = await by.does('reportCampaignSales', sold, proposals);
+      const waiting = 'proposals { amount { amount } }';
+      expect(await look(campaignId, waiting, verifier)).toEqual({ proposals: [{ amount: { amount: '5000.00' } }] });
+      expect(await look(campaignId, waiting, village.by.inspector)).toEqual({ proposals: [] });
+      await verifier.does('decide', verdict(sales));
+      await coordinator.does('endCampaign', { campaignId, enterpriseIds: [first, second, third] });
+      await isAt(campaignId, 'SETTLING');
 
-    await pays('SUPPLIER', municipality, 'IN', 900);
-    await pays('MEMBER', second, 'OUT', 1_200);
-    await moveClock(server, '2026-06-01T00:00:00Z');
-    const owed = `{ accountItems(first: 9, partyId: "${third}", open: true) { nodes { id } } }`;
-    const [{ id: itemId }] = (await treasurer.ask(owed)).accountItems.nodes;
-    const givenUp = { itemId, reason: 'It closed down.' };
-    await treasurer.does('decide', verdict(await cashier.does('writeOff', givenUp, proposals)));
-    await isAt(campaignId, 'CLOSED');
+      await pays('SUPPLIER', municipality, 'IN', 900);
+      await pays('MEMBER', second, 'OUT', 1_200);
+      await moveClock(server, '2026-06-01T00:00:00Z');
+      const owed = `{ accountItems(first: 9, partyId: "${third}", open: true) { nodes { id } } }`;
+      const [{ id: itemId }] = (await treasurer.ask(owed)).accountItems.nodes;
+      const givenUp = { itemId, reason: 'It closed down.' };
+      await treasurer.does('decide', verdict(await cashier.does('writeOff', givenUp, proposals)));
+      await isAt(campaignId, 'CLOSED');
 
-    by.token = treasurer.token;
-    const seen =
-      'sales { isVerified } costs { status } fundings { outcome grants { isPaid borne { amount } } pledges { borne { amount } } }';
-    expect(await look(campaignId, seen, by)).toEqual({
-      sales: [{ isVerified: true }],
-      costs: [{ status: 'COUNTED' }, { status: 'VOIDED' }],
-      fundings: [
+      by.token = treasurer.token;
+      const seen =
+        'sales { isVerified } costs { status } fundings { outcome grants { isPaid borne { amount } } pledges { borne { amount } } }';
+      expect(await look(campaignId, seen, by)).toEqual({
+        sales: [{ isVerified: true }],
+        costs: [{ status: 'COUNTED' }, { status: 'VOIDED' }],
+        fundings: [
+          {
+            outcome: 'SPENT',
+            grants: [{ isPaid: true, borne: { amount: '900.00' } }],
+            pledges: [{ borne: { amount: '300.00' } }],
+          },
+        ],
+      });
+      const card =
+        'savings { basis class realised { saving { amount } subsidy { amount } } verified { saving { amount } } }';
+      const { enterprise } = await by.ask(`query ($id: ID!) { enterprise(id: $id) { ${card} } }`, { id: first });
+      expect(enterprise.savings).toEqual([
         {
-          outcome: 'SPENT',
-          grants: [{ isPaid: true, borne: { amount: '900.00' } }],
-          pledges: [{ borne: { amount: '300.00' } }],
+          basis: 'CAMPAIGN_SALES',
+          class: 'SOFT',
+          verified: { saving: { amount: '5000.00' } },
+          realised: { saving: { amount: '5000.00' }, subsidy: { amount: '0.00' } },
         },
-      ],
-    });
-    const card =
-      'savings { basis class realised { saving { amount } subsidy { amount } } verified { saving { amount } } }';
-    const { enterprise } = await by.ask(`query ($id: ID!) { enterprise(id: $id) { ${card} } }`, { id: first });
-    expect(enterprise.savings).toEqual([
-      {
-        basis: 'CAMPAIGN_SALES',
-        class: 'SOFT',
-        verified: { saving: { amount: '5000.00' } },
-        realised: { saving: { amount: '5000.00' }, subsidy: { amount: '0.00' } },
-      },
-      {
-        basis: 'STANDALONE',
-        class: 'HARD',
-        verified: null,
-        realised: { saving: { amount: '300.00' }, subsidy: { amount: '300.00' } },
-      },
-    ]);
-  });
+        {
+          basis: 'STANDALONE',
+          class: 'HARD',
+          verified: null,
+          realised: { saving: { amount: '300.00' }, subsidy: { amount: '300.00' } },
+        },
+      ]);
+    },
+  );
 
   /** Signs somebody in at the console. */
   const enters = async (who: Client): Promise<{ cookie: string; origin: string }> => {

@@ -172,42 +172,45 @@ test('a consortium', async () => {
     ]);
   });
 
-  await step('is a legal person that its officers act for, and calls capital by a decision alone', async () => {
-    const { coordinator } = village.by;
-    const [chair] = village.members;
-    const { me } = await eventually(
-      () => chair!.by.ask('{ me { enterprises { name } } }'),
-      ({ me: { enterprises } }) => enterprises.length > 1,
-    );
-    expect(me.enterprises).toContainEqual({ name: 'REOP plc' });
+  await step(
+    'becomes a legal person for which its officers act, and calls capital only by a members’ decision',
+    async () => {
+      const { coordinator } = village.by;
+      const [chair] = village.members;
+      const { me } = await eventually(
+        () => chair!.by.ask('{ me { enterprises { name } } }'),
+        ({ me: { enterprises } }) => enterprises.length > 1,
+      );
+      expect(me.enterprises).toContainEqual({ name: 'REOP plc' });
 
-    const target = { actionId: consortiumId, target: birr(20_000), closesAt: '2026-08-01T00:00:00Z' };
-    expect(await coordinator.isRefused('openFunding', target)).toBe('DECIDED_BY_CONSORTIUM');
-    const motion = { subject: 'CALL_CAPITAL', amount: birr(20_000), closesAt: '2026-08-01T00:00:00Z' };
-    expect(await chair!.by.isRefused('makeOfficerDecision', { consortiumId, motion })).toBe('RESERVED');
-    const terms = { demandClosesAt: '2026-07-20T00:00:00Z', commitmentsCloseAt: '2026-08-10T00:00:00Z' };
-    const purchase = { ...opening(village, terms), book: consortiumId };
-    expect(await coordinator.isRefused('openBulkPurchase', purchase)).toBe('NOT_PERMITTED');
-    const seen = 'book { title } demanded { members }';
-    const opened = await chair!.by.does('openBulkPurchase', purchase, `purchaseId bulkPurchase { ${seen} }`);
-    expect(opened['bulkPurchase']).toEqual({ book: { title: 'REOP plc' }, demanded: { members: 0 } });
-    const invited = { purchaseId: opened['purchaseId'], enterpriseIds: [village.members[2]!.enterpriseId] };
-    expect(await coordinator.isRefused('inviteEnterprises', invited)).toBe('NOT_PERMITTED');
-    await chair!.by.does('inviteEnterprises', invited);
-    const listed = await chair!.by.ask(`{ bulkPurchases(first: 1) { nodes { ${seen} } } }`);
-    expect(listed.bulkPurchases.nodes).toEqual([opened['bulkPurchase']]);
+      const target = { actionId: consortiumId, target: birr(20_000), closesAt: '2026-08-01T00:00:00Z' };
+      expect(await coordinator.isRefused('openFunding', target)).toBe('DECIDED_BY_CONSORTIUM');
+      const motion = { subject: 'CALL_CAPITAL', amount: birr(20_000), closesAt: '2026-08-01T00:00:00Z' };
+      expect(await chair!.by.isRefused('makeOfficerDecision', { consortiumId, motion })).toBe('RESERVED');
+      const terms = { demandClosesAt: '2026-07-20T00:00:00Z', commitmentsCloseAt: '2026-08-10T00:00:00Z' };
+      const purchase = { ...opening(village, terms), book: consortiumId };
+      expect(await coordinator.isRefused('openBulkPurchase', purchase)).toBe('NOT_PERMITTED');
+      const seen = 'book { title } demanded { members }';
+      const opened = await chair!.by.does('openBulkPurchase', purchase, `purchaseId bulkPurchase { ${seen} }`);
+      expect(opened['bulkPurchase']).toEqual({ book: { title: 'REOP plc' }, demanded: { members: 0 } });
+      const invited = { purchaseId: opened['purchaseId'], enterpriseIds: [village.members[2]!.enterpriseId] };
+      expect(await coordinator.isRefused('inviteEnterprises', invited)).toBe('NOT_PERMITTED');
+      await chair!.by.does('inviteEnterprises', invited);
+      const listed = await chair!.by.ask(`{ bulkPurchases(first: 1) { nodes { ${seen} } } }`);
+      expect(listed.bulkPurchases.nodes).toEqual([opened['bulkPurchase']]);
 
-    await village.members[1]!.by.does('signStatutes', signature(village.members[1]!));
-    const admitted = { subject: 'ADMIT', enterpriseId: village.members[1]!.enterpriseId };
-    village = { ...village, members: village.members.filter((_, place) => place !== 1) };
-    const when = { startsAt: '2026-06-20T08:00:00Z', endsAt: '2026-06-20T10:00:00Z' };
-    await decide(server, village, { consortiumId, agenda: [admitted, motion], ...when });
-    const { fundings } = await eventually(
-      () => look(coordinator, 'fundings { target { amount } outcome }'),
-      ({ fundings: all }) => all.length > 0,
-    );
-    expect(fundings).toEqual([{ target: { amount: '20000.00' }, outcome: null }]);
-  });
+      await village.members[1]!.by.does('signStatutes', signature(village.members[1]!));
+      const admitted = { subject: 'ADMIT', enterpriseId: village.members[1]!.enterpriseId };
+      village = { ...village, members: village.members.filter((_, place) => place !== 1) };
+      const when = { startsAt: '2026-06-20T08:00:00Z', endsAt: '2026-06-20T10:00:00Z' };
+      await decide(server, village, { consortiumId, agenda: [admitted, motion], ...when });
+      const { fundings } = await eventually(
+        () => look(coordinator, 'fundings { target { amount } outcome }'),
+        ({ fundings: all }) => all.length > 0,
+      );
+      expect(fundings).toEqual([{ target: { amount: '20000.00' }, outcome: null }]);
+    },
+  );
 
   for (const [what, verb, input, code, path] of [
     [

@@ -109,7 +109,7 @@ test('a dispute between a member and its association', async () => {
     expect(await owed()).toEqual([{ id: lineId, open: { amount: '50.00' }, standing: 'DUE', dispute: null }]);
   });
 
-  await step('counts neither way where a no-show was nobody’s fault', async () => {
+  await step('leaves a no-show out of the member’s reliability once mediators excuse it', async () => {
     const missed = await book(8);
     await moveClock(server, '2026-01-08T12:00:00.000Z');
     expect(await eventually(reliability, (n) => n === 3)).toBe(3);

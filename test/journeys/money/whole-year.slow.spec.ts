@@ -192,7 +192,7 @@ test('an association keeps its books for a year, takes entries back, and goes on
     expect(await recordOf(ama)).toMatchObject({ billed: '1750.00', owed: '500.00', goodRecord: true });
   });
 
-  await auditedStep('lets 0.30 go, and takes that back when the payment bounces', async () => {
+  await auditedStep('waives a difference of 0.30, and reverses that when the payment bounces', async () => {
     await pays(party(ama), 499.7, '2026-06-01');
     expect(await books()).toMatchObject({ bank: 9952.7, owed: [0, 0, 600], expenses: 0.3 });
     expect(await recordOf(ama)).toMatchObject({ owed: '0.00', goodRecord: true, kept: '4 of 4' });

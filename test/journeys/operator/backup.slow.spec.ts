@@ -67,13 +67,13 @@ test('An installation that is restored from a backup', async () => {
     expect([code, out]).toEqual([0, expect.stringContaining('has no keys/. Put your copies of keys/, auth/')]);
   });
 
-  await step('does not start with read models of before, and starts when they are rebuilt', async () => {
+  await step('does not start with the old read models, and starts once they are rebuilt', async () => {
     await expect(SpawnedServer.start(server.directory)).rejects.toThrow('The server ended with 1.');
     expect((await jointly(['projections', 'rebuild'])).code).toBe(0);
     server = await SpawnedServer.here(server.directory);
   });
 
-  await step('refuses consistency tokens of before, says so, and answers without them', async () => {
+  await step('refuses consistency tokens from before the restore, and answers without them', async () => {
     const by = await Client.of(server, 'coordinator@village', 'village');
     for (const atLeast of [kept, lost]) {
       const { body } = await by.send(suppliers, {}, { atLeast });

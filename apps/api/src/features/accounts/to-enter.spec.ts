@@ -27,7 +27,7 @@ async function billsAfter(payment: object) {
   return (await findPaymentsToEnter({ viewer, own: [], models })).map(({ subjectId }) => subjectId);
 }
 
-it('Of two equal bills from one supplier, each is to be paid until its own payment was entered', async () => {
+it('A payment that names one of two equal bills leaves only the other one to pay', async () => {
   expect(await billsAfter({ settlesId: 'item_2' })).toEqual(['item_1']);
   // The payment may be for either of them.
   expect(await billsAfter({})).toEqual([]);
