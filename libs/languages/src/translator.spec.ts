@@ -18,7 +18,7 @@ it('What a user wrote stays text, also in a message with tags', () => {
   const day = "<b>{day}</b> '{x}' $& #";
   const [, bold] = en.rich('purchase.answer.changeUntilClosed', { day, b: (content) => ({ content }) }) as unknown[];
   expect(bold).toEqual({ content: [day] });
-  expect(en('home.tasks.paySupplier', { amount: '{supplier}', supplier: day })).toBe(`Pay {supplier} to ${day}`);
+  expect(en('task.paySupplier', { amount: '{supplier}', supplier: day })).toBe(`Pay {supplier} to ${day}`);
 });
 
 describe('A refusal', () => {
