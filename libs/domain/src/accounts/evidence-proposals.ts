@@ -1,4 +1,4 @@
-import type { EnterpriseId } from '@jointly/kernel';
+import { ifSet, type EnterpriseId } from '@jointly/kernel';
 import type { ProposalsOf } from '../framework/proposals';
 import type { AccountEvent } from './events';
 
@@ -14,7 +14,7 @@ export const evidenceProposals: ProposalsOf<AccountEvent> = {
       ...(party.kind === 'MEMBER' && { enterpriseId: party.id as EnterpriseId }),
       approve: 'ConfirmPaymentEvidence',
       reject: 'RejectPaymentEvidence',
-      data: { party: { ...party }, ...(book !== undefined && { book }), itemId, evidenceId },
+      data: { party: { ...party }, ...ifSet({ book }), itemId, evidenceId },
     }),
   },
   changes: { PaymentEvidenceAdded: { leftOut: ['partyId'] } },

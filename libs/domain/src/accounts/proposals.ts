@@ -1,6 +1,6 @@
 import { categoryOfAccount, classOfAccount } from './chart';
 import type { AccountEvent } from './events';
-import { subtractMoney, type EnterpriseId } from '@jointly/kernel';
+import { ifSet, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import { absoluteAmount, termsOf, type Proposal, type ProposalsOf } from '../framework/proposals';
 
 type Entry = Extract<AccountEvent, { readonly type: 'ItemEntered' }>['data'];
@@ -51,7 +51,7 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
         id,
         kind: 'PAYMENT',
         amount: absoluteAmount(amount),
-        ...(paidAt && { paidAt }),
+        ...ifSet({ paidAt }),
         terms: termsOfEntry(entry),
         ...(party.kind === 'SUPPLIER' && { supplierId: party.id }),
         ...(party.kind === 'MEMBER' && { enterpriseId: party.id as EnterpriseId }),
@@ -60,7 +60,7 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
         data: {
           party: { ...party },
           // The consortium in whose book the account is. Absent for the association's own book.
-          ...(book !== undefined && { book }),
+          ...ifSet({ book }),
           itemId: id,
           ...(kind === 'PAYMENT' && action && { advanceFor: { ...action } }),
         },

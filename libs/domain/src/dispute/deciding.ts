@@ -3,6 +3,7 @@ import { Type, type Static, type TObject } from '@sinclair/typebox';
 import {
   accept,
   days,
+  ifSet,
   later,
   newId,
   optional,
@@ -102,7 +103,7 @@ export const ProposeDisputeOutcome = disputeCommand({
   allowedWhenClosed: true,
   rules: [isSameDispute, hasNoPart, isNotErased, noOutcomeWaits, isPossibleAmount],
   decide: ({ id, data: { grounds, amount, excused } }, { of: disputeIds }) => {
-    const outcome = { ...(amount && { amount }), ...(excused && { excused }) };
+    const outcome = { ...ifSet({ amount }), ...(excused && { excused }) };
     return accept({
       type: 'DisputeOutcomeProposed',
       data: { ...disputeIds, outcomeId: newId('outcome', id), ...outcome, grounds },

@@ -1,5 +1,6 @@
 // The events by which a funding closes, and by which its money goes back.
 import {
+  ifSet,
   later,
   days,
   partId,
@@ -86,7 +87,7 @@ export function returnEvents(
   const grants = [...funding.grants].flatMap(([grantId, { goesBack, party, owed }]): FundingEvent[] => {
     // A grant that is never repaid stays owed in full, unless the target was missed.
     const change = goesBack === 'NEVER' && funding.isRaised ? undefined : changeOfDebt(grantId, owed);
-    const data = { ...fundingIds(history, funding), grantId, ...(party && { party }) };
+    const data = { ...fundingIds(history, funding), grantId, ...ifSet({ party }) };
     return change ? [{ type: 'GrantReturned', data: { ...data, ...change } }] : [];
   });
   const contributions = sortedContributions(funding).flatMap(([enterpriseId, { pledgeId, owed }]): FundingEvent[] => {

@@ -4,6 +4,7 @@ import {
   accept,
   days,
   Decimal,
+  ifSet,
   later,
   money,
   newId,
@@ -133,8 +134,8 @@ export const WithdrawGrant = fundingCommand({
     const borne = money(0, fund.currency);
     const correction = { itemId: newId('return', id), borne, difference: subtractMoney(borne, owed), dueAt };
     return accept<FundingEvent>(
-      { type: 'GrantReturned', data: { ...ids, ...(party && { party }), ...correction } },
-      { type: 'GrantWithdrawn', data: { ...ids, ...(bridge && { bridge }), reason } },
+      { type: 'GrantReturned', data: { ...ids, ...ifSet({ party }), ...correction } },
+      { type: 'GrantWithdrawn', data: { ...ids, ...ifSet({ bridge }), reason } },
     );
   },
 });

@@ -1,6 +1,7 @@
 // All fundings of one joint action, with the pledges, grants and payments of each.
 import { Map, OrderedMap } from 'immutable';
 import {
+  ifSet,
   money,
   type Currency,
   type EnterpriseId,
@@ -96,7 +97,7 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
   PledgeLapsed: withoutPledge,
   GrantRecorded: (fund, { data: { fundingId, grantId, amount, goesBack, party } }) =>
     withFunding(fund, fundingId, ({ grants }) => ({
-      grants: grants.set(grantId, { amount, goesBack, owed: amount, settled: false, ...(party && { party }) }),
+      grants: grants.set(grantId, { amount, goesBack, owed: amount, settled: false, ...ifSet({ party }) }),
     })),
   GrantBridged: (fund, { data: { bridge, ...ids } }) => withGrant(fund, ids, { bridge }),
   GrantSettlementRecorded: (fund, { data: { settled, bridge, ...ids } }) =>

@@ -1,7 +1,7 @@
 // What a member's invoice states. A kind of joint action bills a member with an event that has `enterpriseId` and this
 // content as `memberInvoice`. The number, the day of issue and both parties' details are added for it.
 import { Type, type Static } from '@sinclair/typebox';
-import { sumBy } from 'es-toolkit';
+import { sortBy, sumBy } from 'es-toolkit';
 import {
   Decimal,
   described,
@@ -86,9 +86,8 @@ export function computeTaxes(lines: readonly BilledLine[]): BilledTax[] {
   // Adding zero turns -0 into 0.
   const taxOn = (net: number, rate: string): number =>
     new Decimal(net).times(rate).toDecimalPlaces(0, Decimal.ROUND_HALF_UP).toNumber() + 0;
-  return [...nets]
-    .map(([rate, net]) => ({ rate, net, tax: taxOn(net, rate) }))
-    .sort((one, other) => Number(one.rate) - Number(other.rate));
+  const taxes = [...nets].map(([rate, net]) => ({ rate, net, tax: taxOn(net, rate) }));
+  return sortBy(taxes, [(one) => Number(one.rate)]);
 }
 
 export const totalOf = (lines: readonly BilledLine[], taxes: readonly BilledTax[], currency: Currency): Money =>

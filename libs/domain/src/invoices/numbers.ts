@@ -6,6 +6,7 @@ import {
   defineCommand,
   defineEvent,
   described,
+  ifSet,
   logStream,
   optional,
   parseStreamId,
@@ -79,7 +80,7 @@ export const NumberInvoices = defineCommand<
     if (numbers.billings.has(data.billingId)) return accept();
     const series = currentSeries(log.state);
     const first = series === numbers.series ? numbers.next : 1;
-    return accept({ type: 'InvoicesNumbered', data: { ...data, ...(series !== undefined && { series }), first } });
+    return accept({ type: 'InvoicesNumbered', data: { ...data, ...ifSet({ series }), first } });
   },
 });
 

@@ -1,6 +1,6 @@
 // One person proposes a distribution of the surplus, and another one approves it.
 import { sumBy } from 'es-toolkit';
-import { accept, newIdOf, optional, partId, described, type Instant } from '@jointly/kernel';
+import { accept, ifSet, newIdOf, optional, partId, described, type Instant } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { withAssociation } from '../framework/lookups';
@@ -60,7 +60,7 @@ const presentFigures = (pool: Pool, known: AllLookups, now: Instant) => {
   const { currency } = requireExisting(known.association.state);
   return computeDistribution(
     { currency, ...pool },
-    { now, covered: lossesAlreadyCovered(known.funding.state), ...(shares && { shares }) },
+    { now, covered: lossesAlreadyCovered(known.funding.state), ...ifSet({ shares }) },
   );
 };
 

@@ -1,6 +1,6 @@
 // Calculates the surplus of a joint action, and each party's part of it.
-import { sumBy, sum } from 'es-toolkit';
-import { allocate, Decimal, latest, money, type EnterpriseId, type Instant, type Money } from '@jointly/kernel';
+import { sumBy, sum, uniq } from 'es-toolkit';
+import { allocate, Decimal, ifSet, latest, money, type EnterpriseId, type Instant, type Money } from '@jointly/kernel';
 import type { TakingKind } from '../accounts/events';
 import type { Part, RecordedSharingOutEvent } from './events';
 import type { Pool, Taking } from './state';
@@ -58,12 +58,14 @@ export function computeDistribution(pool: Pool, { shares, covered, now }: Circum
     surplus: toMoney(whole - keptAmount),
     method: terms.rest,
     putAside,
-    parts: [...new Set([...interestParts.keys(), ...restParts.keys()])].sort().flatMap((enterpriseId): Part[] => {
-      const interest = interestParts.get(enterpriseId) ?? 0;
-      const total = interest + (restParts.get(enterpriseId) ?? 0);
-      const amounts = { interest: toMoney(interest), amount: toMoney(total) };
-      return total === 0 ? [] : [{ enterpriseId, weight: weights.get(enterpriseId) ?? 0, ...amounts }];
-    }),
+    parts: uniq([...interestParts.keys(), ...restParts.keys()])
+      .sort()
+      .flatMap((enterpriseId): Part[] => {
+        const interest = interestParts.get(enterpriseId) ?? 0;
+        const total = interest + (restParts.get(enterpriseId) ?? 0);
+        const amounts = { interest: toMoney(interest), amount: toMoney(total) };
+        return total === 0 ? [] : [{ enterpriseId, weight: weights.get(enterpriseId) ?? 0, ...amounts }];
+      }),
   };
 }
 
@@ -86,7 +88,7 @@ const fillReserves = ({ terms, putAside, currency = '' }: Pool, surplus: number)
     // The free reserve has an empty name.
     const room = upTo ? upTo.minor - putAside.get(reserve ?? '', 0) : Infinity;
     const minor = Math.min(room, new Decimal(Math.max(0, surplus)).times(share).floor().toNumber());
-    return minor > 0 ? [{ ...(reserve !== undefined && { reserve }), amount: money(minor, currency) }] : [];
+    return minor > 0 ? [{ ...ifSet({ reserve }), amount: money(minor, currency) }] : [];
   });
 
 const yearMs = 365 * 86_400_000;

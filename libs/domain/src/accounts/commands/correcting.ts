@@ -1,6 +1,6 @@
 // Officers enter write-offs and reversals. Each has an effect once a second person confirms it.
 import { Type } from '@sinclair/typebox';
-import { accept, described, money, optional, type Instant } from '@jointly/kernel';
+import { accept, described, ifSet, money, optional, type Instant } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
@@ -57,7 +57,7 @@ export const WriteOff = accountCommand({
     const dated = correctionDateField(state, meantFor, now, datedAt);
     // A lost advance becomes a cost of its joint action. Other losses are the book's.
     const isAdvance = kind === 'PAYMENT' && action;
-    const copied = { ...(action && { action }), ...(isAdvance && { against: 'cost' }), ...(bound && { bound }) };
+    const copied = { ...ifSet({ action }), ...(isAdvance && { against: 'cost' }), ...ifSet({ bound }) };
     return accept({ type: 'ItemEntered', data: { ...whose, partyId: whose.party.id, ...item, ...copied, ...dated } });
   },
 });

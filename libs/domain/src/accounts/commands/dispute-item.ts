@@ -1,5 +1,5 @@
 // The system puts a disputed item on hold, and releases it when the dispute ends.
-import { optional, instantSchema, accept, type StreamState } from '@jointly/kernel';
+import { ifSet, optional, instantSchema, accept, type StreamState } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { idSchema } from '../../framework/schemas';
 import { disputeStream, disputeIdOf } from '../../framework/streams';
@@ -26,12 +26,7 @@ export const DisputeItem = systemCommand({
     const changesNothing = item?.disputed === disputeId && item?.excused === excused && dueAt === undefined;
     if (!item || !isStillTrue || changesNothing) return accept();
     const account = requireExisting(state);
-    const about = {
-      ...account.whose,
-      itemId,
-      ...(disputeId !== undefined && { disputeId }),
-      ...(excused && { excused }),
-    };
+    const about = { ...account.whose, itemId, ...ifSet({ disputeId, excused }) };
     return accept({ type: 'ItemDisputed', data: { ...about, ...effectsOfDispute(account, data, now) } });
   },
 });

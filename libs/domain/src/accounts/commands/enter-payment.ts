@@ -1,6 +1,6 @@
 // Officers enter payments. Each has an effect once a second person confirms it.
 import { Type } from '@sinclair/typebox';
-import { accept, money, moneySchema, named, optional, described, enumSchema } from '@jointly/kernel';
+import { accept, ifSet, money, moneySchema, named, optional, described, enumSchema } from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, nameSchema, objectSchema } from '../../framework/schemas';
@@ -127,9 +127,9 @@ export const EnterPayment = accountCommand({
       kind: 'PAYMENT' as const,
       amount: money(minor, amount.currency),
       ...(through !== 'BANK' && { against: through.toLowerCase() }),
-      ...(meantFor !== undefined && { meantFor }),
+      ...ifSet({ meantFor }),
       ...(alsoFor.length > 0 && { alsoFor }),
-      ...(settledAmount && { settledAmount }),
+      ...ifSet({ settledAmount }),
       ...fieldsFromNotices(data, state, now),
       // A `bound` payment is reserved for its joint action.
       ...(action && { action, bound: true as const }),

@@ -1,5 +1,5 @@
 // What all commands on batches have in common: they are for people who keep the book.
-import { newId, partId, type Command, type CommandId, type Policy, type StreamState } from '@jointly/kernel';
+import { ifSet, newId, partId, type Command, type CommandId, type Policy, type StreamState } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
@@ -37,5 +37,5 @@ export const newBatchId = (command: CommandId, book = associationBook): string =
 export function newBatch(command: CommandId, book: string | undefined, lines: readonly Omit<BatchLine, 'itemId'>[]) {
   const batchId = newBatchId(command, book);
   const numbered = lines.map((line, place) => ({ ...line, itemId: partId('entry', batchId, `${place}`) }));
-  return { batchId, ...(book !== undefined && { book }), lines: numbered };
+  return { batchId, ...ifSet({ book }), lines: numbered };
 }

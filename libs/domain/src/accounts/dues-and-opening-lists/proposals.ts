@@ -1,5 +1,5 @@
 import { partition, sum } from 'es-toolkit';
-import { money, type Money } from '@jointly/kernel';
+import { ifSet, money, type Money } from '@jointly/kernel';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { associationBook } from '../../framework/streams';
 import type { BatchEvent, BatchLine, BatchPostings } from './events';
@@ -20,7 +20,7 @@ const batchProposal = (kind: Proposal['kind'], { batchId, book, lines }: Listed,
   amount: balanceSheetTotal(lines),
   approve: 'ApproveBatch',
   reject: 'RejectBatch',
-  data: { batchId, ...(book !== undefined && { book }), ...more },
+  data: { batchId, ...ifSet({ book }), ...more },
 });
 
 /** The lines come last, since there may be thousands. */

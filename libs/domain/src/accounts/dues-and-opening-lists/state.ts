@@ -1,6 +1,7 @@
 // The batches of one book. They share a stream, so that two runs of dues can't charge a member for the same period.
 import { Map } from 'immutable';
 import {
+  ifSet,
   streamId,
   type AssociationId,
   type Instant,
@@ -49,7 +50,7 @@ type Proposed = RecordedEvent<Extract<BatchEvent, { type: 'DuesProposed' | 'Open
 
 function withProposedBatch(state: Batches, { data, metadata }: Proposed): Batches {
   const { batchId, book, datedAt, lines } = data;
-  const postings = { batchId, ...(book !== undefined && { book }), datedAt, lines };
+  const postings = { batchId, ...ifSet({ book }), datedAt, lines };
   const dues = 'title' in data && {
     postings: { ...postings, title: data.title, dueAt: data.dueAt },
     period: { periodStartsAt: data.periodStartsAt, periodEndsAt: data.periodEndsAt },

@@ -1,6 +1,7 @@
 // A member's record of payments, which it can hand to a lender. See docs/indicators.md.
 import { omit } from 'es-toolkit';
 import {
+  ifSet,
   refusals,
   commandRefusals,
   optional,
@@ -104,7 +105,7 @@ export const IssuePaymentRecord = defineCommand<
     const figures = accountFiguresOf(account.state, currency, now);
     if (figures.bills.length > maxBills) return refuse(refusal('TOO_MANY_BILLS', { most: maxBills }));
     const { expected, formulaVersion } = paymentReliabilityOf(account.state, data.enterpriseId, now, rules);
-    const reliability = { ...(expected !== null && { reliability: expected }), formulaVersion };
+    const reliability = { ...ifSet({ reliability: expected }), formulaVersion };
     return accept({
       type: 'PaymentRecordIssued',
       data: { ...omit(data, ['legalIdentity']), figures: { ...figures, ...reliability } },

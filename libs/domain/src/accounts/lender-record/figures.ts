@@ -1,5 +1,5 @@
 // Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
-import { sumBy } from 'es-toolkit';
+import { sortBy, sumBy } from 'es-toolkit';
 import { days, Decimal, formatMoney, later, latest, money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isPrepayment } from '../rules/waiver';
@@ -46,7 +46,7 @@ function listBills(account: AccountState, startsAt: Instant): Bill[] {
     return dueAt ? { item, dueAt, parts: splitBySettlement(account, item) } : [];
   });
   const listed = all.filter((bill) => latest(bill.item.datedAt!, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
-  return listed.sort((one, other) => Date.parse(one.dueAt) - Date.parse(other.dueAt));
+  return sortBy(listed, [(one) => Date.parse(one.dueAt)]);
 }
 
 function describeBill(bill: Bill, now: Instant, format: (minor: number) => string): RecordedBill {
@@ -81,10 +81,9 @@ function highestBalance(bills: readonly Bill[]): number {
       return settledAt > datedAt! ? [billed, { at: settledAt, minor: -minor }] : [];
     }),
   );
-  changes.sort((one, other) => Date.parse(one.at) - Date.parse(other.at) || one.minor - other.minor);
   let balance = 0;
   let highest = 0;
-  for (const { minor } of changes) {
+  for (const { minor } of sortBy(changes, ['at', 'minor'])) {
     balance += minor;
     highest = Math.max(highest, balance);
   }

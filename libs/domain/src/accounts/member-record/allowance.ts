@@ -3,6 +3,7 @@ import { sumBy } from 'es-toolkit';
 import { monthNumber, monthsLookedBack, reliability, secondLargest } from '@jointly/indicators';
 import {
   groupBy,
+  ifSet,
   money,
   type AssociationId,
   type EnterpriseId,
@@ -87,7 +88,7 @@ export function waiverOf(
   return {
     amount: money(Math.min(cost, allowance), currency),
     allowance: money(allowance, currency),
-    ...(expected !== null && { expected }),
+    ...ifSet({ expected }),
     formulaVersion: reliability.formulaVersion,
     rulesVersion: rules.version,
     accountRevision,

@@ -1,5 +1,5 @@
 // Computes everything that a new item, a rejection, a dispute or the end of a joint action changes on an account.
-import { latest, type Instant } from '@jointly/kernel';
+import { ifSet, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { Action, Standing } from '../events/schemas';
 import {
@@ -98,7 +98,7 @@ function collectEffects(before: OpenAccount, draft: Draft, changedIds: readonly 
     if (draft.item(itemId).kind === 'TRANSFER') return [];
     const { action, open, lost } = draft.item(itemId);
     const dueAt = dueDateAfterChange(before, draft, draft.item(itemId), dates);
-    return [{ itemId, ...(action && { action }), open, ...(lost > 0 && { lost }), ...(dueAt && { dueAt }) }];
+    return [{ itemId, ...ifSet({ action }), open, ...(lost > 0 && { lost }), ...ifSet({ dueAt }) }];
   });
   const takings = changedTakings(before, draft.account, touched);
   return { matches: draft.changes, standing, ...(takings.length > 0 && { takings }) };

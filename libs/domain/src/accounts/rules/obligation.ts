@@ -1,6 +1,6 @@
 // What a joint action asks an account to post, and the debt that results.
 import { Type, type Static, type TObject } from '@sinclair/typebox';
-import { optional, moneySchema, instantSchema, later, days, type Money, type Instant } from '@jointly/kernel';
+import { ifSet, optional, moneySchema, instantSchema, later, days, type Money, type Instant } from '@jointly/kernel';
 import { idSchema, nameSchema, amountSchema } from '../../framework/schemas';
 import type { AssociationRules } from '../../parties/association/rules';
 import { isJointAction } from '../chart';
@@ -63,14 +63,14 @@ export function newDebt(
   const countsForReliability = party.kind === 'MEMBER' && amount.minor > 0 && isJointAction(action);
   // `reference` has no effect any more, but the event requires it.
   const observed = countsForReliability && { observed: { graceDays, reference } };
-  const origin = { action, ...(against !== undefined && { against }), ...(guaranteed && { guaranteed }) };
+  const origin = { action, ...ifSet({ against, guaranteed }) };
   const usualDueAt = against === 'cost' && amount.minor < 0 ? later(now, days(paymentDueDays)) : now;
   return {
     itemId,
     kind: 'OBLIGATION',
     ...origin,
     amount,
-    ...(foreignAmount && { foreignAmount }),
+    ...ifSet({ foreignAmount }),
     dueAt: dueAt ?? usualDueAt,
     ...observed,
   };

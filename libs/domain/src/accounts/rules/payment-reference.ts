@@ -1,4 +1,5 @@
 // Makes the references by which payments are found on a bank's list.
+import { uniq } from 'es-toolkit';
 import { partId } from '@jointly/kernel';
 
 /**
@@ -38,5 +39,5 @@ export function paymentReferencesIn(text: string): string[] {
     const isReference = digits.length === 8 && Number(digits[7]) === checkDigit(digits.slice(0, 7));
     return isReference ? [`${digits.slice(0, 4)} ${digits.slice(4)}`] : [];
   });
-  return [...new Set(found)];
+  return uniq(found);
 }

@@ -1,5 +1,5 @@
 // Builds and posts the items of one command.
-import { money, type Instant } from '@jointly/kernel';
+import { ifSet, money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { AccountEvent } from '../events';
 import { withPosting, reversibleAmount, type OpenAccount, type NewItem } from '../state/account';
@@ -33,6 +33,6 @@ export function buildReversal(
 ): NewItem {
   const { kind, minor, action, against, to } = getOrThrow(items, undoes);
   const amount = money(-Math.sign(minor) * Math.min(reversibleAmount(items, undoes), limit), currency);
-  const ledgerAccounts = { ...(against !== undefined && { against }), ...(to !== undefined && { to }) };
-  return { itemId, kind, undoes, amount, ...(action && { action }), ...ledgerAccounts };
+  const ledgerAccounts = ifSet({ against, to });
+  return { itemId, kind, undoes, amount, ...ifSet({ action }), ...ledgerAccounts };
 }

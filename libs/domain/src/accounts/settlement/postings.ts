@@ -1,6 +1,6 @@
 // All kinds of joint action post to accounts, and learn about payments, by these functions. Posting the same item again
 // changes nothing.
-import { money, type RecordedEvent, type Instant, type Money } from '@jointly/kernel';
+import { ifSet, money, type RecordedEvent, type Instant, type Money } from '@jointly/kernel';
 import type { Reaction } from '../../framework/process-manager';
 import { bookOf, associationBook } from '../../framework/streams';
 import type { RecordedAccountEvent, Action, Party, Standing } from '../events';
@@ -29,7 +29,7 @@ interface Owed extends Omit<Obligation, 'party' | 'amount' | 'leaves' | 'dueAt' 
  * Posts an amount that the party owes for an action, or is owed if the amount is negative. Nothing is posted for zero.
  */
 export const postDebt = (party: Party, { dueAt, undoes, ...item }: Owed): Reaction[] => {
-  const optionalFields = { ...(dueAt !== undefined && { dueAt }), ...(undoes !== undefined && { undoes }) };
+  const optionalFields = ifSet({ dueAt, undoes });
   return item.amount.minor === 0 ? [] : [commandOnAccount('PostObligation', party, { ...item, ...optionalFields })];
 };
 
@@ -39,7 +39,7 @@ const commandOnAccount = (
   { datedAt, ...item }: Pick<Owed, 'action' | 'datedAt'>,
 ): Reaction => ({
   type,
-  data: { party, ...item, ...(datedAt && { datedAt }) },
+  data: { party, ...item, ...ifSet({ datedAt }) },
 });
 
 /** Posts an amount that the party is owed. */

@@ -2,7 +2,7 @@
 // items, which are matched for 300. The other 200 stay open as the member's credit.
 import { Map, OrderedMap, Set } from 'immutable';
 import { omit } from 'es-toolkit';
-import type { Currency, Instant, Money, PersonId } from '@jointly/kernel';
+import { ifSet, type Currency, type Instant, type Money, type PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { PackableMap } from '../../framework/packed-map';
 import type { RecordedAccountEvent, Action, MatchChange } from '../events';
@@ -85,7 +85,7 @@ export const openAccount = (
     ? state
     : {
         status: 'OPEN',
-        whose: { party, ...(book !== undefined && { book }) },
+        whose: { party, ...ifSet({ book }) },
         currency: amount.currency,
         items: OrderedMap<string, Item>(),
         open: Set<string>(),

@@ -1,6 +1,7 @@
 // How each event changes an account.
 import { Map, OrderedMap, Set } from 'immutable';
 import { omit } from 'es-toolkit';
+import { ifSet } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { AccountEvent } from '../events';
@@ -34,7 +35,7 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
       const account = withPosting(before, { ...data, datedAt: accountingDateOf({ data, occurredAt }) });
       if (!data.bound && data.kind !== 'PAYMENT') return account;
       const { hasEvidence } = before.entered.get(data.itemId) ?? {};
-      const payment = data.kind === 'PAYMENT' && { postedAt: recordedAt, ...(hasEvidence && { hasEvidence }) };
+      const payment = data.kind === 'PAYMENT' && { postedAt: recordedAt, ...ifSet({ hasEvidence }) };
       return withChangedItem(account, data.itemId, { ...payment, ...(data.bound && { boundAt: recordedAt }) });
     },
   },

@@ -1,4 +1,5 @@
 // The items of an account, and the ways to find them. Old ones may be packed; see `packing.ts`.
+import { sortBy } from 'es-toolkit';
 import type { Instant, Money, PersonId } from '@jointly/kernel';
 import { allValues, valuesBy, type Index, type PackableMap } from '../../framework/packed-map';
 import type { Action, ItemKind, MatchChange, Party } from '../events';
@@ -90,7 +91,7 @@ export const itemIndexes = {
   reserve: ({ against, to }) => (against === 'reserve' || to === 'reserve' ? reserveKey : undefined),
 } satisfies Record<string, Index<Item>>;
 
-export const inPostingOrder = (items: Item[]): Item[] => items.sort((one, other) => one.nth - other.nth);
+export const inPostingOrder = (items: Item[]): Item[] => sortBy(items, ['nth']);
 
 /** This takes as long as the account is, so use one of the searches below where it will do. */
 export const allItems = (items: Items): Item[] => inPostingOrder(allValues(items));

@@ -1,5 +1,5 @@
 // What the catalogue needs to know about the financial years of books.
-import type { Aggregate } from '@jointly/kernel';
+import { ifSet, type Aggregate } from '@jointly/kernel';
 import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
@@ -27,8 +27,8 @@ const yearProposal =
     amount: null,
     approve: ConfirmYearChange.type,
     reject: RejectYearChange.type,
-    data: { ...(book !== undefined && { book }), yearChangeId },
-    ...(book !== undefined && { consortiumId: book }),
+    data: { ...ifSet({ book }), yearChangeId },
+    ...ifSet({ consortiumId: book }),
   });
 
 const yearProposals: ProposalsOf<YearEvent, YearsState> = {

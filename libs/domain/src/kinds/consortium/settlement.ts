@@ -1,4 +1,4 @@
-import { money, partId, type RecordedEvent, type JsonObject, type Money } from '@jointly/kernel';
+import { ifSet, money, partId, type RecordedEvent, type JsonObject, type Money } from '@jointly/kernel';
 import type { AccountEvent, Action } from '../../accounts/events';
 import {
   creditor,
@@ -119,7 +119,7 @@ const cancelCharge = (action: Action, { enterpriseId, chargeId: undoes }: Founde
     action,
     ...inAssociationBook,
     undoes,
-    ...(kept && { leaves: kept }),
+    ...ifSet({ leaves: kept }),
   });
 type FounderCharge = RecordedConsortiumEvent<'ConsortiumAbandoned'>['data']['charges'][number];
 

@@ -1,4 +1,5 @@
 // Finds the invoices that a new one corrects, so that what disputes decided about them still counts.
+import { uniq } from 'es-toolkit';
 import { mostFormerDocuments } from '../../../accounts/rules/obligation';
 import type { Invoice, Purchase } from '../state/purchase';
 
@@ -30,4 +31,6 @@ const isAlike = (invoice: Invoice, other: Invoice): boolean =>
   other.lines.some(({ kind }) => invoice.lines.some((line) => line.kind === kind));
 
 const numbersOf = (invoices: Purchase['invoices']): string[] =>
-  [...new Set(invoices.map(({ number }) => number).values())].sort().slice(-mostFormerDocuments);
+  uniq([...invoices.map(({ number }) => number).values()])
+    .sort()
+    .slice(-mostFormerDocuments);

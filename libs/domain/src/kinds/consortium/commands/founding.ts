@@ -5,6 +5,7 @@ import {
   accept,
   Decimal,
   defineCommand,
+  ifSet,
   newId,
   optional,
   described,
@@ -86,7 +87,7 @@ export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookup
       rule,
       value,
       clause,
-      ...(subject && { subject }),
+      ...ifSet({ subject }),
     }));
     const terms = { currency, paymentDueDays: rules.paymentDueDays, law };
     return accept({ type: 'ConsortiumProposed', data: { consortiumId: newConsortiumId(id), ...proposed, ...terms } });

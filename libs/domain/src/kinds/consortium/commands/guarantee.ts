@@ -1,6 +1,6 @@
 // The consortium guarantees debts of its members, and pays if a member does not.
 import { Type } from '@sinclair/typebox';
-import { accept, money, described, type Money, recordAs } from '@jointly/kernel';
+import { accept, ifSet, money, described, type Money, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import {
   isStillTrue,
@@ -60,7 +60,7 @@ export const CallGuarantee = consortiumCommand({
     const guarantee = { ...consortium.guarantees.get(claim.guaranteeId)!, debt };
     const { enterpriseId, supplierId } = guarantee;
     // The member in debt, and its creditor. Without a supplier, the creditor is the association.
-    const debtorAndCreditor = { enterpriseId, ...(supplierId !== undefined && { supplierId }) };
+    const debtorAndCreditor = { enterpriseId, ...ifSet({ supplierId }) };
     // `open` is the part of the loss that the member's own shares do not cover. `reserves` and `perShare` are the
     // consortium's reserves and the value of one share after the loss.
     const { open, reserves, perShare } = lossOf(consortium, guarantee);

@@ -1,6 +1,6 @@
 // Meetings of a consortium's members: calling and cancelling them, and their minutes.
 import { Type } from '@sinclair/typebox';
-import { accept, newIdOf, optional, described, type Instant, recordAs } from '@jointly/kernel';
+import { accept, ifSet, newIdOf, optional, described, type Instant, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import { isNotClusterAgent, type AssociationLookups } from '../../../authority';
 import { evidenceSchema } from '../../../parts/evidence';
@@ -100,7 +100,7 @@ export const CallMeeting = consortiumCommand({
   ],
   decide: ({ id, data: { agenda, ...called } }, consortium, _known: NamedLookups) => {
     const meetingId = newMeetingId(id);
-    const items = agendaOf(consortium, { ...called, ...(agenda && { agenda }) }).map((motion, place) => ({
+    const items = agendaOf(consortium, { ...called, ...ifSet({ agenda }) }).map((motion, place) => ({
       itemId: `${meetingId}_${String(place + 1).padStart(2, '0')}`,
       motion,
     }));

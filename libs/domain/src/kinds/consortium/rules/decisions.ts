@@ -1,6 +1,7 @@
 // Carries out the decisions of a consortium: the events that follow from each kind of motion.
 import {
   days,
+  ifSet,
   later,
   money,
   partId,
@@ -80,7 +81,7 @@ export function officerElectedEvent(
   const replaces = officers.get(personId)?.electionId;
   const rule = ruleOn(consortium, 'OFFICERS_UP_TO');
   const officersLimit = rule ? amountIn(rule, consortium) : money(0, consortium.currency);
-  const ids = { ...(replaces !== undefined && { replaces }), ...(enterpriseId !== undefined && { enterpriseId }) };
+  const ids = ifSet({ replaces, enterpriseId });
   const election = { personId, office, electionId: partId('election', decisionId, personId), most: officersLimit };
   return { type: 'OfficerElected', data: { consortiumId, ...election, ...ids } };
 }
@@ -94,7 +95,7 @@ export const officerDismissedEvent = (
   personId: PersonId,
 ): ConsortiumEvent => {
   const { electionId } = officers.get(personId)!;
-  const data = { consortiumId, personId, electionId, ...(enterpriseId !== undefined && { enterpriseId }) };
+  const data = { consortiumId, personId, electionId, ...ifSet({ enterpriseId }) };
   return { type: 'OfficerDismissed', data };
 };
 

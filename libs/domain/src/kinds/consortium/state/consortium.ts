@@ -1,4 +1,5 @@
 import type { Map, OrderedMap } from 'immutable';
+import { sum } from 'es-toolkit';
 import type { EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
 import type { Choice, ConsortiumPhase, Outsiders } from '../events/enums';
@@ -154,7 +155,7 @@ export const unpaidFounderCharges = ({ shares, charges }: Pick<Consortium, 'shar
  */
 export function sharesWithValue(consortium: Pick<Consortium, 'shares' | 'charges'>, id?: EnterpriseId): number {
   const { shares } = consortium;
-  const held = id === undefined ? shares.reduce((all, one) => all + one, 0) : shares.get(id, 0);
+  const held = id === undefined ? sum([...shares.values()]) : shares.get(id, 0);
   return unpaidFounderCharges(consortium, id).reduce(
     (left, one) => left - (one.shares * one.open.minor) / one.amount.minor,
     held,

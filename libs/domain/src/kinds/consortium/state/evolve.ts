@@ -1,6 +1,15 @@
 // Makes the state of a consortium from its events.
 import { Map, OrderedMap } from 'immutable';
-import { addMoney, money, partId, subtractMoney, type EnterpriseId, type Money, type PersonId } from '@jointly/kernel';
+import {
+  addMoney,
+  ifSet,
+  money,
+  partId,
+  subtractMoney,
+  type EnterpriseId,
+  type Money,
+  type PersonId,
+} from '@jointly/kernel';
 import { withUnconfirmedCommands, type UnconfirmedCommand } from '../../../authority';
 import { evolveByType, unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
@@ -46,7 +55,7 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
   StatutesChanged: (consortium, { data: { consortiumId: _, ...changed } }) => ({ ...consortium, ...changed }),
   StatutesSigned: (consortium, { data: { enterpriseId, shares, statutesVersion: version, sellerId } }) => ({
     ...consortium,
-    signatures: consortium.signatures.set(enterpriseId, { shares, version, ...(sellerId && { sellerId }) }),
+    signatures: consortium.signatures.set(enterpriseId, { shares, version, ...ifSet({ sellerId }) }),
   }),
   SignatureWithdrawn: (consortium, { data }) => withoutSignature(consortium, data.enterpriseId),
   SignatureLapsed: (consortium, { data }) => withoutSignature(consortium, data.enterpriseId),
@@ -58,7 +67,7 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
   ConsortiumRegistered: (consortium, { data: { enterpriseId, registrationNumber } }) => ({
     ...consortium,
     enterpriseId,
-    ...(registrationNumber !== undefined && { registrationNumber }),
+    ...ifSet({ registrationNumber }),
   }),
   ConsortiumAbandoned: (consortium) => ({ ...consortium, status: 'ABANDONED' }),
 
@@ -169,10 +178,7 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
   }),
   RelationRecorded: (consortium, { data: { enterpriseId, relatedId, outsiders } }) => ({
     ...consortium,
-    relations: consortium.relations.set(enterpriseId, {
-      ...(relatedId !== undefined && { relatedId }),
-      ...(outsiders !== undefined && { outsiders }),
-    }),
+    relations: consortium.relations.set(enterpriseId, ifSet({ relatedId, outsiders })),
   }),
   GuaranteeIssued: (consortium, { data: { consortiumId: _, guaranteeId, ...guarantee } }) => ({
     ...consortium,
