@@ -1,5 +1,6 @@
 // Reads the events of a stored log for a verification or an export.
 import type { KeyObject } from 'node:crypto';
+import { sumBy } from 'es-toolkit';
 import { platformStream } from '@jointly/domain';
 import { platform, type AssociationId } from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
@@ -38,7 +39,7 @@ export function asExported(entry: Entry, scope: VisibleScope | undefined): Entry
   return scope ? limitToScope(entry, scope) : entry;
 }
 
-export const eventsIn = (trees: readonly LogTree[]): number => trees.reduce((sum, { size }) => sum + size, 0);
+export const eventsIn = (trees: readonly LogTree[]): number => sumBy(trees, ({ size }) => size);
 
 /** The number of events after which there is a checkpoint. Damage can be located to this many events. */
 const signedEvery = 1_000;

@@ -1,6 +1,6 @@
 // Keeps the account items up to date: who owes what, what is still open, and who decided.
 import { accountingDateOf, paymentOfDifference, type AccountEvent } from '@jointly/domain';
-import { money, sealedAt } from '@jointly/kernel';
+import { ifSet, money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { isWriteOff, type ItemDocument } from './documents';
 import { dateOpenAmounts } from './open-by-date';
@@ -63,8 +63,7 @@ export function enterItem(event: EventOfType<'ItemEntered'>, { items }: AccountT
     enteredById: event.metadata.actor,
     settlesId: meantFor ?? null,
     furtherBillIds: event.data.alsoFor ?? [],
-    ...(event.data.takesUp && { takesUp: event.data.takesUp }),
-    ...(countsFrom && { countedAt: countsFrom }),
+    ...ifSet({ takesUp: event.data.takesUp, countedAt: countsFrom }),
     reference: reference ? sealedAt(reference, event) : null,
     reason: reason ? sealedAt(reason, event) : null,
     ...(evidence && { evidence: { ...evidence, uri: sealedAt(evidence.uri, event) } }),

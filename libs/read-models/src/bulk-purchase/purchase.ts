@@ -1,6 +1,6 @@
 // Keeps the part of a purchase that all members share up to date: offers, award, deliveries and invoices.
 import type { BulkPurchaseEvent } from '@jointly/domain';
-import { parseStreamId } from '@jointly/kernel';
+import { ifSet, parseStreamId } from '@jointly/kernel';
 import type { Recorded, Change } from '@jointly/projections';
 import { withChangesWhere, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
 import type { PurchaseDocument } from './documents';
@@ -96,7 +96,7 @@ export const purchaseFolds = {
   BulkPurchaseCancelled: (event, tables) => update(event, tables, { endReason: event.data.reason }),
   DeliveryRecorded: (event, tables) => {
     const { deliveryId: id, quantity, reference, evidence } = withSealPlaces(event.data, event);
-    const note = { ...(reference !== undefined && { reference }), ...(evidence && { evidence }) };
+    const note = ifSet({ reference, evidence });
     const delivery = { id, quantity, ...note, recordedAt: event.occurredAt };
     update(event, tables, ({ deliveries }) => ({
       deliveries: [...deliveries, { ...delivery, inspection: null }],
@@ -142,7 +142,7 @@ const newPurchase = ({
   phaseSince,
   since: sequence,
   disclosure: data.disclosure,
-  ...(data.fee !== undefined && { fee: data.fee }),
+  ...ifSet({ fee: data.fee }),
   previous: data.previousPurchaseId
     ? { purchaseId: data.previousPurchaseId, supplierId: data.previousSupplierId ?? null }
     : null,
@@ -164,9 +164,9 @@ const newInvoice = ({ data, ...event }: EventOfType<'InvoiceRecorded'>): Invoice
   number: data.number,
   lines: data.lines,
   total: data.total,
-  ...(data.foreignAmount && { foreignAmount: data.foreignAmount }),
+  ...ifSet({ foreignAmount: data.foreignAmount }),
   evidence: withSealPlaces(data.evidence, event),
-  ...(data.invoicedAt && { invoicedAt: data.invoicedAt }),
+  ...ifSet({ invoicedAt: data.invoicedAt }),
   dueAt: data.dueAt,
   creditsId: data.credits ?? null,
   awaitsApproval: data.awaitsApproval ?? false,

@@ -12,7 +12,8 @@ import {
   type RulePackEvent,
 } from '@jointly/domain';
 import { defineProjection, documents, rows, type Recorded, type StreamStates } from '@jointly/projections';
-import { pick, sum } from 'es-toolkit';
+import { pick, sum, uniq } from 'es-toolkit';
+import { ifSet } from '@jointly/kernel';
 import { withSealPlaces } from '../documents';
 import type { ConsortiumDocument, MeetingDocument, RulePackDocument } from './documents';
 
@@ -102,8 +103,7 @@ function toDocument(consortium: Consortium, since: number): ConsortiumDocument {
     since,
     phase: consortiumPhase({ ...consortium, signed: signatures.size, officers: officers.size }),
     enterpriseId: enterpriseId ?? null,
-    ...(registrationNumber !== undefined && { registrationNumber }),
-    ...(exchange && { exchange }),
+    ...ifSet({ registrationNumber, exchange }),
     officers: [...officers].map(([personId, { office }]) => ({ personId, office })),
     members: shares.size,
     shares: sum([...shares.values()]),
@@ -119,7 +119,7 @@ function toDocument(consortium: Consortium, since: number): ConsortiumDocument {
     signatures: [...signatures].map(([memberId, { shares: signedShares, sellerId }]) => ({
       enterpriseId: memberId,
       shares: signedShares,
-      ...(sellerId && { sellerId }),
+      ...ifSet({ sellerId }),
     })),
   };
 }
@@ -146,7 +146,7 @@ function toMeeting(consortium: Consortium, id: string, lists: ReturnType<typeof 
     endsAt,
     ...(byTellers && { byTellers }),
     isSecondCall: secondCallOf !== undefined,
-    ...(secondCallOf !== undefined && { secondCallOf }),
+    ...ifSet({ secondCallOf }),
     isCalledAgain: isCalledAgain(consortium, id),
     items: [...items].map(([itemId, item]) => ({
       id: itemId,
@@ -165,13 +165,13 @@ function toMeeting(consortium: Consortium, id: string, lists: ReturnType<typeof 
 const toBallot = ({ choice, proxyId, ...ballot }: ReturnType<typeof ballotsOn>[number]) => ({
   ...ballot,
   choice: choice ?? null,
-  ...(proxyId && { proxyId }),
+  ...ifSet({ proxyId }),
 });
 
 /** The holders whose number of shares changed, with their new number. */
 function changedHoldings(before: ConsortiumState, { shares }: Consortium): [string, number][] {
   if (before.status === 'ABSENT' || before.shares === shares) return [];
-  const all = [...new Set([...before.shares.keys(), ...shares.keys()])];
+  const all = uniq([...before.shares.keys(), ...shares.keys()]);
   const changed = all.filter((id) => before.shares.get(id) !== shares.get(id));
   return changed.map((id) => [id, shares.get(id, 0)]);
 }

@@ -1,6 +1,6 @@
 // Computes the read model of disputes from their events.
 import { dispute, type DisputeEvent } from '@jointly/domain';
-import { money } from '@jointly/kernel';
+import { ifSet, money } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type Writers, type Change } from '@jointly/projections';
 import { withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import type { DisputeDocument } from './documents';
@@ -51,7 +51,7 @@ const folds: FoldsInto<Tables, DisputeEvent> = {
   DisputeWithdrawn: (event, tables) => end(event, tables, 'WITHDRAWN'),
   DisputeOutcomeProposed: (event, tables) => {
     const { outcomeId: id, amount, excused, grounds } = withSealPlaces(event.data, event);
-    const proposed = { ...(amount && { amount }), ...(excused && { excused }), grounds };
+    const proposed = { ...ifSet({ amount }), ...(excused && { excused }), grounds };
     const decision = { proposedById: event.metadata.actor, decidedById: null, decidedAt: null };
     update(event, tables, ({ status, outcomes }) => ({
       status: status === 'OPENED' ? 'MEDIATION' : status,

@@ -1,4 +1,5 @@
 // The cases from which the association's own record is counted, as far as they come from joint actions.
+import { uniq } from 'es-toolkit';
 import { isLeftOut, type Observed, type ParticipationState, type Period, type Stake } from '@jointly/indicators';
 import { groupBy, type Fact } from '@jointly/kernel';
 import { sql, type RawBuilder } from 'kysely';
@@ -10,7 +11,7 @@ import type { facts } from './projection';
 type FactNamed<Name> = Extract<Fact, { fact: Name }>;
 
 const oneOf = (values: readonly string[]) =>
-  sql<string>`(SELECT value FROM json_each(${JSON.stringify([...new Set(values)])}))`;
+  sql<string>`(SELECT value FROM json_each(${JSON.stringify(uniq(values))}))`;
 
 /** Finds out which orders and obligations were kept, and what members committed. */
 export class AssociationRecordQueries {

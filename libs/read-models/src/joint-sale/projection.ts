@@ -10,7 +10,7 @@ import {
   type JointSaleState,
   type Sale,
 } from '@jointly/domain';
-import { quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
+import { ifSet, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
 import { withSealPlaces } from '../documents';
 import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
@@ -115,7 +115,7 @@ function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
       result,
       deliveries: lot.deliveries.map(({ deliveryId, quantity }) => {
         const { enterpriseId, plots } = deliveries.get(deliveryId)!;
-        return { id: deliveryId, enterpriseId, quantity, ...(plots && { plots }) };
+        return { id: deliveryId, enterpriseId, quantity, ...ifSet({ plots }) };
       }),
     })),
     costs: [...costs.values()].map(({ costId: id, supplierId, what, amount, borneBy }) => ({
@@ -123,7 +123,7 @@ function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
       what,
       amount,
       borneBy,
-      ...(supplierId !== undefined && { supplierId }),
+      ...ifSet({ supplierId }),
     })),
   };
 }

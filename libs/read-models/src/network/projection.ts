@@ -1,6 +1,6 @@
 // Computes the read model of networks from their events.
 import type { NetworkEvent } from '@jointly/domain';
-import { parseStreamId } from '@jointly/kernel';
+import { ifSet, parseStreamId } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type Writers, type Change } from '@jointly/projections';
 import { omit } from 'es-toolkit';
 import { documentsUnchanged, applyFold, type FoldsInto } from '../documents';
@@ -31,7 +31,7 @@ const folds: FoldsInto<Tables, NetworkEvent> = {
     const { leadership } = event.data;
     if (!leadership) return;
     const { personId: leaderId, end: leadershipEndsAt, scopes, most, electionId } = leadership;
-    replaceLeader(event, tables, () => ({ leaderId, leadershipEndsAt, scopes, electionId, ...(most && { most }) }));
+    replaceLeader(event, tables, () => ({ leaderId, leadershipEndsAt, scopes, electionId, ...ifSet({ most }) }));
   },
   BranchFollowed: documentsUnchanged,
   // The event can also end an election that nobody had confirmed. The leader then stays.

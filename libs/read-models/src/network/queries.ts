@@ -1,3 +1,4 @@
+import { sortBy } from 'es-toolkit';
 import type { Reader } from '../reader';
 import type { NetworkDocument } from './documents';
 import type { OwnNetwork, networks } from './projection';
@@ -7,7 +8,7 @@ export class NetworkQueries {
 
   /** All networks, in the order in which they were formed. */
   async networks(): Promise<NetworkDocument[]> {
-    const all = (await this.reader.find('networks')).sort((one, other) => one.since - other.since);
+    const all = sortBy(await this.reader.find('networks'), ['since']);
     const within = ({ id, enterpriseIds }: OwnNetwork): string[] => [
       ...enterpriseIds,
       ...all.filter(({ parentId }) => parentId === id).flatMap(within),

@@ -8,9 +8,9 @@ import {
   type PersonEvent,
   type SupplierEvent,
 } from '@jointly/domain';
-import { parseStreamId } from '@jointly/kernel';
+import { ifSet, parseStreamId } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type Change } from '@jointly/projections';
-import { omit } from 'es-toolkit';
+import { omit, uniq } from 'es-toolkit';
 import { documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
 import type { WithCorrections } from './corrections';
 import type { PersonDocument } from './documents';
@@ -51,14 +51,14 @@ const updatePerson = (
 const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = {
   ContactProposed: (event, tables) => {
     const { phone: newPhone, email: newEmail } = withSealPlaces(event.data, event);
-    updatePerson(event, tables, { ...(newPhone && { newPhone }), ...(newEmail && { newEmail }) });
+    updatePerson(event, tables, ifSet({ newPhone, newEmail }));
   },
   ContactConfirmed: (event, tables) =>
     updatePerson(event, tables, ({ newPhone, newEmail, confirmedContacts }) => {
       const { contact, contactId: proposalId } = event.data;
       const changed = contact === 'PHONE' ? { phone: newPhone, newPhone: null } : { email: newEmail, newEmail: null };
       // Without a proposal, the present number or address was confirmed.
-      return { ...(proposalId && changed), confirmedContacts: [...new Set([...confirmedContacts, contact])] };
+      return { ...(proposalId && changed), confirmedContacts: uniq([...confirmedContacts, contact]) };
     }),
   ContactRejected: (event, tables) =>
     updatePerson(event, tables, event.data.contact === 'PHONE' ? { newPhone: null } : { newEmail: null }),
@@ -117,7 +117,7 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   SessionEnded: documentsUnchanged,
   LostPhoneReported: ({ data }, { associations }) =>
     associations.update(wholeAssociation, (known) => ({
-      lostPhoneIds: [...new Set([...(known.lostPhoneIds ?? []), data.personId])],
+      lostPhoneIds: uniq([...(known.lostPhoneIds ?? []), data.personId]),
     })),
   LostPhoneConfirmed: documentsUnchanged,
   LostPhoneCancelled: documentsUnchanged,

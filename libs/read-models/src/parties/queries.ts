@@ -1,3 +1,4 @@
+import { sortBy } from 'es-toolkit';
 import type { PersonId } from '@jointly/kernel';
 import { sql } from 'kysely';
 import type { Page, PageRequest } from '../paging';
@@ -33,7 +34,8 @@ export class DirectoryQueries {
   /** The trainings and visits of a cluster, the earliest first. */
   async trainings(cluster: string): Promise<TrainingDocument[]> {
     const all = await this.reader.find('trainings', { cluster });
-    return all.filter(({ isRemoved }) => !isRemoved).sort((one, other) => (one.heldAt < other.heldAt ? -1 : 1));
+    const kept = all.filter(({ isRemoved }) => !isRemoved);
+    return sortBy(kept, ['heldAt']);
   }
 
   /** What the firms of a cluster reported about a year, and did not withdraw. */

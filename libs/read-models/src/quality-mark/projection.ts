@@ -1,6 +1,7 @@
 // Computes the read model of quality marks from their events.
 import { holderIn, qualityMark, type QualityMark, type QualityMarkEvent, type QualityMarkState } from '@jointly/domain';
 import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
+import { ifSet } from '@jointly/kernel';
 import { withSealPlaces } from '../documents';
 import type { MarkHolderDocument, QualityMarkDocument } from './documents';
 
@@ -39,11 +40,7 @@ export const qualityMarks = defineProjection({
     const { since, audits } = tables.holders.get(holderKey) ?? { since: sequence, audits: [] };
     const { code, licences, application = null } = holderIn(mark, enterpriseId);
     const holder = { association, markId, enterpriseId, since, licences, application };
-    tables.holders.put(holderKey, {
-      ...holder,
-      ...(code !== undefined && { code }),
-      audits: auditsAfter(audits ?? [], event),
-    });
+    tables.holders.put(holderKey, { ...holder, ...ifSet({ code }), audits: auditsAfter(audits ?? [], event) });
   },
 });
 
@@ -76,7 +73,6 @@ function toAudit(event: EventOfType<'MarkAudited'>): Audits[number] {
     evidence,
     auditedById: event.metadata.actor,
     auditedAt: event.occurredAt,
-    ...(decision && { decision }),
-    ...(decidableAt && { decidableAt }),
+    ...ifSet({ decision, decidableAt }),
   };
 }

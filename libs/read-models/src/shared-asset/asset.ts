@@ -1,6 +1,7 @@
 // A shared asset as lists show it.
 import { assetPhase, sharesIssued, type Asset, type SharedAssetState } from '@jointly/domain';
 import type { Recorded } from '@jointly/projections';
+import { ifSet } from '@jointly/kernel';
 import { bookIdOf } from '../document';
 import type { AssetDocument } from './documents';
 import type { AssetDetails } from './file-documents';
@@ -23,7 +24,7 @@ export function toAsset(state: SharedAssetState, details: AssetDetails, event: R
     disclosure: asset.disclosure,
     owner: asset.owner,
     custodianIds: [...asset.custodians].sort(),
-    ...(meterUnit !== undefined && { meterUnit }),
+    ...ifSet({ meterUnit }),
     meter: asset.readings.last()?.value ?? null,
     currency: asset.currency,
     timeZone: asset.timeZone,

@@ -1,3 +1,4 @@
+import { sortBy } from 'es-toolkit';
 import { overlap, type BookingStatus } from '@jointly/domain';
 import type { Period } from '@jointly/indicators';
 import type { CommandId, EnterpriseId } from '@jointly/kernel';
@@ -59,7 +60,7 @@ export class BookingQueries {
   async waitlist(asset: string): Promise<WaitlistEntry[]> {
     const status: BookingStatus = 'WAITLISTED';
     const found = await this.reader.find('bookings', { asset, status });
-    const waitingBookings = found.sort((a, b) => a.since - b.since);
+    const waitingBookings = sortBy(found, ['since']);
     return waitingBookings.map((booking, index) => ({
       booking,
       place: 1 + waitingBookings.slice(0, index).filter((earlier) => overlap(earlier, booking)).length,

@@ -1,4 +1,5 @@
 // Reads what occupies an asset: bookings, downtimes, maintenance and joint runs.
+import { sortBy } from 'es-toolkit';
 import type { Period } from '@jointly/indicators';
 import { emptyCalendar, withBlock, type Calendar, type Slot } from '@jointly/domain';
 import { instant, latest, type Instant } from '@jointly/kernel';
@@ -31,7 +32,7 @@ export async function calendar(
   const bookingEntries = bookings
     .map(parseDocument<BookingDocument>)
     .map((booking) => ({ ...booking, start: booking.takenFrom, end: booking.takenUntil! }));
-  return [...bookingEntries, ...blocks].sort((a, b) => (a.start < b.start ? -1 : 1));
+  return sortBy([...bookingEntries, ...blocks], ['start']);
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Period } from '@jointly/indicators';
 import { freeSlots, freeSpans, type Schedule, type Slot } from '@jointly/domain';
-import type { Instant, PersonId } from '@jointly/kernel';
+import { ifSet, type Instant, type PersonId } from '@jointly/kernel';
 import type { LogTime } from '../facts';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
@@ -82,7 +82,7 @@ export class SharedAssetQueries {
     if (!asset?.commissionedAt || !details || asset.phase === 'RETIRED' || asset.maintenancePlan?.due) return undefined;
     const { rules, timeZone, downtime } = asset;
     const takenTimes = await takenTime(this.reader, questionAbout(details, search, search.now));
-    return { rules, timeZone, calendar: takenTimes, ...(downtime && { downtime }) };
+    return { rules, timeZone, calendar: takenTimes, ...ifSet({ downtime }) };
   }
 
   /** The statement for a period, up to the association's last event; undefined for an unknown asset. */

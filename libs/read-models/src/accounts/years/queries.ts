@@ -1,7 +1,7 @@
 import { associationBook } from '@jointly/domain';
 import { money, type Instant, type Money } from '@jointly/kernel';
 import { sql } from 'kysely';
-import { sortBy } from 'es-toolkit';
+import { orderBy, sortBy } from 'es-toolkit';
 import { mapPage, readPage, type Page, type PageRequest } from '../../paging';
 import type { AccountItemKind } from '../documents';
 import type { accounts } from '../projection';
@@ -54,9 +54,7 @@ type Line = [account: string, minor: number];
 function withFeeLines(lines: readonly Line[]): Line[] {
   const isOfAction = lines.some(([account]) => account.startsWith('action:'));
   const [, toReserve = 0] = lines.find(([account]) => account === 'reserve') ?? [];
-  return [...lines, ...feeLines(isOfAction ? toReserve : 0)].sort(
-    ([, one], [, other]) => Math.sign(other) - Math.sign(one),
-  );
+  return orderBy([...lines, ...feeLines(isOfAction ? toReserve : 0)], [([, one]) => Math.sign(one)], ['desc']);
 }
 
 /** Queries on the financial years of one book. */

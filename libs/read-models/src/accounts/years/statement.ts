@@ -9,7 +9,7 @@ import {
   type AccountGroup,
 } from '@jointly/domain';
 import { money, type Currency } from '@jointly/kernel';
-import { sum, sortBy } from 'es-toolkit';
+import { sum, sortBy, uniq } from 'es-toolkit';
 import type { StatementSection } from './shapes';
 
 /** Balances in minor units by account, debits positive. Accounts without a balance are left out. */
@@ -79,7 +79,7 @@ export function buildSection(
 ): StatementSection {
   const sums = sumByRow(accountClass, year);
   const previousSums = sumByRow(accountClass, before);
-  const rows = [...new Set([...sums.keys(), ...previousSums.keys()])].map((key) => {
+  const rows = uniq([...sums.keys(), ...previousSums.keys()]).map((key) => {
     const [group, actionId = null] = key.split(' ') as [AccountGroup, string?];
     return {
       group,

@@ -1,4 +1,5 @@
 // Keeps an asset's file up to date. It contains the details: opening hours, tariffs and prices for comparison.
+import { sortBy } from 'es-toolkit';
 import { sealedAt } from '@jointly/kernel';
 import { withChangesWhere, documentsUnchanged, withSealPlaces } from '../../documents';
 import type { AssetDetails } from '../file-documents';
@@ -32,8 +33,9 @@ export const assetFolds = {
     const { assetId: _, tariffId: id, ...terms } = event.data;
     // A tariff that begins at the same time as another replaces it.
     updateAssetDetails(event, tables, ({ tariffs }) => ({
-      tariffs: [...tariffs.filter(({ startsAt }) => startsAt !== terms.startsAt), { id, ...terms }].sort((a, b) =>
-        a.startsAt < b.startsAt ? -1 : 1,
+      tariffs: sortBy(
+        [...tariffs.filter(({ startsAt }) => startsAt !== terms.startsAt), { id, ...terms }],
+        ['startsAt'],
       ),
     }));
   },

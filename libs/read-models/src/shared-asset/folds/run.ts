@@ -1,5 +1,5 @@
 // Keeps the joint runs of an asset up to date, with their members, costs and income.
-import { Decimal, earliest, quantityOf, quantityToDecimal } from '@jointly/kernel';
+import { Decimal, earliest, ifSet, quantityOf, quantityToDecimal } from '@jointly/kernel';
 import type { SharedAssetEvent } from '@jointly/domain';
 import { type Change } from '@jointly/projections';
 import { withChangesWhere } from '../../documents';
@@ -76,7 +76,7 @@ type Costing = EventOfType<`RunCost${'Stated' | 'Approved'}`>;
 
 function updateCost(event: Costing, tables: AssetTables): void {
   const { cost, supplierId, replaces } = event.data;
-  updateRun(event, tables, { cost, ...(supplierId !== undefined && { supplierId }) });
+  updateRun(event, tables, { cost, ...ifSet({ supplierId }) });
   enterInLedger(event, 'RUN_COST', { enterprise: null, minor: cost.minor - (replaces?.cost.minor ?? 0) }, tables);
 }
 
