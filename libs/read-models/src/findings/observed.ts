@@ -11,7 +11,7 @@ export interface Step {
 /** The most events that one finding lists. */
 export const mostSteps = 50;
 
-export const stepOf = ({ sequence, recordedAt }: { sequence: number; recordedAt: Instant }): Step => ({
+export const toStep = ({ sequence, recordedAt }: { sequence: number; recordedAt: Instant }): Step => ({
   sequence,
   at: recordedAt,
 });

@@ -8,7 +8,7 @@ import {
   type Role,
 } from '@jointly/domain';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
-import { stepOf, withStep } from '../observed';
+import { toStep, withStep } from '../observed';
 import { observation, type Tables } from '../tables';
 
 /** For each rule that controls something, a number that is higher when the rule is looser. */
@@ -32,7 +32,7 @@ export function observeRules(event: Recorded, tables: Tables, { before, after }:
   for (const [name, value] of Object.entries(looseness(after.rules))) {
     if (value === earlier[name]) continue;
     const { put } = observation(tables, 'rule', `${event.sequence}/${name}`);
-    put({ ...stepOf(event), name, isLooser: value > earlier[name]! });
+    put({ ...toStep(event), name, isLooser: value > earlier[name]! });
   }
 }
 
@@ -43,7 +43,7 @@ export function observeApprovals(event: Recorded, tables: Tables): void {
   const opened = lookUp(allProposals.opened, event);
   if (opened) {
     const { id, paidAt, proposedById: by = metadata.actor } = opened;
-    tables.proposed.put(id, { ...stepOf(event), by, paidAt, hasPaper: 'evidence' in data });
+    tables.proposed.put(id, { ...toStep(event), by, paidAt, hasPaper: 'evidence' in data });
   }
   for (const approved of [lookUp(allProposals.approved, event) ?? []].flat()) {
     const id = typeof approved === 'string' ? approved : approved.partly;
@@ -59,5 +59,5 @@ function countApproval(event: Recorded, personIds: readonly string[], tables: Ta
   if (officers.size < 3 || !personIds.every((id) => officers.has(id))) return;
   const year = event.recordedAt.slice(0, 4);
   const { known, put } = observation(tables, 'approvals', [year, ...personIds].join('/'));
-  put({ year, personIds, count: (known?.count ?? 0) + 1, steps: withStep(known?.steps ?? [], stepOf(event)) });
+  put({ year, personIds, count: (known?.count ?? 0) + 1, steps: withStep(known?.steps ?? [], toStep(event)) });
 }

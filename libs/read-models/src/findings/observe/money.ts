@@ -11,7 +11,7 @@ import {
 } from '@jointly/domain';
 import { days, later, money, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { stepOf, withStep, type Change, type Payments, type Step } from '../observed';
+import { toStep, withStep, type Change, type Payments, type Step } from '../observed';
 import { observation, type Proposed, type Tables } from '../tables';
 
 /** A bank's list comes once a month, so a payment with a paper has more time. */
@@ -49,7 +49,7 @@ function noteIfAfterChange(event: Posted, { by, paidAt = event.recordedAt }: Pro
     // People often give only the day of a payment, which is stored as its first moment.
     if (paidAt <= later(change.at, -days(1)) || paidAt > later(change.at, days(daysAfterChange))) continue;
     const { known, put } = observation(tables, 'change', `${change.sequence}/${amount.currency}`);
-    put({ change, ...withPayment(known, amount, stepOf(event)) });
+    put({ change, ...withPayment(known, amount, toStep(event)) });
   }
 }
 
@@ -64,7 +64,7 @@ type PartyEvent = Recorded<AssociationEvent | ContactEvent | EnterpriseEvent | S
 export function observeChanges(event: PartyEvent, { changes, delegates }: Tables): void {
   const enterprisesOf = (personId: string) => delegates.get(personId)?.enterpriseIds ?? [];
   const changed = (id: string, about: Omit<Change, keyof Step>) =>
-    changes.put(id, { change: { ...stepOf(event), ...about } });
+    changes.put(id, { change: { ...toStep(event), ...about } });
   if (event.type === 'DelegateAppointed' || event.type === 'MandateMoved') {
     const { personId, enterpriseId } = event.data;
     delegates.put(personId, { enterpriseIds: [...new Set([...enterprisesOf(personId), enterpriseId])] });
@@ -90,7 +90,7 @@ function supplierWithNewContact({ type, data, stream }: PartyEvent): string | un
 export function observeRelief(event: Recorded<AccountEvent | SharedAssetEvent | JointSaleEvent>, tables: Tables): void {
   const note = (id: string, enterpriseId: string, isUndone: boolean): void => {
     const { known, put } = observation(tables, 'relief', id);
-    if (!isUndone) put({ ...stepOf(event), enterpriseId });
+    if (!isUndone) put({ ...toStep(event), enterpriseId });
     else if (known) put({ ...known, isUndone });
   };
   if (event.type === 'BookingExcused') note(event.data.bookingId, event.data.enterpriseId, false);

@@ -1,7 +1,7 @@
 // Keeps what each paper was given as evidence for.
 import { parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { stepOf, withStep, type PaperUse } from '../observed';
+import { toStep, withStep, type PaperUse } from '../observed';
 import { observation, type Tables } from '../tables';
 
 /** Signed lists and payments are left out: one list is meant for many members, and a bank's list proves many payments. */
@@ -31,5 +31,5 @@ export function observePapers(event: Recorded, tables: Tables): void {
   const { known, put } = observation(tables, 'paper', sha256);
   const uses = known?.uses ?? [];
   if (uses.some((use) => use.as === as && use.thing === thing)) return;
-  put({ sha256, uses: withStep(uses, { ...stepOf(event), as, thing, actionId: id }) });
+  put({ sha256, uses: withStep(uses, { ...toStep(event), as, thing, actionId: id }) });
 }

@@ -14,7 +14,7 @@ import {
 import { canonicalJson, money, parseStreamId, type Money } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
 import { withSealPlaces } from '../../documents';
-import { stepOf, type Award, type LimitsKept, type Purchase, type Step } from '../observed';
+import { toStep, type Award, type LimitsKept, type Purchase, type Step } from '../observed';
 import { observation, type Tables } from '../tables';
 
 type PurchaseEvent = Recorded<BulkPurchaseEvent>;
@@ -24,7 +24,7 @@ export function observePurchase(event: PurchaseEvent, tables: Tables, { after }:
   const { known, put } = observation(tables, 'purchase', id);
   if (event.type === 'BulkPurchaseOpened') {
     const { title, item } = event.data;
-    return put({ id, title, opened: stepOf(event), goods: item.name, unit: item.unit, baselines: [], offers: [] });
+    return put({ id, title, opened: toStep(event), goods: item.name, unit: item.unit, baselines: [], offers: [] });
   }
   const change = known && findChange(event, known, after as PurchaseState, tables);
   if (change) put({ ...known, ...change });
@@ -32,7 +32,7 @@ export function observePurchase(event: PurchaseEvent, tables: Tables, { after }:
 
 /** Offers count from the award on. Sealed bids are opened before it, so no rule sees an unopened bid. */
 function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState, tables: Tables) {
-  const step = stepOf(event);
+  const step = toStep(event);
   switch (event.type) {
     case 'BaselineDeclared':
       return { baselines: [...known.baselines, ...toBaseline(event, step)] };
@@ -85,7 +85,7 @@ function toAward(
   const sealedBids = !state.tender && rules && limitsKept(value, rules).SEALED_BIDS;
   const limits = { ...(sealedBids && { SEALED_BIDS: sealedBids }), ...(limit && { APPROVALS: limit }) };
   const isCheapest = isBestOffer(state, offerId);
-  return { ...stepOf(event), offerId, supplierId, value, limits, reason, compared, isCheapest };
+  return { ...toStep(event), offerId, supplierId, value, limits, reason, compared, isCheapest };
 }
 
 function limitsKept(value: Money, { sealedBidsAbove, directAwardLimit, awardApprovals }: AssociationRules): LimitsKept {
@@ -117,6 +117,6 @@ export function observeRound(event: Recorded<RoundEvent | PriceListEvent>, table
       goods: names.get(article) ?? article,
       value: money(minorAt(unitPrice, quantity), unitPrice.currency),
     }));
-    put({ ...known, order: { ...stepOf(event), lines } });
+    put({ ...known, order: { ...toStep(event), lines } });
   }
 }

@@ -1,7 +1,8 @@
 import { days, groupBy, later } from '@jointly/kernel';
+import { maxBy } from 'es-toolkit';
 import type { Priced, Purchase } from '../observed';
 import { sameGoods } from './goods';
-import { inOrder, partOf, purchasesIn, type Found, type Rule } from './rule';
+import { inOrder, toPart, standingPurchases, type Found, type Rule } from './rule';
 
 /** Buying together is meant to cost less than the baseline, so prices paid have the higher factor. */
 const factors = { ABOVE_BASELINES: 1.5, ABOVE_PRICES_PAID: 2 } as const;
@@ -10,7 +11,7 @@ const mostCompared = 5;
 
 type Price = Priced & { readonly purchase: Purchase; readonly isPaid: boolean };
 
-const amountOf = ({ price }: Priced): number => Number(price.amount);
+const unitAmount = ({ price }: Priced): number => Number(price.amount);
 
 /** The highest of the last prices of other purchases in the year before a baseline. */
 function highestBefore(baseline: Price, earlier: readonly Price[]): Price | undefined {
@@ -18,21 +19,23 @@ function highestBefore(baseline: Price, earlier: readonly Price[]): Price | unde
   const recent = earlier
     .slice(-mostCompared)
     .filter(({ at, purchase }) => at >= since && purchase !== baseline.purchase);
-  return recent.sort((one, other) => amountOf(other) - amountOf(one))[0];
+  return maxBy(recent, unitAmount);
 }
 
 function farAbove(baseline: Price, usual: Price | undefined): Found | undefined {
   const variant = usual?.isPaid ? 'ABOVE_PRICES_PAID' : 'ABOVE_BASELINES';
-  if (!usual || amountOf(baseline) <= factors[variant] * amountOf(usual)) return undefined;
+  if (!usual || unitAmount(baseline) <= factors[variant] * unitAmount(usual)) return undefined;
   const { purchase, price, sequence } = baseline;
-  const parts = [baseline, ...(usual.purchase === purchase ? [] : [usual])].map((one) => partOf(one.purchase, one));
+  const parts = [baseline, ...(usual.purchase === purchase ? [] : [usual])].map((one) => toPart(one.purchase, one));
   const figures = { price, usualPrice: usual.price };
   return { key: sequence, steps: [usual, baseline], parts, variant, subject: purchase.goods, ...figures };
 }
 
 /** A baseline that was found too high is no measure for the next one. */
 function highAmong(prices: readonly Price[]): Found[] {
-  const [baselines, paid, found]: [Price[], Price[], Found[]] = [[], [], []];
+  const baselines: Price[] = [];
+  const paid: Price[] = [];
+  const found: Found[] = [];
   for (const one of inOrder(prices)) {
     if (one.isPaid) {
       paid.push(one);
@@ -49,7 +52,7 @@ function highAmong(prices: readonly Price[]): Found[] {
 }
 
 export const highBaseline: Rule = (observed) => {
-  const prices = purchasesIn(observed).flatMap((purchase) => [
+  const prices = standingPurchases(observed).flatMap((purchase) => [
     ...purchase.baselines.map((baseline) => ({ ...baseline, purchase, isPaid: false })),
     ...(purchase.paid ? [{ ...purchase.paid, purchase, isPaid: true }] : []),
   ]);

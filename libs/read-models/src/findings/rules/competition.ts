@@ -1,23 +1,23 @@
 // Rules on how suppliers competed.
 import { groupBy, money } from '@jointly/kernel';
 import type { Award, Observed, Purchase } from '../observed';
-import { hoursBetween, inPeriods, partOf, purchasesIn, type Found, type Rule } from './rule';
+import { hoursBetween, inPeriods, toPart, standingPurchases, type Found, type Rule } from './rule';
 
 const shortestBiddingHours = 72;
 const dominance = { leastAwards: 5, share: 0.8, days: 365 };
 
-const awardsIn = (observed: Observed) =>
-  purchasesIn(observed).flatMap((purchase) => (purchase.award ? [{ ...purchase.award, purchase }] : []));
+const listAwards = (observed: Observed) =>
+  standingPurchases(observed).flatMap((purchase) => (purchase.award ? [{ ...purchase.award, purchase }] : []));
 
-const partOfAward = (purchase: Purchase, award: Award) => ({ ...partOf(purchase, award), amount: award.value });
+const toAwardPart = (purchase: Purchase, award: Award) => ({ ...toPart(purchase, award), amount: award.value });
 
 /** Makes a rule that looks at each award by itself. */
 const ofEachAward =
   (find: (award: Award, purchase: Purchase) => Omit<Found, 'key'> | undefined): Rule =>
   (observed) =>
-    awardsIn(observed).flatMap(({ purchase, ...award }) => {
+    listAwards(observed).flatMap(({ purchase, ...award }) => {
       const found = find(award, purchase);
-      const parts = [partOfAward(purchase, award)];
+      const parts = [toAwardPart(purchase, award)];
       return found ? [{ key: award.sequence, parts, ...found, steps: [...found.steps, award] }] : [];
     });
 
@@ -44,18 +44,18 @@ export const identicalPrices = ofEachAward(({ compared }) => {
 });
 
 export const shortBidding: Rule = (observed) =>
-  purchasesIn(observed).flatMap(({ bidding, ...purchase }) => {
+  standingPurchases(observed).flatMap(({ bidding, ...purchase }) => {
     if (!bidding) return [];
     const hours = Math.max(0, hoursBetween(bidding.at, bidding.closesAt));
-    const found = { key: bidding.sequence, steps: [bidding], parts: [partOf(purchase, bidding)], hours };
+    const found = { key: bidding.sequence, steps: [bidding], parts: [toPart(purchase, bidding)], hours };
     return hours < shortestBiddingHours ? [found] : [];
   });
 
 export const dominantSupplier: Rule = (observed) =>
-  inPeriods(awardsIn(observed), dominance.days, (awards) => {
+  inPeriods(listAwards(observed), dominance.days, (awards) => {
     const { supplierId, sequence: key } = awards[0]!;
     const won = awards.filter((award) => award.supplierId === supplierId);
     if (won.length < dominance.leastAwards || won.length < dominance.share * awards.length) return undefined;
-    const parts = won.map((award) => partOfAward(award.purchase, award));
+    const parts = won.map((award) => toAwardPart(award.purchase, award));
     return { key, steps: won, parts, supplierId, count: won.length, outOf: awards.length };
   });

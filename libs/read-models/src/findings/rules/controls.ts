@@ -1,5 +1,6 @@
 // Rules on the association's own controls.
 import { groupBy } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
 import { hoursBetween, inOrder, type Rule } from './rule';
 
 const soonHours = 30 * 24;
@@ -18,7 +19,7 @@ export const rulePutBack: Rule = ({ rule: changes = [] }) =>
 
 export const sameApprovers: Rule = ({ approvals = [] }) =>
   [...groupBy(approvals, ({ year }) => year)].flatMap(([year, pairs]) => {
-    const outOf = pairs.reduce((sum, { count }) => sum + count, 0);
+    const outOf = sumBy(pairs, ({ count }) => count);
     return pairs
       .filter(({ count }) => count >= twoPeople.leastApprovals && count >= twoPeople.share * outOf)
       .map(({ personIds, count, steps }) => ({ key: [year, ...personIds].join(), steps, personIds, count, outOf }));

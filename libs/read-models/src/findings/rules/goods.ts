@@ -4,7 +4,7 @@
 const lot = /\b(lot|lote|part|partie|parte|batch|order|tranche|phase|no)\.? ?(\d{1,3}|[a-z]|[ivx]+)\b/g;
 
 /** The words of a name in alphabetical order, without case, accents, the ending of a plural, or the number of a lot. */
-function wordsOf(name: string): string[] {
+function normalizedWords(name: string): string[] {
   const plain = name
     .normalize('NFKD')
     .replace(/[\u0300-\u036f]/g, '')
@@ -15,10 +15,10 @@ function wordsOf(name: string): string[] {
 }
 
 /** Equal for "DAP fertiliser" and "Fertiliser DAP, lot 2". Sizes count, since prices depend on them. */
-export const sameGoods = (name: string): string => wordsOf(name).join(' ');
+export const sameGoods = (name: string): string => normalizedWords(name).join(' ');
 
 /** Also equal for "Water tank 500 l" and "Water tanks 1000 l", and for "Seed A" and "Seed B". */
 export function likeGoods(name: string): string {
-  const words = wordsOf(name).filter((word) => !/^(\p{N}+|[a-z]|kg|ml|i{2,3})$/u.test(word));
+  const words = normalizedWords(name).filter((word) => !/^(\p{N}+|[a-z]|kg|ml|i{2,3})$/u.test(word));
   return words.join(' ') || sameGoods(name);
 }

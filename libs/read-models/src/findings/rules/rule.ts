@@ -17,9 +17,9 @@ export const inOrder = <One extends Step>(steps: readonly One[]): One[] =>
   steps.toSorted((one, other) => one.sequence - other.sequence);
 
 /** Nothing was bought in a purchase that failed or was cancelled. */
-export const purchasesIn = ({ purchase = [] }: Observed) => purchase.filter(({ isCalledOff }) => !isCalledOff);
+export const standingPurchases = ({ purchase = [] }: Observed) => purchase.filter(({ isCalledOff }) => !isCalledOff);
 
-export const partOf = ({ id, title }: Pick<Purchase, 'id' | 'title'>, { at }: Step) => ({
+export const toPart = ({ id, title }: Pick<Purchase, 'id' | 'title'>, { at }: Step) => ({
   actionId: id,
   title,
   recordedAt: at,

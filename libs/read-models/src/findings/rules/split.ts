@@ -1,7 +1,8 @@
 import { groupBy, money, type Money } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
 import type { LimitsKept, Observed, Step } from '../observed';
 import { likeGoods } from './goods';
-import { inPeriods, partOf, purchasesIn, type Found, type Rule } from './rule';
+import { inPeriods, toPart, standingPurchases, type Found, type Rule } from './rule';
 
 /** Shorter than a month, so that goods that are bought every month are no finding. */
 const withinDays = 21;
@@ -16,24 +17,24 @@ interface Piece extends Step {
   readonly limits: LimitsKept;
 }
 
-function piecesIn(observed: Observed): Piece[] {
-  const purchases = purchasesIn(observed).flatMap(({ id, title, goods, award }) =>
+function listPieces(observed: Observed): Piece[] {
+  const purchases = standingPurchases(observed).flatMap(({ id, title, goods, award }) =>
     award ? [{ ...award, id, title, goods }] : [],
   );
   const rounds = (observed.round ?? []).flatMap(({ order, ...round }) =>
     [...groupBy(order?.lines ?? [], ({ goods }) => likeGoods(goods)).values()].map((lines) => {
       const { sequence, at } = order!;
-      return { ...round, sequence, at, goods: lines[0]!.goods, value: totalOf(lines) };
+      return { ...round, sequence, at, goods: lines[0]!.goods, value: totalValue(lines) };
     }),
   );
   return [...purchases, ...rounds];
 }
 
-const totalOf = (pieces: readonly { readonly value: Money }[]): Money =>
+const totalValue = (pieces: readonly { readonly value: Money }[]): Money =>
   money(
     Math.min(
       1e15,
-      pieces.reduce((sum, { value }) => sum + value.minor, 0),
+      sumBy(pieces, ({ value }) => value.minor),
     ),
     pieces[0]!.value.currency,
   );
@@ -44,14 +45,18 @@ function passingLimit(period: readonly Piece[]): Found | undefined {
     const pieces = period.filter(({ limits }) => limits[variant]);
     if (pieces.length < 2 || pieces[0] !== period[0]) continue;
     const [limit] = pieces.map(({ limits }) => limits[variant]!).sort((one, other) => other.minor - one.minor);
-    const amount = totalOf(pieces);
+    const amount = totalValue(pieces);
     if (amount.minor <= limit!.minor) continue;
     const { sequence, goods, supplierId } = pieces[0]!;
     return {
       key: `${sequence} ${likeGoods(goods)}`,
       steps: pieces,
-      parts: pieces.map((piece) => ({ ...partOf(piece, piece), amount: piece.value })),
-      ...{ variant, subject: goods, count: pieces.length, amount, limit: limit! },
+      parts: pieces.map((piece) => ({ ...toPart(piece, piece), amount: piece.value })),
+      variant,
+      subject: goods,
+      count: pieces.length,
+      amount,
+      limit: limit!,
       ...(pieces.every((piece) => piece.supplierId === supplierId) && { supplierId }),
     };
   }
@@ -59,6 +64,6 @@ function passingLimit(period: readonly Piece[]): Found | undefined {
 }
 
 export const splitPurchases: Rule = (observed) => {
-  const byGoods = groupBy(piecesIn(observed), ({ goods, value }) => `${likeGoods(goods)} ${value.currency}`);
+  const byGoods = groupBy(listPieces(observed), ({ goods, value }) => `${likeGoods(goods)} ${value.currency}`);
   return [...byGoods.values()].flatMap((pieces) => inPeriods(pieces, withinDays, passingLimit));
 };
