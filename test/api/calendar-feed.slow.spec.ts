@@ -40,7 +40,7 @@ test('a calendar that programs subscribe to', async () => {
     ]);
   });
 
-  await step('shows when an asset is taken, and nothing of whose booking it is', async () => {
+  await step('shows when an asset is booked, but not by whom', async () => {
     const others = await feed(village.members[1]!.by, { assetId });
     const exportEntries = await entries(
       others.path,
@@ -73,7 +73,7 @@ test('a calendar that programs subscribe to', async () => {
     });
   });
 
-  await step('tells a program that nothing has changed, and what has', async () => {
+  await step('answers 304 to an unchanged calendar, and sends a changed one', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { path } = await feed(by, { enterpriseId });
     const tag = (await read(path)).headers.get('etag')!;
@@ -88,7 +88,7 @@ test('a calendar that programs subscribe to', async () => {
     });
   });
 
-  await step('shows one’s own bookings as they stand, and others’ alike whatever becomes of them', async () => {
+  await step('shows the status of one’s own bookings, but not of other members’', async () => {
     const [first, second] = village.members;
     const { by, enterpriseId } = first!;
     const held = { assetId, enterpriseId, ...slot(7, '09:00', '11:00') };

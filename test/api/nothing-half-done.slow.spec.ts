@@ -2,7 +2,7 @@ import { Client } from '../harness/client';
 import { SpawnedServer } from '../harness/spawned-server';
 import { evidence, found, type Village } from '../scenes/village';
 
-describe('A mutation of several steps that is refused at one of them leaves nothing', () => {
+describe('A mutation that is refused at one of its steps', () => {
   let server: SpawnedServer;
   let village: Village;
   beforeAll(async () => {
@@ -22,7 +22,7 @@ describe('A mutation of several steps that is refused at one of them leaves noth
     ...over,
   });
 
-  it('no enterprise whose delegate has no signed paper', async () => {
+  it('enters no enterprise if its delegate has no signed paper', async () => {
     const { coordinator } = village.by;
     const count = async () =>
       (await coordinator.ask('{ enterprises(first: 10) { totalCount } }')).enterprises.totalCount;
@@ -33,7 +33,7 @@ describe('A mutation of several steps that is refused at one of them leaves noth
     expect(await count()).toBe(2);
   });
 
-  it('nobody of an association that can’t be founded', async () => {
+  it('enters no person if the association can’t be founded', async () => {
     const operator = await Client.of(server, 'operator', 'adama');
     const founding = (currency: string, idempotencyKey: string) => ({
       associationId: 'adama',

@@ -19,7 +19,7 @@ describe('Clusters that grew', () => {
   const handsOver = async (village: Village): Promise<Client> =>
     giveRole(server, village, 'successor', { role: 'CDA', predecessorId: await personOf(village.by.agent) });
 
-  it('are looked after by the successor of an agent, who then reads nothing (Ecuador)', async () => {
+  it('pass from an agent to a successor, and the agent loses access (Ecuador)', async () => {
     const village = await found(server, 'atuntaqui', 1);
     const { agent, treasurer } = village.by;
     const query = '{ clusters(first: 1) { nodes { name ties { members } } } participation { actions } }';

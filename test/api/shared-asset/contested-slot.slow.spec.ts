@@ -45,7 +45,7 @@ test('an hour that many want', async () => {
     }
   });
 
-  await step('is held for whoever waited first when it comes free, and theirs once they confirm', async () => {
+  await step('is held for the first on the waitlist when it is released, who then confirms it', async () => {
     const [first, second] = village.members.filter((member) => member !== winner);
     const wait = async ({ by, enterpriseId }: Village['members'][number]) =>
       (await by.does('requestBooking', { orWait: true, assetId, enterpriseId, ...hour }, 'bookingId')).bookingId;

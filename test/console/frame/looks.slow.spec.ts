@@ -190,7 +190,7 @@ describeInBrowser('The console', () => {
     expect((await send(server.url)).status).toBe(303);
   });
 
-  it('opens nothing of the API with its cookie', async () => {
+  it('has a cookie that the API does not accept', async () => {
     const cookie = await sessionCookie();
     const answer = await fetch(`${server.url}/graphql`, {
       method: 'POST',

@@ -92,7 +92,7 @@ test('A coordinator imports a list of members', async () => {
     expect((await town.by.treasurer.ask('{ proposals { id } }')).proposals).toEqual([]);
   });
 
-  await step('changes nothing with the downloaded list, in any language and format', async () => {
+  await step('imports the downloaded list again without a change, in any language and format', async () => {
     const words = fc.constantFrom(
       'Total',
       'Name',

@@ -22,7 +22,7 @@ test('A bank’s list in the console', async () => {
     await page.getByRole('button', { name: /^Match/ }).click();
   };
 
-  await step('comes as a file, and every row is shown with what becomes of it', async () => {
+  await step('is uploaded as a file, and the preview shows how each row will be booked', async () => {
     const rows = ['18/12/2025;PRESSER 1;250,00', '19/12/2025;CHARGE;-3,50', '20/12/2025;PRESSER 0;many'];
     await bring('list.csv', Buffer.from(['Date;Libellé;Montant', ...rows].join('\r\n'), 'latin1'));
     await treasurer.getByText('1 not read').waitFor();

@@ -129,7 +129,7 @@ test('A member reports a payment, and officers merge what was entered twice', as
       return card;
     };
 
-    await step('stays if it has ordered something', async () => {
+    await step('can’t be merged if it has ordered something', async () => {
       await openJoining(1);
       await coordinator.getByLabel('Entry that stays').selectOption(entry(0).enterpriseId);
       await coordinator.getByRole('button', { name: 'Join members' }).click();

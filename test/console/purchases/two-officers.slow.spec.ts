@@ -114,7 +114,7 @@ test('A coordinator and a treasurer, with nobody else', async () => {
     await send(treasurer, 'Approve');
   });
 
-  await step('order, and check what comes', async () => {
+  await step('order the goods, and inspect the delivery', async () => {
     await openTask(member, 'Seed');
     await member.getByRole('button', { name: 'Order 300 kg for Presser 0' }).click();
     await member.getByText('You ordered 300 kg.').waitFor();
@@ -207,7 +207,7 @@ test('A coordinator and a treasurer, with nobody else', async () => {
     await treasurer.getByRole('heading', { name: 'Receipt' }).waitFor();
   });
 
-  await step('pay nothing back while somebody says that the payment is wrong', async () => {
+  await step('get no task to refund a payment while its reversal awaits approval', async () => {
     await treasurer.goto(`${server.url}/village/money/payments`);
     await treasurer.getByRole('row').filter({ hasText: 'Presser 1' }).getByRole('link', { name: 'Receipt' }).click();
     await treasurer.getByRole('link', { name: 'Reverse this payment' }).click();

@@ -41,7 +41,7 @@ test('a bulk purchase, from its opening to what it saved', async () => {
     expect(await phase()).toBe('POOLED');
   });
 
-  await step('has verified what they would pay alone before the first offer comes in', async () => {
+  await step('needs a verified baseline price before the first offer', async () => {
     const { coordinator, verifier, approver } = village.by;
     const quoted = { basis: 'STANDALONE', source: 'Merkato list', quotedAt: '2026-01-04T00:00:00Z', evidence };
     const declared = await coordinator.does(
@@ -204,7 +204,7 @@ test('a bulk purchase, from its opening to what it saved', async () => {
     expect([Number(amount.amount) > 0, memberTotal]).toEqual([true, { lineAmount: null, totalWeight: null }]);
   });
 
-  await step('asks who may decide on it about a cost that is above what members agreed to pay', async () => {
+  await step('needs an approval for a cost above the price that members agreed to', async () => {
     const spent = mutationsOf(village);
     const { treasurer, cashier } = village.by;
     const duty = { number: 'D-1', lines: [{ kind: 'DUTY', amount: birr('5000') }], evidence };

@@ -119,7 +119,7 @@ test('a filter press, from its funding to the surplus that it brings', async () 
     expect(booked.nextFreeSlots).toEqual([]);
   });
 
-  await step('shows others that the time is taken, and nothing of whose it is', async () => {
+  await step('shows other members that the time is booked, but not by whom', async () => {
     const [owner, other] = village.members;
     const day = `day(date: "2026-01-06") {
       span { start end } open { start end } entries { of start end booking { id status } enterprise { name } }
@@ -150,7 +150,7 @@ test('a filter press, from its funding to the surplus that it brings', async () 
     expect((await asset(other!.by, 'bookings(first: 5) { nodes { id } }')).bookings.nodes).toEqual([]);
   });
 
-  await step('offers what is free around it, in the hours that it is open', async () => {
+  await step('offers the free slots around a booking, within its opening hours', async () => {
     const { by } = village.members[1]!;
     const { freeSlots, week } = await asset(
       by,
@@ -201,7 +201,7 @@ test('a filter press, from its funding to the surplus that it brings', async () 
     expect(await pays(village.members[0]!)).toBe('100.00');
   });
 
-  await step('has a statement of how it was used and whether that carried it', async () => {
+  await step('has a statement of its utilisation and its cost recovery', async () => {
     const { treasurer } = village.by;
     const period = `statement(start: "${local(6, '00:00')}", end: "${local(7, '00:00')}")`;
     const energy = { assetId, category: 'ENERGY', variable: true, amount: birr('25') };
@@ -241,7 +241,7 @@ test('a filter press, from its funding to the surplus that it brings', async () 
     expect(await asset(village.members[2]!.by, `${period} { uses }`)).toEqual({ statement: null });
   });
 
-  await step('gives what it brought in beyond its costs to those who own it', async () => {
+  await step('distributes its surplus to its shareholders', async () => {
     const { treasurer, approver } = village.by;
     const proposed = await treasurer.does('proposeDistribution', { actionId: assetId }, proposals);
     expect(await treasurer.isRefused('decide', verdict(proposed))).toBe('SAME_PERSON');

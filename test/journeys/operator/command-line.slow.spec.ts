@@ -165,7 +165,7 @@ test('An operator at the command line', async () => {
     expect((await jointly('keys', 'rotate')).err).toMatch(/^jointly: .*keys\.db is in use\. Stop the server/);
   });
 
-  await step('is told where it looked when there is nothing', async () => {
+  await step('gets an error that names the directory if no data is there', async () => {
     const { code, err } = await jointly('projections', 'status', '--data-dir', join(directory, 'nowhere'));
     expect(code).toBe(1);
     expect(err).toContain(`There is no log in ${join(directory, 'nowhere')}.`);

@@ -20,7 +20,7 @@ async function seenBy(person: Client, id: string): Promise<Record<string, string
   return node.changes && Object.fromEntries(node.changes.map(line));
 }
 
-test('What is approved is what was shown', async () => {
+test('A proposal shows everything that its approval changes', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

@@ -38,7 +38,7 @@ test('an auditor', async () => {
 
   const nothing = { data: { history: null }, extensions: { withheld: [{ path: ['history'] }] } };
 
-  await step('reads what happened in what the permit names, as sentences', async () => {
+  await step('reads the history of the permit’s joint actions, as sentences', async () => {
     const { body } = await eventually(
       () => history(auditor, purchaseId),
       ({ body }) => body.data?.history?.nodes.some(({ type }: { type: string }) => type === 'DemandRegistered'),
@@ -52,7 +52,7 @@ test('an auditor', async () => {
     });
   });
 
-  await step('sees nothing of what it does not name, and neither does a member', async () => {
+  await step('sees no history outside the permit, and a member sees none', async () => {
     for (const [who, id] of [
       [auditor, otherId],
       [village.members[1]!.by, purchaseId],
@@ -114,7 +114,7 @@ test('an auditor', async () => {
     expect(await looksOf(auditorId)).toContain(`Selam looked at records of ${purchaseId}; by Selam.`);
   });
 
-  await step('reads nothing of another purchase, by any way to it', async () => {
+  await step('can’t read another purchase through any query', async () => {
     const schedule = [{ from: '0', unitPrice: birr('731') }];
     const baseline = { basis: 'STANDALONE', source: 'Merkato', quotedAt: '2026-01-04T00:00:00Z', evidence, schedule };
     const declared = await village.by.coordinator.does(

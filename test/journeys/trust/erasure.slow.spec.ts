@@ -63,7 +63,7 @@ test('a person who asks to be forgotten', async () => {
     return person.name;
   };
 
-  await step('is known by name before, and stands in no file in plain text', async () => {
+  await step('has a name in the API before the erasure, which no file holds in plain text', async () => {
     expect(await nameShown()).toBe(name);
     expect(everythingKept(server.directory)).not.toContain(name);
   });
@@ -74,7 +74,7 @@ test('a person who asks to be forgotten', async () => {
     expect(await nameShown()).toBe(name);
   });
 
-  await step('is nameless afterwards, and what they did stays under their id', async () => {
+  await step('has no name after the erasure, and their events keep their id', async () => {
     cpSync(join(server.directory, 'keys'), keysBefore(server.directory), { recursive: true });
     await moveClock(server, '2026-02-01T00:00:00Z');
     await village.by.coordinator.does('eraseEntry', { id: personId, reason: 'CONSENT_WITHDRAWN' });

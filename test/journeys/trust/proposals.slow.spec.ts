@@ -127,7 +127,7 @@ test('a proposal', async () => {
     expect(await waiting(cashier, cashier)).toEqual([]);
   });
 
-  await step('has its paper on this server, for whoever may see what it backs', async () => {
+  await step('has an uploaded paper that opens by its link, and wrong uploads are refused', async () => {
     const { treasurer, cashier } = village.by;
     const photo = Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), Buffer.alloc(100_000, 7)]);
     const authorization = `Bearer ${await server.token('treasurer@village')}`;

@@ -152,7 +152,7 @@ it('A supplier who looks again and again adds one version to a bucket with versi
   }
 });
 
-it('A lost bid is not taken for no bid, and comes back from the backup with its paper', async () => {
+it('A lost bid file blocks the opening, and a restore brings it back with its paper', async () => {
   const backups = freshDirectory();
   let server = await SpawnedServer.here();
   const village = await found(server, 'village', 3);
