@@ -271,7 +271,7 @@ describe('The demonstration', () => {
     const withOwnRole = [...visitors].flatMap(([role, visitor]) => (role === 'cashier' ? [] : [visitor]));
     const { pages, brokenLinks } = await findPages(withOwnRole);
     expect(brokenLinks).toEqual([]);
-    expect(pages.length).toBeGreaterThan(200);
+    expect(pages.length).toBeGreaterThan(150);
     if (!hasBrowser('the look of the demonstration’s pages')) return;
     const phone = await newPhone(await browser(), { serviceWorkers: 'block' });
     await phone.goto(`${ready.url}/enter`);

@@ -1,5 +1,5 @@
 // Follows all links from people's home pages, and looks at samples of each kind of page.
-import { orderBy, uniq } from 'es-toolkit';
+import { maxBy, orderBy, uniq } from 'es-toolkit';
 import type { Page } from 'playwright-core';
 import { enterWith } from '../harness/sign-in';
 import { axeFaultsOf, layoutFaultsOf } from '../console/browser/faults';
@@ -38,13 +38,13 @@ const withoutIds = (path: string): string => path.replace(/\/(\w+?)_[\w%.:-]+|\/
 const patternOf = ({ pathname, searchParams, search }: URL): string =>
   !search && jointAction.test(pathname) ? pathname : `${withoutIds(pathname)}?${[...searchParams.keys()].join()}`;
 
-/** The kinds of elements that a page has, each with the kind of the page. */
+/** The kind of a page, and the kinds of elements that it has. */
 function partsOf({ place, html }: Found): string[] {
   const kind = withoutIds(place.split('?')[0]!).replace(/^\/\w+/, '');
-  return uniq(html.slice(html.indexOf('<main')).match(/<\w+| class="[^"]*"/g) ?? []).map((part) => `${kind} ${part}`);
+  return uniq([kind, ...(html.slice(html.indexOf('<main')).match(/<\w+| class="[^"]*"/g) ?? [])]);
 }
 
-/** A few pages of each kind, which together have all its kinds of elements. */
+/** The richest page of each kind, and each page with a kind of element that these lack. */
 function chooseSamples(pages: readonly Found[]): Found[] {
   const seen = new Set<string>();
   const withParts = pages.map((page) => ({ page, parts: partsOf(page) }));
@@ -112,20 +112,24 @@ function removeRepeatedRows(): void {
 }
 
 /**
- * Checks the layout on a laptop and on a phone. axe takes most of the time, so it looks at the laptop only on a home page,
- * for the wide frame, and where the laptop shows other text than the phone.
+ * Checks the layout on a laptop and on a phone. axe takes most of the time, so it looks only at the one that shows more text.
+ * On a home page it looks at both, since their frames differ.
  */
 export async function faultsOf(page: Page, { place, html }: Found): Promise<string[]> {
   const at = (width: number, faults: string[]) => faults.map((fault) => `${place} at ${width} px: ${fault}`);
-  const shownText = () => page.evaluate(() => document.querySelector('main')?.innerText.replace(/\s/g, ''));
+  const faults: string[] = [];
+  const windows = [];
   await show(page, place, html);
-  const faults = at(1_280, await layoutFaultsOf(page, 1_280));
-  const onLaptop = await shownText();
-  faults.push(...at(360, await layoutFaultsOf(page, 360)));
-  const differsOnLaptop = /^\/\w+$/.test(place) || onLaptop !== (await shownText());
+  for (const width of [360, 1_280]) {
+    faults.push(...at(width, await layoutFaultsOf(page, width)));
+    const letters = await page.evaluate(() => document.querySelector('main')?.innerText.replace(/\s/g, '').length ?? 0);
+    windows.push({ size: page.viewportSize()!, letters });
+  }
   await page.evaluate(removeRepeatedRows);
-  faults.push(...at(360, await axeFaultsOf(page)));
-  if (!differsOnLaptop) return faults;
-  await page.setViewportSize({ ...page.viewportSize()!, width: 1_280 });
-  return [...faults, ...at(1_280, await axeFaultsOf(page))];
+  const isHome = /^\/\w+$/.test(place);
+  for (const { size } of isHome ? windows : [maxBy(windows, ({ letters }) => letters)!]) {
+    await page.setViewportSize(size);
+    faults.push(...at(size.width, await axeFaultsOf(page)));
+  }
+  return faults;
 }

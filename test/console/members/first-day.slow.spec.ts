@@ -56,25 +56,22 @@ test('The first day of an association, by two people with their list of members'
       }),
     );
 
-  await step(
-    'begins with the import of the list: unreadable cells are named, and one button enters the rest',
-    async () => {
-      await coordinator.getByRole('heading', { name: 'First steps' }).waitFor();
-      expect(await flawsOf(coordinator)).toEqual([]);
-      await coordinator.getByRole('link', { name: 'Add your members' }).click();
-      await coordinator.getByLabel('Your list').setInputFiles(file(list));
-      await press(coordinator, 'Preview');
-      await coordinator.getByRole('heading', { name: '60 members found' }).waitFor();
-      expect(await coordinator.getByText(/^Cell [A-Z]/).allInnerTexts()).toEqual(['Cell D10', 'Cell D12', 'Cell B64']);
-      expect(await flawsOf(coordinator)).toEqual([]);
-      await coordinator.getByLabel('What do your members do?').fill('Press oil');
-      await coordinator.getByLabel('Signed list').setInputFiles(paper);
-      await press(coordinator, 'Import 60 members');
-      await coordinator.getByText('60 members added, 0 updated from your list.').waitFor();
-      await press(coordinator, 'Request codes');
-      await coordinator.getByText('60 codes are waiting for approval.').waitFor();
-    },
-  );
+  await step('begins with the import: unreadable cells are named, and one button enters the rest', async () => {
+    await coordinator.getByRole('heading', { name: 'First steps' }).waitFor();
+    expect(await flawsOf(coordinator)).toEqual([]);
+    await coordinator.getByRole('link', { name: 'Add your members' }).click();
+    await coordinator.getByLabel('Your list').setInputFiles(file(list));
+    await press(coordinator, 'Preview');
+    await coordinator.getByRole('heading', { name: '60 members found' }).waitFor();
+    expect(await coordinator.getByText(/^Cell [A-Z]/).allInnerTexts()).toEqual(['Cell D10', 'Cell D12', 'Cell B64']);
+    expect(await flawsOf(coordinator)).toEqual([]);
+    await coordinator.getByLabel('What do your members do?').fill('Press oil');
+    await coordinator.getByLabel('Signed list').setInputFiles(paper);
+    await press(coordinator, 'Import 60 members');
+    await coordinator.getByText('60 members added, 0 updated from your list.').waitFor();
+    await press(coordinator, 'Request codes');
+    await coordinator.getByText('60 codes are waiting for approval.').waitFor();
+  });
 
   await step('goes on with the treasurer, who approves the members and their sign-in codes at once', async () => {
     await treasurer.reload();

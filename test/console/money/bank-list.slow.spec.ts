@@ -34,20 +34,17 @@ test('A bank’s list in the console', async () => {
     expect(await flawsOf(treasurer)).toEqual([]);
   });
 
-  await step(
-    'enters a row as an advance for a member who is chosen by name, and marks it as entered the next time',
-    async () => {
-      await lookAt(treasurer, async (shown) => {
-        const another = shown.getByLabel('Another member').first();
-        expect(await another.evaluate((field) => getComputedStyle(field).opacity)).toBe('1');
-      });
-      await treasurer.getByLabel('Another member').first().fill('Presser 0');
-      await treasurer.getByRole('button', { name: /^Enter/ }).click();
-      expect(treasurer.url()).toMatch(/\/money$/);
-      await bring('list.csv', 'Date;Text;Amount\n18/12/2025;PRESSER 1;250.00');
-      await treasurer.getByText('1 entered already').waitFor();
-    },
-  );
+  await step('enters a row as a chosen member’s advance, and marks it as entered the next time', async () => {
+    await lookAt(treasurer, async (shown) => {
+      const another = shown.getByLabel('Another member').first();
+      expect(await another.evaluate((field) => getComputedStyle(field).opacity)).toBe('1');
+    });
+    await treasurer.getByLabel('Another member').first().fill('Presser 0');
+    await treasurer.getByRole('button', { name: /^Enter/ }).click();
+    expect(treasurer.url()).toMatch(/\/money$/);
+    await bring('list.csv', 'Date;Text;Amount\n18/12/2025;PRESSER 1;250.00');
+    await treasurer.getByText('1 entered already').waitFor();
+  });
 
   await step('is asked about where its days can be read in two ways', async () => {
     const page = await withScript(treasurer);

@@ -132,22 +132,19 @@ test('Members without a phone, whose answers a coordinator types in after a meet
     expect((await eventually(participants, (now) => now.includes(expected[2]!))).sort()).toEqual(expected);
   });
 
-  await step(
-    'keep their order if a second person rejects the typed withdrawal, and the coordinator sees why',
-    async () => {
-      await typeIn({ 'Presser 0': '0' });
-      await save();
-      await treasurer.goto(`${server.url}/village/purchases/${purchaseId}`);
-      await treasurer.locator('summary', { hasText: 'Reject…' }).click();
-      await treasurer.getByLabel('Why').fill('The paper says 500 kg.');
-      await treasurer.getByRole('button', { name: 'Reject request' }).click();
-      await treasurer.getByText('The paper says 500 kg.').waitFor();
-      await coordinator.goto(`${server.url}/village/purchases/${purchaseId}`);
-      const refused = coordinator.locator('section', { hasText: 'Rejected entries from paper' });
-      expect(await refused.innerText()).toMatch(/Presser 0, takes its order back\s+.*, The paper says 500 kg\./);
-      expect(await participants()).toContain('Presser 0: JOINED 300');
-    },
-  );
+  await step('keep their order if the typed withdrawal is rejected, and the coordinator sees why', async () => {
+    await typeIn({ 'Presser 0': '0' });
+    await save();
+    await treasurer.goto(`${server.url}/village/purchases/${purchaseId}`);
+    await treasurer.locator('summary', { hasText: 'Reject…' }).click();
+    await treasurer.getByLabel('Why').fill('The paper says 500 kg.');
+    await treasurer.getByRole('button', { name: 'Reject request' }).click();
+    await treasurer.getByText('The paper says 500 kg.').waitFor();
+    await coordinator.goto(`${server.url}/village/purchases/${purchaseId}`);
+    const refused = coordinator.locator('section', { hasText: 'Rejected entries from paper' });
+    expect(await refused.innerText()).toMatch(/Presser 0, takes its order back\s+.*, The paper says 500 kg\./);
+    expect(await participants()).toContain('Presser 0: JOINED 300');
+  });
 
   await step('take an order back, and can say no on their own phone too', async () => {
     await typeIn({ 'Presser 0': '0' });
