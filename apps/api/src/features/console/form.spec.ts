@@ -1,5 +1,5 @@
 import { buildSchema, type GraphQLInputObjectType } from 'graphql';
-import { inputOf } from './form';
+import { readForm } from './form';
 
 const schema = buildSchema(`
   scalar Decimal
@@ -14,7 +14,7 @@ const schema = buildSchema(`
 const read = async (fields: Readonly<Record<string, string>>) => {
   const form = new FormData();
   for (const [name, value] of Object.entries(fields)) form.append(name, value);
-  return inputOf(schema.getType('Order') as GraphQLInputObjectType, form, {
+  return readForm(schema.getType('Order') as GraphQLInputObjectType, form, {
     decimal: (text, asked, within) =>
       text === '?' ? { code: 'UNCLEAR', message: '', values: [] } : `${text} ${JSON.stringify(asked)} in ${within}`,
     moment: (day, edge) => (day === '?' ? { code: 'NO_DAY', message: '', values: [] } : `${edge} of ${day}`),
@@ -54,7 +54,7 @@ describe('A form', () => {
   });
 
   it('finds the field of an error when empty rows come before it', async () => {
-    const { input, unclear, fieldOf } = await read({
+    const { input, unclear, findField } = await read({
       'parts.0.value': '',
       'parts.1.value': '?',
       'parts.1.unit': 'kg',
@@ -62,7 +62,7 @@ describe('A form', () => {
       'parts.3.unit': 'kg',
     });
     expect(input).toMatchObject({ parts: [{ value: '5 {"unit":"kg"} in Part' }] });
-    expect([unclear[0]!.path, fieldOf('parts.0.value'), fieldOf('title')]).toEqual([
+    expect([unclear[0]!.path, findField('parts.0.value'), findField('title')]).toEqual([
       'parts.1.value',
       'parts.3.value',
       'title',

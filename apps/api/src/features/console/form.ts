@@ -41,21 +41,21 @@ interface Place {
 
 /**
  * Reads the fields of a form by the schema of the mutation, so that no form needs code of its own. A field's name is
- * its path, such as "quantity.value". Empty fields are left out. `fieldOf` returns the field of a path in the input.
+ * its path, such as "quantity.value". Empty fields are left out. `findField` returns the field of a path in the input.
  */
-export async function inputOf(type: GraphQLInputObjectType, form: FormData, reading: FormReader) {
+export async function readForm(type: GraphQLInputObjectType, form: FormData, reading: FormReader) {
   const unclear: FormReading['unclear'] = [];
   const rows: FormReading['rows'] = new Map();
-  const input = await objectOf(type, treeOf(form), { ...reading, unclear, rows }, '');
-  const fieldOf = (path: string): string =>
+  const input = await readObject(type, buildTree(form), { ...reading, unclear, rows }, '');
+  const findField = (path: string): string =>
     path.split('.').reduce((outer, part) => {
       const inner = outer ? `${outer}.${part}` : part;
       return rows.get(inner) ?? inner;
     }, '');
-  return { input, unclear, fieldOf };
+  return { input, unclear, findField };
 }
 
-function treeOf(form: FormData): Tree {
+function buildTree(form: FormData): Tree {
   const all = tree();
   for (const [name, value] of form) {
     if (typeof value === 'string' ? value.trim() === '' : value.size === 0) continue;
@@ -68,20 +68,20 @@ function treeOf(form: FormData): Tree {
   return all;
 }
 
-async function objectOf(
+async function readObject(
   type: GraphQLInputObjectType,
   filled: Tree,
   reading: FormReading,
   path: string,
 ): Promise<object> {
   const fields = Object.values(type.getFields());
-  const placeOf = (name: string): Place => ({
+  const locate = (name: string): Place => ({
     path: path ? `${path}.${name}` : name,
     beside: filled,
     within: type.name,
   });
   const values = await Promise.all(
-    fields.map((field) => valueOf(field, field.type, filled[field.name], reading, placeOf(field.name))),
+    fields.map((field) => readValue(field, field.type, filled[field.name], reading, locate(field.name))),
   );
   // An undefined field would replace the default value of the schema.
   return Object.fromEntries(
@@ -89,7 +89,7 @@ async function objectOf(
   );
 }
 
-async function valueOf(
+async function readValue(
   field: GraphQLInputField,
   type: GraphQLInputType,
   filled: Filled | undefined,
@@ -98,19 +98,19 @@ async function valueOf(
 ): Promise<unknown> {
   // A required list of which nothing was filled in is empty. The mutation says what that means.
   if (filled === undefined) return isRequiredInputField(field) && isListType(getNullableType(type)) ? [] : undefined;
-  if (isNonNullType(type)) return valueOf(field, type.ofType, filled, reading, place);
-  if (isListType(type)) return listOf(field, type.ofType, filled, reading, place);
+  if (isNonNullType(type)) return readValue(field, type.ofType, filled, reading, place);
+  if (isListType(type)) return readList(field, type.ofType, filled, reading, place);
   const files = [filled].flat();
   if (filled instanceof File && type.name === 'String')
     return Buffer.from(await filled.arrayBuffer()).toString('base64');
   if (files.every((one) => one instanceof File)) return reading.keep(files);
-  if (!isInputObjectType(type)) return scalarOf(type.name, filled as string | Tree, reading, place);
-  const object = await objectOf(type, filled as Tree, reading, place.path);
+  if (!isInputObjectType(type)) return readScalar(type.name, filled as string | Tree, reading, place);
+  const object = await readObject(type, filled as Tree, reading, place.path);
   return isRequiredInputField(field) || !isLeftEmpty(type, object) ? object : undefined;
 }
 
 /** Rows that were left empty are left out. */
-async function listOf(
+async function readList(
   field: GraphQLInputField,
   type: GraphQLInputType,
   filled: Filled,
@@ -118,10 +118,10 @@ async function listOf(
   place: Place,
 ) {
   const rows = Object.entries(typeof filled === 'string' || filled instanceof File ? [filled] : filled);
-  // A field with a default value is not required, so `valueOf` returns undefined for an empty row.
+  // A field with a default value is not required, so `readValue` returns undefined for an empty row.
   const row = { ...field, type: type as never, defaultValue: null };
   const values = await Promise.all(
-    rows.map(([key, one]) => valueOf(row, type, one, reading, { ...place, path: `${place.path}.${key}` })),
+    rows.map(([key, one]) => readValue(row, type, one, reading, { ...place, path: `${place.path}.${key}` })),
   );
   const isFilled = (value: unknown): boolean => value !== undefined && !reading.isBlank(value, getNamedType(type).name);
   const filledRows = rows.filter((_, index) => isFilled(values[index]));
@@ -134,19 +134,19 @@ async function listOf(
  * preset by the page.
  */
 function isLeftEmpty(type: GraphQLInputObjectType, object: object): boolean {
-  const figures = figuresIn(type, object);
+  const figures = listFigures(type, object);
   return figures.length > 0 && figures.every((figure) => figure === undefined);
 }
 
-const figuresIn = (type: GraphQLInputObjectType, object: object): unknown[] =>
+const listFigures = (type: GraphQLInputObjectType, object: object): unknown[] =>
   Object.values(type.getFields()).flatMap((field) => {
     const value = (object as Readonly<Record<string, unknown>>)[field.name];
     const of = getNamedType(field.type);
-    if (isInputObjectType(of)) return [value ?? []].flat().flatMap((one) => figuresIn(of, one));
+    if (isInputObjectType(of)) return [value ?? []].flat().flatMap((one) => listFigures(of, one));
     return of.name === 'Decimal' ? [value] : [];
   });
 
-function scalarOf(type: string, filled: string | Tree, reading: FormReading, place: Place): unknown {
+function readScalar(type: string, filled: string | Tree, reading: FormReading, place: Place): unknown {
   const clear = (read: string | Unclear): string | undefined => {
     if (typeof read === 'string') return read;
     reading.unclear.push({ ...read, path: place.path });
