@@ -1,8 +1,8 @@
 import readSheet from 'read-excel-file/node';
-import { downloadResponse, type Table } from './download';
+import { downloadResponse, type Sheet } from './download';
 
 const names = ['=1+1', '+251 911', '-5', '@sum', 'Élan "Oil", Ltd'];
-const table: Table = { name: 'Membres', head: ['Name', 'Owes'], rows: names.map((name) => [name, -12.5]) };
+const table: Sheet = { name: 'Membres', head: ['Name', 'Owes'], rows: names.map((name) => [name, -12.5]) };
 const bytes = async (format: 'xlsx' | 'csv', locale = 'en') =>
   Buffer.from(await (await downloadResponse(table, format, locale)).arrayBuffer());
 

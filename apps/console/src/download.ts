@@ -7,7 +7,7 @@ import writeSheet from 'write-excel-file/node';
 export type SheetCell = string | number | { readonly day: string } | { readonly amount: string } | null | undefined;
 
 /** A list for a spreadsheet. */
-export interface Table {
+export interface Sheet {
   readonly name: string;
   readonly head: readonly string[];
   readonly rows: readonly (readonly SheetCell[])[];
@@ -28,7 +28,7 @@ const formula = /^[=+\-@\t\r]/;
  * Excel separates cells by the mark that belongs to the country: a semicolon where decimals have a comma. Otherwise it
  * puts each row into one cell, and reads 12.5 as a day.
  */
-function csvOf({ head, rows }: Table, locale: string): Buffer {
+function writeCsv({ head, rows }: Sheet, locale: string): Buffer {
   const decimalMark = new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5)[1]!;
   const separator = decimalMark === ',' ? ';' : ',';
   const cellOf = (cell: SheetCell): string => {
@@ -56,7 +56,7 @@ function workbookCell(cell: SheetCell) {
   return { value: Number(cell.amount), type: Number, format: decimals ? `#,##0.${decimals}` : '#,##0' };
 }
 
-async function sheetOf({ head, rows }: Table): Promise<Buffer> {
+async function writeWorkbook({ head, rows }: Sheet): Promise<Buffer> {
   const titles = head.map((value) => ({ value, fontWeight: 'bold' as const }));
   const cells = rows.map((row) => row.map(workbookCell));
   return writeSheet([titles, ...cells], { columns: head.map(() => ({ width: 20 })), stickyRowsCount: 1 }).toBuffer();
@@ -80,7 +80,7 @@ export function fileResponse(name: string, extension: string, type: string, cont
 }
 
 /** The list as a file. @param locale of the reader, such as "es-MX" */
-export async function downloadResponse(table: Table, format: Format, locale: string): Promise<Response> {
-  const file = format === 'xlsx' ? await sheetOf(table) : csvOf(table, locale);
+export async function downloadResponse(table: Sheet, format: Format, locale: string): Promise<Response> {
+  const file = format === 'xlsx' ? await writeWorkbook(table) : writeCsv(table, locale);
   return fileResponse(table.name, format, types[format], file);
 }

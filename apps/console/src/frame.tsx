@@ -3,11 +3,9 @@ import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { Notice, reasonsId } from './components';
 import { Languages, RoleSwitch, Shell } from './components/shell/shell';
-import { Download } from './components/table/controls';
-import type { Table } from './download';
 import { assets } from './look/assets';
 import { style, styleHash } from './look/style';
-import { isOnlyAuditor, VisitContext, withParameter, useVisit, type MemberVisit, type Visit } from './visit';
+import { isOnlyAuditor, VisitContext, useVisit, type MemberVisit, type Visit } from './visit';
 
 /** The content of a page inside the frame. */
 export interface PageContent {
@@ -15,10 +13,8 @@ export interface PageContent {
   readonly body: ComponentChildren;
   readonly status?: number;
   /** One column of a width that is easy to read, for a form or a member's page. */
-  readonly isNarrow?: boolean;
-  /** A download that is not the content of one `Table`, such as a report with several parts. */
-  readonly table?: Table | undefined;
-  /** A text file that is sent in place of the page. */
+  readonly isNarrow?: boolean | undefined;
+  /** For an address that has no page, but gives a text file. */
   readonly file?: { readonly name: string; readonly extension: string; readonly text: string } | undefined;
   /** Shown on a large screen for a room: without the frame, and refreshed every ten seconds. */
   readonly isForWall?: boolean;
@@ -55,7 +51,7 @@ function Outcome() {
   );
 }
 
-function Page({ title, body, table, isForWall, isNarrow }: PageContent) {
+function Page({ title, body, isForWall, isNarrow }: PageContent) {
   const visit = useVisit();
   const { t, format } = visit;
   return (
@@ -81,11 +77,6 @@ function Page({ title, body, table, isForWall, isNarrow }: PageContent) {
           {isSignedIn(visit) && needsPermitNotice(visit) && <Notice>{t('frame.underPermit')}</Notice>}
           <Outcome />
           {body}
-          {table && (
-            <div class="toolbar">
-              <Download link={(type) => withParameter(visit, 'download', type)} />
-            </div>
-          )}
           {!isSignedIn(visit) && (
             <p class="languages">
               <Languages />

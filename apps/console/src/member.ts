@@ -5,15 +5,15 @@ import { guardWithheld } from './api/withheld';
 import { QueryFailed, type MemberVisit, type Visit } from './visit';
 
 /** Loads the person who asks for a page, with their roles and firms in an association. */
-export async function memberOf(
+export async function loadMember(
   server: Asker & Pick<Server, 'textOf' | 'tableOf'> & Partial<Pick<Server, 'keptColumns'>>,
   visit: Visit,
   association: string,
 ): Promise<MemberVisit> {
-  const query = async (document: unknown, variables?: unknown) =>
-    dataOf(await server.ask(document as string, variables as object));
+  const query = async (document: unknown, variables: unknown = {}) =>
+    unwrapData(await server.ask(document as string, variables as object));
   // The query `frame` asks for the person, their roles and firms, and the association.
-  const who = whoIn(await server.ask(frame as unknown as string));
+  const who = unwrapViewer(await server.ask(frame as unknown as string));
   const firms = who.me?.enterprises ?? [];
   const chosenId = visit.address.searchParams.get('for');
   const firm = firms.find(({ id }) => id === chosenId) ?? presetFirm(who);
@@ -49,13 +49,13 @@ function presetFirm({ me }: MemberVisit['who']) {
  * To a person who takes no part in the association, the API refuses its fields, but still answers `me`. That is enough
  * for the page that tells them so.
  */
-const whoIn = (answer: Answer): MemberVisit['who'] =>
+const unwrapViewer = (answer: Answer): MemberVisit['who'] =>
   (answer.errors?.every(({ extensions }) => extensions?.['code'] === 'ASSOCIATION_UNKNOWN')
     ? answer.data
-    : dataOf(answer)) as MemberVisit['who'];
+    : unwrapData(answer)) as MemberVisit['who'];
 
 /** @throws Unavailable or QueryFailed if the API answered any error, since no page is shown with missing parts */
-function dataOf(answer: Answer): object {
+function unwrapData(answer: Answer): object {
   const { data, errors } = answer;
   if (!data || errors) throw unavailableBy(errors) ?? new QueryFailed(errors);
   guardWithheld(answer);

@@ -1,5 +1,5 @@
 import type { PageContent } from './frame';
-import type { MemberVisit } from './visit';
+import { isCoordinator, type MemberVisit } from './visit';
 
 /** A page of an association for a person who is signed in. It is found by the first part of its path. */
 export type Page = (
@@ -23,3 +23,9 @@ export const needsId =
   (page: Page): Page =>
   async (visit, ...path) =>
     path.length > 0 ? page(visit, ...path) : undefined;
+
+/** A page that only coordinators have. */
+export const forCoordinators =
+  (page: Page): Page =>
+  (visit, ...path) =>
+    isCoordinator(visit) ? page(visit, ...path) : undefined;

@@ -1,13 +1,13 @@
 // Answers the requests of browsers: pages, files, and forms that send mutations.
 import { findLanguage, translatorFor } from '@jointly/languages';
 import { routeOf, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
-import { downloadResponse, fileResponse, formats, type Format, type Table } from './download';
+import { downloadResponse, fileResponse, type Format, type Sheet } from './download';
 import { asUnavailable } from './api/unavailable';
 import { Withheld } from './api/withheld';
-import { brokenForm, textIn } from './forms/form-text';
+import { brokenForm, readText } from './forms/form-text';
 import { renderPage, type PageContent } from './frame';
 import { asset } from './look/assets';
-import { memberOf } from './member';
+import { loadMember } from './member';
 import { pages } from './pages';
 import { signIn, enterByLink } from './pages/sign-in/enter';
 import { choiceOfFirm } from './pages/sign-in/choose-firm';
@@ -21,15 +21,15 @@ import {
   withNextPage,
 } from './pages/sign-in/messages';
 import { bidPage } from './pages/bulk-purchase/tender/bid';
-import { languageOf, localeOf } from './texts/language';
+import { chooseLanguage, getLocale } from './texts/language';
 import { Formatter } from './texts/formatter';
 import { countOfTasks } from './parts/tasks/own';
-import { markingSent, sentSheetsIn } from './sent-sheets';
+import { markingSent, readSentSheets } from './sent-sheets';
 import { sentTo } from './sent-to';
 import { findMutation, sendForm } from './forms/send-form';
 import { withAllSelected } from './forms/requests';
 import { sectionsFor } from './components/shell/sections';
-import { doneIn, forgettingDone, sayingDone } from './forms/done';
+import { readDone, forgettingDone, sayingDone } from './forms/done';
 import { takesPart, type MemberVisit, type Visit } from './visit';
 import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
@@ -42,7 +42,7 @@ export const consoleApp: ConsoleApp = { respond, markPage, messageOf, codeMessag
 export async function respond(request: Request, server: Server): Promise<Response> {
   const address = new URL(request.url);
   const chosenLanguage = findLanguage(address.searchParams.get('language'));
-  const t = translatorFor(languageOf(request.headers));
+  const t = translatorFor(chooseLanguage(request.headers));
   const visit = { address, t, format: new Formatter(t, 'UTC', server.now) };
   const { name, rest } = routeOf(address.pathname);
   try {
@@ -50,7 +50,7 @@ export async function respond(request: Request, server: Server): Promise<Respons
     return await handlers[name]({ request, server, visit }, rest);
   } catch (error) {
     const unavailable = asUnavailable(error);
-    return waitingPage({ ...visit, form: await formOf(request), done: doneIn(request) }, unavailable);
+    return waitingPage({ ...visit, form: await readForm(request), done: readDone(request) }, unavailable);
   }
 }
 
@@ -64,12 +64,12 @@ interface Call {
 type Handler = (call: Call, rest: readonly string[]) => Response | Promise<Response>;
 
 const handlers: Readonly<Record<RouteName, Handler>> = {
-  bid: async ({ request, server, visit }, link) => bidPage(request, visit, server, link, await formOf(request)),
+  bid: async ({ request, server, visit }, link) => bidPage(request, visit, server, link, await readForm(request)),
   signIn: signingIn,
   file: ({ server, visit }) => asset(visit.address.pathname) ?? askToSignIn(visit, server.messages),
   myDay: async ({ server, visit }) => renderPage(visit, await myDay(visit, server)),
   messageChoice: async ({ request, server: { messages }, visit }, [pageId = '']) =>
-    messages ? messageChoicePage(visit, messages, pageId, await formOf(request)) : askToSignIn(visit, messages),
+    messages ? messageChoicePage(visit, messages, pageId, await readForm(request)) : askToSignIn(visit, messages),
   shortLink: ({ server, visit }, [association = '', token = '']) =>
     followShortLink(visit, server.messages, association, token),
   association: ({ request, server, visit }, [association, ...path]) =>
@@ -80,7 +80,7 @@ const handlers: Readonly<Record<RouteName, Handler>> = {
 
 /** The page to sign in, a link with a code, and the forms that send a code or ask for one. */
 async function signingIn({ request, server, visit }: Call, [code]: readonly string[]): Promise<Response> {
-  const form = await formOf(request);
+  const form = await readForm(request);
   if (server.messages && form?.has('to')) return codeAsked(visit, server.messages, form);
   if (form) return signIn(visit, server, withNextPage(form, request));
   return code ? enterByLink(visit, request.headers.get('cookie'), code) : firstPage(visit, server.messages);
@@ -90,7 +90,7 @@ async function signingIn({ request, server, visit }: Call, [code]: readonly stri
 const forms = new WeakMap<Request, FormData>();
 
 /** Undefined if no form was sent. */
-async function formOf(request: Request): Promise<FormData | undefined> {
+async function readForm(request: Request): Promise<FormData | undefined> {
   if (request.method !== 'POST') return undefined;
   if (forms.has(request)) return forms.get(request);
   const form = await request.formData().catch(() => {
@@ -101,12 +101,12 @@ async function formOf(request: Request): Promise<FormData | undefined> {
 }
 
 async function pageOfAssociation(request: Request, server: Server, visit: Visit, association: string, path: string[]) {
-  const form = await formOf(request);
+  const form = await readForm(request);
   if (form && path[0] === 'leave') {
     await server.leave();
     return sentTo('/enter');
   }
-  const member = await memberOf(server, visit, association);
+  const member = await loadMember(server, visit, association);
   if (form?.has('sentSheet')) return markingSent(member, form);
   // The field `do` names the mutation, and `then` the next page. A form can also be sent with the button `ask`, which
   // only asks for a price. Then no mutation is sent.
@@ -115,11 +115,11 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   // A secret is shown in this answer, since a redirect would have to keep it somewhere.
   const secret = sent?.secret;
   if (form && sent?.reasons.length === 0 && !secret)
-    return sentTo(textIn(form, 'then') || member.linkTo(...path), sayingDone(member, form, sent.awaitsApproval));
+    return sentTo(readText(form, 'then') || member.linkTo(...path), sayingDone(member, form, sent.awaitsApproval));
   const refused = sent && !secret ? { form: form!, reasons: sent.reasons } : undefined;
   // Some rows of a refused form may have been done, and one of them may have ended the person's own role.
-  const viewer = sent ? await memberOf(server, visit, association).catch(asBefore(member)) : member;
-  const shown = { ...(await withNavigation(viewer, request, server)), form, refused, secret, done: doneIn(request) };
+  const viewer = sent ? await loadMember(server, visit, association).catch(asBefore(member)) : member;
+  const shown = { ...(await withNavigation(viewer, request, server)), form, refused, secret, done: readDone(request) };
   try {
     return forgettingDone(shown, await pageAt(path, shown, request));
   } catch (error) {
@@ -137,7 +137,7 @@ const asBefore = (member: MemberVisit) => (error: unknown) => {
 
 async function withNavigation(member: MemberVisit, request: Request, server: Server): Promise<MemberVisit> {
   if (!takesPart(member)) return member;
-  const viewer = { ...member, sentSheets: sentSheetsIn(request, member) };
+  const viewer = { ...member, sentSheets: readSentSheets(request, member) };
   const [sections, taskCount] = await Promise.all([
     sectionsFor(viewer, server, Object.keys(pages)),
     // A page is worth more than the count beside its navigation.
@@ -153,12 +153,11 @@ async function pageAt(path: string[], member: MemberVisit, request: Request): Pr
   const content = (page && choiceOfFirm(member, path)) ?? (await page?.(member, ...rest)) ?? nothingFor(member);
   const { file } = content;
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', Buffer.from(file.text));
-  let download = { table: content.table, format: member.address.searchParams.get('download') ?? '' };
-  const onDownload = (table: Table, format: string) => void (download = { table, format });
+  const asked: [Sheet, Format][] = [];
+  const onDownload = (sheet: Sheet, format: Format) => void asked.push([sheet, format]);
   const shown = renderPage({ ...member, onDownload }, { ...content, ...(member.refused && { status: 422 }) });
-  const { table, format } = download;
-  if (!table || !Object.hasOwn(formats, format)) return shown;
-  return downloadResponse(table, format as Format, localeOf(request.headers, member.t.language));
+  const download = asked.at(-1);
+  return download ? downloadResponse(...download, getLocale(request.headers, member.t.language)) : shown;
 }
 
 function nothingFor(member: MemberVisit): PageContent {

@@ -6,20 +6,20 @@ import type { MemberVisit } from './visit';
 const seconds = 30 * 86_400;
 
 /** Two officers may share a computer. */
-const cookieOf = ({ who }: MemberVisit): string => `sent-${who.me?.person?.id}`;
+const getCookieName = ({ who }: MemberVisit): string => `sent-${who.me?.person?.id}`;
 
 /** The ids of the sheets whose codes the viewer has sent. */
-export function sentSheetsIn({ headers }: Request, visit: MemberVisit): string[] {
+export function readSentSheets({ headers }: Request, visit: MemberVisit): string[] {
   const cookie = headers
     .get('cookie')
     ?.split(/;\s*/)
-    .find((one) => one.startsWith(`${cookieOf(visit)}=`));
+    .find((one) => one.startsWith(`${getCookieName(visit)}=`));
   return cookie?.split('=')[1]!.split('.') ?? [];
 }
 
 /** The answer to the button "Mark codes as sent". */
 export function markingSent(visit: MemberVisit, form: FormData): Response {
   const ids = form.getAll('sentSheet').filter((id) => typeof id === 'string' && /^[\w-]{1,80}$/.test(id)) as string[];
-  const cookie = `${cookieOf(visit)}=${ids.join('.')}; Path=/; Max-Age=${seconds}; HttpOnly; SameSite=Lax`;
+  const cookie = `${getCookieName(visit)}=${ids.join('.')}; Path=/; Max-Age=${seconds}; HttpOnly; SameSite=Lax`;
   return sentTo(visit.linkTo('people', 'codes'), { 'set-cookie': cookie });
 }

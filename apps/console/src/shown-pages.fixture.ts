@@ -1,7 +1,7 @@
 import { translatorFor } from '@jointly/languages';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import type { Table } from './download';
+import type { Sheet } from './download';
 import { formatterFor } from './texts/formatter.fixture';
 import { VisitContext, type MemberVisit } from './visit';
 import { pages } from './pages';
@@ -21,7 +21,7 @@ export const visitBy = (
     ...{ who: { me: { roles }, association: { currency: 'ETB' } }, address: new URL('http://localhost/village') },
     linkTo: (...path: string[]) => path.join('/'),
     linkAs: (_firm: string, ...path: string[]) => path.join('/'),
-    query: (_document: unknown, asked: Asked) => Promise.resolve(answer(asked)),
+    query: (_document: unknown, asked: Asked = {}) => Promise.resolve(answer(asked)),
     ...more,
   }) as unknown as MemberVisit;
 
@@ -30,12 +30,12 @@ export async function shown(visit: MemberVisit, name: string, ...path: (string |
   return renderToString(h(VisitContext.Provider, { value: visit }, page!.body));
 }
 
-/** The rows of the file that a page's table gives. */
-export async function downloaded(visit: MemberVisit, name: string, part?: string) {
-  let rows: Table['rows'] | undefined;
+/** The sheet that a page gives as a download. */
+export async function downloaded(visit: MemberVisit, name: string, part?: string): Promise<Sheet | undefined> {
+  let sheet: Sheet | undefined;
   const address = new URL('?download=csv', visit.address);
-  await shown({ ...visit, address, onDownload: (table) => void (rows = table.rows) }, name, part);
-  return rows;
+  await shown({ ...visit, address, onDownload: (given) => void (sheet = given) }, name, part);
+  return sheet;
 }
 
 export const noMore = { hasNextPage: false, endCursor: null };

@@ -6,7 +6,7 @@ import { useContext } from 'preact/hooks';
 import type { ApiError, Refusal, Server } from '@jointly/console-contract';
 import type { frame } from './api/frame';
 import type { Section } from './components/shell/section';
-import type { Table } from './download';
+import type { Sheet, Format } from './download';
 import type { Formatter } from './texts/formatter';
 
 /** The API answered with an error instead of data. */
@@ -37,8 +37,8 @@ export interface Visit {
   readonly refused?: Refused | undefined;
   /** What the form that led to this page did. */
   readonly done?: string | undefined;
-  /** A table calls it with its rows if the address asks for them as a file. */
-  readonly onDownload?: (table: Table, format: string) => void;
+  /** Gets the sheet that the address asks for. */
+  readonly onDownload?: (sheet: Sheet, format: Format) => void;
 }
 
 /** A request by a person who is signed in, for a page of an association. */
@@ -63,7 +63,10 @@ export interface MemberVisit extends Visit {
   textOf: Server['textOf'];
   tableOf: Server['tableOf'];
   readonly keptColumns?: Server['keptColumns'] | undefined;
-  query<Data, Variables>(document: TadaDocumentNode<Data, Variables>, variables: Variables): Promise<Data>;
+  query<Data, Variables>(
+    document: TadaDocumentNode<Data, Variables>,
+    ...variables: object extends Variables ? [Variables?] : [Variables]
+  ): Promise<Data>;
 }
 
 /** Whether the person has a role, a mandate or another task in the association now. */
@@ -96,6 +99,9 @@ export const firmShown = (visit: MemberVisit): Firm | undefined =>
 
 /** Whether `/money` has something for the person: the association's books, or the account of a firm. */
 export const seesMoney = (visit: MemberVisit): boolean => keepsBooks(visit) || visit.firm !== undefined;
+
+/** Whether the address asks for the page's list as a file. */
+export const isDownload = ({ address }: Visit): boolean => address.searchParams.has('download');
 
 /** The address of this page with another value of one parameter. */
 export function withParameter({ address }: Visit, name: string, value: string): string {

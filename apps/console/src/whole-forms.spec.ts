@@ -2,7 +2,7 @@
 import { h, type ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { MutationForm } from './components';
-import { requestsIn } from './forms/requests';
+import { splitIntoRequests } from './forms/requests';
 import { VisitContext } from './visit';
 import { Revise } from './pages/programme/revise';
 import { TariffFields } from './pages/shared-asset/tariff';
@@ -17,7 +17,7 @@ function sent(html: string): Record<string, unknown> {
     form.append(name!, value!.replaceAll('&amp;', '&'));
   for (const [, name, options] of html.matchAll(/<select name="([^"]+)"([^]*?)<\/select>/g))
     form.append(name!, /value="([^"]*)" selected/.exec(options!)?.[1] ?? '');
-  return Object.fromEntries(requestsIn(form)[0]!);
+  return Object.fromEntries(splitIntoRequests(form)[0]!);
 }
 
 const rendered = (children: ComponentChildren) =>

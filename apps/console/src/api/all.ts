@@ -1,11 +1,18 @@
-interface Page<Node> {
-  readonly nodes: readonly Node[];
+// The API gives long lists page by page.
+import { withParameter, type Visit } from '../visit';
+
+/** One page of a list of the API. */
+export interface Connection<Row> {
+  readonly nodes: readonly Row[];
   readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
+  readonly totalCount?: number | null;
 }
 
-/** Reads a whole list page by page. */
-export async function allOf<Node>(ask: (after: string | null) => Promise<Page<Node> | null | undefined>) {
-  const all: Node[] = [];
+/** Loads a whole list. For the page that a `Table` shows, see `loadPage`. */
+export async function loadAll<Row>(
+  ask: (after: string | null) => Promise<Connection<Row> | null | undefined>,
+): Promise<Row[]> {
+  const all: Row[] = [];
   for (let after: string | null = null; ;) {
     const page = await ask(after);
     all.push(...(page?.nodes ?? []));
@@ -13,3 +20,13 @@ export async function allOf<Node>(ask: (after: string | null) => Promise<Page<No
     after = page.pageInfo.endCursor;
   }
 }
+
+/** A whole list as its only page. */
+export const asOnePage = <Row>(nodes: readonly Row[]): Connection<Row> => ({
+  nodes,
+  pageInfo: { hasNextPage: false, endCursor: null },
+});
+
+/** Undefined on the last page. */
+export const linkToNextPage = (visit: Visit, { pageInfo }: Connection<unknown>): string | undefined =>
+  pageInfo.hasNextPage ? withParameter(visit, 'after', pageInfo.endCursor!) : undefined;

@@ -51,7 +51,7 @@ export type Declared = keyof typeof declared;
 
 export const declaredCommands = Object.keys(declared) as Declared[];
 
-export const offerOf = (command: Declared): Offer => declared[command];
+export const getOffer = (command: Declared): Offer => declared[command];
 
 /** A joint action, with the mutations that concern it. `refusal` is why the viewer can't send one now. */
 export interface WithActions {
@@ -61,6 +61,6 @@ export interface WithActions {
 /** The rare commands that the viewer may send now. */
 export const declaredFor = ({ viewerActions }: WithActions): Declared[] =>
   declaredCommands.filter((name) => {
-    const [own, like] = [name, offerOf(name).like].map((one) => viewerActions.find(({ command }) => command === one));
+    const [own, like] = [name, getOffer(name).like].map((one) => viewerActions.find(({ command }) => command === one));
     return (own ?? like)?.refusal === null;
   });

@@ -1,5 +1,5 @@
 // Gives GraphQL documents types from the API's schema.
-import type { graphql as typed } from 'gql.tada';
+import type { graphql as typed, ResultOf } from 'gql.tada';
 
 declare module 'gql.tada' {
   interface setupSchema {
@@ -23,3 +23,10 @@ export const graphql = ((text: string, fragments: readonly string[] = []) => {
   documents.push(document);
   return document;
 }) as unknown as typeof typed;
+
+/** The type of a field of a query's result, where it is not null. */
+export type ResultField<Document, Name extends keyof ResultOf<Document>> = NonNullable<ResultOf<Document>[Name]>;
+
+/** The type of a row of a list in a query's result, whether the list has pages or not. */
+export type ResultRow<Document, Name extends keyof ResultOf<Document>> =
+  ResultField<Document, Name> extends { readonly nodes: readonly (infer Row)[] } | readonly (infer Row)[] ? Row : never;

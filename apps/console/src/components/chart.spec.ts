@@ -1,4 +1,4 @@
-import { ticksOf } from './chart';
+import { chooseTicks } from './chart';
 
 it.each([
   [
@@ -15,5 +15,5 @@ it.each([
     [-100, 0, 100],
   ],
 ])('The axis of a chart of %j has zero and round figures', (values, ticks) => {
-  expect(ticksOf(values)).toEqual(ticks);
+  expect(chooseTicks(values)).toEqual(ticks);
 });

@@ -1,7 +1,7 @@
 // Charts with axes, and the same figures as a table. Places are shares of the width, so that text keeps its size.
 import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
-import { percentOf } from './figures';
+import { toPercent } from './figures';
 import { classes, Icon } from './icon';
 
 interface Series {
@@ -31,7 +31,7 @@ export function roundUp(value: number): number {
 }
 
 /** The values of the axis. It always has zero. */
-export function ticksOf(values: readonly number[]): number[] {
+export function chooseTicks(values: readonly number[]): number[] {
   const [low, high] = [Math.min(0, ...values), Math.max(0, ...values)];
   const step = roundUp(Math.max((high - low) / 2, 1));
   const [first, last] = [Math.floor(low / step), Math.max(Math.ceil(high / step), low < 0 ? 0 : 1)];
@@ -53,7 +53,7 @@ interface FrameProps extends ChartProps {
 function Frame({ title, across, labels, series, isShare, isSmall, draw }: FrameProps) {
   const { format } = useVisit();
   const write = (value: number) => format.number(value, isShare ? { style: 'percent', maximumFractionDigits: 0 } : {});
-  const ticks = isShare ? [0, 0.5, 1] : ticksOf(series.flatMap(({ values }) => values.map((value) => value ?? 0)));
+  const ticks = isShare ? [0, 0.5, 1] : chooseTicks(series.flatMap(({ values }) => values.map((value) => value ?? 0)));
   const [low, high, height] = [ticks[0]!, ticks.at(-1)!, isSmall ? 104 : 208];
   const y = (value: number) => Math.round(10 + ((high - value) / (high - low)) * (height - 34));
   const x = (index: number) => (index + 0.5) / labels.length;
@@ -86,7 +86,7 @@ function Labels({ labels, x, y }: Pick<ChartProps, 'labels'> & Pick<Scale, 'x'> 
     const fromEnd = labels.length - 1 - index;
     return (
       fromEnd % every === 0 && (
-        <text class={fromEnd % onNarrow ? 'minor' : undefined} x={percentOf(x(index))} y={y} text-anchor="middle">
+        <text class={fromEnd % onNarrow ? 'minor' : undefined} x={toPercent(x(index))} y={y} text-anchor="middle">
           {label}
         </text>
       )
@@ -134,8 +134,8 @@ export function BarChart({ series, isUnfinished, ...chart }: ChartProps & { seri
     series.values.map((value, index) => (
       <rect
         class={classes('bar', isUnfinished && index === series.values.length - 1 && 'partial')}
-        x={percentOf(x(index) - width / 2)}
-        width={percentOf(width)}
+        x={toPercent(x(index) - width / 2)}
+        width={toPercent(width)}
         y={y(Math.max(value ?? 0, 0))}
         height={Math.abs(y(value ?? 0) - y(0))}
         rx="2"
@@ -160,7 +160,7 @@ export function LineChart({
             <polyline class={classes('line', place > 0 && 'second')} points={path} />
           </svg>
           {last && (
-            <circle class={classes('dot', place > 0 && 'second')} cx={percentOf(last[0])} cy={last[1]} r="3.5" />
+            <circle class={classes('dot', place > 0 && 'second')} cx={toPercent(last[0])} cy={last[1]} r="3.5" />
           )}
         </>
       );

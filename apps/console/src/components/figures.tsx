@@ -72,7 +72,7 @@ export const Facts = ({ of, total }: { readonly of: Some<Fact>; readonly total?:
 );
 
 /** A place in a picture, as a share of its width. */
-export const percentOf = (share: number): string => `${Math.round(Math.min(Math.max(share || 0, 0), 1) * 1000) / 10}%`;
+export const toPercent = (share: number): string => `${Math.round(Math.min(Math.max(share || 0, 0), 1) * 1000) / 10}%`;
 
 interface MeterProps {
   readonly value: number;
@@ -86,8 +86,8 @@ interface MeterProps {
 /** A bar beside a text that has the same figures. */
 export const Meter = ({ value, of, limit, tone, isThick }: MeterProps) => (
   <svg class={classes('meter', tone, isThick && 'thick')} aria-hidden="true">
-    <rect width={percentOf(value / of)} height="100%" rx="3" />
-    {limit !== undefined && <line class="limit" x1={percentOf(limit / of)} x2={percentOf(limit / of)} y2="100%" />}
+    <rect width={toPercent(value / of)} height="100%" rx="3" />
+    {limit !== undefined && <line class="limit" x1={toPercent(limit / of)} x2={toPercent(limit / of)} y2="100%" />}
   </svg>
 );
 

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../api/mutations';
 import { leavesOutcomeOpen } from '../api/unavailable';
-import { textIn } from '../forms/form-text';
+import { readText } from '../forms/form-text';
 import { VisitContext, useVisit, type Visit } from '../visit';
 import { MutationContext, ReasonField } from './input';
 import { LinkButton, Row } from './layout';
@@ -48,7 +48,7 @@ export function MutationForm({ mutation, values = {}, then, done, children, ...p
 
 /** A form that may have been saved in spite of a fault keeps its key, so that sending it again saves nothing twice. */
 const keyFor = ({ refused }: Visit): string =>
-  (refused?.reasons.some(({ code }) => leavesOutcomeOpen(code)) && textIn(refused.form, 'idempotencyKey')) ||
+  (refused?.reasons.some(({ code }) => leavesOutcomeOpen(code)) && readText(refused.form, 'idempotencyKey')) ||
   randomUUID();
 
 export const Hidden = ({ values = {} }: Pick<MutationFormProps, 'values'>) =>

@@ -2,6 +2,7 @@
 export * from './approval';
 export { BarChart, LineChart } from './chart';
 export * from './choices';
+export { Download, DownloadMenu } from './download';
 export * from './fields';
 export * from './figures';
 export * from './form';
@@ -10,8 +11,8 @@ export * from './input';
 export * from './layout';
 export * from './print-sheet';
 export * from './status';
-export type { Column } from './table/columns';
-export { pageOf, rowsPerForm } from './table/state';
+export type { Column, TableColumns } from './table/columns';
+export { loadPage, rowsPerForm } from './table/state';
 export { Table } from './table/table';
 export * from './more-actions';
 export * from './saving-bar';

@@ -31,7 +31,7 @@ export function regularPairs(each: readonly ReadonlySet<number>[]) {
 }
 
 /** Half of the members are on each side, in rows of equal height, so that their names are level and do not overlap. */
-function placeOf(index: number, rows: number, height: number) {
+function positionMember(index: number, rows: number, height: number) {
   const down = ((index % rows) + 0.5) / rows;
   const side = index < rows ? -1 : 1;
   return {
@@ -105,7 +105,7 @@ export function Links({ names, actions, partners = [] }: LinksProps) {
   const { least, pairs } = regularPairs(members.map(({ own }) => own));
   const rows = Math.ceil(members.length / 2);
   const height = Math.max(rows * rowHeight, 200);
-  const places = members.map((_, index) => placeOf(index, rows, height));
+  const places = members.map((_, index) => positionMember(index, rows, height));
   const curves = pairs.map(
     ({ one, other }) =>
       `M${places[one]!.x} ${places[one]!.y}Q${width / 2} ${height / 2} ${places[other]!.x} ${places[other]!.y}`,

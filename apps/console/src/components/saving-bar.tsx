@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { percentOf } from './figures';
+import { toPercent } from './figures';
 
 type Part = readonly [value: number, label: ComponentChildren];
 
@@ -7,7 +7,7 @@ type Part = readonly [value: number, label: ComponentChildren];
 export const SavingBar = ({ base, saved }: { readonly base: Part; readonly saved: Part }) => (
   <div class="stack tight">
     <svg class="meter thick paid" aria-hidden="true">
-      <rect width={percentOf(base[0] / (base[0] + Math.max(saved[0], 0)))} height="100%" />
+      <rect width={toPercent(base[0] / (base[0] + Math.max(saved[0], 0)))} height="100%" />
     </svg>
     <ul class="legend">
       <li class="swatch">{base[1]}</li>

@@ -31,6 +31,14 @@ export const Notice = ({ tone, title, children, ...attributes }: NoticeProps) =>
   </div>
 );
 
+/** Says what is wrong with what the person sent. Without children, nothing is shown. */
+export const Alert = ({ children }: WithChildren) =>
+  children ? (
+    <Notice tone="bad" role="alert">
+      {children}
+    </Notice>
+  ) : null;
+
 interface EmptyStateProps extends WithChildren {
   readonly icon?: IconName;
   readonly title: string;

@@ -1,12 +1,13 @@
 import '../pages';
 import { visitBy } from '../shown-pages.fixture';
 import { runCheck } from './checks';
-import { requestsIn, toForm } from './requests';
+import { splitIntoRequests, toForm } from './requests';
 
 const check = async (name: string, fields: Readonly<Record<string, string>>) =>
   runCheck(toForm(Object.entries({ check: name, ...fields })), visitBy([]));
 
-const requestsAfter = async (...form: Parameters<typeof check>) => requestsIn((await check(...form)) as FormData);
+const requestsAfter = async (...form: Parameters<typeof check>) =>
+  splitIntoRequests((await check(...form)) as FormData);
 
 it('A row of a bank list is for the name that was typed, and for nobody if the name is unknown', async () => {
   const [sent] = await requestsAfter('typedParties', {

@@ -1,7 +1,7 @@
 // What a form does before it is sent. The form names its check in the hidden field `check`.
 import type { Refusal } from '@jointly/console-contract';
 import type { MemberVisit } from '../visit';
-import { textIn } from './form-text';
+import { readText } from './form-text';
 
 /** Gives the form to send, or a refusal. A refusal can be a question, which the person answers in the form. */
 type Check = (form: FormData, visit: MemberVisit) => FormData | Refusal | Promise<FormData | Refusal>;
@@ -15,4 +15,4 @@ export function defineCheck(name: string, check: Check): string {
   return name;
 }
 
-export const runCheck: Check = (form, visit) => checks.get(textIn(form, 'check'))?.(form, visit) ?? form;
+export const runCheck: Check = (form, visit) => checks.get(readText(form, 'check'))?.(form, visit) ?? form;

@@ -1,6 +1,6 @@
 // Carries the sentence about what a form did to the next page. It travels in a cookie, so that no link can contain it.
 import type { Sent } from '@jointly/console-contract';
-import { textIn } from './form-text';
+import { readText } from './form-text';
 import type { MemberVisit, Visit } from '../visit';
 
 /** Browsers drop cookies of more than 4 KB, and a letter can take nine bytes there. */
@@ -12,15 +12,15 @@ const cookie = ({ address }: Visit, text: string, seconds = 60) =>
 /** The header for the answer to a form that was carried out. */
 export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: Sent['awaitsApproval']): HeadersInit {
   const { t } = visit;
-  const happened = textIn(form, 'notice.done') || (t.optional(`done.${textIn(form, 'do')}`) ?? t('frame.saved'));
+  const happened = readText(form, 'notice.done') || (t.optional(`done.${readText(form, 'do')}`) ?? t('frame.saved'));
   const approval = awaitsApproval === 'unknown' ? t('frame.mayAwaitApproval') : t('frame.awaitsApproval');
   // The answer to a decision lists the proposals that it decided on, which may still wait for further votes.
-  const isWaiting = awaitsApproval && textIn(form, 'do') !== 'decide';
+  const isWaiting = awaitsApproval && readText(form, 'do') !== 'decide';
   const text = [happened.slice(0, mostLetters), isWaiting && approval].filter(Boolean).join(' ');
   return { 'set-cookie': cookie(visit, text) };
 }
 
-export function doneIn({ headers }: Request): string | undefined {
+export function readDone({ headers }: Request): string | undefined {
   const [, value] = /(?:^|;\s*)done=([\w-]+)/.exec(headers.get('cookie') ?? '') ?? [];
   return value && Buffer.from(value, 'base64url').toString();
 }

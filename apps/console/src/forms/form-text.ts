@@ -1,5 +1,5 @@
 /** The text in a field of a form that was sent. Empty if the field is missing or is a file. */
-export function textIn(form: FormData, name: string): string {
+export function readText(form: FormData, name: string): string {
   const value = form.get(name);
   return typeof value === 'string' ? value : '';
 }

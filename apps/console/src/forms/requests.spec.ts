@@ -1,4 +1,4 @@
-import { requestsIn } from './requests';
+import { splitIntoRequests } from './requests';
 
 const listOf = (rows: readonly (readonly [reference: string, choice?: string])[]): FormData => {
   const form = new FormData();
@@ -11,7 +11,7 @@ const listOf = (rows: readonly (readonly [reference: string, choice?: string])[]
 };
 
 it('Of a list of rows, those that are chosen are sent, fifty at a time', () => {
-  const [first, ...more] = requestsIn(listOf([['CASH DEPOSIT'], ['ABAY', 'party.id=abay&obligationId=item_1']]));
+  const [first, ...more] = splitIntoRequests(listOf([['CASH DEPOSIT'], ['ABAY', 'party.id=abay&obligationId=item_1']]));
   expect(more).toEqual([]);
   expect(Object.fromEntries(first!)).toEqual({
     idempotencyKey: 'key-0',
@@ -19,7 +19,7 @@ it('Of a list of rows, those that are chosen are sent, fifty at a time', () => {
     'payments.0.party.id': 'abay',
     'payments.0.obligationId': 'item_1',
   });
-  const many = requestsIn(listOf(Array.from({ length: 60 }, (_, place) => [`${place}`, 'party.id=abay'])));
+  const many = splitIntoRequests(listOf(Array.from({ length: 60 }, (_, place) => [`${place}`, 'party.id=abay'])));
   expect(many.map((form) => form.get('payments.9.reference'))).toEqual(['9', '59']);
 });
 
@@ -27,13 +27,13 @@ it('What is chosen may be no more than a value', () => {
   const form = new FormData();
   form.append('idempotencyKey', 'key');
   for (const place of [0, 1]) form.append(`each.enterpriseIds.${place}.`, `=firm_${place}`);
-  expect(requestsIn(form).map((one) => Object.fromEntries(one))).toEqual([
+  expect(splitIntoRequests(form).map((one) => Object.fromEntries(one))).toEqual([
     { idempotencyKey: 'key-0', 'enterpriseIds.0': 'firm_0', 'enterpriseIds.1': 'firm_1' },
   ]);
 });
 
 it('A list of which nothing is chosen is sent without it, so that somebody says what is missing', () => {
-  expect(requestsIn(listOf([['CASH DEPOSIT']])).map((form) => Object.fromEntries(form))).toEqual([
+  expect(splitIntoRequests(listOf([['CASH DEPOSIT']])).map((form) => Object.fromEntries(form))).toEqual([
     { idempotencyKey: 'key-0' },
   ]);
 });
@@ -43,7 +43,7 @@ it('A long list that travels in two fields is sent as one list of rows', () => {
   form.append('sector', 'Oil');
   form.append('packed.members', JSON.stringify([{ name: 'Abay', phones: ['+251911000101', '+251911000102'] }]));
   form.append('packed.members', JSON.stringify([{ name: 'Adey' }]));
-  expect(requestsIn(form).map((one) => [...one])).toEqual([
+  expect(splitIntoRequests(form).map((one) => [...one])).toEqual([
     [
       ['sector', 'Oil'],
       ['members.0.name', 'Abay'],
@@ -59,7 +59,7 @@ it('A field that may stay empty is sent with what the form has for it', () => {
     const form = new FormData();
     form.append('payments.0.reference', typed);
     form.append('else.payments.0.reference', '–');
-    return requestsIn(form)[0]!.get('payments.0.reference');
+    return splitIntoRequests(form)[0]!.get('payments.0.reference');
   };
   expect([sent(' '), sent('TT-7')]).toEqual(['–', 'TT-7']);
 });

@@ -18,7 +18,7 @@
  * What only one form needs belongs in its check: see `defineCheck`.
  */
 import { chunk } from 'es-toolkit';
-import { parsedField, textIn } from './form-text';
+import { parsedField, readText } from './form-text';
 
 /** The most rows that are sent at once. */
 const batchSize = 50;
@@ -36,10 +36,10 @@ interface Row {
 export const pathInRequest = (name: string): string => name.replace(/^each\.+/, '');
 
 /** If no row is chosen, the rest of the form is sent, and the API says what is missing. */
-export function requestsIn(sent: FormData): FormData[] {
+export function splitIntoRequests(sent: FormData): FormData[] {
   const form = unpack(sent);
   for (const [name, source] of fieldsAfter('same.', form)) form.set(name, form.get(source as string) ?? '');
-  for (const [name, value] of fieldsAfter('else.', form)) if (!textIn(form, name).trim()) form.set(name, value);
+  for (const [name, value] of fieldsAfter('else.', form)) if (!readText(form, name).trim()) form.set(name, value);
   const { rows, shared } = findRows(form);
   if (rows.length === 0) return [form];
   const separate = rows.filter(({ list, fields, choice }) => list === '' && (choice ?? fields.some(isQuantity)));
@@ -47,7 +47,7 @@ export function requestsIn(sent: FormData): FormData[] {
     separate.length > 0
       ? separate.map(({ fields, choice = [] }) => [...fields, ...choice, ...shared])
       : batchChosen(rows, form.has('isOneRequest') ? rows.length : batchSize).map((batch) => [...shared, ...batch]);
-  const key = textIn(form, 'idempotencyKey');
+  const key = readText(form, 'idempotencyKey');
   return requests.map((fields, place) => {
     const request = toForm(fields);
     // Without a key the API refuses the request. A made-up one would be the same for every such form.

@@ -3,13 +3,13 @@ import type { Refusal, Sent, Server } from '@jointly/console-contract';
 import { hasForm, type Mutation } from '../api/mutations';
 import { takesPart, type MemberVisit } from '../visit';
 import { runCheck } from './checks';
-import { textIn } from './form-text';
+import { readText } from './form-text';
 import { readerFor } from './reader';
-import { requestsIn } from './requests';
+import { splitIntoRequests } from './requests';
 
 /** The mutation in the field `do`, if browsers may send it. People without a role can only sign out. */
 export function findMutation(member: MemberVisit, form: FormData): Mutation | undefined {
-  const name = textIn(form, 'do');
+  const name = readText(form, 'do');
   return hasForm(name) && (takesPart(member) || name === 'signOutEverywhere') ? name : undefined;
 }
 
@@ -30,7 +30,7 @@ export async function sendForm(
   if (!(checked instanceof FormData)) return { reasons: [checked] };
   const reasons: Refusal[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
-  for (const request of requestsIn(checked)) {
+  for (const request of splitIntoRequests(checked)) {
     // A row can have a mutation of its own, which stands before that of the form.
     const sent = await server.act(findMutation(member, request) ?? mutation, request, readerFor(member.format));
     if (sent.awaitsApproval && awaitsApproval !== true) awaitsApproval = sent.awaitsApproval;
@@ -44,8 +44,8 @@ export async function sendForm(
 
 /** Puts the id of what was created into the field `then`. A page with parameters also gets the counts of a list. */
 function completeNextPage(form: FormData, { createdId, listed }: Sent): void {
-  if (createdId) form.set('then', textIn(form, 'then').replace('{id}', createdId));
-  const then = textIn(form, 'then');
+  if (createdId) form.set('then', readText(form, 'then').replace('{id}', createdId));
+  const then = readText(form, 'then');
   if (listed && then.includes('?')) form.set('then', `${then}&${new URLSearchParams(listed as never)}`);
 }
 

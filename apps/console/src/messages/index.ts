@@ -4,11 +4,11 @@ import { translatorFor, type Key, type Values } from '@jointly/languages';
 import type { Asker, MessageInput, BidReminderParts, CodeParts } from '@jointly/console-contract';
 import { textMessage, type Letter } from '@jointly/messages';
 import { graphql } from '../api/graphql';
-import { memberOf } from '../member';
+import { loadMember } from '../member';
 import { lostPhoneFields, lostPhoneToDos } from '../parts/tasks/lost-phones';
 import { toDoFields } from '../parts/tasks/to-do.query';
 import { Formatter } from '../texts/formatter';
-import { letterOf } from './letter';
+import { writeLetter } from './letter';
 import { newsAndTasks } from './news';
 import { tasksInWords } from './tasks';
 
@@ -44,8 +44,8 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
     t: input.withAmounts ? t : Object.assign((key: Key, values?: Values) => t(withoutAmounts[key] ?? key, values), t),
     format: new Formatter(t, 'UTC', server.now),
   };
-  const member = await memberOf({ ...server, textOf: noList, tableOf: noList }, visit, input.association);
-  const { lostPhones, me } = await member.query(document, {});
+  const member = await loadMember({ ...server, textOf: noList, tableOf: noList }, visit, input.association);
+  const { lostPhones, me } = await member.query(document);
   const reports = (lostPhones ?? []).filter(({ status }) => status === 'CONFIRMED' && input.isAboutLostPhone);
   const warnings = lostPhoneToDos(member, reports).map(({ title, href }) => ({
     headline: t('message.lostPhone'),
@@ -54,7 +54,7 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
   }));
   const tasks = tasksInWords(member, me?.toDo ?? [], input);
   const paragraphs = [...warnings, ...newsAndTasks(member, input, tasks)];
-  return paragraphs.length > 0 ? letterOf(member, paragraphs, input) : undefined;
+  return paragraphs.length > 0 ? writeLetter(member, paragraphs, input) : undefined;
 }
 
 /** A name with a line break could pass for a line that the association wrote. */

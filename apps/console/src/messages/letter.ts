@@ -34,7 +34,7 @@ export const withPrefix = (prefix: string, paragraph: Paragraph): Paragraph => (
 /** The most things that a mail spells out. */
 const mostInMail = 20;
 
-export function letterOf(visit: MemberVisit, all: readonly Paragraph[], input: MessageInput): Letter {
+export function writeLetter(visit: MemberVisit, all: readonly Paragraph[], input: MessageInput): Letter {
   const { t, who } = visit;
   const { origin, to, stop, shortLink } = input;
   const [person, association] = [oneLine(who.me?.person?.name ?? ''), oneLine(who.association?.name ?? '')];
@@ -57,7 +57,7 @@ export function letterOf(visit: MemberVisit, all: readonly Paragraph[], input: M
     language: t.language,
     subject: oneLine(t('message.subject', { association, headline, more: all.length - 1 })),
     text: body.filter(Boolean).join('\n\n'),
-    short: textMessage(wordingsOf(visit, paragraphs, association, person), `\n${shortLink}`),
+    short: textMessage(listWordings(visit, paragraphs, association, person), `\n${shortLink}`),
     parts: { person, association, tasks: texts.join('\n'), link, stop },
   };
 }
@@ -70,7 +70,7 @@ function withMember({ t, who }: MemberVisit, paragraph: Paragraph): Paragraph {
 }
 
 /** The wordings of a text message, from the fullest to the shortest. */
-function wordingsOf({ t }: MemberVisit, all: readonly Paragraph[], association: string, person: string): string[] {
+function listWordings({ t }: MemberVisit, all: readonly Paragraph[], association: string, person: string): string[] {
   const hello = t('message.hello', { person });
   const brief = ({ headline }: Paragraph): string => withFullStop(headline);
   // Sentences give way to headlines from the end, and then headlines to their number.

@@ -15,7 +15,7 @@ const pages: Readonly<Record<string, string>> = {
 };
 
 /** An item of an account is on the member's statement. */
-function pathOf({ subjectId: id, number }: News): string[] {
+function getPagePath({ subjectId: id, number }: News): string[] {
   if (number) return ['invoices', id];
   return id.startsWith('item_') ? ['money'] : [pages[id.split('_')[0]!]!, id];
 }
@@ -45,7 +45,7 @@ function newsInWords({ t, format, linkAs }: MemberVisit, news: News): Paragraph 
   return {
     headline: t(`message.news.${became}.subject`, values),
     sentences: [t(`message.news.${became}.text`, values)],
-    href: linkAs(enterpriseId, ...pathOf(news)),
+    href: linkAs(enterpriseId, ...getPagePath(news)),
     enterpriseId,
   };
 }

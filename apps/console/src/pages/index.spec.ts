@@ -69,7 +69,7 @@ it('A list of members is downloaded whole, and not only its first page', async (
   const answer = ({ after }: Asked) => ({
     enterprises: { nodes: [member], pageInfo: after ? noMore : { hasNextPage: true, endCursor: 'next' } },
   });
-  const rows = await downloaded(visitBy(['COORDINATOR'], answer), 'members');
+  const rows = (await downloaded(visitBy(['COORDINATOR'], answer), 'members'))?.rows;
   expect(rows).toEqual([1, 2].map(() => ['Mill', '', 'Ambo', '', '']));
 });
 
@@ -98,7 +98,7 @@ it('Officers, suppliers and disputes can be downloaded', async () => {
     suppliers: { nodes: [{ name: 'Union', status: 'ACTIVE', record: null }], pageInfo: noMore },
     jointActions: { nodes: [{ title: 'Press', disputes: [dispute] }], pageInfo: noMore },
   });
-  const rowsOf = (name: string, part?: string) => downloaded(visitBy([], answer), name, part);
+  const rowsOf = async (name: string, part?: string) => (await downloaded(visitBy([], answer), name, part))?.rows;
   expect(await rowsOf('people')).toEqual([['Sara', 'treasurer', '+251911']]);
   expect(await rowsOf('people', 'suppliers')).toEqual([['Union', '', '–', '–', '–']]);
   expect(await rowsOf('disputes')).toEqual([

@@ -6,7 +6,7 @@ import type { Expected, Unclear } from '@jointly/console-contract';
 import { cachedFormat } from './cached-format';
 import { DateFormatter } from './date-formatter';
 import { countDecimals } from './decimals';
-import { figureIn } from './typed';
+import { readFigure } from './typed';
 import { unitFor } from './units';
 
 export interface Money {
@@ -123,7 +123,7 @@ export class Formatter extends DateFormatter {
 
   /** Reads a typed number for the API, or says why it is unclear. */
   read(text: string, asked: Expected): string | Unclear {
-    return figureIn(text, asked, this.language, (value) => this.typed(value));
+    return readFigure(text, asked, this.language, (value) => this.typed(value));
   }
 
   /**

@@ -1,13 +1,13 @@
 import { translatorFor } from '@jointly/languages';
-import { languageOf } from './language';
+import { chooseLanguage } from './language';
 
 const headers = (accept: string, cookie = ''): Headers => new Headers({ 'accept-language': accept, cookie });
 
 describe('The console speaks', () => {
   it('the language that somebody chose, else the first that their browser asks for, else English', () => {
-    expect(languageOf(headers('fr-SN,fr;q=0.9,en;q=0.8'))).toBe('fr');
-    expect(languageOf(headers('fr', 'language=es; written=x'))).toBe('es');
-    expect(languageOf(headers('am, ti'))).toBe('en');
+    expect(chooseLanguage(headers('fr-SN,fr;q=0.9,en;q=0.8'))).toBe('fr');
+    expect(chooseLanguage(headers('fr', 'language=es; written=x'))).toBe('es');
+    expect(chooseLanguage(headers('am, ti'))).toBe('en');
   });
 
   it('a refusal with its figures, and as the API says it where there is no sentence', () => {

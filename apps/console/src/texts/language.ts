@@ -1,7 +1,7 @@
 import { findLanguage, languageAskedFor, tagsAskedFor } from '@jointly/languages';
 
 /** The language as the browser's country writes it, such as "es-MX". */
-export const localeOf = (headers: Headers, language: string): string =>
+export const getLocale = (headers: Headers, language: string): string =>
   tagsAskedFor(headers.get('accept-language')).find(
     (tag) => /^[a-z]{2,3}-[A-Z]{2}$/.test(tag) && tag.startsWith(`${language}-`),
   ) ?? language;
@@ -10,5 +10,5 @@ export const localeOf = (headers: Headers, language: string): string =>
 export const languageOfBrowser = (headers: Headers): string => languageAskedFor(headers.get('accept-language'));
 
 /** The language that the person chose, or else that of their browser. */
-export const languageOf = (headers: Headers): string =>
+export const chooseLanguage = (headers: Headers): string =>
   findLanguage(/\blanguage=([\w-]+)/.exec(headers.get('cookie') ?? '')?.[1]) ?? languageOfBrowser(headers);

@@ -14,7 +14,7 @@ export function unclear(code: NameIn<'formError'>, values: Readonly<Record<strin
 const mostDecimals = 6;
 
 /** `decimals` is the usual number of decimals, and `mostDecimals` the largest that is accepted. Pieces have none. */
-function fieldOf({ unit, currency, isPrice, isWhole }: Expected, language: Language): FigureField {
+function toFigureField({ unit, currency, isPrice, isWhole }: Expected, language: Language): FigureField {
   if (isWhole) return { of: undefined, decimals: 0, language };
   // The API says what is wrong with a currency that somebody mistyped.
   if (currency !== undefined && isCurrency(currency))
@@ -24,17 +24,17 @@ function fieldOf({ unit, currency, isPrice, isWhole }: Expected, language: Langu
 }
 
 /** Reads a typed number for the API. `format` shows its possible meanings. */
-export function figureIn(
+export function readFigure(
   typed: string,
   asked: Expected,
   language: Language,
   format: (value: string) => string,
 ): string | Unclear {
   if (asked.isPercent) {
-    const percent = figureIn(typed.replace(/^\s*[%٪％]|[%٪％]\s*$/, '').trim(), {}, language, format);
+    const percent = readFigure(typed.replace(/^\s*[%٪％]|[%٪％]\s*$/, '').trim(), {}, language, format);
     return typeof percent === 'string' ? new Decimal(percent).div(100).toFixed() : percent;
   }
-  const field = fieldOf(asked, language);
+  const field = toFigureField(asked, language);
   const read = typedFigure(typed, field);
   if ('value' in read) return read.value;
   if ('either' in read) {

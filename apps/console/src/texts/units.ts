@@ -4,7 +4,7 @@ import { languageTags, textsOf, translatorFor, type NameIn } from '@jointly/lang
 type Inflect = (count: number) => string;
 
 /** Each unit that a language knows, by its singular and by its plural. */
-function unitsOf(language: string): Map<string, Inflect> {
+function getUnits(language: string): Map<string, Inflect> {
   const t = translatorFor(language);
   const names = Object.keys(textsOf(language)).flatMap((key) => /^unit\.(\w+)$/.exec(key)?.[1] ?? []);
   return new Map(
@@ -19,7 +19,7 @@ let known: ReadonlyMap<string, ReadonlyMap<string, Inflect>> | undefined;
 
 /** The form of a unit that goes with this number. It stays in the language in which it was typed. */
 export function unitFor(count: number, unit: string, locale: string): string {
-  known ??= new Map(languageTags().map((tag) => [tag, unitsOf(tag)]));
+  known ??= new Map(languageTags().map((tag) => [tag, getUnits(tag)]));
   const languages = [known.get(translatorFor(locale).language), ...known.values()];
   return languages.find((units) => units?.has(unit))?.get(unit)?.(count) ?? unit;
 }

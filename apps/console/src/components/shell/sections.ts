@@ -91,7 +91,7 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
   const { data, errors = [] }: Answer = isOnlyAuditor(visit)
     ? { data: {} }
     : await server.ask(document as unknown as string);
-  const isFull = isAuditor && (await visit.query(permitDocument, {})).auditAccess?.isFull === true;
+  const isFull = isAuditor && (await visit.query(permitDocument)).auditAccess?.isFull === true;
   // A list whose read model is late is not known, and keeps its entry.
   const late = errors.filter((error) => unavailableBy([error])).map(({ path }) => path?.[0]);
   const lists: Lists = Object.fromEntries(Object.entries(data ?? {}).filter(([page]) => !late.includes(page)));

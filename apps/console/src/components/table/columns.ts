@@ -13,7 +13,7 @@ export interface Column<Row> {
   /** What is sorted, searched, added up and downloaded. It is also shown, unless there is a `cell`. */
   readonly value?: (row: Row) => Value;
   readonly cell?: (row: Row) => ComponentChildren;
-  readonly href?: (row: Row) => string | undefined;
+  readonly href?: (row: Row) => string | null | false | undefined;
   /** A small second line. */
   readonly note?: (row: Row) => ComponentChildren;
   /** `true` adds up the values of all matching rows. With pages from the API, give the total itself. */
@@ -27,18 +27,18 @@ export interface Column<Row> {
 }
 
 /** By their names in the address. The first one names the row. */
-export type Columns<Row> = Readonly<Record<string, Column<Row> | false | undefined>>;
+export type TableColumns<Row> = Readonly<Record<string, Column<Row> | false | undefined>>;
 
 /** The figure in a value, as decimal text. */
-export function figureOf(value: Value): string | undefined {
+export function getFigure(value: Value): string | undefined {
   if (typeof value === 'number') return `${value}`;
   if (!value || typeof value === 'string' || 'at' in value) return undefined;
   return 'amount' in value ? value.amount : value.value;
 }
 
-export const currencyOf = (value: Value) =>
+export const getCurrency = (value: Value) =>
   typeof value === 'object' && value && 'currency' in value ? value.currency : '';
-const unitOf = (value: Value) => (typeof value === 'object' && value && 'unit' in value ? value.unit : '');
+const getUnit = (value: Value) => (typeof value === 'object' && value && 'unit' in value ? value.unit : '');
 
 /** @param currency that of the heading, which is not repeated */
 export function written(value: Value, format: Formatter, currency = ''): string {
@@ -50,28 +50,28 @@ export function written(value: Value, format: Formatter, currency = ''): string 
 }
 
 /** Undefined if the values have different currencies or units. */
-export function sumOf(values: readonly Value[]): Value {
-  const figures = values.filter((value) => figureOf(value) !== undefined);
+export function sumValues(values: readonly Value[]): Value {
+  const figures = values.filter((value) => getFigure(value) !== undefined);
   const [first] = figures;
-  if (new Set(figures.map((value) => currencyOf(value) + unitOf(value))).size !== 1) return undefined;
-  const sum = figures.reduce<Decimal>((total, value) => total.plus(figureOf(value)!), new Decimal(0));
+  if (new Set(figures.map((value) => getCurrency(value) + getUnit(value))).size !== 1) return undefined;
+  const sum = figures.reduce<Decimal>((total, value) => total.plus(getFigure(value)!), new Decimal(0));
   if (typeof first === 'number') return sum.toNumber();
-  if (unitOf(first)) return { value: sum.toFixed(), unit: unitOf(first) };
-  const decimals = figures.reduce<number>((most, one) => Math.max(most, countDecimals(figureOf(one)!)), 0);
-  return { amount: sum.toFixed(decimals), currency: currencyOf(first) };
+  if (getUnit(first)) return { value: sum.toFixed(), unit: getUnit(first) };
+  const decimals = figures.reduce<number>((most, one) => Math.max(most, countDecimals(getFigure(one)!)), 0);
+  return { amount: sum.toFixed(decimals), currency: getCurrency(first) };
 }
 
 /** What a value is ordered by; undefined for none. */
-export function sortKeyOf(value: Value): string | number | undefined {
+export function getSortKey(value: Value): string | number | undefined {
   if (value === null || value === undefined || value === '') return undefined;
   if (typeof value === 'string') return value;
-  return typeof value === 'object' && 'at' in value ? Date.parse(value.at) : Number(figureOf(value));
+  return typeof value === 'object' && 'at' in value ? Date.parse(value.at) : Number(getFigure(value));
 }
 
 /** A cell of a spreadsheet. Days are dates. Figures stay numbers, unless they need a unit that the heading does not have. */
 export function forSheet(value: Value, format: Formatter, currency: string): SheetCell {
   if (typeof value === 'object' && value && 'at' in value) return { day: format.field(value.at) };
-  const isPlainFigure = figureOf(value) !== undefined && !unitOf(value) && currencyOf(value) === currency;
+  const isPlainFigure = getFigure(value) !== undefined && !getUnit(value) && getCurrency(value) === currency;
   if (!isPlainFigure) return written(value, format);
-  return typeof value === 'number' ? value : { amount: figureOf(value)! };
+  return typeof value === 'number' ? value : { amount: getFigure(value)! };
 }

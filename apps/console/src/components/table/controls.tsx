@@ -1,10 +1,10 @@
 // The search, filter, order and download above a table, and the pages below it.
-import { formats } from '../../download';
 import { useVisit } from '../../visit';
 import { Hidden } from '../form';
 import { Icon } from '../icon';
 import { LinkButton, Row as SideBySide } from '../layout';
 import type { List, TableProps } from './list';
+import { DownloadMenu } from '../download';
 
 interface ChoiceProps {
   readonly name: string;
@@ -26,14 +26,13 @@ const Choice = ({ label, options, chosen, ...select }: ChoiceProps) => (
 
 export function Toolbar<Row>({
   list,
-  name,
   hasSearch,
   hasDownload,
   downloadFrom = '',
   filters,
 }: TableProps<Row> & { list: List<Row> }) {
   const { t } = useVisit();
-  const { state, columns, sort } = list;
+  const { name, state, columns, sort } = list;
   // A phone has no headings to order by.
   const orders = columns
     .filter(({ isSortable }) => isSortable)
@@ -58,7 +57,10 @@ export function Toolbar<Row>({
         <Choice
           name={state.nameOf('show')}
           label={t('table.filter')}
-          options={Object.entries(filters).map(([key, { label }]) => [key, label])}
+          options={Object.entries(filters).map(([key, filter]) => [
+            key,
+            typeof filter === 'string' ? filter : filter.label,
+          ])}
           chosen={state.get('show')}
         />
       )}
@@ -72,27 +74,10 @@ export function Toolbar<Row>({
         />
       )}
       <button>{t('table.apply')}</button>
-      {hasDownload && <Download link={(format) => downloadFrom.split('?')[0] + state.link({ download: format })} />}
+      {hasDownload && <DownloadMenu link={(format) => downloadFrom.split('?')[0] + state.link({ download: format })} />}
     </form>
   );
 }
-
-/** Links to a list as a file. */
-export const Download = ({ link }: { readonly link: (format: string) => string }) => (
-  <details class="menu end">
-    <summary class="btn download">
-      <Icon name="download" />
-      <span>{useVisit().t('table.download')}</span>
-    </summary>
-    <div class="sheet">
-      {Object.entries(formats).map(([format, name]) => (
-        <a href={link(format)} download>
-          {name}
-        </a>
-      ))}
-    </div>
-  </details>
-);
 
 /** The API's pages only lead forward, so the way back is to the first. Without a toolbar, the download is here. */
 export function Pages<Row>({ list, hasDownload, hasSearch, filters }: TableProps<Row> & { list: List<Row> }) {
@@ -116,7 +101,7 @@ export function Pages<Row>({ list, hasDownload, hasSearch, filters }: TableProps
       <SideBySide>
         {back && <LinkButton href={back}>{t(connection ? 'table.first' : 'table.previous')}</LinkButton>}
         {next && <LinkButton href={next}>{t('table.next')}</LinkButton>}
-        {offersDownload && <Download link={(format) => state.link({ download: format })} />}
+        {offersDownload && <DownloadMenu link={(format) => state.link({ download: format })} />}
       </SideBySide>
     </footer>
   );

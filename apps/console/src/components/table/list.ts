@@ -1,26 +1,34 @@
 // Works out which rows and columns a table shows.
 import type { ComponentChildren } from 'preact';
-import type { Table as Sheet } from '../../download';
+import type { Sheet } from '../../download';
 import type { Visit } from '../../visit';
 import type { MutationFormProps } from '../form';
 import type { CardProps } from '../layout';
-import { currencyOf, figureOf, forSheet, type Column, type Columns } from './columns';
-import { found, rowsPerPage, sorted, TableState, type Connection } from './state';
+import { getCurrency, getFigure, forSheet, type Column, type TableColumns } from './columns';
+import { found, rowsPerPage, sorted, TableState } from './state';
+import type { Connection } from '../../api/all';
 
-export interface TableProps<Row> extends Pick<CardProps, 'title' | 'note' | 'action'> {
-  /** What the rows are. It names the table for screen readers, and the file. */
-  readonly name: string;
+/** The name says what the rows are, for screen readers and for the file. A table with a title needs no other name. */
+type Names =
+  | { readonly name: string; readonly title?: ComponentChildren }
+  | { readonly name?: never; readonly title: string };
+
+export type TableProps<Row> = Names & TableOptions<Row>;
+
+interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
   /** Needed if the page has several tables with a search, an order, pages or a download. */
   readonly id?: string;
-  /** All rows, or one page of them from `pageOf`. */
+  /** All rows, or one page of them from `loadPage`. */
   readonly rows: readonly Row[] | Connection<Row>;
-  readonly columns: Columns<Row>;
+  readonly columns: TableColumns<Row>;
   readonly hasSearch?: boolean;
   readonly hasDownload?: boolean;
   /** The page that gives the file, if it is not this one. */
   readonly downloadFrom?: string;
-  /** The first one holds until another is chosen. `keeps` is for rows in memory; the API filters its pages itself. */
-  readonly filters?: Readonly<Record<string, { readonly label: string; readonly keeps?: (row: Row) => boolean }>>;
+  /** The first one holds until another is chosen. The API filters its pages itself, so their filters are only labels. */
+  readonly filters?: Readonly<
+    Record<string, string | { readonly label: string; readonly keeps: (row: Row) => boolean }>
+  >;
   /** The column by which rows are ordered until another is chosen; with "-" before it, the largest comes first. */
   readonly sort?: string;
   /** The columns by which people can order. Without it: all with a value in a table with a search and rows in memory. */
@@ -48,13 +56,13 @@ export interface ShownColumn<Row> extends Column<Row> {
   readonly isSortable: boolean;
 }
 
-export type List<Row> = ReturnType<typeof listOf<Row>>;
+export type List<Row> = ReturnType<typeof buildList<Row>>;
 
-export function listOf<Row>(props: TableProps<Row>, visit: Visit) {
+export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
   const state = new TableState(visit.address, props.id);
   const connection = 'nodes' in props.rows ? props.rows : undefined;
   const all = 'nodes' in props.rows ? props.rows.nodes : props.rows;
-  const columns = columnsOf(props, all);
+  const columns = buildColumns(props, all);
   const asked = state.get('sort');
   const isAllowed = columns.some(({ name, isSortable }) => isSortable && name === asked?.replace(/^-/, ''));
   const sort = isAllowed ? asked! : (props.sort ?? '');
@@ -66,6 +74,7 @@ export function listOf<Row>(props: TableProps<Row>, visit: Visit) {
   const isNarrowed = (['q', 'show', 'after'] as const).some((parameter) => state.get(parameter));
   const isEmpty = all.length === 0 && !(connection && (isNarrowed || props.filters));
   return {
+    name: props.name ?? props.title,
     state,
     connection,
     columns,
@@ -79,21 +88,21 @@ export function listOf<Row>(props: TableProps<Row>, visit: Visit) {
   };
 }
 
-function columnsOf<Row>(
+function buildColumns<Row>(
   { columns, rows, sortable, hasSearch }: TableProps<Row>,
   all: readonly Row[],
 ): ShownColumn<Row>[] {
   return Object.entries(columns).flatMap(([name, column]) => {
     if (!column) return [];
     const values = all.map((row) => column.value?.(row));
-    const currencies = new Set(values.map(currencyOf).filter(Boolean));
+    const currencies = new Set(values.map(getCurrency).filter(Boolean));
     const currency = currencies.size === 1 ? [...currencies][0]! : '';
     return {
       ...column,
       name,
       currency,
       heading: currency ? `${column.label} (${currency})` : column.label,
-      isFigure: values.some((value) => figureOf(value) !== undefined),
+      isFigure: values.some((value) => getFigure(value) !== undefined),
       isSortable: sortable?.includes(name) ?? Boolean(hasSearch && column.value && !('nodes' in rows)),
     };
   });
@@ -107,7 +116,7 @@ function matchingRows<Row>(
   visit: Visit,
 ): readonly Row[] {
   const chosen = Object.entries(filters).find(([name]) => name === state.get('show'))?.[1] ?? Object.values(filters)[0];
-  const kept = chosen?.keeps ? all.filter(chosen.keeps) : all;
+  const kept = typeof chosen === 'object' ? all.filter(chosen.keeps) : all;
   const search = hasSearch && state.get('q');
   const matching = search ? found(kept, columns, search, visit) : kept;
   const by = columns.find(({ name }) => name === sort.replace(/^-/, ''));
@@ -115,7 +124,7 @@ function matchingRows<Row>(
 }
 
 /** All matching rows for a spreadsheet. */
-export function sheetOf<Row>(name: string, { columns, matching }: List<Row>, { format }: Visit): Sheet {
+export function buildSheet<Row>({ name, columns, matching }: List<Row>, { format }: Visit): Sheet {
   const filled = columns.filter(({ value }) => value);
   return {
     name,

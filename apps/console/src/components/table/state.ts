@@ -1,8 +1,8 @@
 // What the address says about a table: its search, filter, order and page.
-import { allOf } from '../../api/all';
+import { loadAll, asOnePage, type Connection } from '../../api/all';
 import { Withheld } from '../../api/withheld';
 import type { Visit } from '../../visit';
-import { sortKeyOf, written, type Column } from './columns';
+import { getSortKey, written, type Column } from './columns';
 
 export const rowsPerPage = 50;
 
@@ -40,13 +40,6 @@ export class TableState {
   }
 }
 
-/** One page of a list of the API. */
-export interface Connection<Row> {
-  readonly nodes: readonly Row[];
-  readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
-  readonly totalCount?: number | null;
-}
-
 interface Asked {
   readonly first: number;
   readonly after: string | null;
@@ -58,13 +51,13 @@ interface Asked {
  * gets the variables for the query, and the names of the chosen filter and order.
  * @throws Withheld if the viewer may not see the list
  */
-export async function pageOf<Row>(
+export async function loadPage<Row>(
   { address }: Visit,
   load: (asked: Asked, chosen: Record<'show' | 'sort', string | null>) => Promise<Connection<Row> | null | undefined>,
   id?: string,
 ): Promise<Connection<Row>> {
   const state = new TableState(address, id);
-  const loadPage = async (first: number, after: string | null) => {
+  const loadOne = async (first: number, after: string | null) => {
     const page = await load(
       { first, after, search: state.get('q') },
       { show: state.get('show'), sort: state.get('sort') },
@@ -72,8 +65,8 @@ export async function pageOf<Row>(
     if (!page) throw new Withheld();
     return page;
   };
-  if (!state.get('download')) return loadPage(rowsPerPage, state.get('after'));
-  return { nodes: await allOf((after) => loadPage(100, after)), pageInfo: { hasNextPage: false, endCursor: null } };
+  if (!state.get('download')) return loadOne(rowsPerPage, state.get('after'));
+  return asOnePage(await loadAll((after) => loadOne(100, after)));
 }
 
 const simplified = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
@@ -95,7 +88,7 @@ export function found<Row>(rows: readonly Row[], columns: readonly Column<Row>[]
 /** Rows without a value come last in both directions. */
 export function sorted<Row>(rows: readonly Row[], { value }: Column<Row>, isDescending: boolean, { format }: Visit) {
   return rows
-    .map((row) => ({ row, key: sortKeyOf(value?.(row)) }))
+    .map((row) => ({ row, key: getSortKey(value?.(row)) }))
     .sort(({ key: a }, { key: b }) => {
       if (a === undefined || b === undefined) return Number(a === undefined) - Number(b === undefined);
       const order = typeof a === 'number' && typeof b === 'number' ? a - b : format.compare(`${a}`, `${b}`);

@@ -1,11 +1,11 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import type { Table as Sheet } from '../../download';
+import type { Sheet } from '../../download';
 import { visitBy } from '../../shown-pages.fixture';
 import { withAllSelected } from '../../forms/requests';
 import { VisitContext } from '../../visit';
 import type { TableProps } from './list';
-import { pageOf } from './state';
+import { loadPage } from './state';
 import { Table } from './table';
 
 const members = Array.from({ length: 120 }, (_, index) => ({
@@ -18,14 +18,14 @@ type Member = (typeof members)[number];
 const visitTo = (query: string, more = {}) =>
   visitBy([], undefined, { address: new URL(`http://localhost/v?${query}`), ...more });
 
-function shown(query: string, props: Partial<TableProps<Member>> = {}) {
+function shown(query: string, props: Partial<Omit<TableProps<Member>, 'name' | 'title'>> = {}) {
   let sheet: Sheet | undefined;
   const table = h(Table<Member>, {
     name: 'Members',
     rows: members,
     hasSearch: true,
     hasDownload: true,
-    filters: { all: { label: 'All' }, much: { label: 'Much', keeps: ({ owes }) => Number(owes.amount) > 60 } },
+    filters: { all: 'All', much: { label: 'Much', keeps: ({ owes }) => Number(owes.amount) > 60 } },
     columns: {
       name: { label: 'Name', value: (one) => one.name },
       owes: { label: 'Owes', value: (one) => one.owes, total: true },
@@ -89,9 +89,9 @@ describe('A table', () => {
         pageInfo: { hasNextPage: end < 120, endCursor: `${end}` },
       });
     };
-    const { html, names } = shown('q=x&after=50', { rows: await pageOf(visitTo('q=x&after=50'), load) });
+    const { html, names } = shown('q=x&after=50', { rows: await loadPage(visitTo('q=x&after=50'), load) });
     expect([names.length, names[0]]).toEqual([50, 'Farm 50']);
     expect(html).toContain('href="?q=x&amp;after=100"');
-    expect((await pageOf(visitTo('after=50&download=csv'), load)).nodes).toHaveLength(120);
+    expect((await loadPage(visitTo('after=50&download=csv'), load)).nodes).toHaveLength(120);
   });
 });

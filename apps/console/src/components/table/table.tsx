@@ -5,19 +5,19 @@ import { MutationForm } from '../form';
 import { classes, Icon } from '../icon';
 import { Card } from '../layout';
 import { EmptyState } from '../status';
-import { sumOf, written } from './columns';
+import { sumValues, written } from './columns';
 import { Pages, Toolbar } from './controls';
-import { listOf, sheetOf, type List, type ShownColumn, type TableProps } from './list';
+import { buildList, buildSheet, type List, type ShownColumn, type TableProps } from './list';
+import { sendIfAsked } from '../download';
 
 type Listed<Row> = TableProps<Row> & { readonly list: List<Row> };
 
 /** Rows that people can search, filter, order, tick and download. All of that is in the address, and needs no script. */
 export function Table<Row>(props: TableProps<Row>) {
   const visit = useVisit();
-  const { name, id, title, note, action, empty, isBare, hasDownload } = props;
-  const list = listOf(props, visit);
-  const format = hasDownload && list.state.get('download');
-  if (format) visit.onDownload?.(sheetOf(name, list, visit), format);
+  const { id, title, note, action, empty, isBare, hasDownload } = props;
+  const list = buildList(props, visit);
+  if (hasDownload) sendIfAsked(visit, () => buildSheet(list, visit), list.state.nameOf('download'));
   const content = list.isEmpty ? (
     (empty ?? <EmptyState title={visit.t('table.empty')} />)
   ) : (
@@ -70,11 +70,11 @@ function InForm<Row>(props: Listed<Row>) {
   );
 }
 
-function Rows<Row>({ name, select, list }: Listed<Row>) {
+function Rows<Row>({ select, list }: Listed<Row>) {
   const { t, format } = useVisit();
-  const { columns, shown, matching } = list;
+  const { name, columns, shown, matching } = list;
   const totalOf = ({ total, value }: ShownColumn<Row>) =>
-    total === true ? (list.connection ? undefined : sumOf(matching.map((row) => value?.(row)))) : total;
+    total === true ? (list.connection ? undefined : sumValues(matching.map((row) => value?.(row)))) : total;
   return (
     <table class="table" aria-label={name}>
       <thead>

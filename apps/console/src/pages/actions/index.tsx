@@ -1,15 +1,16 @@
 // `/actions/<id>`: the rare commands on a joint action, and the form for each of them.
-import { declaredFor, offerOf, type Declared } from '../../api/declared';
+import { declaredFor, getOffer, type Declared } from '../../api/declared';
 import { forms } from '../../api/forms.generated';
 import type { InputField } from '../../api/input-field';
-import { Card, EmptyState, Form, PageHeader, Task, Tasks } from '../../components';
+import { Card, EmptyState, Form, Task, Tasks } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
 import { isStaff, type MemberVisit } from '../../visit';
 import { Inputs } from './inputs';
 import { parties, type Named } from '../../parts/pickers/parties';
-import { partsOf, type Subject } from './pickers';
+import { listParts, type Subject } from './pickers';
 import { subjectDocument } from './subject.query';
+import { withHeader, formPage } from '../../parts/page-content';
 
 /** The page of each kind, and the field that takes its id. */
 const kinds: Readonly<Record<Subject['__typename'], readonly [page: string, field: string]>> = {
@@ -40,22 +41,18 @@ export const actions: Page = async (visit, id, name) => {
   );
   const back = [linkTo(kinds[subject.__typename][0], id), subject.title] as const;
   const chosen = offered.find(({ command }) => command === name);
-  if (chosen) return formPage(visit, subject, chosen, back);
-  const title = t('actions.title');
-  const body = (
-    <>
-      <PageHeader back={back} title={title} />
-      <Card isFlush>
-        {offered.length === 0 && <EmptyState title={t('actions.none')} />}
-        <Tasks>
-          {offered.map(({ command }) => (
-            <Task title={t(`command.${command}`)} href={linkTo('actions', id, command)} />
-          ))}
-        </Tasks>
-      </Card>
-    </>
+  if (chosen) return commandPage(visit, subject, chosen, back);
+  return withHeader(
+    { back, title: t('actions.title'), isNarrow: true },
+    <Card isFlush>
+      {offered.length === 0 && <EmptyState title={t('actions.none')} />}
+      <Tasks>
+        {offered.map(({ command }) => (
+          <Task title={t(`command.${command}`)} href={linkTo('actions', id, command)} />
+        ))}
+      </Tasks>
+    </Card>,
   );
-  return { title, body, isNarrow: true };
 };
 
 /** Undefined if the command needs a part, and the joint action has none. */
@@ -66,8 +63,8 @@ function offer(
   firmId: string | undefined,
 ): Offered | undefined {
   const all = forms[command];
-  const parts = partsOf(visit, subject);
-  const ownId = offerOf(command).isOwn ? firmId : undefined;
+  const parts = listParts(visit, subject);
+  const ownId = getOffer(command).isOwn ? firmId : undefined;
   const given: Offered['fixed'] = {
     [kinds[subject.__typename][1]]: subject.id,
     actionId: subject.id,
@@ -91,14 +88,14 @@ function presentValues(subject: Subject, command: Declared): Readonly<Record<str
   return command === 'setMaintenancePlan' ? subject.maintenancePlan : undefined;
 }
 
-async function formPage(
+async function commandPage(
   visit: MemberVisit,
   subject: Subject,
   { command, fixed, inputs }: Offered,
   back: readonly [string, string],
 ): Promise<PageContent> {
   const { t, format, who } = visit;
-  const parts = partsOf(visit, subject);
+  const parts = listParts(visit, subject);
   // Present custodians stay in the list, whatever else they are.
   const kept = (name: string) => (name === 'custodians' && 'custodians' in subject ? subject.custodians : []);
   const choicesOf = async ({ name }: InputField) => {
@@ -110,27 +107,22 @@ async function formPage(
   // A link from the row of a part, such as `?runId=…`, chooses it.
   const chosen = Object.fromEntries([...visit.address.searchParams].filter(([name]) => Object.hasOwn(parts, name)));
   const title = t(`command.${command}`);
-  const body = (
-    <>
-      <PageHeader back={back} title={title} note={t.optional(`commandNote.${command}`)} />
-      <Card>
-        <Form
-          mutation={command}
-          values={fixed}
-          submit={title}
-          then={back[0]}
-          cancel={back[0]}
-          done={t('actions.done', { title })}
-        >
-          <Inputs
-            inputs={inputs}
-            values={{ ...presentValues(subject, command), ...chosen }}
-            currency={currency}
-            choices={choices}
-          />
-        </Form>
-      </Card>
-    </>
+  return formPage(
+    { back, title, note: t.optional(`commandNote.${command}`) },
+    <Form
+      mutation={command}
+      values={fixed}
+      submit={title}
+      then={back[0]}
+      cancel={back[0]}
+      done={t('actions.done', { title })}
+    >
+      <Inputs
+        inputs={inputs}
+        values={{ ...presentValues(subject, command), ...chosen }}
+        currency={currency}
+        choices={choices}
+      />
+    </Form>,
   );
-  return { title, body, isNarrow: true };
 }

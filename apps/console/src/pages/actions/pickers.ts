@@ -1,12 +1,12 @@
 // What people choose from where a command needs an id.
-import type { ResultOf } from 'gql.tada';
 import { unlessWithheld } from '../../api/withheld';
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import type { subjectDocument } from './subject.query';
+import type { ResultField } from '../../api/graphql';
 
-export type Subject = Extract<NonNullable<ResultOf<typeof subjectDocument>['node']>, { viewerActions: unknown }>;
+export type Subject = Extract<ResultField<typeof subjectDocument, 'node'>, { viewerActions: unknown }>;
 
 const named = <Part extends { readonly id: string }>(
   parts: () => readonly Part[] | null | undefined,
@@ -15,7 +15,7 @@ const named = <Part extends { readonly id: string }>(
   unlessWithheld(() => parts()?.map((part) => ({ id: part.id, name: joinWithCommas(...words(part)) }))) ?? [];
 
 /** The parts of a joint action, by the name of the field that takes their id. */
-export function partsOf({ format }: MemberVisit, subject: Subject): Readonly<Record<string, readonly Named[]>> {
+export function listParts({ format }: MemberVisit, subject: Subject): Readonly<Record<string, readonly Named[]>> {
   const grantId = named(
     () => ('fundings' in subject ? subject.fundings.flatMap(({ grants }) => grants) : []),
     (one) => [one.grantor, format.money(one.amount)],

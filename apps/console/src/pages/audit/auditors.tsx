@@ -1,10 +1,9 @@
 // Officers invite an auditor, end a permit, and see what auditors looked at.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultRow } from '../../api/graphql';
 import { Badge, Card, EmptyState, Form, LinkButton, Table } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { keepsBooks, isCoordinator, useMemberVisit, type Visit } from '../../visit';
-import { momentOf, nameOf, sentenceOf } from './entry-parts';
+import { formatMoment, describeActor, describeEntry } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage } from './frame';
 import { entriesDocument } from './history';
 import { invite } from './invite';
@@ -28,13 +27,13 @@ const document = graphql(`
   }
 `);
 
-type Permit = NonNullable<ResultOf<typeof document>['auditPermits']>[number];
+type Permit = ResultRow<typeof document, 'auditPermits'>;
 
 export const auditors: AuditPage = async (visit, part) => {
   const { t, linkTo } = visit;
   if (!keepsBooks(visit)) return undefined;
   if (part !== undefined) return part === 'new' && isCoordinator(visit) ? invite(visit) : undefined;
-  const { auditPermits: permits } = await visit.query(document, {});
+  const { auditPermits: permits } = await visit.query(document);
   const { logEntries: looks } = await visit.query(entriesDocument, { first: 20, topics: ['LOOKS'] });
   const actions = isCoordinator(visit) && (
     <LinkButton href={linkTo('audit', 'auditors', 'new')} look="primary" icon="add">
@@ -46,15 +45,14 @@ export const auditors: AuditPage = async (visit, part) => {
       <Permits permits={permits ?? []} />
       {looks && looks.nodes.length > 0 && (
         <Table
-          name={t('audit.auditors.looks')}
           title={t('audit.auditors.looks')}
           action={<a href={linkWith(visit, ['history'], { kind: 'LOOKS' })}>{t('audit.allEntries')}</a>}
           rows={looks.nodes}
           columns={{
-            what: { label: t('audit.history.what'), value: (entry) => sentenceOf(visit, entry) },
+            what: { label: t('audit.history.what'), value: (entry) => describeEntry(visit, entry) },
             when: {
               label: t('audit.entry.recorded'),
-              value: ({ recordedAt }) => momentOf(visit, recordedAt),
+              value: ({ recordedAt }) => formatMoment(visit, recordedAt),
               place: 'brief',
             },
           }}
@@ -106,12 +104,15 @@ function Permits({ permits }: { readonly permits: readonly Permit[] }) {
     );
   return (
     <Table
-      name={t('audit.tabs.auditors')}
       title={t('audit.tabs.auditors')}
       note={t.rich('audit.auditors.codes', { a: (content) => <a href={linkTo('people', 'codes')}>{content}</a> })}
       rows={permits}
       columns={{
-        name: { label: t('common.name'), value: ({ person }) => nameOf(visit, person), note: ({ purpose }) => purpose },
+        name: {
+          label: t('common.name'),
+          value: ({ person }) => describeActor(visit, person),
+          note: ({ purpose }) => purpose,
+        },
         status: { label: t('common.status'), cell: status, place: 'key' },
         scope: { label: t('audit.auditors.scope'), value: (permit) => scopeInWords(visit, permit), place: 'full' },
         until: { label: t('audit.invite.until'), value: ({ expiresAt }) => format.lastDay(expiresAt), place: 'brief' },

@@ -47,28 +47,31 @@ export const linkToEntry = ({ linkTo }: MemberVisit, sequence: number): string =
   linkTo('audit', 'entries', `${sequence}`);
 
 /** The API's sentence, with amounts and times as the reader writes them. */
-export const sentenceOf = ({ format }: Visit, { summary }: Pick<Entry, 'summary'>): string =>
+export const describeEntry = ({ format }: Visit, { summary }: Pick<Entry, 'summary'>): string =>
   format
     .withMoments(summary)
     .replace(/(?<![\w.,])(-?\d+(?:\.\d+)?) ([A-Z]{3})\b/g, (_, amount: string, currency: string) =>
       format.money({ amount, currency }),
     );
 
-export const nameOf = ({ t, format }: Visit, person: { readonly name: string | null } | null): string =>
+export const describeActor = ({ t, format }: Visit, person: { readonly name: string | null } | null): string =>
   person ? format.name(person) : t('audit.entry.automatic');
 
-export const momentOf = ({ format }: Visit, at: string): string => format.shortDayAndTime(at).replaceAll(' ', '\u00A0');
+export const formatMoment = ({ format }: Visit, at: string): string =>
+  format.shortDayAndTime(at).replaceAll(' ', '\u00A0');
 
 /** The day that the event names, if it was recorded on another. */
-export const otherDayOf = ({ format }: Visit, { happenedAt, recordedAt }: Entry): string | undefined =>
+export const describeOtherDay = ({ format }: Visit, { happenedAt, recordedAt }: Entry): string | undefined =>
   format.field(happenedAt) === format.field(recordedAt) ? undefined : format.shortDay(happenedAt);
 
 /** "Entered by Grace · Approved by Peter". */
-export function peopleOf(visit: Visit, { decisions, recordedBy }: Entry): string {
+export function describeDecisions(visit: Visit, { decisions, recordedBy }: Entry): string {
   const { t } = visit;
   if (decisions.length === 0)
-    return recordedBy ? t('audit.entry.by', { name: nameOf(visit, recordedBy) }) : t('audit.entry.automatic');
-  const steps = decisions.map(({ step, person }) => t(`audit.entry.steps.${step}`, { name: nameOf(visit, person) }));
+    return recordedBy ? t('audit.entry.by', { name: describeActor(visit, recordedBy) }) : t('audit.entry.automatic');
+  const steps = decisions.map(({ step, person }) =>
+    t(`audit.entry.steps.${step}`, { name: describeActor(visit, person) }),
+  );
   const isUndecided = decisions.every(({ step }) => step === 'PROPOSED');
   return [...steps, ...(isUndecided ? [t('audit.entry.undecided')] : [])].join(' · ');
 }

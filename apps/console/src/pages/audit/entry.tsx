@@ -1,6 +1,15 @@
 import { graphql } from '../../api/graphql';
 import { Card, Facts, LinkButton, Row } from '../../components';
-import { entryFields, linkToEntry, momentOf, nameOf, otherDayOf, Papers, sentenceOf, type Entry } from './entry-parts';
+import {
+  entryFields,
+  linkToEntry,
+  formatMoment,
+  describeActor,
+  describeOtherDay,
+  Papers,
+  describeEntry,
+  type Entry,
+} from './entry-parts';
 import { Fields, recordedFields } from './fields';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
 import { useMemberVisit } from '../../visit';
@@ -31,15 +40,15 @@ export const entryPage: AuditPage = async (visit, number = '') => {
   const title = t('audit.entry.number', { sequence });
   const body = (
     <>
-      <Card title={sentenceOf(visit, entry)} note={title} footer={<Links access={visit.access} entry={entry} />}>
+      <Card title={describeEntry(visit, entry)} note={title} footer={<Links access={visit.access} entry={entry} />}>
         <Facts
           of={[
             [t('audit.history.action'), entry.within?.name],
-            [t('audit.entry.recorded'), momentOf(visit, entry.recordedAt)],
-            [t('audit.entry.dated'), otherDayOf(visit, entry)],
-            [t('audit.entry.recordedBy'), nameOf(visit, entry.recordedBy)],
+            [t('audit.entry.recorded'), formatMoment(visit, entry.recordedAt)],
+            [t('audit.entry.dated'), describeOtherDay(visit, entry)],
+            [t('audit.entry.recordedBy'), describeActor(visit, entry.recordedBy)],
             causedBy !== null && [t('audit.entry.cause'), <EntryLink sequence={causedBy} />],
-            ...decisionsOf(visit, entry),
+            ...listDecisions(visit, entry),
           ]}
         />
         <Papers of={entry} />
@@ -61,10 +70,10 @@ function EntryLink({ sequence }: { readonly sequence: number }) {
   return <a href={linkToEntry(visit, sequence)}>{visit.t('audit.entry.number', { sequence })}</a>;
 }
 
-const decisionsOf = (visit: AuditVisit, { decisions }: Entry) =>
+const listDecisions = (visit: AuditVisit, { decisions }: Entry) =>
   decisions.map(({ step, person, sequence, recordedAt }) => {
-    const label = visit.t(`audit.entry.steps.${step}`, { name: nameOf(visit, person) });
-    return [label, <a href={linkToEntry(visit, sequence)}>{momentOf(visit, recordedAt)}</a>] as const;
+    const label = visit.t(`audit.entry.steps.${step}`, { name: describeActor(visit, person) });
+    return [label, <a href={linkToEntry(visit, sequence)}>{formatMoment(visit, recordedAt)}</a>] as const;
   });
 
 function Links({ entry, access }: { readonly entry: Entry; readonly access: Access }) {

@@ -45,7 +45,7 @@ const SaveText = ({ name, text, children }: WithChildren & { readonly name: stri
 
 export const logExport: AuditPage = async (visit) => {
   const { t, address, format } = visit;
-  const { checkpoint, logCheck } = await visit.query(document, {});
+  const { checkpoint, logCheck } = await visit.query(document);
   const { size, note, onPaper, key } = checkpoint!;
   const association = address.pathname.split('/')[1]!;
   const body = (

@@ -5,7 +5,7 @@ import { graphql } from '../../api/graphql';
 import { Card, Facts, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { groupName } from '../../parts/money/group-name';
-import { labelOf, valuesInWords, type Value } from '../../parts/approvals/change-words';
+import { getLabel, valuesInWords, type Value } from '../../parts/approvals/change-words';
 
 const valueFields = graphql(`
   fragment RecordedValueFields on ChangeValue {
@@ -48,8 +48,8 @@ export const recordedFields = graphql(
 type Field = ResultOf<typeof recordedFields>;
 
 /** Approvals have labels for most fields. Those of states and books are added here. */
-const headingOf = (visit: Visit, one: Pick<Field, 'field' | 'label'>): string =>
-  visit.t.optional(`audit.field.${one.field.replace('.', '_')}`) ?? labelOf(visit, one);
+const getHeading = (visit: Visit, one: Pick<Field, 'field' | 'label'>): string =>
+  visit.t.optional(`audit.field.${one.field.replace('.', '_')}`) ?? getLabel(visit, one);
 
 /** Accounts have the names that they have in the journal. */
 function withAccountNames({ t }: Visit, one: Field): Field {
@@ -101,7 +101,7 @@ function Values({ title, of }: FieldsProps) {
   if (of.length === 0) return null;
   return (
     <Card title={title}>
-      <Facts of={of.map((one) => [headingOf(visit, one), valuesInWords(visit, one.field, one.after)])} />
+      <Facts of={of.map((one) => [getHeading(visit, one), valuesInWords(visit, one.field, one.after)])} />
     </Card>
   );
 }
@@ -112,7 +112,7 @@ const mostColumns = 6;
 function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total: number | undefined }) {
   const visit = useVisit();
   const { t } = visit;
-  const name = headingOf(visit, rows[0]!);
+  const name = getHeading(visit, rows[0]!);
   const parts = [
     ...groupBy(
       rows.flatMap(({ after }) => after),
@@ -130,14 +130,13 @@ function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total
     },
   });
   const columns = {
-    ...Object.fromEntries(own.map((part) => [part.field, columnOf(headingOf(visit, part), [part])])),
+    ...Object.fromEntries(own.map((part) => [part.field, columnOf(getHeading(visit, part), [part])])),
     rest: rest.length > 0 && columnOf(t('common.details'), rest),
   };
   const note = total && t('audit.replay.lastRows', { count: rows.length, total });
   return (
     <Table
       id={rows[0]!.field}
-      name={name}
       title={name}
       note={note}
       rows={rows}
@@ -149,16 +148,17 @@ function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total
 }
 
 /** The name of the account, if the row is one of the books' accounts. */
-const accountOf = ({ field, before, after }: Field) => (field === 'accounts' ? (after[0] ?? before[0])?.text : null);
+const getAccountName = ({ field, before, after }: Field) =>
+  field === 'accounts' ? (after[0] ?? before[0])?.text : null;
 
 /** Each field that an event changed, as it was before and after. */
 export function Differences({ of }: { readonly of: readonly Field[] }) {
   const visit = useVisit();
   const { t } = visit;
   const side = (name: 'before' | 'after') => (one: Field) => {
-    const balance = accountOf(one) && one[name].find(({ money }) => money)?.money;
+    const balance = getAccountName(one) && one[name].find(({ money }) => money)?.money;
     if (balance) return visit.format.money(balance);
-    const values = one[name].map((value) => ({ ...value, label: headingOf(visit, value) }));
+    const values = one[name].map((value) => ({ ...value, label: getHeading(visit, value) }));
     return valuesInWords(visit, one.field, values) || '–';
   };
   return (
@@ -169,7 +169,7 @@ export function Differences({ of }: { readonly of: readonly Field[] }) {
       pageSize={20}
       isBare
       columns={{
-        field: { label: t('audit.replay.changes'), value: (one) => accountOf(one) ?? headingOf(visit, one) },
+        field: { label: t('audit.replay.changes'), value: (one) => getAccountName(one) ?? getHeading(visit, one) },
         before: { label: t('audit.replay.before'), value: side('before'), place: 'full' },
         after: { label: t('audit.replay.after'), value: side('after'), place: 'full' },
       }}

@@ -1,11 +1,12 @@
 // One finding, with its events and its notes.
 import { graphql } from '../../api/graphql';
-import { Card, Columns, Form, Input, Notice, PageHeader, Stack, Task, Tasks, Timeline } from '../../components';
+import { Card, Columns, Form, Input, Notice, Stack, Task, Tasks, Timeline } from '../../components';
 import { keepsBooks, useMemberVisit } from '../../visit';
-import { entryFields, linkToEntry, Papers, peopleOf, sentenceOf, type Entry } from './entry-parts';
+import { entryFields, linkToEntry, Papers, describeDecisions, describeEntry, type Entry } from './entry-parts';
 import { findingFields, findingInWords, type Finding } from '../../parts/approvals/findings';
 import { Notes, SplitBars, Status } from './finding-parts';
 import type { AuditVisit } from './frame';
+import { withHeader } from '../../parts/page-content';
 
 const oneDocument = graphql(
   `
@@ -33,13 +34,13 @@ const inTimeline = (visit: AuditVisit, entry: Entry) => ({
   text: (
     <>
       {entry.within && <b>{entry.within.name}: </b>}
-      {sentenceOf(visit, entry)}
+      {describeEntry(visit, entry)}
       <Papers of={entry} />
     </>
   ),
   note: (
     <>
-      {peopleOf(visit, entry)} ·{' '}
+      {describeDecisions(visit, entry)} ·{' '}
       <a href={linkToEntry(visit, entry.sequence)}>{visit.t('findings.entry', { sequence: entry.sequence })}</a>
     </>
   ),
@@ -53,44 +54,37 @@ export async function oneFinding(visit: AuditVisit, id: string) {
   const title = t(`findings.title.${rule}`);
   const entries = events.toReversed().map((entry) => inTimeline(visit, entry));
   const actions = linked.flatMap(({ title: name, action }) => (action ? [{ name, ...action }] : []));
-  const body = (
-    <>
-      <PageHeader
-        back={[linkTo('audit', 'findings'), t('audit.tabs.findings')]}
-        title={title}
-        badge={<Status of={finding} />}
-      />
-      <Columns hasAside>
-        <Stack>
-          <Card title={t('findings.what')}>
-            <p>{findingInWords(visit, finding)}</p>
-            <SplitBars of={finding} />
-            <Notice title={t('findings.mayBeFine')}>{t(`findings.innocent.${rule}`)}</Notice>
-            <small>{t(`findings.rule.${rule}`)}</small>
+  return withHeader(
+    { back: [linkTo('audit', 'findings'), t('audit.tabs.findings')], title, badge: <Status of={finding} /> },
+    <Columns hasAside>
+      <Stack>
+        <Card title={t('findings.what')}>
+          <p>{findingInWords(visit, finding)}</p>
+          <SplitBars of={finding} />
+          <Notice title={t('findings.mayBeFine')}>{t(`findings.innocent.${rule}`)}</Notice>
+          <small>{t(`findings.rule.${rule}`)}</small>
+        </Card>
+        <Answers of={finding} />
+      </Stack>
+      <Stack>
+        <Card title={t('findings.events')}>
+          <Timeline entries={entries} />
+        </Card>
+        {actions.length > 0 && (
+          <Card title={t('audit.permit.actions')} isFlush>
+            <Tasks>
+              {actions.map((one) => (
+                <Task
+                  title={one.name}
+                  href={linkTo(one.__typename === 'OrderRound' ? 'rounds' : 'purchases', one.id)}
+                />
+              ))}
+            </Tasks>
           </Card>
-          <Answers of={finding} />
-        </Stack>
-        <Stack>
-          <Card title={t('findings.events')}>
-            <Timeline entries={entries} />
-          </Card>
-          {actions.length > 0 && (
-            <Card title={t('audit.permit.actions')} isFlush>
-              <Tasks>
-                {actions.map((one) => (
-                  <Task
-                    title={one.name}
-                    href={linkTo(one.__typename === 'OrderRound' ? 'rounds' : 'purchases', one.id)}
-                  />
-                ))}
-              </Tasks>
-            </Card>
-          )}
-        </Stack>
-      </Columns>
-    </>
+        )}
+      </Stack>
+    </Columns>,
   );
-  return { title, body };
 }
 
 function Answers({ of }: { readonly of: Finding }) {

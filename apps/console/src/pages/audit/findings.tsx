@@ -1,6 +1,5 @@
 // Things to look at: all findings by rule.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { Badge, Card, EmptyState, Notice, Table, Task, Tasks } from '../../components';
 import { oneFinding } from './finding';
 import { findingFields, findingInWords } from '../../parts/approvals/findings';
@@ -27,15 +26,14 @@ const allDocument = graphql(
   [findingFields],
 );
 
-export type Findings = NonNullable<ResultOf<typeof allDocument>['findings']>;
+export type Findings = ResultField<typeof allDocument, 'findings'>;
 
-export const findingsOf = async (visit: AuditVisit): Promise<Findings> =>
-  (await visit.query(allDocument, {})).findings!;
+export const loadFindings = async (visit: AuditVisit): Promise<Findings> => (await visit.query(allDocument)).findings!;
 
 export const findings: AuditPage = async (visit, id) => {
   if (id !== undefined) return oneFinding(visit, id);
   const { t } = visit;
-  const { groups, isAcrossActions } = await findingsOf(visit);
+  const { groups, isAcrossActions } = await loadFindings(visit);
   const body = (
     <>
       <Notice>
@@ -67,13 +65,11 @@ function Group({ group }: { readonly group: Findings['groups'][number] }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const { rule, count, findings: rows } = group;
-  const title = t(`findings.title.${rule}`);
   const cut = count > rows.length ? ` ${t('findings.onlyLatest', { shown: rows.length, count })}` : '';
   return (
     <Table
       id={rule.toLowerCase()}
-      name={title}
-      title={title}
+      title={t(`findings.title.${rule}`)}
       note={t(`findings.innocent.${rule}`) + cut}
       rows={rows}
       pageSize={10}

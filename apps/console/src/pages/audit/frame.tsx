@@ -1,8 +1,7 @@
 // What all pages of an audit share: the viewer's permit, the header and the tabs.
 import type { NameIn } from '@jointly/languages';
-import type { ResultOf } from 'gql.tada';
 import type { ComponentChildren } from 'preact';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { EmptyState, Card, PageHeader, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { keepsBooks, useVisit, type MemberVisit } from '../../visit';
@@ -21,7 +20,7 @@ export const accessDocument = graphql(`
 `);
 
 /** The part of the log that the viewer may read. */
-export type Access = NonNullable<ResultOf<typeof accessDocument>['auditAccess']>;
+export type Access = ResultField<typeof accessDocument, 'auditAccess'>;
 
 /** A request by somebody who may read the log, or a part of it. */
 export interface AuditVisit extends MemberVisit {

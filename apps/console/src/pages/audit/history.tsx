@@ -1,24 +1,24 @@
 // The history of the association, a joint action or a member, with filters and as a file.
 import type { VariablesOf } from 'gql.tada';
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { Card, EmptyState, Field, Hidden, LinkButton, Notice, Table } from '../../components';
-import type { Table as Sheet } from '../../download';
+import { Card, EmptyState, Field, Hidden, LinkButton, Notice, Table, Download, Alert } from '../../components';
+import type { Sheet } from '../../download';
 import { joinWithDots } from '../../texts/join';
 import {
   entryFields,
   linkToEntry,
-  momentOf,
-  nameOf,
-  otherDayOf,
+  formatMoment,
+  describeActor,
+  describeOtherDay,
   Papers,
-  peopleOf,
-  sentenceOf,
+  describeDecisions,
+  describeEntry,
   type Entry,
 } from './entry-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
-import { dayIn, idIn, NameSearch, optionsOf, subjectsFor, type Subjects } from './subjects';
-import { useMemberVisit } from '../../visit';
+import { readDay, readId, NameSearch, subjectsFor, type Subjects } from './subjects';
+import { useMemberVisit, isDownload } from '../../visit';
 
 export const entriesDocument = graphql(
   `
@@ -79,41 +79,36 @@ const mostInFile = 2_000;
 
 export const history: AuditPage = async (visit) => {
   const { t, address, access } = visit;
-  const subjects = await subjectsFor(visit, idIn(visit, 'about'));
-  const [from, to] = [dayIn(visit, 'from', 'start'), dayIn(visit, 'to', 'end')];
-  const type = idIn(visit, 'type') ?? null;
+  const subjects = await subjectsFor(visit, readId(visit, 'about'));
+  const [from, to] = [readDay(visit, 'from', 'start'), readDay(visit, 'to', 'end')];
+  const type = readId(visit, 'type') ?? null;
   const topic = topics.find((one) => one === address.searchParams.get('kind'));
   const filter: Filter = {
     // A permit that names joint actions does not open the history of the whole association.
-    aboutId: idIn(visit, 'about') ?? (access.actionCount ? subjects.actions[0]?.id : null) ?? null,
-    personId: idIn(visit, 'person') ?? null,
+    aboutId: readId(visit, 'about') ?? (access.actionCount ? subjects.actions[0]?.id : null) ?? null,
+    personId: readId(visit, 'person') ?? null,
     topics: topic ? [topic] : type ? null : [...usualTopics],
     ...{ type, start: from.at, end: to.at },
   };
   const load = async (first: number, after: string | null) =>
     (await visit.query(entriesDocument, { ...filter, first, after })).logEntries;
   const error = from.error ?? to.error;
-  const rows = error
-    ? null
-    : await load(50, address.searchParams.has('download') ? null : address.searchParams.get('after'));
+  const rows = error ? null : await load(50, isDownload(visit) ? null : address.searchParams.get('after'));
   const total = rows?.totalCount ?? 0;
-  const isTooLong = address.searchParams.has('download') && total > mostInFile;
-  const all =
-    address.searchParams.has('download') && rows && !isTooLong ? await allOf((after) => load(100, after)) : [];
+  const isTooLong = isDownload(visit) && total > mostInFile;
+  const all = isDownload(visit) && rows && !isTooLong ? await loadAll((after) => load(100, after)) : [];
   const body = (
     <>
-      {error && (
-        <Notice tone="bad" role="alert">
-          {error}
-        </Notice>
-      )}
+      <Alert>{error}</Alert>
       <Filters access={access} subjects={subjects} filter={filter} />
       {rows && <Entries rows={rows} />}
       {total > mostInFile && <Notice>{t('audit.history.tooLong', { total, most: mostInFile })}</Notice>}
+      {Boolean(rows?.nodes.length) && total <= mostInFile && (
+        <Download sheet={() => buildSheet(visit, all.toReversed())} />
+      )}
     </>
   );
-  const table = rows?.nodes.length && total <= mostInFile ? sheetOf(visit, all.toReversed()) : undefined;
-  return { ...inAuditFrame(visit, { title: t('audit.tabs.history'), body }), table, ...(isTooLong && { status: 422 }) };
+  return { ...inAuditFrame(visit, { title: t('audit.tabs.history'), body }), ...(isTooLong && { status: 422 }) };
 };
 
 interface FiltersProps {
@@ -128,9 +123,9 @@ function Filters({ access, subjects, filter }: FiltersProps) {
   const chosen = (name: string) => address.searchParams.get(name) ?? '';
   const about = {
     ...(!access.actionCount && { '': t('audit.history.association') }),
-    ...optionsOf(visit, [...subjects.actions, ...subjects.members]),
+    ...visit.format.namesById([...subjects.actions, ...subjects.members]),
   };
-  const people = { '': t('audit.history.anybody'), ...optionsOf(visit, subjects.people) };
+  const people = { '': t('audit.history.anybody'), ...visit.format.namesById(subjects.people) };
   const kinds = { '': t('audit.history.usual'), ...t.labels('audit.topics', topics) };
   return (
     <Card>
@@ -158,7 +153,7 @@ function Entries({ rows }: { readonly rows: Parameters<typeof Table<Entry>>[0]['
   const visit = useMemberVisit();
   const { t } = visit;
   const dated = (entry: Entry) => {
-    const day = otherDayOf(visit, entry);
+    const day = describeOtherDay(visit, entry);
     return day && t('audit.entry.datedOn', { day });
   };
   return (
@@ -169,14 +164,14 @@ function Entries({ rows }: { readonly rows: Parameters<typeof Table<Entry>>[0]['
       columns={{
         what: {
           label: t('audit.history.what'),
-          value: (entry) => sentenceOf(visit, entry),
+          value: (entry) => describeEntry(visit, entry),
           href: ({ sequence }) => linkToEntry(visit, sequence),
-          note: (entry) => joinWithDots(entry.within?.name, peopleOf(visit, entry)),
+          note: (entry) => joinWithDots(entry.within?.name, describeDecisions(visit, entry)),
         },
         paper: { label: t('audit.history.papers'), cell: (entry) => <Papers of={entry} />, place: 'end' },
         recorded: {
           label: t('audit.entry.recorded'),
-          value: ({ recordedAt }) => momentOf(visit, recordedAt),
+          value: ({ recordedAt }) => formatMoment(visit, recordedAt),
           note: dated,
           place: 'brief',
         },
@@ -185,20 +180,20 @@ function Entries({ rows }: { readonly rows: Parameters<typeof Table<Entry>>[0]['
   );
 }
 
-function sheetOf(visit: AuditVisit, entries: readonly Entry[]): Sheet {
+function buildSheet(visit: AuditVisit, entries: readonly Entry[]): Sheet {
   const { t, format } = visit;
   const namesOf = ({ decisions }: Entry, ...steps: readonly string[]) =>
-    decisions.flatMap(({ step, person }) => (steps.includes(step) ? nameOf(visit, person) : [])).join(', ');
+    decisions.flatMap(({ step, person }) => (steps.includes(step) ? describeActor(visit, person) : [])).join(', ');
   const columns: readonly (readonly [string, (entry: Entry) => Sheet['rows'][number][number]])[] = [
     [t('audit.history.entry'), ({ sequence }) => sequence],
     [t('audit.entry.recorded'), ({ recordedAt }) => ({ day: format.timeField(recordedAt) })],
     [t('audit.entry.dated'), ({ happenedAt }) => ({ day: format.field(happenedAt) })],
     [t('audit.history.kind'), ({ topic }) => t(`audit.topics.${topic}`)],
     [t('audit.history.action'), ({ within }) => within?.name],
-    [t('audit.history.what'), (entry) => sentenceOf(visit, entry)],
+    [t('audit.history.what'), (entry) => describeEntry(visit, entry)],
     [t('common.amount'), ({ amount }) => amount && { amount: amount.amount }],
     [t('common.currency'), ({ amount }) => amount?.currency],
-    [t('audit.entry.recordedBy'), ({ recordedBy }) => nameOf(visit, recordedBy)],
+    [t('audit.entry.recordedBy'), ({ recordedBy }) => describeActor(visit, recordedBy)],
     [t('audit.history.proposedBy'), (entry) => namesOf(entry, 'PROPOSED')],
     [t('common.approvedBy'), (entry) => namesOf(entry, 'APPROVED', 'CHECKED')],
     [t('common.rejectedBy'), (entry) => namesOf(entry, 'REJECTED')],

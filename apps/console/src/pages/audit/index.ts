@@ -25,6 +25,6 @@ const parts: Readonly<Record<string, AuditPage>> = {
 
 /** The pages for auditors, which coordinators and treasurers can read too. */
 export const audit: Page = async (visit, part = '', ...path) => {
-  const { auditAccess: access } = await visit.query(accessDocument, {});
+  const { auditAccess: access } = await visit.query(accessDocument);
   return access && Object.hasOwn(parts, part) ? parts[part]!({ ...visit, access }, ...path) : undefined;
 };

@@ -1,11 +1,12 @@
 import { graphql } from '../../api/graphql';
-import { Card, Checkbox, FieldGroup, Form, Input, PageHeader, Stack, Tabs } from '../../components';
+import { Card, Checkbox, FieldGroup, Form, Input, Stack, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { Search } from '../../parts/pickers/search';
 import { linkWith, type AuditVisit } from './frame';
-import { optionsOf, subjectsFor, type Subjects } from './subjects';
+import { subjectsFor, type Subjects } from './subjects';
 import { useVisit } from '../../visit';
+import { withHeader } from '../../parts/page-content';
 
 const document = graphql(`
   query PossibleAuditors($search: String) {
@@ -47,9 +48,9 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
       isCurrent: isKnown,
     },
   ];
-  const body = (
+  return withHeader(
+    { back: [back, t('audit.tabs.auditors')], title, note: t('audit.invite.about'), isNarrow: true },
     <>
-      <PageHeader back={[back, t('audit.tabs.auditors')]} title={title} note={t('audit.invite.about')} />
       <Tabs label={title} tabs={tabs} />
       <Card>
         {people && <Search found={Object.keys(people).length} label={t('people.officers.search')} />}
@@ -72,17 +73,15 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
           <Scope actions={actions} />
         </Form>
       </Card>
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 }
 
 async function knownPeople(visit: AuditVisit): Promise<Record<string, string>> {
   const search = visit.address.searchParams.get('q');
   const { association, enterprises } = await visit.query(document, { search });
   const delegates = (enterprises?.nodes ?? []).flatMap((one) => currentMandates(visit, one));
-  return optionsOf(
-    visit,
+  return visit.format.namesById(
     [...(search ? [] : (association?.roles ?? [])), ...delegates].flatMap(({ person }) => person ?? []),
   );
 }

@@ -1,12 +1,12 @@
 // The first page of an audit: what the permit covers, and a way into each part.
 import { graphql } from '../../api/graphql';
 import { Card, Columns, Facts, Figure, LinkButton, Stack, Task, Tasks, Timeline } from '../../components';
-import { linkToEntry, peopleOf, sentenceOf } from './entry-parts';
-import { FindingsCard, findingsOf } from './findings';
+import { linkToEntry, describeDecisions, describeEntry } from './entry-parts';
+import { FindingsCard, loadFindings } from './findings';
 import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
 import { entriesDocument, usualTopics } from './history';
 import { ReplayForm } from './replay';
-import { comparisonOf } from './savings';
+import { describeBasis } from './savings';
 import { subjectsFor, type Subjects } from './subjects';
 import { useMemberVisit } from '../../visit';
 
@@ -36,7 +36,7 @@ export const overview: AuditPage = async (visit) => {
           <ReplayForm access={visit.access} subjects={subjects} />
         </Card>
       </Columns>
-      <FindingsCard of={await findingsOf(visit)} />
+      <FindingsCard of={await loadFindings(visit)} />
       <Columns>
         <Stack>{await savings(visit, subjects)}</Stack>
         {await latest(visit, subjects)}
@@ -70,14 +70,18 @@ function Permit({ access }: { readonly access: Access }) {
 /** The association's totals or, under a limited permit, its latest joint actions. */
 async function savings(visit: AuditVisit, { actions }: Subjects) {
   const { t, access, linkTo } = visit;
-  const totals = access.isFull ? ((await visit.query(totalsDocument, {})).savings ?? []) : [];
+  const totals = access.isFull ? ((await visit.query(totalsDocument)).savings ?? []) : [];
   const realised = totals.flatMap((total) => (total.realised ? { ...total, ...total.realised } : []));
   const href = linkTo('audit', 'savings');
   return (
     <Card title={t('audit.savings.title')} note={t('audit.savings.about')} isFlush>
       <Tasks>
         {realised.map((total) => (
-          <Task title={comparisonOf(visit, total)} note={total.class === 'SOFT' && t('audit.savings.soft')} href={href}>
+          <Task
+            title={describeBasis(visit, total)}
+            note={total.class === 'SOFT' && t('audit.savings.soft')}
+            href={href}
+          >
             <Figure value={total.saving} />
           </Task>
         ))}
@@ -95,9 +99,9 @@ async function latest(visit: AuditVisit, { actions }: Subjects) {
   if (aboutId === undefined) return null;
   const { logEntries } = await visit.query(entriesDocument, { first: 6, aboutId, topics: [...usualTopics] });
   const entries = (logEntries?.nodes ?? []).map((entry) => ({
-    text: <a href={linkToEntry(visit, entry.sequence)}>{sentenceOf(visit, entry)}</a>,
+    text: <a href={linkToEntry(visit, entry.sequence)}>{describeEntry(visit, entry)}</a>,
     at: entry.recordedAt,
-    note: peopleOf(visit, entry),
+    note: describeDecisions(visit, entry),
   }));
   return (
     <Card title={t('audit.tabs.history')} action={<a href={linkTo('audit', 'history')}>{t('audit.allEntries')}</a>}>

@@ -5,10 +5,10 @@ import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Field, LinkButton, Notice, Row } from '../../components';
 import { lastMomentBefore } from '../../texts/moments';
 import { QueryFailed, useMemberVisit, type MemberVisit } from '../../visit';
-import { entryFields, linkToEntry, momentOf, Papers, peopleOf, sentenceOf } from './entry-parts';
+import { entryFields, linkToEntry, formatMoment, Papers, describeDecisions, describeEntry } from './entry-parts';
 import { Differences, Fields, recordedFields } from './fields';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
-import { dayIn, idIn, NameSearch, optionsOf, subjectsFor, type Subjects } from './subjects';
+import { readDay, readId, NameSearch, subjectsFor, type Subjects } from './subjects';
 
 const replayFields = graphql(
   `
@@ -70,19 +70,23 @@ const ofIndicators = graphql(
 type Replay = ResultOf<typeof replayFields>;
 
 /** The books and the indicators follow from all joint actions, so they need a full permit. */
-const choicesOf = (visit: MemberVisit, { isFull }: Access, { actions, members }: Subjects): Record<string, string> => ({
+const buildChoices = (
+  visit: MemberVisit,
+  { isFull }: Access,
+  { actions, members }: Subjects,
+): Record<string, string> => ({
   ...(isFull && visit.t.labels('audit.replay.of', ['books', 'indicators'])),
-  ...optionsOf(visit, actions),
-  ...(isFull && optionsOf(visit, members)),
+  ...visit.format.namesById(actions),
+  ...(isFull && visit.format.namesById(members)),
 });
 
 export const replay: AuditPage = async (visit) => {
   const { t } = visit;
-  const subjects = await subjectsFor(visit, idIn(visit, 'of'));
-  const choices = choicesOf(visit, visit.access, subjects);
-  const of = idIn(visit, 'of') ?? Object.keys(choices)[0];
+  const subjects = await subjectsFor(visit, readId(visit, 'of'));
+  const choices = buildChoices(visit, visit.access, subjects);
+  const of = readId(visit, 'of') ?? Object.keys(choices)[0];
   if (of !== undefined && !Object.hasOwn(choices, of)) return undefined;
-  const day = dayIn(visit, 'day', 'end');
+  const day = readDay(visit, 'day', 'end');
   const found = day.error ?? (of === undefined ? t('audit.replay.noActions') : await load(visit, of, day.at));
   const shownDay = typeof found === 'string' ? day.typed : visit.format.field(found.asOf);
   const body = (
@@ -110,7 +114,7 @@ function ask(visit: AuditVisit, of: string, moment: { asOf: string | null; seque
 
 /** The replay, or a sentence that says why there is none. */
 async function load(visit: AuditVisit, of: string, end: string | null): Promise<Replay | string> {
-  const entry = /^[1-9]\d{0,8}$/.exec(idIn(visit, 'entry') ?? '')?.[0];
+  const entry = /^[1-9]\d{0,8}$/.exec(readId(visit, 'entry') ?? '')?.[0];
   const moment = { asOf: end && lastMomentBefore(end), sequence: entry ? Number(entry) : null };
   try {
     const data = await ask(visit, of, moment);
@@ -135,7 +139,7 @@ export function ReplayForm({ access, subjects, of, day }: FormProps) {
   return (
     <form class="inline" action={linkTo('audit', 'replay')}>
       <NameSearch of={subjects} />
-      <Field name="of" label={t('audit.replay.what')} options={choicesOf(visit, access, subjects)} value={of} />
+      <Field name="of" label={t('audit.replay.what')} options={buildChoices(visit, access, subjects)} value={of} />
       <Field type="date" name="day" label={t('audit.replay.asOf')} value={day} max={format.field(format.now)} />
       <button>{t('common.show')}</button>
     </form>
@@ -168,12 +172,12 @@ function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, st
   const { sequence, recordedAt } = lastEntry;
   return (
     <>
-      <Card title={t('audit.replay.lastEntry')} note={momentOf(visit, recordedAt)} action={steps} isFlush>
+      <Card title={t('audit.replay.lastEntry')} note={formatMoment(visit, recordedAt)} action={steps} isFlush>
         <div class="body stack tight">
           <p>
-            <a href={linkToEntry(visit, sequence)}>{sentenceOf(visit, lastEntry)}</a>
+            <a href={linkToEntry(visit, sequence)}>{describeEntry(visit, lastEntry)}</a>
           </p>
-          <small>{peopleOf(visit, lastEntry)}</small>
+          <small>{describeDecisions(visit, lastEntry)}</small>
           <Papers of={lastEntry} />
           {changes.length === 0 && <small>{t('audit.replay.noChanges')}</small>}
         </div>

@@ -8,9 +8,9 @@ import { lastMomentBefore } from '../../texts/moments';
 import { logCheckFields, ServerCheck } from './export';
 import { findingInWords } from '../../parts/approvals/findings';
 import { Notes } from './finding-parts';
-import { findingsOf, type Findings } from './findings';
+import { loadFindings, type Findings } from './findings';
 import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
-import { comparisonOf } from './savings';
+import { describeBasis } from './savings';
 import { useMemberVisit } from '../../visit';
 
 const document = graphql(
@@ -94,23 +94,23 @@ type Line = readonly [label: string, value: string];
 
 const savingLines = (visit: AuditVisit, savings: Savings, of = visit.t('report.saved')): Line[] =>
   (savings ?? []).flatMap(({ realised, ...one }) => {
-    const label = [of, comparisonOf(visit, one), one.class === 'SOFT' && visit.t('audit.savings.soft')];
+    const label = [of, describeBasis(visit, one), one.class === 'SOFT' && visit.t('audit.savings.soft')];
     return realised ? [[joinWithDots(...label), visit.format.money(realised.saving)] as const] : [];
   });
 
 const books = ['money', 'receivables', 'payables', 'reserves'] as const;
 
 /** Totals of the association need a full permit. Other auditors get the savings of the joint actions that they may open. */
-async function totalsOf(visit: AuditVisit): Promise<Line[]> {
+async function loadTotals(visit: AuditVisit): Promise<Line[]> {
   const { t, format, access } = visit;
   if (!access.isFull) {
-    const { jointActions } = await visit.query(actionsDocument, {});
+    const { jointActions } = await visit.query(actionsDocument);
     return (jointActions?.nodes ?? []).flatMap(({ title, savings }) => {
       const lines = savingLines(visit, savings, title);
       return lines.length > 0 ? lines : [[title, t('report.noSaving')] as const];
     });
   }
-  const { savings, participation, balanceSheet } = await visit.query(totalsDocument, {});
+  const { savings, participation, balanceSheet } = await visit.query(totalsDocument);
   const { k: kept, n: all } = participation!.obligations;
   return [
     ...savingLines(visit, savings),
@@ -124,10 +124,10 @@ async function totalsOf(visit: AuditVisit): Promise<Line[]> {
 
 export const report: AuditPage = async (visit) => {
   const { t, format, who, access } = visit;
-  const totals = await totalsOf(visit);
-  const found = await findingsOf(visit);
+  const totals = await loadTotals(visit);
+  const found = await loadFindings(visit);
   // The checkpoint comes last, so that it covers all that the report shows.
-  const { checkpoint, logCheck } = await visit.query(document, {});
+  const { checkpoint, logCheck } = await visit.query(document);
   const title = t('report.title');
   const body = (
     <PrintSheet

@@ -1,10 +1,17 @@
 // From the association's saving to joint actions, to members, and to the papers.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Figure, LinkButton, Notice, Row, Table, Task, Tasks } from '../../components';
 import { useMemberVisit, type Visit } from '../../visit';
-import { entryFields, linkToEntry, momentOf, Papers, peopleOf, sentenceOf, type Entry } from './entry-parts';
+import {
+  entryFields,
+  linkToEntry,
+  formatMoment,
+  Papers,
+  describeDecisions,
+  describeEntry,
+  type Entry,
+} from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
 import { subjectsFor } from './subjects';
 
@@ -55,7 +62,7 @@ const document = graphql(
   [entryFields],
 );
 
-type Trace = NonNullable<ResultOf<typeof document>['savingTrace']>;
+type Trace = ResultField<typeof document, 'savingTrace'>;
 type Total = Trace['totals'][number];
 
 /** `/savings`, `/savings/<joint action>` and `/savings/<joint action>/<member>`. */
@@ -122,7 +129,7 @@ function Heading({ trace, isOfMember }: { trace: Trace; isOfMember: boolean }) {
   );
 }
 
-export const comparisonOf = ({ t }: Visit, { basis }: { readonly basis: string }): string =>
+export const describeBasis = ({ t }: Visit, { basis }: { readonly basis: string }): string =>
   t.optional(`results.bases.${basis}`) ?? t.optional(`audit.savings.bases.${basis}`) ?? basis;
 
 interface PartsProps {
@@ -135,11 +142,10 @@ interface PartsProps {
 function Parts({ total, id, path }: PartsProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const title = comparisonOf(visit, total);
+  const title = describeBasis(visit, total);
   return (
     <Table
       id={id}
-      name={title}
       title={title}
       note={t(total.isHard ? 'audit.savings.hard' : 'audit.savings.soft')}
       action={<Figure value={total.saving} />}
@@ -184,10 +190,10 @@ function Step({ entry }: { readonly entry: Entry }) {
   const visit = useMemberVisit();
   return (
     <li>
-      <a href={linkToEntry(visit, entry.sequence)}>{sentenceOf(visit, entry)}</a>
+      <a href={linkToEntry(visit, entry.sequence)}>{describeEntry(visit, entry)}</a>
       <b class="num">{entry.amount && visit.format.exact(entry.amount)}</b>
       <small>
-        {momentOf(visit, entry.recordedAt)} · {peopleOf(visit, entry)}
+        {formatMoment(visit, entry.recordedAt)} · {describeDecisions(visit, entry)}
       </small>
       <Papers of={entry} />
     </li>

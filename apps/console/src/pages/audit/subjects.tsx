@@ -1,6 +1,5 @@
 // What auditors choose from: joint actions, members and people.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { Field } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import type { AuditVisit } from './frame';
@@ -25,18 +24,16 @@ const document = graphql(`
   }
 `);
 
-export type Subjects = NonNullable<ResultOf<typeof document>['auditSubjects']>;
+export type Subjects = ResultField<typeof document, 'auditSubjects'>;
 
 /** An id in the address. Undefined if there is none, or if it can't be one. */
-export const idIn = ({ address }: Visit, name: string): string | undefined =>
+export const readId = ({ address }: Visit, name: string): string | undefined =>
   /^[\w-]{1,80}$/.exec(address.searchParams.get(name) ?? '')?.[0];
 
 export async function subjectsFor(visit: AuditVisit, chosenId?: string): Promise<Subjects> {
   const search = visit.address.searchParams.get('name')?.slice(0, 100) || null;
   return (await visit.query(document, { search, chosenId: chosenId ?? null })).auditSubjects!;
 }
-
-export const optionsOf = ({ format }: Visit, all: Subjects['actions']): Record<string, string> => format.namesById(all);
 
 /** Narrows the lists of a form where they are too long to show whole. */
 export function NameSearch({ of }: { readonly of: Subjects }) {
@@ -46,7 +43,7 @@ export function NameSearch({ of }: { readonly of: Subjects }) {
 }
 
 /** The moment at which a day in the address starts or ends. `error` says why the day can't be read. */
-export function dayIn({ address, format, t }: Visit, name: string, edge: 'start' | 'end') {
+export function readDay({ address, format, t }: Visit, name: string, edge: 'start' | 'end') {
   const typed = address.searchParams.get(name)?.trim() ?? '';
   const read = typed ? format.moment(typed, edge) : null;
   return typeof read === 'object' && read ? { typed, at: null, error: t.refusal(read) } : { typed, at: read };

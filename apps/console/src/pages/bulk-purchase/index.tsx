@@ -1,5 +1,4 @@
-import type { Page } from '../../page';
-import { isStaff } from '../../visit';
+import { isStaff, type MemberVisit } from '../../visit';
 import { handOut } from './staff/hand-out';
 import { memberPurchase } from './member/member';
 import { onPaper } from './paper/on-paper';
@@ -7,6 +6,7 @@ import { openAgain, openPurchase } from './open';
 import { listToSign } from './paper/list-to-sign';
 import { staffPurchase } from './staff/staff';
 import { purchaseList } from './list';
+import { route } from '../../page';
 
 /** The pages below a purchase, by the last part of their path. */
 const parts = new Map([
@@ -17,10 +17,10 @@ const parts = new Map([
 ]);
 
 /** `/purchases`: all purchases, or one. */
-export const purchase: Page = async (visit, id, part) => {
-  if (id === undefined) return purchaseList(visit);
-  if (id === 'new') return openPurchase(visit);
+export const purchase = route({ '': purchaseList, new: openPurchase }, onePurchase);
+
+function onePurchase(visit: MemberVisit, id: string, part?: string) {
   if (part) return parts.get(part)?.(visit, id);
   const { firm } = visit;
   return firm && !isStaff(visit) ? memberPurchase(visit, firm, id) : staffPurchase(visit, id);
-};
+}

@@ -1,5 +1,5 @@
 import { graphql } from '../../api/graphql';
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
 import { jointActionList, listed } from '../../parts/joint-actions/list';
@@ -32,7 +32,7 @@ const document = graphql(`
 `);
 
 export async function purchaseList(visit: MemberVisit): Promise<PageContent> {
-  const all = await allOf(async (after) => (await visit.query(document, { after })).bulkPurchases);
+  const all = await loadAll(async (after) => (await visit.query(document, { after })).bulkPurchases);
   const rows = all.map((one) => ({
     ...listed(visit, one, purchaseProgress(one, visit)),
     supplier: unlessWithheld(() => (one.award?.approvalsOutstanding === 0 ? one.award.supplier?.name : undefined)),

@@ -5,11 +5,11 @@ import type { MemberVisit } from '../../visit';
 import { TermsFields, presetTerms } from './terms-fields';
 import { clustersDocument } from '../../parts/pickers/clusters';
 import { ItemFields } from '../../parts/joint-actions/item-fields';
-import { formPage } from '../../parts/form-page';
+import { formPage } from '../../parts/page-content';
 
 export async function openPurchase(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const { clusters } = await visit.query(clustersDocument, {});
+  const { clusters } = await visit.query(clustersDocument);
   return formPage(
     {
       back: [linkTo('purchases'), t('navigation.to.purchases')],

@@ -1,4 +1,4 @@
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import type { MemberVisit } from '../../visit';
@@ -46,17 +46,17 @@ interface Purchase {
 }
 
 /** The invoices and credit notes that members got for a purchase, or only those of `firm`. */
-export const invoicesOf = async (visit: MemberVisit, { id, phase }: Purchase, firm: string | null = null) =>
+export const loadInvoices = async (visit: MemberVisit, { id, phase }: Purchase, firm: string | null = null) =>
   phase === 'SETTLING' || phase === 'CLOSED'
-    ? allOf(async (after) => (await visit.query(invoicesDocument, { id, firm, after })).memberInvoices)
+    ? loadAll(async (after) => (await visit.query(invoicesDocument, { id, firm, after })).memberInvoices)
     : [];
 
-export type MemberInvoice = Awaited<ReturnType<typeof invoicesOf>>[number];
+export type MemberInvoice = Awaited<ReturnType<typeof loadInvoices>>[number];
 
 /** Members' invoices and, once the purchase is complete, what all of them saved. */
-export async function outcomeOf(visit: MemberVisit, purchase: Purchase) {
+export async function loadOutcome(visit: MemberVisit, purchase: Purchase) {
   const [invoices, data] = await Promise.all([
-    invoicesOf(visit, purchase),
+    loadInvoices(visit, purchase),
     purchase.phase === 'CLOSED' ? visit.query(savingsDocument, { id: purchase.id }) : undefined,
   ]);
   return { invoices, saving: provenSaving(unlessWithheld(() => data?.bulkPurchase?.savings))?.realised?.saving };

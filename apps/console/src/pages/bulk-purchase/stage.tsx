@@ -27,13 +27,13 @@ interface Staged {
 }
 
 /** Only the first and the third stage end at a fixed time. */
-const deadlineOf = ({ phase, demandClosesAt, commitmentsCloseAt }: Staged) =>
+const getDeadline = ({ phase, demandClosesAt, commitmentsCloseAt }: Staged) =>
   [demandClosesAt, undefined, commitmentsCloseAt][stages[phase]];
 
 /** The stages of a purchase, its current one, and the days left in it. */
 export function purchaseProgress(purchase: Staged, { t, format }: Visit): StageProgress {
   const current = stages[purchase.phase];
-  const end = deadlineOf(purchase);
+  const end = getDeadline(purchase);
   return {
     stages: Object.values(t.labels('purchase.stages', ['demand', 'offers', 'order', 'delivery', 'payment'])),
     current,
@@ -45,7 +45,7 @@ export function purchaseProgress(purchase: Staged, { t, format }: Visit): StageP
 export function PurchaseStages({ of }: { readonly of: Staged }) {
   const visit = useVisit();
   const { stages: steps, current } = purchaseProgress(of, visit);
-  const end = deadlineOf(of);
+  const end = getDeadline(of);
   const note = end && end > visit.format.now && visit.t('common.closes', { day: visit.format.lastDay(end) });
   return failedOrWasCancelled(of.phase) ? null : <Steps steps={steps} current={current} note={note} />;
 }

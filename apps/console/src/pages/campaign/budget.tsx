@@ -5,7 +5,7 @@ import { useVisit } from '../../visit';
 import type { Campaign, CampaignData } from './query';
 
 /** With as many decimals as the amounts of the campaign's budget have. */
-export function sumIn(
+export function toBudgetMoney(
   { currency, budget, proposedBudget }: Campaign,
   all: readonly { readonly amount: Money }[],
 ): Money {
@@ -15,7 +15,7 @@ export function sumIn(
 
 /** What was spent on one budget line, or on all. */
 export const spentOn = (campaign: Campaign, name?: string): Money =>
-  sumIn(
+  toBudgetMoney(
     campaign,
     campaign.costs.filter(({ line, status }) => status === 'COUNTED' && line === (name ?? line)),
   );
@@ -28,7 +28,6 @@ export function Budget({ campaign }: { readonly campaign: Campaign }) {
   if (!lines) return null;
   return (
     <Table
-      name={t('campaign.budget')}
       title={t('campaign.budget')}
       action={
         proposedBudget && (

@@ -1,6 +1,5 @@
 import { Badge, Columns, MoreActions, PageHeader, Stack, Stat, Stats, Steps } from '../../components';
-import type { Page } from '../../page';
-import { isStaff, useVisit, isCoordinator, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
+import { isStaff, useVisit, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
 import { Contributors, Raised } from '../../parts/funding/raised';
@@ -8,18 +7,21 @@ import { FundingSteps, isOpen, membersToPledgeFor } from '../../parts/funding/st
 import { Gain, provenSaving } from '../../parts/money/gain';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
-import { Budget, spentOn, sumIn } from './budget';
+import { Budget, spentOn, toBudgetMoney } from './budget';
 import { campaignDocument, type Campaign, type CampaignData } from './query';
 import { Costs, Sales, SalesReport } from './records';
 import { campaignProgress } from './stage';
 import { startCampaign } from './start';
 import { CampaignSteps, isOver, needsMoney } from './steps';
 import { campaignList } from './list';
+import { route, forCoordinators } from '../../page';
+import type { PageContent } from '../../frame';
+import { isAboveZero } from '../../parts/money/amounts';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
-export const campaign: Page = async (visit, id) => {
-  if (id === undefined) return campaignList(visit);
-  if (id === 'new') return isCoordinator(visit) ? startCampaign(visit) : undefined;
+export const campaign = route({ '': campaignList, new: forCoordinators(startCampaign) }, oneCampaign);
+
+async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   // The member whose own part the page shows. Officers see only the campaign as a whole.
   const firm = isStaff(visit) ? undefined : visit.firm;
   const data = await visit.query(campaignDocument, {
@@ -36,7 +38,7 @@ export const campaign: Page = async (visit, id) => {
     </>
   );
   return { title: data.campaign.title, body, isNarrow: firm !== undefined };
-};
+}
 
 function Header({ campaign: found }: { readonly campaign: Campaign }) {
   const visit = useMemberVisit();
@@ -85,7 +87,7 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
   const found = data.campaign!;
   const funding = found.fundings.at(-1);
   const members = await membersToPledgeFor(visit, found);
-  const target = found.budget ? sumIn(found, found.budget.lines).amount : undefined;
+  const target = found.budget ? toBudgetMoney(found, found.budget.lines).amount : undefined;
   const isAboutMoney = needsMoney(found) || isOpen(found);
   const fundingSteps = <FundingSteps action={found} members={members} needsMoney={needsMoney(found)} target={target} />;
   return (
@@ -118,16 +120,16 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
 function Figures({ campaign: found }: { readonly campaign: Campaign }) {
   const { t } = useVisit();
   if (!found.budget) return null;
-  const [planned, spent] = [sumIn(found, found.budget.lines), spentOn(found)];
+  const [planned, spent] = [toBudgetMoney(found, found.budget.lines), spentOn(found)];
   const isOverspent = Number(spent.amount) > Number(planned.amount);
   const [more, less] = isOverspent ? [spent, planned] : [planned, spent];
-  const difference = sumIn(found, [{ amount: more }, { amount: { ...less, amount: `-${less.amount}` } }]);
+  const difference = toBudgetMoney(found, [{ amount: more }, { amount: { ...less, amount: `-${less.amount}` } }]);
   return (
     <Stats>
       <Stat label={t('campaign.budget')} value={planned} />
       <Stat label={t('campaign.spent')} value={spent} />
       <Stat label={t(isOverspent ? 'campaign.overBudget' : 'campaign.unspent')} value={difference} />
-      {found.sales.length > 0 && <Stat label={t('campaign.sales')} value={sumIn(found, found.sales)} />}
+      {found.sales.length > 0 && <Stat label={t('campaign.sales')} value={toBudgetMoney(found, found.sales)} />}
     </Stats>
   );
 }
@@ -135,7 +137,7 @@ function Figures({ campaign: found }: { readonly campaign: Campaign }) {
 function Saved({ campaign: { savings } }: { readonly campaign: Campaign }) {
   const { t, format } = useVisit();
   const realised = provenSaving(savings)?.realised;
-  const subsidy = realised?.subsidy && Number(realised.subsidy.amount) > 0 ? format.money(realised.subsidy) : undefined;
+  const subsidy = realised?.subsidy && isAboveZero(realised.subsidy) ? format.money(realised.subsidy) : undefined;
   return (
     <Gain
       of={realised}

@@ -13,7 +13,6 @@ export function Costs({ campaign }: { readonly campaign: Campaign }) {
   return (
     <Table
       id="costs"
-      name={t('campaign.costs')}
       title={t('campaign.costs')}
       rows={costs.toReversed()}
       hasSearch={costs.length > 10}
@@ -45,7 +44,6 @@ export function Sales({ campaign: { sales, salesRule } }: { readonly campaign: C
   return (
     <Table
       id="sales"
-      name={t('campaign.sales')}
       title={t('campaign.sales')}
       note={salesRule}
       rows={sales}

@@ -1,22 +1,23 @@
-import { Card, Form, Input, PageHeader, Steps } from '../../components';
+import { Card, Form, Input, Steps } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { clustersDocument } from '../../parts/pickers/clusters';
 import { campaignProgress } from './stage';
+import { withHeader } from '../../parts/page-content';
 
 /** Starts a campaign. Its own page then asks for the budget, and for the money. */
 export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const clusters = (await visit.query(clustersDocument, {})).clusters?.nodes ?? [];
-  const title = t('campaign.start.title');
+  const clusters = (await visit.query(clustersDocument)).clusters?.nodes ?? [];
   const values = clusters.length === 1 ? { clusterId: clusters[0]!.id } : {};
-  const body = (
+  return withHeader(
+    {
+      back: [linkTo('campaigns'), t('navigation.to.campaigns')],
+      title: t('campaign.start.title'),
+      note: t('campaign.start.help'),
+      isNarrow: true,
+    },
     <>
-      <PageHeader
-        back={[linkTo('campaigns'), t('navigation.to.campaigns')]}
-        title={title}
-        note={t('campaign.start.help')}
-      />
       <Steps steps={campaignProgress({ phase: 'PLANNED' }, visit).stages} current={0} />
       <Card>
         <Form
@@ -38,7 +39,6 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
           {clusters.length > 1 && <Input name="clusterId" options={clusters} />}
         </Form>
       </Card>
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 }

@@ -14,7 +14,7 @@ export const needsMoney = (campaign: Campaign): boolean =>
   campaign.phase === 'UNDERWAY' && !isFunded(campaign) && campaign.costs.length === 0;
 
 /** The budget comes first. Costs are then recorded until each line has one, and the campaign ends. */
-function nextStepOf(campaign: Campaign) {
+function chooseNextStep(campaign: Campaign) {
   const { budget, proposedBudget, costs } = campaign;
   if (isOver(campaign)) return undefined;
   if (!budget) return proposedBudget ? undefined : 'proposeCampaignBudget';
@@ -34,7 +34,7 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
     // It can be repeated to include later bills.
     endCampaign: maySend(campaign, 'endCampaign'),
   });
-  const next = nextStepOf(campaign);
+  const next = chooseNextStep(campaign);
   const fields = {
     proposeCampaignBudget: <BudgetFields data={data} />,
     recordCampaignCost: <CostFields data={data} />,

@@ -1,10 +1,10 @@
-// The agenda of a new meeting. `requestsIn` makes it from the rows named `each.agenda.…` that are chosen.
+// The agenda of a new meeting. `splitIntoRequests` makes it from the rows named `each.agenda.…` that are chosen.
 import { Card, Checkbox, CheckboxWithFields, Hidden, Input, showsNextRow, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import type { MeetingCallData } from './call.query';
-import { MotionField, motionsIn } from './motion-fields';
+import { MotionField, listMotions } from './motion-fields';
 import { defineCheck } from '../../forms/checks';
-import { textIn } from '../../forms/form-text';
+import { readText } from '../../forms/form-text';
 
 const offices = ['CHAIR', 'MANAGER', 'TREASURER', 'BOARD'] as const;
 const freeItems = 10;
@@ -15,7 +15,7 @@ const rowAt = (place: number): string => `each.agenda.${place}.`;
 const filledItems = defineCheck('filledItems', (form) => {
   for (const [name, choice] of [...form]) {
     const row = /^(.*)ifFilled$/.exec(name)?.[1];
-    if (row && textIn(form, `${row}text`).trim()) form.set(row, choice);
+    if (row && readText(form, `${row}text`).trim()) form.set(row, choice);
   }
   return form;
 });
@@ -24,7 +24,7 @@ const filledItems = defineCheck('filledItems', (form) => {
 export function Agenda({ of }: { readonly of: MeetingCallData }) {
   const visit = useVisit();
   const { t, format } = visit;
-  const motions = motionsIn(visit, of);
+  const motions = listMotions(visit, of);
   const delegates = of.consortium!.delegates.toSorted((one, other) => format.compare(one.name ?? '', other.name ?? ''));
   const afterElections = motions.length + offices.length * delegates.length;
   return (

@@ -1,11 +1,12 @@
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Form, Input, PageHeader, Row, Stack } from '../../components';
+import { Card, FoldedForm, Form, Input, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { Agenda } from './agenda';
 import { callDocument } from './call.query';
-import { MotionField, motionsIn } from './motion-fields';
+import { MotionField, listMotions } from './motion-fields';
+import { withHeader } from '../../parts/page-content';
 
 /** Calls a meeting: its time, the way of voting, and its agenda. */
 export async function callMeeting(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -16,13 +17,14 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
   // The law applies where the statutes have no rule.
   const notice = [...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS');
   const [title, back] = [t('meeting.call.title'), linkTo('consortia', id)];
-  const body = (
+  return withHeader(
+    {
+      back: [back, data.consortium.title],
+      title,
+      note: notice && t('meeting.call.notice', { days: notice.value, clause: notice.clause }),
+      isNarrow: true,
+    },
     <>
-      <PageHeader
-        back={[back, data.consortium.title]}
-        title={title}
-        note={notice && t('meeting.call.notice', { days: notice.value, clause: notice.clause })}
-      />
       {/* A loan or a guarantee on the agenda names its lender, who is listed as a supplier. */}
       <FindSupplier of={data.suppliers} />
       <Form
@@ -37,9 +39,8 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
         </Card>
         <Agenda of={data} />
       </Form>
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 }
 
 /** The fields of a meeting without its agenda. */
@@ -74,13 +75,13 @@ export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<P
   const limits = data.consortium.rules.filter(({ rule }) => rule === 'OFFICERS_UP_TO');
   const limitOf = (subject: string) =>
     limits.find((one) => one.subject === subject) ?? limits.find((one) => !one.subject);
-  const motions = motionsIn(visit, data).filter(
+  const motions = listMotions(visit, data).filter(
     ({ values: { subject } }) => forOfficers.includes(subject) && Number(limitOf(subject)?.value) > 0,
   );
   const [title, back] = [t('consortium.decide.title'), linkTo('consortia', id)];
-  const body = (
+  return withHeader(
+    { back: [back, data.consortium.title], title, note: t('consortium.decide.help'), isNarrow: true },
     <>
-      <PageHeader back={[back, data.consortium.title]} title={title} note={t('consortium.decide.help')} />
       <FindSupplier of={data.suppliers} />
       <Stack isTight>
         {motions.map(({ label, values, fields }) => (
@@ -100,7 +101,6 @@ export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<P
           </FoldedForm>
         ))}
       </Stack>
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 }

@@ -1,5 +1,4 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { balanceFields } from '../../parts/money/balance';
 import { proposalFields } from '../../parts/approvals/decisions';
 import { fundingFields } from '../../parts/funding/query';
@@ -63,4 +62,4 @@ export const consortiumDocument = graphql(
   [balanceFields, fundingFields, foundingFields, proposalFields, rejectedPaperFields],
 );
 
-export type Consortium = NonNullable<ResultOf<typeof consortiumDocument>['consortium']>;
+export type Consortium = ResultField<typeof consortiumDocument, 'consortium'>;

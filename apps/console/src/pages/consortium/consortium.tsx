@@ -17,7 +17,6 @@ import {
   Task,
   Tasks,
 } from '../../components';
-import type { Page } from '../../page';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { Balance } from '../../parts/money/balance';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
@@ -31,12 +30,14 @@ import { FoundingStages, FoundingSteps, signersFor } from './founding';
 import { proposeConsortium } from './propose';
 import { Statutes } from './statutes';
 import { consortiumList } from './list';
+import { route, forCoordinators } from '../../page';
+import type { PageContent } from '../../frame';
 
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
-export const consortium: Page = async (visit, id, part) => {
-  const { firm, who } = visit;
-  if (id === undefined) return consortiumList(visit);
-  if (id === 'new') return who.me?.roles.includes('COORDINATOR') ? proposeConsortium(visit) : undefined;
+export const consortium = route({ '': consortiumList, new: forCoordinators(proposeConsortium) }, oneConsortium);
+
+async function oneConsortium(visit: MemberVisit, id: string, part?: string): Promise<PageContent | undefined> {
+  const { firm } = visit;
   if (part === 'decide') return decideAsOfficer(visit, id);
   if (part !== undefined) return part === 'call' ? callMeeting(visit, id) : undefined;
   const data = await visit.query(consortiumDocument, { id, firm: firm?.id ?? null });
@@ -73,7 +74,7 @@ export const consortium: Page = async (visit, id, part) => {
     </>
   );
   return { title: found.title, body };
-};
+}
 
 interface Parts {
   readonly of: Consortium;
@@ -165,7 +166,6 @@ function Shares({ of: { capTable } }: Parts) {
   const { t, format } = useVisit();
   return capTable.length === 0 ? null : (
     <Table
-      name={t('consortium.shares.title')}
       title={t('consortium.shares.title')}
       rows={capTable}
       pageSize={10}

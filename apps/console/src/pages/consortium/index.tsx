@@ -1,13 +1,14 @@
-import { Badge, Card, LinkButton, Notice, PageHeader, Task, Tasks } from '../../components';
+import { Badge, Card, LinkButton, Notice, Task, Tasks } from '../../components';
 import type { Page } from '../../page';
 import { useMemberVisit, type Firm } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
-import { questionOf } from './motion';
+import { describeMotion } from './motion';
 import { SignedList, Why } from './outcome';
 import { meetingDocument, waitsForOthers, type Item, type Meeting } from './query';
 import { FreeSeats, Steps } from './steps';
 import { Ballot, Proxies } from './vote';
 import { onWall } from './wall';
+import { withHeader } from '../../parts/page-content';
 
 /**
  * `/meetings/…`: the items of a meeting, and the member's own votes. With the number of an item, that item on a large
@@ -25,42 +26,42 @@ export const meeting: Page = async (visit, id, place) => {
     0,
     items.findIndex(({ result }) => !result),
   );
-  const body = (
-    <>
-      <PageHeader
-        back={[linkTo('consortia', consortium.id), consortium.title]}
-        title={title}
-        note={t('meeting.times', {
-          day: format.day(startsAt),
-          from: format.time(startsAt),
-          until: format.end(endsAt, startsAt),
-        })}
-        badge={
-          (isCancelled || isSecondCall) && <Badge>{t(isCancelled ? 'meeting.cancelled' : 'meeting.secondCall')}</Badge>
-        }
-        actions={
-          <>
-            <LinkButton href={linkTo('meetings', id, `${current + 1}`)}>{t('meeting.showOnWall')}</LinkButton>
-            <LinkButton href={linkTo('print', 'minutes', id)} icon="print">
-              {t('meeting.minutes')}
+  return withHeader(
+    {
+      back: [linkTo('consortia', consortium.id), consortium.title],
+      title,
+      note: t('meeting.times', {
+        day: format.day(startsAt),
+        from: format.time(startsAt),
+        until: format.end(endsAt, startsAt),
+      }),
+      badge: (isCancelled || isSecondCall) && (
+        <Badge>{t(isCancelled ? 'meeting.cancelled' : 'meeting.secondCall')}</Badge>
+      ),
+      actions: (
+        <>
+          <LinkButton href={linkTo('meetings', id, `${current + 1}`)}>{t('meeting.showOnWall')}</LinkButton>
+          <LinkButton href={linkTo('print', 'minutes', id)} icon="print">
+            {t('meeting.minutes')}
+          </LinkButton>
+          {minutes?.path && (
+            <LinkButton href={minutes.path} icon="paper">
+              {t('meeting.signedMinutes')}
             </LinkButton>
-            {minutes?.path && (
-              <LinkButton href={minutes.path} icon="paper">
-                {t('meeting.signedMinutes')}
-              </LinkButton>
-            )}
-          </>
-        }
-      />
+          )}
+        </>
+      ),
+      isNarrow: true,
+    },
+    <>
       <Steps meeting={found} />
       <FreeSeats meeting={found} />
       {items.map((item, index) => (
         <AgendaItem meeting={found} item={item} firm={firm} place={index + 1} proposals={proposals} />
       ))}
       {firm && <Proxies meeting={found} firm={firm} />}
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 };
 
 interface OnAgendaProps {
@@ -80,7 +81,7 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
   const notVoted = ballots.filter(({ choice, proxy }) => !choice && !proxy);
   return (
     <Card
-      title={<span id={item.id}>{questionOf(visit, item)}</span>}
+      title={<span id={item.id}>{describeMotion(visit, item)}</span>}
       note={t('meeting.itemNumber', { place, all: meeting.items.length })}
       action={
         result ? (

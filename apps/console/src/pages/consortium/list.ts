@@ -1,5 +1,5 @@
 import { graphql } from '../../api/graphql';
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import type { PageContent } from '../../frame';
 import { jointActionList } from '../../parts/joint-actions/list';
 import type { MemberVisit } from '../../visit';
@@ -22,7 +22,7 @@ const document = graphql(`
 `);
 
 export async function consortiumList(visit: MemberVisit): Promise<PageContent> {
-  const all = await allOf(async (after) => (await visit.query(document, { after })).consortia);
+  const all = await loadAll(async (after) => (await visit.query(document, { after })).consortia);
   const rows = all.map((one) => ({
     ...one,
     stage: visit.t(`consortium.phases.${one.phase}`),

@@ -1,12 +1,13 @@
 import { graphql } from '../../api/graphql';
-import { PageHeader, PrintSheet, Stack } from '../../components';
+import { PrintSheet, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { questionOf } from './motion';
+import { describeMotion } from './motion';
 import { Why } from './outcome';
 import { meetingDocument } from './query';
 import { Seal, sealFields } from '../../parts/print/seal';
 import { joinWithCommas } from '../../texts/join';
+import { printPage } from '../../parts/page-content';
 
 const document = graphql(
   `
@@ -25,48 +26,41 @@ export async function minutes(visit: MemberVisit, id: string): Promise<PageConte
   // The firm is needed only for what a viewer can do in the meeting, which the minutes don't show.
   const { node: found } = await visit.query(meetingDocument, { id, firm: null });
   if (found?.__typename !== 'Meeting') return undefined;
-  const { checkpoint } = await visit.query(document, {});
+  const { checkpoint } = await visit.query(document);
   const { title, startsAt, endsAt, items, consortium } = found;
-  return {
-    title: t('meeting.minutes'),
-    body: (
-      <>
-        <div class="no-print">
-          <PageHeader back={[linkTo('meetings', id), title]} title={t('meeting.minutes')} />
-        </div>
-        <PrintSheet
-          from={joinWithCommas(consortium?.enterprise?.name ?? consortium?.title, consortium?.registrationNumber)}
-          title={`${t('meeting.minutes')}: ${title}`}
-          details={t('meeting.times', {
-            day: format.dayAndYear(startsAt),
-            from: format.time(startsAt),
-            until: format.end(endsAt, startsAt),
-          })}
-          signatures={[t('print.chairSignature')]}
-          footer={<Seal checkpoint={checkpoint} />}
-        >
-          {items.map((item) => (
-            <Stack isTight>
-              <h3>{questionOf(visit, item)}</h3>
-              {item.result && (
-                <>
-                  <p>
-                    <b>{t(`meeting.outcomes.${item.result.outcome}`)}</b>
-                  </p>
-                  <Why result={item.result} />
-                  <p>
-                    {format.number(item.result.present)}{' '}
-                    {t('meeting.result.present', { all: format.number(item.result.electorate) })},{' '}
-                    {(['votesFor', 'votesAgainst', 'abstained'] as const)
-                      .map((name) => `${format.number(item.result![name])} ${t(`meeting.counts.${name}`)}`)
-                      .join(', ')}
-                  </p>
-                </>
-              )}
-            </Stack>
-          ))}
-        </PrintSheet>
-      </>
-    ),
-  };
+  return printPage(
+    { back: [linkTo('meetings', id), title], title: t('meeting.minutes') },
+    <PrintSheet
+      from={joinWithCommas(consortium?.enterprise?.name ?? consortium?.title, consortium?.registrationNumber)}
+      title={`${t('meeting.minutes')}: ${title}`}
+      details={t('meeting.times', {
+        day: format.dayAndYear(startsAt),
+        from: format.time(startsAt),
+        until: format.end(endsAt, startsAt),
+      })}
+      signatures={[t('print.chairSignature')]}
+      footer={<Seal checkpoint={checkpoint} />}
+    >
+      {items.map((item) => (
+        <Stack isTight>
+          <h3>{describeMotion(visit, item)}</h3>
+          {item.result && (
+            <>
+              <p>
+                <b>{t(`meeting.outcomes.${item.result.outcome}`)}</b>
+              </p>
+              <Why result={item.result} />
+              <p>
+                {format.number(item.result.present)}{' '}
+                {t('meeting.result.present', { all: format.number(item.result.electorate) })},{' '}
+                {(['votesFor', 'votesAgainst', 'abstained'] as const)
+                  .map((name) => `${format.number(item.result![name])} ${t(`meeting.counts.${name}`)}`)
+                  .join(', ')}
+              </p>
+            </>
+          )}
+        </Stack>
+      ))}
+    </PrintSheet>,
+  );
 }

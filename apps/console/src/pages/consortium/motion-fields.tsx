@@ -34,7 +34,7 @@ export interface Motion {
 type Things = readonly { readonly id: string; readonly name: string | null }[];
 
 /** The things to choose from in each field. The `book` of an asset or a purchase is the consortium that owns it. */
-function choicesIn({
+function listChoices({
   consortium,
   sharedAssets,
   bulkPurchases,
@@ -68,9 +68,9 @@ const general = [
  * A motion about each signer and each officer, and one of each other kind, unless it has nothing to choose from. A signer
  * joins the consortium or, if there is a `seller`, takes over that member's shares.
  */
-export function motionsIn({ t, format }: Visit, data: MeetingCallData): Motion[] {
+export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion[] {
   const { signatures, officers } = data.consortium!;
-  const choices = choicesIn(data);
+  const choices = listChoices(data);
   const about = (subject: 'ADMIT' | 'TRANSFER' | 'DISMISS', field: string, one: Things[number] | null): Motion => ({
     label: t(`meeting.subjectsAbout.${subject}`, { who: format.name(one) }),
     values: { subject, [field]: one?.id ?? '' },
@@ -107,11 +107,11 @@ export function MotionField({ field, row, of }: MotionFieldProps) {
     case 'rules':
       return <AmendmentFields row={row} of={of} />;
     default:
-      return <Input name={name} label={t(`meeting.call.about.${field}`)} options={choicesIn(of)[field] ?? []} />;
+      return <Input name={name} label={t(`meeting.call.about.${field}`)} options={listChoices(of)[field] ?? []} />;
   }
 }
 
-/** A clause and its new value. Each option contains the other fields of its rule, which `requestsIn` reads from `with`. */
+/** A clause and its new value. Each option contains the other fields of its rule, which `splitIntoRequests` reads from `with`. */
 function AmendmentFields({ row, of }: Omit<MotionFieldProps, 'field'>) {
   const visit = useVisit();
   const { t } = visit;

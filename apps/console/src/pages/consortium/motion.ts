@@ -3,7 +3,7 @@ import type { Item } from './query';
 import { ruleValue } from './statutes';
 
 /** A motion as a question in the reader's language. */
-export function questionOf(visit: Visit, { motion }: Pick<Item, 'motion'>): string {
+export function describeMotion(visit: Visit, { motion }: Pick<Item, 'motion'>): string {
   const { t, format } = visit;
   const { subject, office, part, enterprise, person, supplier, asset, purchase, amount, rules } = motion;
   if (subject === 'RESOLUTION') return motion.text ?? '';

@@ -1,10 +1,10 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
-import { Badge, Card, Form, Hidden, Input, LinkButton, PageHeader, Row, Stack } from '../../components';
+import { graphql, type ResultField } from '../../api/graphql';
+import { Badge, Card, Form, Hidden, Input, LinkButton, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, withParameter, type MemberVisit } from '../../visit';
 import { clustersDocument } from '../../parts/pickers/clusters';
 import { Exchange } from '../../parts/money/exchange';
+import { withHeader } from '../../parts/page-content';
 
 const document = graphql(`
   query Laws {
@@ -19,7 +19,7 @@ const document = graphql(`
   }
 `);
 
-type Laws = NonNullable<ResultOf<typeof document>['rulePacks']>;
+type Laws = ResultField<typeof document, 'rulePacks'>;
 
 /** The rules that all statutes need, with what most founders choose. Each group has its own price for a share. */
 const usualRules = {
@@ -44,16 +44,16 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
   const { t, format, linkTo, query, address, who } = visit;
   const ownCurrency = who.association?.currency ?? '';
   const currency = address.searchParams.get('currency') ?? ownCurrency;
-  const [{ rulePacks }, { clusters }] = await Promise.all([query(document, {}), query(clustersDocument, {})]);
+  const [{ rulePacks }, { clusters }] = await Promise.all([query(document), query(clustersDocument)]);
   const law = rulePacks?.find(({ id }) => id === address.searchParams.get('law'));
-  const title = t('consortium.propose.title');
-  const body = (
+  return withHeader(
+    {
+      back: [linkTo('consortia'), t('navigation.to.consortia')],
+      title: t('consortium.propose.title'),
+      note: t('consortium.propose.help'),
+      isNarrow: true,
+    },
     <>
-      <PageHeader
-        back={[linkTo('consortia'), t('navigation.to.consortia')]}
-        title={title}
-        note={t('consortium.propose.help')}
-      />
       <Card title={t('consortium.propose.law')}>
         <LawLinks laws={rulePacks ?? []} chosen={law?.id ?? ''} />
       </Card>
@@ -79,9 +79,8 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
           <StatutesFields law={law} currency={currency} />
         </Form>
       </Card>
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 }
 
 function LawLinks({ laws, chosen }: { readonly laws: Laws; readonly chosen: string }) {

@@ -1,5 +1,4 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
 
 /**
@@ -148,7 +147,7 @@ export const meetingDocument = graphql(
   [proposalFields],
 );
 
-export type Meeting = Extract<NonNullable<ResultOf<typeof meetingDocument>['node']>, { __typename: 'Meeting' }>;
+export type Meeting = Extract<ResultField<typeof meetingDocument, 'node'>, { __typename: 'Meeting' }>;
 export type Item = Meeting['items'][number];
 
 /** Whether the count for a candidate is confirmed, and the result waits for the counts of other candidates. */

@@ -1,7 +1,7 @@
 import { maySend } from '../../api/mutations';
 import { Card, Facts, FoldedForm } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { Rate, rateOf } from '../../parts/money/exchange';
+import { Rate, describeRate } from '../../parts/money/exchange';
 import type { Founding } from './founding';
 
 type Rule = Pick<Founding['rules'][number], 'rule' | 'value'>;
@@ -35,7 +35,7 @@ export function Statutes({ of }: { readonly of: Founding }) {
   return (
     <Card
       title={t('consortium.statutes.title')}
-      note={exchange && rateOf(visit, exchange, { of: currency, named: exchange.currency })}
+      note={exchange && describeRate(visit, exchange, { of: currency, named: exchange.currency })}
     >
       <Facts of={facts} />
       {exchange && maySend(of, 'draftStatutes') && (

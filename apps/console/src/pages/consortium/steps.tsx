@@ -2,7 +2,7 @@ import { maySend } from '../../api/mutations';
 import { Hidden, Input, Notice, Row } from '../../components';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { MeetingTimes } from './call';
-import { questionOf } from './motion';
+import { describeMotion } from './motion';
 import type { Meeting } from './query';
 import { useMemberVisit } from '../../visit';
 
@@ -46,7 +46,7 @@ export function Steps({ meeting }: StepsProps) {
         // The fields of `reportVotes`.
         return (
           <>
-            <b>{questionOf(visit, uncounted!)}</b>
+            <b>{describeMotion(visit, uncounted!)}</b>
             <Row>
               {(['votesFor', 'votesAgainst', 'abstained'] as const).map((name) => (
                 <Input name={name} label={t(`meeting.counts.${name}`)} inputMode="numeric" size={4} />

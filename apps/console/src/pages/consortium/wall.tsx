@@ -1,7 +1,7 @@
 import { Card, Columns, Figure, LinkButton, PageHeader } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { questionOf } from './motion';
+import { describeMotion } from './motion';
 import { Presence, SignedList, Votes, Why } from './outcome';
 import { waitsForOthers, type Meeting } from './query';
 
@@ -25,7 +25,7 @@ export function onWall(
       <>
         <PageHeader
           back={[linkTo('meetings', id), `${title}, ${format.day(startsAt)}`]}
-          title={questionOf(visit, item)}
+          title={describeMotion(visit, item)}
           note={t('meeting.itemNumber', { place, all: items.length })}
           actions={
             place < items.length && (

@@ -41,14 +41,14 @@ const document = graphql(`
 `);
 
 /** Undefined if the viewer may not see the totals, or there is no result yet. */
-export async function achievementsOf(visit: MemberVisit) {
+export async function loadAchievements(visit: MemberVisit) {
   const data = await visit.query(document, lastTwelveMonths(visit));
   const results = unlessWithheld(() => data.results);
   return results && (results.savings.length > 0 || results.kept.n > 0) ? results : undefined;
 }
 
 interface Props {
-  readonly of: NonNullable<Awaited<ReturnType<typeof achievementsOf>>>;
+  readonly of: NonNullable<Awaited<ReturnType<typeof loadAchievements>>>;
 }
 
 export function Achievements({ of }: Props) {

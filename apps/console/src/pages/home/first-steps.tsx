@@ -44,7 +44,7 @@ interface Step {
  */
 export async function firstSteps({ t, linkTo, query, who }: MemberVisit): Promise<readonly Step[]> {
   if (!who.me?.roles.includes('COORDINATOR')) return [];
-  const has = await query(document, {});
+  const has = await query(document);
   // A role has no effect as long as it waits for a second person.
   const officers = new Set(
     has.association?.roles.flatMap(({ awaits, person }) => (awaits || !person ? [] : [person.id])),

@@ -2,18 +2,20 @@
 import { Decimal } from 'decimal.js';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Facts, Figure, LinkButton, Meter, PageHeader, Row } from '../../components';
+import { Card, Facts, Figure, LinkButton, Meter, Row } from '../../components';
 import type { PageContent } from '../../frame';
 import { countDecimals } from '../../texts/decimals';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
-import { isOtherGain, provenSaving, savingsIn, stageFields } from '../../parts/money/gain';
-import { RecordCard, recordOf } from '../../parts/members/record';
+import { isOtherGain, provenSaving, splitSavings, stageFields } from '../../parts/money/gain';
+import { RecordCard, loadRecord } from '../../parts/members/record';
 import { ownTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
+import { withHeader } from '../../parts/page-content';
+import { isAboveZero } from '../../parts/money/amounts';
 
 const document = graphql(
   `
@@ -76,12 +78,12 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     visit.query(document, { firm: firm.id }),
     ownTasks(visit),
     firstSteps(visit),
-    recordOf(visit, firm.id, { hasTrend: false }),
+    loadRecord(visit, firm.id, { hasTrend: false }),
   ]);
   const props = { firm, data };
-  const body = (
+  return withHeader(
+    { title: firm.name, note: format.weekday(format.now), isNarrow: true },
     <>
-      <PageHeader title={firm.name} note={format.weekday(format.now)} />
       <FirstSteps steps={steps} />
       <OwnTasks all={[...toDos, ...toCollect(visit, props)]} />
       <Owed {...props} waiting={waiting} />
@@ -96,9 +98,8 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
           {visit.t('record.association.title')}
         </LinkButton>
       </Row>
-    </>
+    </>,
   );
-  return { title: firm.name, body, isNarrow: true };
 }
 
 /** Where and when to collect what the member ordered. */
@@ -143,11 +144,11 @@ function Saved({ firm, data }: Props) {
   const proven = <Figure extends { basis: string; class: string }>(all: readonly Figure[] | null | undefined) =>
     provenSaving(all?.filter(({ basis }) => !isOtherGain(basis)));
   const total = proven(data.enterprise?.savings)?.realised;
-  const { others } = savingsIn(t, data.enterprise?.savings);
+  const { others } = splitSavings(t, data.enterprise?.savings);
   const byAction = (data.jointActions?.nodes ?? []).flatMap(({ __typename, id, title, savings }) => {
     const saving = proven(savings)?.realised?.saving;
     const href = linkAs(firm.id, pagesWithSaving[__typename] ?? 'why', id);
-    return saving && Number(saving.amount) > 0 ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
+    return saving && isAboveZero(saving) ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
   });
   const gains = others.map(({ what, saving }) => [what, format.money(saving)] as const);
   const hasUnproven = data.enterprise?.savings?.some((one) => one.realised && one.class !== 'HARD');
@@ -160,7 +161,7 @@ function Saved({ firm, data }: Props) {
           <Meter value={Number(total.saving.amount)} of={Number(total.baselineCost.amount)} tone="gold" isThick />
           <small>
             {t('home.paidAndAlone', { paid: format.money(total.jointCost), alone: format.money(total.baselineCost) })}{' '}
-            {Number(total.subsidy.amount) > 0 && t('campaign.subsidy', { subsidy: format.money(total.subsidy) })}
+            {isAboveZero(total.subsidy) && t('campaign.subsidy', { subsidy: format.money(total.subsidy) })}
           </small>
         </>
       )}

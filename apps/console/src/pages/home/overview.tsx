@@ -9,7 +9,6 @@ import {
   EmptyState,
   LinkButton,
   Notice,
-  PageHeader,
   Stack,
   Stat,
   Stats,
@@ -22,9 +21,10 @@ import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { balanceFields } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
 import { ownTasks } from '../../parts/tasks/own';
-import { Achievements, achievementsOf } from './achievements';
+import { Achievements, loadAchievements } from './achievements';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
+import { withHeader } from '../../parts/page-content';
 
 const document = graphql(
   `
@@ -55,17 +55,16 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
     ownTasks(visit),
     firstSteps(visit),
-    keepsBooks(visit) && achievementsOf(visit),
+    keepsBooks(visit) && loadAchievements(visit),
   ]);
-  const title = who.association?.name ?? '';
   const start = who.me?.roles.includes('COORDINATOR') && steps.length === 0 && (
     <LinkButton href={linkTo('purchases', 'new')} look="primary" icon="add">
       {t('jointActions.start.purchases')}
     </LinkButton>
   );
-  const body = (
+  return withHeader(
+    { title: who.association?.name ?? '', note: format.weekday(format.now), actions: start },
     <>
-      <PageHeader title={title} note={format.weekday(format.now)} actions={start} />
       <FirstSteps steps={steps} />
       <Stack>
         {achievements && <Achievements of={achievements} />}
@@ -75,9 +74,8 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
         </Columns>
       </Stack>
       {data.balanceSheet && <Money of={data.balanceSheet} />}
-    </>
+    </>,
   );
-  return { title, body };
 }
 
 function RunningNow({ all }: { readonly all: Running }) {

@@ -1,5 +1,5 @@
 import { graphql } from '../../api/graphql';
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import type { PageContent } from '../../frame';
 import { jointActionList, listed } from '../../parts/joint-actions/list';
 import type { MemberVisit } from '../../visit';
@@ -24,7 +24,7 @@ const document = graphql(`
 `);
 
 export async function saleList(visit: MemberVisit): Promise<PageContent> {
-  const all = await allOf(async (after) => (await visit.query(document, { after })).jointSales);
+  const all = await loadAll(async (after) => (await visit.query(document, { after })).jointSales);
   const rows = all.map((one) => listed(visit, one, saleProgress(one, visit)));
   return jointActionList(visit, 'sales', 'tag', rows);
 }

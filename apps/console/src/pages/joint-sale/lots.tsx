@@ -2,7 +2,7 @@
 import { maySend } from '../../api/mutations';
 import { FoldedForm, Input, Table } from '../../components';
 import { useVisit } from '../../visit';
-import { totalOf } from './members';
+import { sumQuantities } from './members';
 import type { OfSale, StaffSale } from './staff.query';
 
 export function Lots({ sale: { lots, item } }: OfSale) {
@@ -10,12 +10,11 @@ export function Lots({ sale: { lots, item } }: OfSale) {
   return lots.length === 0 ? null : (
     <Table
       id="lots"
-      name={t('sale.lots')}
       title={t('sale.lots')}
       rows={lots}
       columns={{
         lot: { label: t('sale.fields.lot'), value: ({ reference }) => reference, note: ({ grade }) => grade },
-        sent: { label: t('sale.sent'), value: ({ deliveries }) => totalOf(deliveries, item.unit), total: true },
+        sent: { label: t('sale.sent'), value: ({ deliveries }) => sumQuantities(deliveries, item.unit), total: true },
         accepted: { label: t('purchase.figures.accepted'), value: ({ result }) => result?.accepted, total: true },
         amount: { label: t('sale.sold'), value: ({ result }) => result?.amount, total: true },
       }}
@@ -29,7 +28,6 @@ export function Costs({ sale }: OfSale) {
   return (
     <Table
       id="costs"
-      name={t('sale.costs')}
       title={t('sale.costs')}
       rows={sale.costs}
       columns={{

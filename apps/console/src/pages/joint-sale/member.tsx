@@ -1,6 +1,6 @@
 import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
-import { Card, Figure, Meter, MoreActions, PageHeader, Table } from '../../components';
+import { Card, Figure, Meter, MoreActions, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
@@ -8,6 +8,8 @@ import { Gain, provenSaving } from '../../parts/money/gain';
 import { MyPromise } from './promise';
 import { saleDocument, type Sale } from './query';
 import { SaleStages } from './stage';
+import { withHeader } from '../../parts/page-content';
+import { isAboveZero } from '../../parts/money/amounts';
 
 /** A joint sale for a member: its own part, the prices, and how much is promised. */
 export async function memberSale(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -17,14 +19,15 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
   const { title, item, phase, progress, terms } = sale;
   // The gain that prices and invoices prove, from what was delivered or, before that, from what the member promised.
   const { realised, contracted } = provenSaving(savings) ?? {};
-  const body = (
+  return withHeader(
+    {
+      back: [linkTo('sales'), t('navigation.to.sales')],
+      title,
+      note: item.name,
+      actions: <MoreActions of={sale} />,
+      isNarrow: true,
+    },
     <>
-      <PageHeader
-        back={[linkTo('sales'), t('navigation.to.sales')]}
-        title={title}
-        note={item.name}
-        actions={<MoreActions of={sale} />}
-      />
       <SaleStages of={sale} />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <Credited sale={sale} />
@@ -41,9 +44,8 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
       )}
       <Grades sale={sale} />
       <Deliveries sale={sale} />
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 }
 
 interface Parts {
@@ -55,7 +57,7 @@ function Credited({ sale: { id, part } }: Parts) {
   const { t, format, linkAs, firm } = useMemberVisit();
   if (!part || part.deliveries.length === 0) return null;
   const { credited, share } = part;
-  const hasCosts = share && Number(share.costs.amount) > 0;
+  const hasCosts = share && isAboveZero(share.costs);
   return (
     <Card
       title={t('sale.myCredit')}
@@ -72,7 +74,6 @@ function Deliveries({ sale: { part } }: Parts) {
   const { t } = useVisit();
   return part && part.deliveries.length > 0 ? (
     <Table
-      name={t('sale.myDeliveries')}
       title={t('sale.myDeliveries')}
       rows={part.deliveries}
       columns={{
@@ -81,7 +82,7 @@ function Deliveries({ sale: { part } }: Parts) {
           value: ({ weighedAt }) => ({ at: weighedAt }),
           note: ({ grade }) => grade,
         },
-        advance: part.deliveries.some(({ advance }) => Number(advance.amount) > 0) && {
+        advance: part.deliveries.some(({ advance }) => isAboveZero(advance)) && {
           label: t('sale.advance'),
           value: ({ advance }) => advance,
           place: 'brief',
@@ -109,11 +110,9 @@ function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }:
     const cell = (grade: string) => value(grade) && format.number(value(grade)!.amount, { minimumFractionDigits: 2 });
     return { value, cell };
   };
-  const title = t('sale.pricePerUnit', { unit: item.unit });
   return (
     <Table
-      name={title}
-      title={title}
+      title={t('sale.pricePerUnit', { unit: item.unit })}
       rows={terms.grades}
       pageSize={Infinity}
       columns={{

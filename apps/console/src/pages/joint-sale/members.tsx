@@ -4,7 +4,7 @@ import type { Quantity } from '../../texts/formatter';
 import type { OfSale, StaffSale } from './staff.query';
 import { useMemberVisit } from '../../visit';
 
-export const totalOf = (all: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
+export const sumQuantities = (all: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
   value: all.reduce((sum, { quantity }) => sum.plus(quantity.value), new Decimal(0)).toFixed(),
   unit,
 });
@@ -12,7 +12,7 @@ export const totalOf = (all: readonly { readonly quantity: Quantity }[], unit: s
 const tones = { missing: 'wait', complete: 'good', excused: undefined, notBound: undefined } as const;
 
 /** Under a contract, only promises whose lowest price the buyer pays are binding. */
-function rowsOf({ parts, contract, item }: StaffSale) {
+function buildRows({ parts, contract, item }: StaffSale) {
   // The buyer's price in the sale's currency, in which members state their least price. If the buyer takes no goods of
   // this grade, the price is -1, and no promise of it is binding.
   const priceFor = (grade: string) =>
@@ -22,7 +22,7 @@ function rowsOf({ parts, contract, item }: StaffSale) {
     const binding = promised.filter(
       ({ grade, leastPrice }) => !contract || priceFor(grade) >= Number(leastPrice?.amount ?? 0),
     );
-    const [owed, delivered] = [totalOf(binding, item.unit), totalOf(deliveries, item.unit)];
+    const [owed, delivered] = [sumQuantities(binding, item.unit), sumQuantities(deliveries, item.unit)];
     const isShort = Number(delivered.value) < Number(owed.value);
     const withoutShortfall = binding.length + deliveries.length > 0 ? 'complete' : 'notBound';
     const status: keyof typeof tones = isShort ? (isExcused ? 'excused' : 'missing') : withoutShortfall;
@@ -33,14 +33,13 @@ function rowsOf({ parts, contract, item }: StaffSale) {
 /** What each member promised and delivered. Those who still have to deliver come first. */
 export function Members({ sale }: OfSale) {
   const { t, format, linkTo } = useMemberVisit();
-  const rows = rowsOf(sale).sort((a, b) => Number(b.status === 'missing') - Number(a.status === 'missing'));
+  const rows = buildRows(sale).sort((a, b) => Number(b.status === 'missing') - Number(a.status === 'missing'));
   if (rows.length === 0) return null;
   const hasContract = sale.contract !== null;
   const missing = rows.filter(({ status }) => status === 'missing').length;
   return (
     <Table
       id="members"
-      name={t('common.members')}
       title={t('common.members')}
       note={hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing })}
       rows={rows}
@@ -50,7 +49,7 @@ export function Members({ sale }: OfSale) {
         name: {
           label: t('common.member'),
           value: ({ enterprise }) => format.name(enterprise),
-          href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
+          href: ({ enterprise }) => enterprise && linkTo('members', enterprise.id),
         },
         status: hasContract && {
           label: t('purchase.status.label'),

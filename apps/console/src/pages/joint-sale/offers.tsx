@@ -1,6 +1,6 @@
 import { Badge, present, Table, type Column } from '../../components';
 import type { Money } from '../../texts/formatter';
-import { rateOf } from '../../parts/money/exchange';
+import { describeRate } from '../../parts/money/exchange';
 import { joinWithDots } from '../../texts/join';
 import type { GradePrice, OfSale, StaffSale } from './staff.query';
 import { useMemberVisit, type MemberVisit } from '../../visit';
@@ -14,13 +14,13 @@ interface Row {
 }
 
 /** The contract, then the offers with the highest value first, and at the end the price that members would get alone. */
-function rowsOf(visit: MemberVisit, { offers, contract, gatePrices, currency }: StaffSale): Row[] {
+function buildRows(visit: MemberVisit, { offers, contract, gatePrices, currency }: StaffSale): Row[] {
   const { t, format } = visit;
   const rowOf = ({ buyer, prices, exchange }: NonNullable<StaffSale['contract']>, until?: string): Row => ({
     name: format.name(buyer),
     note: joinWithDots(
       until && t('purchase.offers.validUntil', { day: format.lastDay(until) }),
-      rateOf(visit, exchange, { of: currency, named: prices[0]?.unitPrice.currency ?? currency }),
+      describeRate(visit, exchange, { of: currency, named: prices[0]?.unitPrice.currency ?? currency }),
     ),
     prices,
   });
@@ -39,7 +39,7 @@ function rowsOf(visit: MemberVisit, { offers, contract, gatePrices, currency }: 
 export function Offers({ sale }: OfSale) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const rows = rowsOf(visit, sale);
+  const rows = buildRows(visit, sale);
   if (rows.length === 0) return null;
   const grades = sale.terms.grades.map((grade, place): [string, Column<Row>] => {
     const cell = ({ prices }: Row) => {
@@ -50,7 +50,6 @@ export function Offers({ sale }: OfSale) {
   });
   return (
     <Table
-      name={t('purchase.offers.title')}
       title={t('purchase.offers.title')}
       note={t('sale.pricePerUnit', { unit: sale.item.unit })}
       rows={rows}

@@ -1,5 +1,4 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
 import { stageFields } from '../../parts/money/gain';
 
@@ -112,4 +111,4 @@ export const saleDocument = graphql(
   [stageFields, proposalFields],
 );
 
-export type Sale = NonNullable<ResultOf<typeof saleDocument>['jointSale']>;
+export type Sale = ResultField<typeof saleDocument, 'jointSale'>;

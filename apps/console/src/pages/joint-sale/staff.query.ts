@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import type { MemberVisit } from '../../visit';
 import { searchedSupplier } from '../../parts/pickers/find-supplier';
 import { membersByName } from '../../parts/pickers/members-by-name';
@@ -195,11 +195,11 @@ const partsDocument = graphql(`
 `);
 
 /** What officers see of a sale, with all members by name. Undefined if the sale does not exist. */
-export async function staffDataOf(visit: MemberVisit, id: string) {
+export async function loadStaffData(visit: MemberVisit, id: string) {
   const { jointSale, ...data } = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
   if (!jointSale) return undefined;
   const [parts, members] = await Promise.all([
-    allOf(async (after) => (await visit.query(partsDocument, { id, after })).jointSale?.parts),
+    loadAll(async (after) => (await visit.query(partsDocument, { id, after })).jointSale?.parts),
     membersByName(visit),
   ]);
   // A former member still hands over what a contract binds it to.
@@ -208,7 +208,7 @@ export async function staffDataOf(visit: MemberVisit, id: string) {
   return { ...data, members: [...members, ...former], sale: { ...jointSale, parts } };
 }
 
-export type StaffData = NonNullable<Awaited<ReturnType<typeof staffDataOf>>>;
+export type StaffData = NonNullable<Awaited<ReturnType<typeof loadStaffData>>>;
 export type StaffSale = StaffData['sale'];
 export type GradePrice = ResultOf<typeof priceFields>;
 

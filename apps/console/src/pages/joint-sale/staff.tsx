@@ -1,5 +1,5 @@
-import { Meter, MoreActions, PageHeader, Stat, Stats } from '../../components';
-import { sumOf } from '../../components/table/columns';
+import { Meter, MoreActions, Stat, Stats } from '../../components';
+import { sumValues } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
 import type { Money } from '../../texts/formatter';
 import { useVisit, type MemberVisit } from '../../visit';
@@ -10,24 +10,25 @@ import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Costs, Lots } from './lots';
 import { Members } from './members';
 import { Offers } from './offers';
-import { staffDataOf, type OfSale } from './staff.query';
+import { loadStaffData, type OfSale } from './staff.query';
 import { SaleStages } from './stage';
 import { Steps } from './steps';
+import { withHeader } from '../../parts/page-content';
 
 /** A sale for officers: where it stands, the next step, the buyers' offers, and who still has to deliver. */
 export async function staffSale(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
-  const data = await staffDataOf(visit, id);
+  const data = await loadStaffData(visit, id);
   if (!data) return undefined;
   const { sale } = data;
-  const body = (
+  return withHeader(
+    {
+      back: [linkTo('sales'), t('navigation.to.sales')],
+      title: sale.title,
+      note: sale.item.name,
+      actions: <MoreActions of={sale} />,
+    },
     <>
-      <PageHeader
-        back={[linkTo('sales'), t('navigation.to.sales')]}
-        title={sale.title}
-        note={sale.item.name}
-        actions={<MoreActions of={sale} />}
-      />
       <SaleStages of={sale} />
       <Figures sale={sale} />
       {!sale.contract && <Offers sale={sale} />}
@@ -39,16 +40,15 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <Costs sale={sale} />
       <Members sale={sale} />
       {sale.contract && <Offers sale={sale} />}
-    </>
+    </>,
   );
-  return { title: sale.title, body };
 }
 
 /** What members gained, and what was sold, delivered and promised. */
 function Figures({ sale: { terms, promised, handedOver, contract, lots, savings } }: OfSale) {
   const { t, format } = useVisit();
   if (!promised) return null;
-  const sold = sumOf(lots.map(({ result }) => result?.amount)) as Money | undefined;
+  const sold = sumValues(lots.map(({ result }) => result?.amount)) as Money | undefined;
   const gained = provenSaving(savings)?.realised?.saving;
   return (
     <Stats>

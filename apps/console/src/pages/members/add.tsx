@@ -1,47 +1,42 @@
-import { Card, Form, Input, PageHeader } from '../../components';
+import { Form, Input } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
-import { allClusters } from '../../parts/pickers/clusters';
+import { loadClusters } from '../../parts/pickers/clusters';
+import { formPage } from '../../parts/page-content';
 
 /** Adds one member by hand. */
 export async function addMember(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const clusters = await allClusters(visit);
-  const title = t('people.members.add');
-  const body = (
-    <>
-      <PageHeader back={[linkTo('members'), t('common.members')]} title={title} />
-      <Card>
-        <Form
-          mutation="registerEnterprises"
-          then={linkTo('members')}
-          cancel={linkTo('members')}
-          submit={t('common.save')}
-          done={t('people.members.added')}
-        >
-          <Input name="members.0.name" size={32} required />
-          <Input name="members.0.village" label={t('people.village')} size={20} />
-          <Input
-            name="members.0.registrationNumber"
-            label={t('people.members.registrationNumber')}
-            hint={t('people.members.registrationNumberHelp')}
-            size={20}
-          />
-          {/* The first member's sector is also that of the first cluster. */}
-          {clusters.length === 0 && <Input name="sector" label={t('people.members.sector')} size={32} required />}
-          {clusters.length > 1 && (
-            <Input
-              name="clusterId"
-              options={{ '': '–', ...Object.fromEntries(clusters.map(({ id, name }) => [id, name])) }}
-              required
-            />
-          )}
-          <DelegateFields />
-        </Form>
-      </Card>
-    </>
+  const clusters = await loadClusters(visit);
+  return formPage(
+    { back: [linkTo('members'), t('common.members')], title: t('people.members.add') },
+    <Form
+      mutation="registerEnterprises"
+      then={linkTo('members')}
+      cancel={linkTo('members')}
+      submit={t('common.save')}
+      done={t('people.members.added')}
+    >
+      <Input name="members.0.name" size={32} required />
+      <Input name="members.0.village" label={t('people.village')} size={20} />
+      <Input
+        name="members.0.registrationNumber"
+        label={t('people.members.registrationNumber')}
+        hint={t('people.members.registrationNumberHelp')}
+        size={20}
+      />
+      {/* The first member's sector is also that of the first cluster. */}
+      {clusters.length === 0 && <Input name="sector" label={t('people.members.sector')} size={32} required />}
+      {clusters.length > 1 && (
+        <Input
+          name="clusterId"
+          options={{ '': '–', ...Object.fromEntries(clusters.map(({ id, name }) => [id, name])) }}
+          required
+        />
+      )}
+      <DelegateFields />
+    </Form>,
   );
-  return { title, body, isNarrow: true };
 }
 
 /** The fields for the person who represents the member, with the paper that says so. */

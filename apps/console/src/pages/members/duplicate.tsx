@@ -1,11 +1,12 @@
 // Joins a member or a contact person that was entered twice to the entry that stays, and takes that back.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Facts, Field, Form, Input, PageHeader, Stack } from '../../components';
+import { Card, Facts, Field, Form, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { useVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
+import { withHeader } from '../../parts/page-content';
 
 const entryFields = graphql(`
   fragment EntryFields on Enterprise {
@@ -88,12 +89,12 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
   const search = address.searchParams.get('q')?.trim() ?? name?.split(' ')[0] ?? '';
   const found = (await visit.query(othersDocument, { search })).enterprises?.nodes ?? [];
   const others = found.filter((other) => other.id !== id);
-  const [ownPeople, people] = [peopleOf(visit, [enterprise]), peopleOf(visit, [enterprise, ...others])];
+  const [ownPeople, people] = [listPeople(visit, [enterprise]), listPeople(visit, [enterprise, ...others])];
   const joined = [...duplicates, ...delegates.flatMap(({ person }) => person?.duplicates ?? [])];
   const [title, then] = [t('people.join.title'), linkTo('members', id)];
-  const body = (
+  return withHeader(
+    { back: [then, name ?? ''], title, note: t('people.join.help'), isNarrow: true },
     <>
-      <PageHeader back={[then, name ?? '']} title={title} note={t('people.join.help')} />
       <Card>
         <form class="inline" role="search">
           <input type="hidden" name="member" value={id} />
@@ -103,18 +104,17 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
       </Card>
       <SameMember
         then={then}
-        own={optionOf(visit, enterprise)}
-        others={others.map((other) => optionOf(visit, other))}
+        own={toOption(visit, enterprise)}
+        others={others.map((other) => toOption(visit, other))}
       />
       {ownPeople.length > 0 && people.length > 1 && <SamePerson then={then} own={ownPeople} all={people} />}
       {joined.length > 0 && <Joined then={then} entries={joined.map((one) => ({ name: null, ...one }))} />}
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 }
 
 /** The two entries often have one name, so each option says more. */
-const optionOf = (visit: MemberVisit, entry: Entry): Option => ({
+const toOption = (visit: MemberVisit, entry: Entry): Option => ({
   id: entry.id,
   name: joinWithCommas(
     entry.name,
@@ -124,7 +124,7 @@ const optionOf = (visit: MemberVisit, entry: Entry): Option => ({
   ),
 });
 
-const peopleOf = (visit: MemberVisit, entries: readonly Entry[]): Option[] =>
+const listPeople = (visit: MemberVisit, entries: readonly Entry[]): Option[] =>
   entries.flatMap((entry) =>
     currentMandates(visit, entry).flatMap(({ person }) =>
       person ? [{ id: person.id, name: joinWithCommas(person.name, person.phone, entry.name) }] : [],

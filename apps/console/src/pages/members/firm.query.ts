@@ -1,5 +1,4 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 
 export const firmDocument = graphql(`
   query Firm($id: ID!) {
@@ -69,4 +68,4 @@ export const firmDocument = graphql(`
   }
 `);
 
-export type Enterprise = NonNullable<ResultOf<typeof firmDocument>['enterprise']>;
+export type Enterprise = ResultField<typeof firmDocument, 'enterprise'>;

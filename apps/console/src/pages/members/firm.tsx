@@ -10,7 +10,6 @@ import {
   Input,
   LinkButton,
   Notice,
-  PageHeader,
   Row,
   Stack,
   Stat,
@@ -19,12 +18,14 @@ import {
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { isCoordinator, useVisit, useMemberVisit, type MemberVisit } from '../../visit';
-import { savingsIn } from '../../parts/money/gain';
+import { splitSavings } from '../../parts/money/gain';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { EditFirm, EditPerson } from './edit-firm';
 import { firmDocument, type Enterprise } from './firm.query';
-import { RecordCard, recordOf } from '../../parts/members/record';
+import { RecordCard, loadRecord } from '../../parts/members/record';
 import { Phone } from '../../parts/members/phone';
+import { withHeader } from '../../parts/page-content';
+import { isAboveZero } from '../../parts/money/amounts';
 
 interface Parts {
   readonly enterprise: Enterprise;
@@ -35,26 +36,23 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
   const { enterprise, association } = await visit.query(firmDocument, { id });
   if (!enterprise) return undefined;
   const { memberNumber, village, sector, membership } = enterprise;
-  const title = format.name(enterprise);
   const number = memberNumber && t('people.members.memberNumber', { number: memberNumber });
   // Whoever may see the savings may also see the account.
   const seesAccount = unlessWithheld(() => enterprise.savings);
-  const record = seesAccount ? await recordOf(visit, id, { hasTrend: true }) : undefined;
-  const body = (
+  const record = seesAccount ? await loadRecord(visit, id, { hasTrend: true }) : undefined;
+  return withHeader(
+    {
+      back: [linkTo('members'), t('common.members')],
+      title: format.name(enterprise),
+      badge: membership === 'FORMER' && <Badge>{t('people.members.former')}</Badge>,
+      note: joinWithCommas(number, sector, village),
+      actions: seesAccount && (
+        <LinkButton href={linkTo('print', 'statement', id)} icon="paper">
+          {t('print.statementTitle')}
+        </LinkButton>
+      ),
+    },
     <>
-      <PageHeader
-        back={[linkTo('members'), t('common.members')]}
-        title={title}
-        badge={membership === 'FORMER' && <Badge>{t('people.members.former')}</Badge>}
-        note={joinWithCommas(number, sector, village)}
-        actions={
-          seesAccount && (
-            <LinkButton href={linkTo('print', 'statement', id)} icon="paper">
-              {t('print.statementTitle')}
-            </LinkButton>
-          )
-        }
-      />
       {enterprise.original && (
         <Notice>
           <a href={linkTo('members', enterprise.original.id)}>{t('people.join.isDuplicate')}</a>
@@ -79,9 +77,8 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
           )}
         </Stack>
       </Columns>
-    </>
+    </>,
   );
-  return { title, body };
 }
 
 /** Figures that the viewer may not see are left out. */
@@ -91,13 +88,13 @@ function Figures({
 }: Parts & { readonly kept: { readonly k: number; readonly n: number } | undefined }) {
   const { t, format } = useVisit();
   const [owed, part] = [unlessWithheld(() => enterprise.owed), unlessWithheld(() => enterprise.participation)];
-  const { total, others } = savingsIn(
+  const { total, others } = splitSavings(
     t,
     unlessWithheld(() => enterprise.savings),
   );
   if (!owed && !part) return null;
   const overdue =
-    owed && Number(owed.overdue.amount) > 0 && t('people.members.overdue', { amount: format.exact(owed.overdue) });
+    owed && isAboveZero(owed.overdue) && t('people.members.overdue', { amount: format.exact(owed.overdue) });
   return (
     <Stats>
       {owed && <Stat label={t('people.members.owes')} value={owed.open} note={overdue} />}

@@ -1,20 +1,27 @@
-import type { ComponentProps } from 'preact';
-import { PageHeader, Tabs } from '../../components';
+import type { ComponentChildren } from 'preact';
+import { Tabs } from '../../components';
 import { useMemberVisit } from '../../visit';
+import { withHeader, type Header } from '../../parts/page-content';
+import type { PageContent } from '../../frame';
 
 const seesSuppliers = (role: string): boolean => !['MEDIATOR', 'PROGRAMME', 'AUDITOR'].includes(role);
 
-export function MembersHeader({ ...header }: ComponentProps<typeof PageHeader>) {
+/** A page below the tabs of the members, their suppliers and their networks. */
+export const membersPage = (header: Header, content: ComponentChildren): PageContent =>
+  withHeader(
+    header,
+    <>
+      <MembersTabs />
+      {content}
+    </>,
+  );
+
+function MembersTabs() {
   const { t, linkTo, who } = useMemberVisit();
   const tabs = [
     { href: linkTo('members'), label: t('common.members') },
     who.me?.roles.some(seesSuppliers) && { href: linkTo('members', 'suppliers'), label: t('people.suppliers.title') },
     { href: linkTo('members', 'networks'), label: t('people.networks.title') },
   ];
-  return (
-    <>
-      <PageHeader {...header} />
-      <Tabs label={t('navigation.to.members')} tabs={tabs} />
-    </>
-  );
+  return <Tabs label={t('navigation.to.members')} tabs={tabs} />;
 }

@@ -1,4 +1,3 @@
-import type { Page } from '../../page';
 import { addMember } from './add';
 import { duplicate } from './duplicate';
 import { firm } from './firm';
@@ -7,16 +6,17 @@ import { members as allMembers } from './members';
 import { network } from './network';
 import { networks } from './networks';
 import { suppliers } from './suppliers';
-import { isCoordinator } from '../../visit';
+import { route, forCoordinators } from '../../page';
 
 /** `/members`: all members, one member, the forms to add some, suppliers and networks. */
-export const members: Page = async (visit, part, step) => {
-  if (part === undefined) return allMembers(visit);
-  if (part === 'new') return addMember(visit);
-  if (part === 'suppliers') return suppliers(visit);
-  if (part === 'networks') return networks(visit);
-  if (part.startsWith('network_')) return network(visit, part);
-  if (part !== 'import' && part !== 'duplicate') return firm(visit, part);
-  if (!isCoordinator(visit)) return undefined;
-  return part === 'import' ? importMembers(visit, step) : duplicate(visit);
-};
+export const members = route(
+  {
+    '': allMembers,
+    new: addMember,
+    suppliers,
+    networks,
+    import: forCoordinators(importMembers),
+    duplicate: forCoordinators(duplicate),
+  },
+  (visit, id) => (id.startsWith('network_') ? network(visit, id) : firm(visit, id)),
+);

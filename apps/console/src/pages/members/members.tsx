@@ -1,16 +1,16 @@
 // All members: their contact persons, how they take part, their record, what they saved and what they owe.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Badge, EmptyState, LinkButton, Meter, pageOf, Table, Ticks, type Column } from '../../components';
-import { sumOf } from '../../components/table/columns';
+import { Badge, EmptyState, LinkButton, Meter, loadPage, Table, Ticks, type Column } from '../../components';
+import { sumValues } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
-import { keepsBooks, isCoordinator, type MemberVisit } from '../../visit';
+import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
-import { ticksOf } from '../../parts/members/record-in-brief';
-import { MembersHeader } from './header';
+import { listTicks } from '../../parts/members/record-in-brief';
 import { Phone } from '../../parts/members/phone';
+import { membersPage } from './header';
+import { isAboveZero } from '../../parts/money/amounts';
 
 /** The size of a page is fixed, since 100 members with all their figures would cost more than a request may. */
 const document = graphql(`
@@ -88,7 +88,7 @@ const document = graphql(`
   }
 `);
 
-type Member = NonNullable<ResultOf<typeof document>['enterprises']>['nodes'][number];
+type Member = ResultRow<typeof document, 'enterprises'>;
 type Columns = Readonly<Record<string, Column<Member>>>;
 
 const orders = { name: 'NAME', tookPart: 'TOOK_PART', record: 'RELIABILITY', saved: 'SAVED', owed: 'OWED' } as const;
@@ -97,11 +97,11 @@ const selections = ['OWING', 'OVERDUE', 'NOT_TAKEN_PART'] as const;
 export async function members(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   // The file has plain columns and no figures, so that it can be imported again.
-  const isFile = address.searchParams.has('download');
+  const isFile = isDownload(visit);
   const seesFigures = keepsBooks(visit);
   const sortable = seesFigures ? (Object.keys(orders) as (keyof typeof orders)[]) : (['name'] as const);
   const offered = seesFigures ? selections : [];
-  const rows = await pageOf(visit, async ({ after, search }, { show, sort }) => {
+  const rows = await loadPage(visit, async ({ after, search }, { show, sort }) => {
     const order = sortable.find((one) => one === sort?.replace(/^-/, ''));
     const { enterprises } = await visit.query(document, {
       after,
@@ -114,9 +114,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
     });
     return enterprises && { ...enterprises, nodes: enterprises.nodes.map(withVisibleFigures) };
   });
-  const filters = (['ALL', ...offered, 'FORMER'] as const).map(
-    (one) => [one, { label: t(`people.members.filters.${one}`) }] as const,
-  );
+  const filters = t.labels('people.members.filters', ['ALL', ...offered, 'FORMER']);
   const isNew = rows.nodes.length === 0 && address.search === '';
   const actions = isCoordinator(visit) && (
     <>
@@ -129,27 +127,20 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
     </>
   );
   const title = t('common.members');
-  const body = (
-    <>
-      <MembersHeader
-        title={title}
-        note={t('people.members.count', { count: rows.totalCount ?? 0 })}
-        actions={actions}
-      />
-      <Table
-        name={title}
-        rows={rows}
-        hasSearch
-        hasDownload
-        {...(!isNew && { filters: Object.fromEntries(filters) })}
-        sort="name"
-        sortable={sortable}
-        columns={isFile ? fileColumns(visit) : { ...contactColumns(visit), ...(seesFigures && figureColumns(visit)) }}
-        empty={<EmptyState icon="people" title={t('people.members.empty')} />}
-      />
-    </>
+  return membersPage(
+    { title, note: t('people.members.count', { count: rows.totalCount ?? 0 }), actions },
+    <Table
+      name={title}
+      rows={rows}
+      hasSearch
+      hasDownload
+      {...(!isNew && { filters })}
+      sort="name"
+      sortable={sortable}
+      columns={isFile ? fileColumns(visit) : { ...contactColumns(visit), ...(seesFigures && figureColumns(visit)) }}
+      empty={<EmptyState icon="people" title={t('people.members.empty')} />}
+    />,
   );
-  return { title, body };
 }
 
 /** A role that is limited to a cluster shows the figures of its members only. */
@@ -187,7 +178,7 @@ function contactColumns(visit: MemberVisit): Columns {
 /** All that a member saved or gained against hard baselines, which is what the API orders by. */
 function savedBy({ savings }: Member, currency: string) {
   const hard = (savings ?? []).flatMap((one) => (one.class === 'HARD' && one.realised ? [one.realised.saving] : []));
-  return sumOf(hard.filter((saving) => saving.currency === currency)) ?? '–';
+  return sumValues(hard.filter((saving) => saving.currency === currency)) ?? '–';
 }
 
 const figureColumns = ({ t, format, who }: MemberVisit): Columns => ({
@@ -209,7 +200,7 @@ const figureColumns = ({ t, format, who }: MemberVisit): Columns => ({
       record ? (
         <>
           {t('people.members.kept', { count: record.kept.k, all: record.kept.n })}
-          <Ticks kept={ticksOf(record.entries)} />
+          <Ticks kept={listTicks(record.entries)} />
         </>
       ) : (
         '–'
@@ -221,7 +212,7 @@ const figureColumns = ({ t, format, who }: MemberVisit): Columns => ({
     value: ({ owed }) => owed?.open ?? '–',
     note: ({ owed }) =>
       owed &&
-      Number(owed.overdue.amount) > 0 && (
+      isAboveZero(owed.overdue) && (
         <Badge tone="bad">{t('people.members.overdue', { amount: format.exact(owed.overdue) })}</Badge>
       ),
     place: 'key',

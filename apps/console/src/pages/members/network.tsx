@@ -1,12 +1,12 @@
 // One network: its members and its leader. A coordinator enters both from signed papers.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
-import { Card, Checkbox, EmptyState, FieldGroup, FoldedForm, Input, PageHeader, Table } from '../../components';
+import { graphql, type ResultField } from '../../api/graphql';
+import { Card, Checkbox, EmptyState, FieldGroup, FoldedForm, Input, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { membersByName } from '../../parts/pickers/members-by-name';
-import { allNetworks, hasLeader, leadershipOf, type Network } from './networks';
+import { allNetworks, hasLeader, describeLeadership, type Network } from './networks';
+import { withHeader } from '../../parts/page-content';
 
 const document = graphql(`
   query NetworkMembers($id: ID!) {
@@ -27,7 +27,7 @@ const document = graphql(`
   }
 `);
 
-type Members = NonNullable<ResultOf<typeof document>['network']>['enterprises'];
+type Members = ResultField<typeof document, 'network'>['enterprises'];
 
 export async function network(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
@@ -38,13 +38,13 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
   const branches = all.filter(({ parent }) => parent?.id === id);
   const candidates = isCoordinator(visit) ? await membersByName(visit) : [];
   const others = candidates.filter((one) => !members.some((member) => member.id === one.id));
-  const body = (
+  return withHeader(
+    {
+      back: [linkTo('members', 'networks'), t('people.networks.title')],
+      title: found.name,
+      note: describeLeadership(visit, found),
+    },
     <>
-      <PageHeader
-        back={[linkTo('members', 'networks'), t('people.networks.title')]}
-        title={found.name}
-        note={leadershipOf(visit, found)}
-      />
       <Table
         id="members"
         name={t('common.members')}
@@ -65,7 +65,6 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
       {others.length > 0 && (
         <Table
           id="others"
-          name={t('people.networks.addMembers')}
           title={t('people.networks.addMembers')}
           rows={others}
           hasSearch
@@ -80,9 +79,8 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
           }
         />
       )}
-    </>
+    </>,
   );
-  return { title: found.name, body };
 }
 
 interface ChangesProps {

@@ -1,10 +1,10 @@
 // The networks of members that act through an elected leader.
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { Card, EmptyState, Form, Input, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
-import { MembersHeader } from './header';
+import { membersPage } from './header';
 
 const document = graphql(`
   query Networks($after: String) {
@@ -32,14 +32,14 @@ const document = graphql(`
 `);
 
 export const allNetworks = ({ query }: MemberVisit) =>
-  allOf(async (after) => (await query(document, { after })).networks);
+  loadAll(async (after) => (await query(document, { after })).networks);
 
 export type Network = Awaited<ReturnType<typeof allNetworks>>[number];
 
 export const hasLeader = ({ format }: MemberVisit, { leadershipEndsAt }: Network): boolean =>
   (leadershipEndsAt ?? '') > format.now;
 
-export const leadershipOf = (visit: MemberVisit, one: Network): string =>
+export const describeLeadership = (visit: MemberVisit, one: Network): string =>
   hasLeader(visit, one)
     ? visit.t('people.networks.leader', {
         name: visit.format.name(one.leader),
@@ -51,9 +51,9 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   const all = await allNetworks(visit);
   const title = t('people.networks.title');
-  const body = (
+  return membersPage(
+    { title, note: t('people.networks.help') },
     <>
-      <MembersHeader title={title} note={t('people.networks.help')} />
       <Table
         name={title}
         rows={all}
@@ -64,7 +64,11 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
             href: (one) => linkTo('members', one.id),
             note: ({ parent }) => parent && t('people.networks.parent', { name: parent.name }),
           },
-          leader: { label: t('change.field.leader_personId'), value: (one) => leadershipOf(visit, one), place: 'full' },
+          leader: {
+            label: t('change.field.leader_personId'),
+            value: (one) => describeLeadership(visit, one),
+            place: 'full',
+          },
           members: { label: t('common.members'), value: (one) => one.members, place: 'key' },
         }}
         empty={<EmptyState icon="people" title={t('people.networks.empty')} />}
@@ -82,7 +86,6 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
           </Form>
         </Card>
       )}
-    </>
+    </>,
   );
-  return { title, body };
 }

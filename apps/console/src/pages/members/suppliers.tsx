@@ -1,11 +1,10 @@
 // The association's suppliers, each with its record and a link to its account.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
-import { Badge, Card, EmptyState, FieldGroup, Form, Input, pageOf, Table, type Column } from '../../components';
+import { graphql, type ResultRow } from '../../api/graphql';
+import { Badge, Card, EmptyState, FieldGroup, Form, Input, loadPage, Table, type Column } from '../../components';
 import type { PageContent } from '../../frame';
-import { keepsBooks, isCoordinator, type MemberVisit } from '../../visit';
-import { stakeholdersIn } from '../../parts/members/stakeholders';
-import { MembersHeader } from './header';
+import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
+import { getStakeholderOptions } from '../../parts/members/stakeholders';
+import { membersPage } from './header';
 
 const document = graphql(`
   query Suppliers($first: Int!, $after: String, $search: String) {
@@ -30,20 +29,20 @@ const document = graphql(`
   }
 `);
 
-type Supplier = NonNullable<ResultOf<typeof document>['suppliers']>['nodes'][number];
+type Supplier = ResultRow<typeof document, 'suppliers'>;
 
 export async function suppliers(visit: MemberVisit): Promise<PageContent> {
-  const { t, format, linkTo, address } = visit;
-  const page = await pageOf(visit, async (asked) => (await visit.query(document, asked)).suppliers);
+  const { t, format, linkTo } = visit;
+  const page = await loadPage(visit, async (asked) => (await visit.query(document, asked)).suppliers);
   // A share is null while too few orders are known.
   const share = (label: string, name: 'onTime' | 'accepted' | 'priceHeld'): Column<Supplier> => ({
     label,
     value: ({ record }) => (record?.[name] ? format.percent(record[name]) : '–'),
   });
   const title = t('people.suppliers.title');
-  const body = (
+  return membersPage(
+    { title, note: t('people.suppliers.help') },
     <>
-      <MembersHeader title={title} note={t('people.suppliers.help')} />
       <Table
         name={title}
         rows={page}
@@ -61,7 +60,7 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
           accepted: share(t('people.suppliers.accepted'), 'accepted'),
           priceHeld: share(t('tasks.record.priceHeld'), 'priceHeld'),
           remove: isCoordinator(visit) &&
-            !address.searchParams.has('download') && {
+            !isDownload(visit) && {
               label: t('people.suppliers.remove'),
               cell: ({ id, status }) =>
                 status === 'ACTIVE' ? (
@@ -85,12 +84,11 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
             <FieldGroup label={t('people.suppliers.new')}>
               <Input name="name" size={32} />
               <Input name="phone" type="tel" label={t('people.phone')} size={20} />
-              <Input name="institution" label={t('people.suppliers.institution')} options={stakeholdersIn(t)} />
+              <Input name="institution" label={t('people.suppliers.institution')} options={getStakeholderOptions(t)} />
             </FieldGroup>
           </Form>
         </Card>
       )}
-    </>
+    </>,
   );
-  return { title, body };
 }

@@ -19,10 +19,10 @@ const document = graphql(`
   }
 `);
 
-export type Book = Awaited<ReturnType<typeof bookOf>>;
+export type Book = Awaited<ReturnType<typeof loadBook>>;
 
 /** @throws Withheld if the viewer may not see the book */
-export async function bookOf(visit: MemberVisit, consortium: string | undefined) {
+export async function loadBook(visit: MemberVisit, consortium: string | undefined) {
   const id = consortium ?? 'association';
   const { owner, entered, proposals } = await visit.query(document, { book: id, isConsortium: Boolean(consortium) });
   return {
@@ -40,7 +40,7 @@ export async function bookOf(visit: MemberVisit, consortium: string | undefined)
   };
 }
 
-interface InBook {
+export interface InBook {
   readonly book: Book;
 }
 
@@ -90,8 +90,8 @@ function Actions({ book }: InBook) {
         <hr />
         <a href={book.linkTo('payments')}>{t('money.tabs.payments')}</a>
         <a href={book.linkTo('ageing')}>{t('money.ageing.title')}</a>
-        <a href={withQuery(linkTo('print', 'statements', 'all'), 'book', consortium)}>{t('print.allStatements')}</a>
-        <a href={withQuery(linkTo('invoices'), 'book', consortium)}>{t('money.memberInvoices')}</a>
+        <a href={withQuery(linkTo('print', 'statements', 'all'), { book: consortium })}>{t('print.allStatements')}</a>
+        <a href={withQuery(linkTo('invoices'), { book: consortium })}>{t('money.memberInvoices')}</a>
         <a href={linkTo('disputes')}>{t('dispute.list.title')}</a>
         {!consortium && <a href={linkTo('people', 'suppliers')}>{t('people.suppliers.title')}</a>}
         {!consortium && <a href={book.linkTo('details')}>{t('money.paymentAccount.details')}</a>}
@@ -104,6 +104,8 @@ function Actions({ book }: InBook) {
   );
 }
 
-/** A link with one more parameter, if there is a value for it. */
-export const withQuery = (link: string, name: string, value: string | undefined): string =>
-  value ? `${link}${link.includes('?') ? '&' : '?'}${new URLSearchParams({ [name]: value })}` : link;
+/** A link with more parameters. Those without a value are left out. */
+export function withQuery(link: string, values: Readonly<Record<string, string | undefined>>): string {
+  const query = new URLSearchParams(Object.entries(values).flatMap(([name, value]) => (value ? [[name, value]] : [])));
+  return query.size > 0 ? `${link}${link.includes('?') ? '&' : '?'}${query}` : link;
+}

@@ -1,7 +1,7 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { pages } from '..';
-import type { Table } from '../../download';
+import type { Sheet } from '../../download';
 import { VisitContext, type MemberVisit } from '../../visit';
 import { noMore, visitBy } from '../../shown-pages.fixture';
 
@@ -28,8 +28,8 @@ export const treasurerWith = (items: readonly object[], more: object = {}, query
 
 /** The words of a page below `/money`, and the file that it gives. */
 export async function opened(visit: MemberVisit, ...path: string[]) {
-  let sheet: Table | undefined;
-  const value = { ...visit, onDownload: (table: Table) => void (sheet = table) };
+  let sheet: Sheet | undefined;
+  const value = { ...visit, onDownload: (table: Sheet) => void (sheet = table) };
   const html = renderToString(h(VisitContext.Provider, { value }, (await pages['money']!(visit, ...path))!.body));
   return { html, sheet, text: html.replaceAll(/(<[^>]*>|\s)+/g, ' ') };
 }

@@ -1,14 +1,13 @@
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { isDownload, type MemberVisit } from '../../visit';
 import { ageing } from './open-items/ageing';
 import { bank } from './bank/bank';
 import { chargeDues } from './dues-and-opening-lists/charge-dues';
 import { dues } from './dues-and-opening-lists/dues';
 import { opening } from './dues-and-opening-lists/opening';
-import { bookOf, type Book } from './book';
+import { loadBook, type Book } from './book';
 import { cash } from './payments/cash';
 import { cashBook } from './cash-book/cash-book';
-import { isDownload } from './items/items.query';
 import { lend } from './payments/lend';
 import { toPay, toReceive } from './open-items/open-items';
 import { openItemsFile } from './open-items/file';
@@ -63,7 +62,7 @@ const ofAssociation: BookPages = {
 
 /** A page of the association's books, or of a consortium's. */
 export async function books(visit: MemberVisit, consortium?: string, part = ''): Promise<PageContent | undefined> {
-  const book = await bookOf(visit, consortium);
+  const book = await loadBook(visit, consortium);
   const pages = {
     ...lists,
     ...years,

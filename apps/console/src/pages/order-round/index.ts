@@ -1,5 +1,5 @@
 // The pages of order rounds. See docs/domain/order-round.md.
-import type { Page } from '../../page';
+import { route, type Page } from '../../page';
 import { isStaff } from '../../visit';
 import { memberPage } from './basket/member';
 import { roundList } from './list';
@@ -10,17 +10,11 @@ import { pricesPage } from './prices/list';
 import { priceListPage } from './prices/price-list';
 import { staffPage } from './staff';
 
-const byName = new Map<string, Page>([
-  ['prices', pricesPage],
-  ['import', importPage],
-  ['compare', comparisonPage],
-]);
-
 /** The beginning of an id says what it is the id of. */
-export const rounds: Page = async (visit, id, ...rest) => {
-  if (!id) return roundList(visit);
+const byId: Page = (visit, id, ...rest) => {
   if (id.startsWith('round_')) return (isStaff(visit) ? staffPage : memberPage)(visit, id, ...rest);
   if (id.startsWith('agreement_')) return agreementPage(visit, id, ...rest);
-  if (id.startsWith('priceList_')) return priceListPage(visit, id, ...rest);
-  return byName.get(id)?.(visit);
+  return id.startsWith('priceList_') ? priceListPage(visit, id, ...rest) : undefined;
 };
+
+export const rounds = route({ '': roundList, prices: pricesPage, import: importPage, compare: comparisonPage }, byId);

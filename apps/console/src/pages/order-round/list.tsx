@@ -1,6 +1,6 @@
 // All order rounds, and the next one of each supplier.
 import { graphql } from '../../api/graphql';
-import { Card, EmptyState, LinkButton, PageHeader, pageOf, Table, Tabs, Task, Tasks } from '../../components';
+import { Card, EmptyState, LinkButton, PageHeader, loadPage, Table, Tabs, Task, Tasks } from '../../components';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
 import { isStaff, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
@@ -41,7 +41,7 @@ export const isCoordinator = (visit: MemberVisit): boolean =>
 /** The table of all rounds, or of those under one agreement. */
 export async function roundsTable(visit: MemberVisit, agreementId?: string) {
   const { t, format, linkTo, query } = visit;
-  const rows = await pageOf(
+  const rows = await loadPage(
     visit,
     async ({ first, after }) => (await query(document, { first, after, agreementId: agreementId ?? null })).orderRounds,
   );

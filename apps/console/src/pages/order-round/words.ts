@@ -5,9 +5,9 @@ import type { Article } from './fields.query';
 import { priced } from '../../parts/money/amounts';
 import { joinWithDots } from '../../texts/join';
 
-export const listPriceOf = ({ tiers }: Pick<Article, 'tiers'>): Money => priced(tiers[0]!.unitPrice);
+export const getListPrice = ({ tiers }: Pick<Article, 'tiers'>): Money => priced(tiers[0]!.unitPrice);
 
-export const quantityOf = (value: string | null, { unit }: Pick<Article, 'unit'>) =>
+export const toQuantity = (value: string | null, { unit }: Pick<Article, 'unit'>) =>
   value === null ? undefined : { value, unit };
 
 export const isPositive = (value: string | null | undefined): boolean => Number(value) > 0;
@@ -16,7 +16,7 @@ type Packed = Pick<Article, 'code' | 'unit' | 'step' | 'caseSize'>;
 export const comesInCases = ({ step, caseSize }: Packed): boolean => Number(caseSize) > Number(step);
 
 /** "F1 · bag · case of 4" */
-export const packOf = ({ t, format }: Visit, article: Packed): string =>
+export const describePack = ({ t, format }: Visit, article: Packed): string =>
   joinWithDots(
     article.code,
     article.unit,

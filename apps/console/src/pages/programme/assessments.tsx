@@ -8,7 +8,7 @@ import { withEmptyRows } from './text-rows';
 const lists = { demand: ['buyer', 'product', 'requirements'], capacities: ['institution', 'offers', 'lacks'] } as const;
 type Row = Readonly<Partial<Record<(typeof lists)[keyof typeof lists][number], string | null>>>;
 
-const listsIn = (study: Cluster['study']) =>
+const buildLists = (study: Cluster['study']) =>
   (['demand', 'capacities'] as const).map((list) => ({
     list,
     fields: lists[list],
@@ -17,7 +17,7 @@ const listsIn = (study: Cluster['study']) =>
 
 export function Assessments({ study }: Pick<Cluster, 'study'>) {
   const { t } = useVisit();
-  return listsIn(study).map(
+  return buildLists(study).map(
     ({ list, fields: [who, what, more], rows }) =>
       rows.length > 0 && (
         <div>
@@ -35,7 +35,7 @@ export function Assessments({ study }: Pick<Cluster, 'study'>) {
 
 export function AssessmentFields({ study }: Pick<Cluster, 'study'>) {
   const { t } = useVisit();
-  return listsIn(study).map(({ list, fields, rows }) => (
+  return buildLists(study).map(({ list, fields, rows }) => (
     <div>
       <h3>{t(`programme.study.${list}`)}</h3>
       {withEmptyRows(rows, 10).map((row, place) => (

@@ -3,7 +3,7 @@ import { useVisit } from '../../visit';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
 import { withEmptyRows } from './text-rows';
-import { stakeholdersIn } from '../../parts/members/stakeholders';
+import { getStakeholderOptions } from '../../parts/members/stakeholders';
 
 interface BodiesProps {
   readonly cluster: Cluster;
@@ -79,7 +79,7 @@ function SeatsForm({ seats, values }: FormProps & { readonly seats: Cluster['bod
           <Input
             name={`seats.${row}.stakeholder`}
             label={t('programme.bodies.stakeholder')}
-            options={stakeholdersIn(t)}
+            options={getStakeholderOptions(t)}
             value={seat?.stakeholder ?? ''}
           />
         </fieldset>

@@ -1,9 +1,8 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Checks, Columns, LineChart } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
-import { PeriodForm, periodIn } from '../../parts/pickers/period';
+import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { Network, tieFields } from '../../parts/results/network';
 import { ClusterHeader, type Chosen } from './header';
 import { monthEndingAt, monthsBefore } from './months';
@@ -50,7 +49,7 @@ const parts = {
   trust: ['kept', 'linked'],
 } as const;
 
-type Cluster = NonNullable<ResultOf<typeof document>['cluster']>;
+type Cluster = ResultField<typeof document, 'cluster'>;
 
 function Months({ months }: { readonly months: NonNullable<Cluster['months']> }) {
   const visit = useMemberVisit();
@@ -102,7 +101,7 @@ function Ties({ ties }: { readonly ties: NonNullable<Cluster['ties']> }) {
 
 /** How a cluster develops, month by month, and who acted together with whom. */
 export async function cycle(visit: MemberVisit, cluster: Chosen): Promise<PageContent | undefined> {
-  const chosenPeriod = periodIn(visit);
+  const chosenPeriod = readPeriod(visit);
   const end = chosenPeriod.end ?? visit.format.now;
   const start = chosenPeriod.start ?? monthsBefore(visit, end, 11);
   const { months, ties } = (await visit.query(document, { id: cluster.id, start, end })).cluster!;

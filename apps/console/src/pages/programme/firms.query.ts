@@ -1,5 +1,4 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 
 export const firmsDocument = graphql(`
   query FirmReports($id: ID!, $year: Int!) {
@@ -47,6 +46,6 @@ export const firmsDocument = graphql(`
     }
   }
 `);
-type Cluster = NonNullable<ResultOf<typeof firmsDocument>['cluster']>;
+type Cluster = ResultField<typeof firmsDocument, 'cluster'>;
 export type FirmReport = Cluster['firmReports'][number];
 export type FirmTotals = Cluster['firmTotals'][number];

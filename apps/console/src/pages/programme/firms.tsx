@@ -4,7 +4,7 @@ import type { PageContent } from '../../frame';
 import { useVisit, withParameter, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { firmsDocument, type FirmReport, type FirmTotals } from './firms.query';
-import { ClusterHeader, isPlannerIn, type Chosen } from './header';
+import { ClusterHeader, mayPlan, type Chosen } from './header';
 
 const [people, amounts] = [
   ['jobs', 'women', 'young'],
@@ -147,7 +147,7 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
       <Columns>
         {totals && <Totals of={totals} />}
         {!totals && firm && <OwnReport values={values} reports={reports} enterpriseId={firm.id} />}
-        {!totals && seesTotals && isPlannerIn(visit) && (
+        {!totals && seesTotals && mayPlan(visit) && (
           <Card title={t('programme.firms.totalsOf', { year: String(year) })}>
             <Notice>{t('programme.firms.once')}</Notice>
             <FoldedForm

@@ -29,7 +29,7 @@ const document = graphql(`
 
 /** Whoever was trained in any cluster can come again, or lead a later training. */
 export async function trainedPeople(visit: MemberVisit): Promise<Person[]> {
-  const trainings = (await visit.query(document, {})).clusters?.nodes.flatMap((cluster) => cluster.trainings) ?? [];
+  const trainings = (await visit.query(document)).clusters?.nodes.flatMap((cluster) => cluster.trainings) ?? [];
   const all = trainings.flatMap(({ guests, trainer }) => [...(guests ?? []), ...(trainer ? [trainer] : [])]);
   const { compare } = new Intl.Collator(visit.format.language);
   return [...new Map(all.map((one) => [one.id, one])).values()].sort((one, other) =>

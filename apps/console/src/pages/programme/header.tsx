@@ -17,8 +17,7 @@ export interface Chosen extends Named {
 /** The roles that may change the plan. `CDA` is a cluster development agent. */
 const planners = ['COORDINATOR', 'CDA', 'COMMISSION'];
 
-export const isPlannerIn = ({ who }: MemberVisit): boolean =>
-  (who.me?.roles ?? []).some((role) => planners.includes(role));
+export const mayPlan = ({ who }: MemberVisit): boolean => (who.me?.roles ?? []).some((role) => planners.includes(role));
 
 interface HeaderProps {
   readonly cluster: Chosen;

@@ -11,7 +11,7 @@ import { cycle } from './cycle';
 import { Duties } from './duties';
 import { Figures } from './figures';
 import { firms } from './firms';
-import { ClusterHeader, isPlannerIn } from './header';
+import { ClusterHeader, mayPlan } from './header';
 import { clustersDocument, programmeDocument, type Programme } from './query';
 import { report } from './report';
 import { Revise } from './revise';
@@ -109,7 +109,7 @@ function OrganisationTab({ data, isPlanner }: Props) {
 /** `/clusters/…`: what a cluster wants to reach, how far it is, and who does what for it. */
 export const clusters: Page = async (visit, askedId, part, trainingId) => {
   const { t, linkTo, address } = visit;
-  const listed = await visit.query(clustersDocument, {});
+  const listed = await visit.query(clustersDocument);
   const all = listed.clusters?.nodes ?? [];
   if (askedId === 'all') return part === 'selection' ? selectionPage(visit, all) : overviewPage(visit);
   const found = askedId === undefined ? all[0] : all.find((one) => one.id === askedId);
@@ -126,7 +126,7 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
   const data = await visit.query(programmeDocument, { id, version, supplier: searchedSupplier(visit) });
   // `targets` are the figures reached so far. They are null for viewers who may not see totals of all members.
   const seesTotals = data.cluster!.targets !== null;
-  const props = { data, isPlanner: seesTotals && isPlannerIn(visit) };
+  const props = { data, isPlanner: seesTotals && mayPlan(visit) };
   const actions = (
     <>
       {Boolean(data.networks?.nodes.length) && (

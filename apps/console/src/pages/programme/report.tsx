@@ -1,15 +1,15 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
-import { Card, Table } from '../../components';
+import { graphql, type ResultField } from '../../api/graphql';
+import { Card, Table, Download } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, type MemberVisit } from '../../visit';
-import { PeriodForm, periodIn } from '../../parts/pickers/period';
+import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { Seal, sealFields } from '../../parts/print/seal';
 import { Activities } from './activities';
 import { ClusterHeader, type Chosen } from './header';
 import { planFields, trainingFields } from './query';
-import { figureOf, nameOf } from './targets';
-import { attendanceIn } from './training';
+import { formatFigure, getTargetName } from './targets';
+import { describeAttendance } from './training';
+import type { Sheet } from '../../download';
 
 const document = graphql(
   `
@@ -59,18 +59,48 @@ const document = graphql(
   [sealFields, planFields, trainingFields],
 );
 
-type Target = NonNullable<NonNullable<ResultOf<typeof document>['cluster']>['targets']>[number];
+type Target = NonNullable<ResultField<typeof document, 'cluster'>['targets']>[number];
 
 /** A cluster’s plan, targets, trainings and joint actions in a period, to print or to save for a spreadsheet. */
 export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageContent | undefined> {
   const [{ t, format }, { id, name }] = [visit, chosen];
-  const { start, end } = periodIn(visit);
+  const { start, end } = readPeriod(visit);
   const { cluster, checkpoint } = await visit.query(document, { id, start, end });
   const { targets, results, attendance } = cluster!;
   // To people who may not see totals of all members, the API answers null, and there is no page for them.
   if (!targets || !results || !attendance) return undefined;
   const plan = cluster!.plans.findLast(({ adoptedAt }) => !end || adoptedAt < end);
   const trainings = cluster!.trainings.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end));
+  const sheet = (): Sheet => ({
+    name: `${t('programme.report.title')} ${name}`,
+    head: [
+      ...[
+        '',
+        t('common.name'),
+        t('print.columns.day'),
+        t('programme.report.start'),
+        t('programme.report.end'),
+        t('programme.report.target'),
+        t('saving.saved'),
+      ],
+      ...Object.values(t.labels('programme.training.counts', ['members', 'women', 'men', 'under35'])),
+    ],
+    // The rows of targets, joint actions and trainings share these columns. Each kind leaves some of them empty.
+    rows: [
+      ...targets.map((target) => [
+        ...[t(`programme.levels.${target.level}`), getTargetName(visit, target), null],
+        ...[target.first, target.reached, target.value].map((value) => value && Number(value)),
+      ]),
+      ...results.map(({ action, members, saved }) => [
+        ...[t('common.jointActions'), action?.title, null, null, null, null],
+        ...[Number(saved.amount), members],
+      ]),
+      ...trainings.map(({ topic, heldAt, attendance: came }) => [
+        ...[t('programme.report.trainings'), topic, format.field(heldAt), null, null, null, null],
+        ...(came ? [came.members, came.women, came.men, came.under35] : []),
+      ]),
+    ],
+  });
   return {
     title: t('programme.report.title'),
     body: (
@@ -86,7 +116,7 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
         </Card>
         {targets.length > 0 && <TargetsTable targets={targets} />}
         <Card title={t('programme.report.trainings')}>
-          <p>{attendanceIn(visit, attendance)}</p>
+          <p>{describeAttendance(visit, attendance)}</p>
         </Card>
         <Activities
           clusterId={id}
@@ -98,38 +128,9 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
           trainings={trainings}
         />
         <Seal checkpoint={checkpoint} />
+        <Download sheet={sheet} />
       </>
     ),
-    table: {
-      name: `${t('programme.report.title')} ${name}`,
-      head: [
-        ...[
-          '',
-          t('common.name'),
-          t('print.columns.day'),
-          t('programme.report.start'),
-          t('programme.report.end'),
-          t('programme.report.target'),
-          t('saving.saved'),
-        ],
-        ...Object.values(t.labels('programme.training.counts', ['members', 'women', 'men', 'under35'])),
-      ],
-      // The rows of targets, joint actions and trainings share these columns. Each kind leaves some of them empty.
-      rows: [
-        ...targets.map((target) => [
-          ...[t(`programme.levels.${target.level}`), nameOf(visit, target), null],
-          ...[target.first, target.reached, target.value].map((value) => value && Number(value)),
-        ]),
-        ...results.map(({ action, members, saved }) => [
-          ...[t('common.jointActions'), action?.title, null, null, null, null],
-          ...[Number(saved.amount), members],
-        ]),
-        ...trainings.map(({ topic, heldAt, attendance: came }) => [
-          ...[t('programme.report.trainings'), topic, format.field(heldAt), null, null, null, null],
-          ...(came ? [came.members, came.women, came.men, came.under35] : []),
-        ]),
-      ],
-    },
   };
 }
 
@@ -140,16 +141,15 @@ function TargetsTable({ targets }: { readonly targets: readonly Target[] }) {
   const column = (label: string, name: 'first' | 'reached' | 'value') => ({
     label,
     value: (target: Target) => (target[name] === null ? null : Number(target[name])),
-    cell: (target: Target) => target[name] && figureOf(visit, target, target[name]),
+    cell: (target: Target) => target[name] && formatFigure(visit, target, target[name]),
   });
   return (
     <Table
-      name={t('programme.report.targets')}
       title={t('programme.report.targets')}
       rows={targets}
       pageSize={Infinity}
       columns={{
-        name: { label: t('common.name'), value: (target) => nameOf(visit, target) },
+        name: { label: t('common.name'), value: (target) => getTargetName(visit, target) },
         first: column(t('programme.report.start'), 'first'),
         reached: column(t('programme.report.end'), 'reached'),
         value: column(t('programme.report.target'), 'value'),

@@ -1,7 +1,7 @@
 // Where a cluster stands: the section of its page, and the form for a study.
 import { Card, Checkbox, FoldedForm, Input } from '../../components';
 import { useVisit } from '../../visit';
-import { declineReasonsIn } from '../../parts/joint-actions/decline-reasons';
+import { getDeclineReasons } from '../../parts/joint-actions/decline-reasons';
 import { AssessmentFields, Assessments } from './assessments';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
@@ -31,7 +31,7 @@ export function Study({ cluster, isPlanner }: StudyProps) {
   const { t, format } = useVisit();
   const { id, study, declined } = cluster;
   // Members that decline a purchase choose from the same reasons as the people who make a study.
-  const reasons = Object.entries(declineReasonsIn(t)).flatMap(([reason, word]) => {
+  const reasons = Object.entries(getDeclineReasons(t)).flatMap(([reason, word]) => {
     const { count = 0 } = declined?.find((one) => one.reason === reason) ?? {};
     const isFound = study?.hindrances.some((one) => one === reason);
     if (count > 0) return `${word} · ${t('programme.declined', { count })}`;
@@ -76,7 +76,7 @@ function StudyForm({ clusterId, study }: StudyFormProps) {
     >
       <fieldset>
         <legend>{t('programme.study.hindrances')}</legend>
-        {Object.entries(declineReasonsIn(t)).map(([reason, word]) => (
+        {Object.entries(getDeclineReasons(t)).map(([reason, word]) => (
           <Checkbox name="hindrances" value={reason} checked={study?.hindrances.some((one) => one === reason) ?? false}>
             {word}
           </Checkbox>

@@ -3,7 +3,7 @@ import { FieldGroup, Hidden, Input, showsNextRow } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import type { Plan, Target } from './query';
-import { levels, unitOf } from './targets';
+import { levels, getUnit } from './targets';
 import { withEmptyRows } from './text-rows';
 
 /** Figures that are computed from the log or from the reports of firms, with their level in the result chain. `ClusterIndicator` explains them. */
@@ -103,7 +103,7 @@ export function TargetFields({ present, people }: TargetFieldsProps) {
               />
               <Input
                 name={`targets.${row}.value`}
-                label={`${t(`programme.indicators.${indicator}`)}${unitOf(visit, indicator)}`}
+                label={`${t(`programme.indicators.${indicator}`)}${getUnit(visit, indicator)}`}
                 value={value}
               />
             </>

@@ -1,9 +1,13 @@
-import { progressOf } from './targets';
+import { computeProgress } from './targets';
 
 it('A target is drawn by the way from its first figure, also if it is below that', () => {
-  expect([progressOf('312', '312', '400'), progressOf('312', '356', '400'), progressOf('20', '15', '10')]).toEqual([
-    0, 0.5, 0.5,
-  ]);
+  expect([
+    computeProgress('312', '312', '400'),
+    computeProgress('312', '356', '400'),
+    computeProgress('20', '15', '10'),
+  ]).toEqual([0, 0.5, 0.5]);
   // More is better for a computed figure, also if it began above its target.
-  expect([progressOf('100', '100', '80', 'KEPT'), progressOf('100', '40', '80', 'KEPT')]).toEqual([1.25, 0.5]);
+  expect([computeProgress('100', '100', '80', 'KEPT'), computeProgress('100', '40', '80', 'KEPT')]).toEqual([
+    1.25, 0.5,
+  ]);
 });

@@ -11,22 +11,22 @@ interface TargetsProps {
 
 const amounts: readonly Target['indicator'][] = ['SAVED', 'SALES', 'EXPORTS'];
 
-export const nameOf = ({ t }: MemberVisit, { indicator, name }: Pick<Target, 'indicator' | 'name'>): string =>
+export const getTargetName = ({ t }: MemberVisit, { indicator, name }: Pick<Target, 'indicator' | 'name'>): string =>
   indicator ? t(`programme.indicators.${indicator}`) : name;
 
 /** The unit of a computed figure, to be written after it. */
-export const unitOf = ({ who }: MemberVisit, indicator: Target['indicator']): string =>
+export const getUnit = ({ who }: MemberVisit, indicator: Target['indicator']): string =>
   amounts.includes(indicator) ? ` ${who.association?.currency}` : indicator === 'KEPT' ? ' %' : '';
 
 /** A target's figure with its unit. */
-export const figureOf = (visit: MemberVisit, { indicator }: Pick<Target, 'indicator'>, value: string): string =>
-  `${visit.format.number(value, { maximumFractionDigits: amounts.includes(indicator) ? 0 : 6 })}${unitOf(visit, indicator)}`;
+export const formatFigure = (visit: MemberVisit, { indicator }: Pick<Target, 'indicator'>, value: string): string =>
+  `${visit.format.number(value, { maximumFractionDigits: amounts.includes(indicator) ? 0 : 6 })}${getUnit(visit, indicator)}`;
 
 /** The levels of a plan, the highest first. */
 export const levels = ['IMPACT', 'OUTCOME', 'OUTPUT', 'ACTIVITY', 'INPUT'] as const;
 
 /** The share of the way from the first figure to the target, which can be below it. A target that was met is full. */
-export function progressOf(
+export function computeProgress(
   first: string | null | undefined,
   reached: string,
   target: string,
@@ -42,7 +42,7 @@ export function progressOf(
 export function Targets({ targets, results }: TargetsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const figure = (target: Target, value: string) => figureOf(visit, target, value);
+  const figure = (target: Target, value: string) => formatFigure(visit, target, value);
   const rows = targets.map((target, index) => ({ ...target, ...results?.[index] }));
   return levels.map((level) => {
     const levelRows = rows.filter((row) => row.level === level);
@@ -52,7 +52,7 @@ export function Targets({ targets, results }: TargetsProps) {
         {levelRows.map(({ first, reached, ...target }) => (
           <div>
             <p class="row ends">
-              {nameOf(visit, target)}{' '}
+              {getTargetName(visit, target)}{' '}
               <span>
                 {/* KEPT is the percentage of obligations that were met. "90 % of 95 %" would be misleading. */}
                 {reached && <b>{figure(target, reached)}</b>}{' '}
@@ -63,7 +63,7 @@ export function Targets({ targets, results }: TargetsProps) {
             </p>
             {reached && (
               <Meter
-                value={progressOf(first, reached, target.value, target.indicator)}
+                value={computeProgress(first, reached, target.value, target.indicator)}
                 of={1}
                 tone={target.indicator === 'SAVED' ? 'gold' : undefined}
                 isThick

@@ -1,7 +1,6 @@
 // Trainings and visits: their rows in the plan, and the page that records one.
-import type { ResultOf } from 'gql.tada';
 import type { ComponentChildren } from 'preact';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Checkbox, Form, FormWithReason, Input, PageHeader, Task } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, type MemberVisit } from '../../visit';
@@ -11,7 +10,7 @@ import { membersByName } from '../../parts/pickers/members-by-name';
 import { joinWithDots } from '../../texts/join';
 
 /** Counts with their words, such as "Members: 12, Women: 7". Groups of which nobody came are left out. */
-export const attendanceIn = ({ t, format }: MemberVisit, came: Attendance): string =>
+export const describeAttendance = ({ t, format }: MemberVisit, came: Attendance): string =>
   (['members', 'guests', 'women', 'men', 'sexUnknown', 'under35'] as const)
     .flatMap((one) => {
       const count = came[one];
@@ -35,7 +34,7 @@ export function TrainingRow({ clusterId, training: { id, topic, place, heldAt, a
         visit.format.day(heldAt),
         place,
         trainer?.name && visit.t('programme.training.ledBy', { name: trainer.name }),
-        attendance && attendanceIn(visit, attendance),
+        attendance && describeAttendance(visit, attendance),
       )}
     />
   );
@@ -114,7 +113,7 @@ export async function trainingPage(
   };
 }
 
-type RecordedCluster = NonNullable<ResultOf<typeof trainingDocument>['cluster']>;
+type RecordedCluster = ResultField<typeof trainingDocument, 'cluster'>;
 
 interface TrainingFormProps {
   readonly clusterId: string;

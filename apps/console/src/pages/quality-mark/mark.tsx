@@ -1,5 +1,5 @@
-import { allOf } from '../../api/all';
-import { Badge, EmptyState, LinkButton, MoreActions, PageHeader, Row, Table } from '../../components';
+import { loadAll } from '../../api/all';
+import { Badge, EmptyState, LinkButton, MoreActions, Row, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
@@ -9,6 +9,7 @@ import { membersByName } from '../../parts/pickers/members-by-name';
 import { Apply } from './apply';
 import { Audit } from './audit';
 import { markDocument, type Holder, type Mark } from './query';
+import { withHeader } from '../../parts/page-content';
 
 /** A quality mark: who has it and until when, with the forms to apply for it, to check products, and to give it up. */
 export async function mark(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -16,7 +17,7 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
   const ask = (after: string | null) => visit.query(markDocument, { id, firm: firm?.id ?? null, after });
   const { qualityMark, proposals } = await ask(null);
   if (!qualityMark) return undefined;
-  const holders = await allOf(async (after) => (after ? (await ask(after)).qualityMark : qualityMark)?.holders);
+  const holders = await loadAll(async (after) => (after ? (await ask(after)).qualityMark : qualityMark)?.holders);
   const found = { ...qualityMark, holders };
   const { requirements, evidence } = found.criteria.at(-1)!;
   // Coordinators can apply for any member that signed a paper.
@@ -31,25 +32,19 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
       <MoreActions of={found} />
     </>
   );
-  const body = (
+  return withHeader(
+    { back: [linkTo('marks'), t('qualityMark.listTitle')], title: found.title, note: requirements, actions },
     <>
-      <PageHeader
-        back={[linkTo('marks'), t('qualityMark.listTitle')]}
-        title={found.title}
-        note={requirements}
-        actions={actions}
-      />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <Audit mark={found} />
       <Apply mark={found} members={members} />
       <Holders mark={found} />
-    </>
+    </>,
   );
-  return { title: found.title, body };
 }
 
 /** The last day of the latest licence, which ends at the first moment after it. */
-function lastDayOf({ licences }: Holder) {
+function getLastDay({ licences }: Holder) {
   const end = licences.at(-1)?.endsAt;
   return end && { at: lastMomentBefore(end) };
 }
@@ -71,7 +66,7 @@ function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
         member: {
           label: t('common.member'),
           value: (one) => format.name(one.enterprise),
-          href: ({ code }) => (code ? `/marks/${code}` : undefined),
+          href: ({ code }) => code && `/marks/${code}`,
         },
         products: {
           label: t('qualityMark.products'),
@@ -92,7 +87,7 @@ function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
             </Row>
           ),
         },
-        until: { label: t('common.validUntil'), value: lastDayOf },
+        until: { label: t('common.validUntil'), value: getLastDay },
       }}
     />
   );

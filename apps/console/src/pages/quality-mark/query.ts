@@ -1,5 +1,4 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
 
 /**
@@ -62,7 +61,7 @@ export const markDocument = graphql(
   [proposalFields],
 );
 
-type Found = NonNullable<ResultOf<typeof markDocument>['qualityMark']>;
+type Found = ResultField<typeof markDocument, 'qualityMark'>;
 export type Holder = Found['holders']['nodes'][number];
 /** With the holders of all pages. */
 export type Mark = Omit<Found, 'holders'> & { readonly holders: readonly Holder[] };

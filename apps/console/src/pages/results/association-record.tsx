@@ -1,9 +1,9 @@
 // How the association keeps its own word. Every member sees it.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
-import { Card, EmptyState, Facts, PageHeader, Table, Tabs } from '../../components';
+import { graphql, type ResultField } from '../../api/graphql';
+import { Card, EmptyState, Facts, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, withParameter, type MemberVisit } from '../../visit';
+import { withHeader } from '../../parts/page-content';
 
 const counted = graphql(`
   fragment Counted on Ratio {
@@ -52,7 +52,7 @@ const document = graphql(
   `,
   [counted],
 );
-type YearRecord = NonNullable<ResultOf<typeof document>['associationRecord']>;
+type YearRecord = ResultField<typeof document, 'associationRecord'>;
 
 const measures = [
   'pricesHeld',
@@ -124,13 +124,11 @@ export async function associationPage(visit: MemberVisit): Promise<PageContent |
     label: String(year),
     isCurrent: year === record.year,
   }));
-  const title = t('record.association.title');
-  const body = (
+  return withHeader(
+    { title: t('record.association.title') },
     <>
-      <PageHeader title={title} />
       <Tabs label={t('common.year')} tabs={tabs} />
       <AssociationRecord of={record} />
-    </>
+    </>,
   );
-  return { title, body };
 }

@@ -1,6 +1,7 @@
 import { campaignSales, groupBy } from '@jointly/kernel';
+import type { ComponentChildren } from 'preact';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, EmptyState, Notice, PageHeader, Task, Tasks } from '../../components';
+import { Card, EmptyState, Notice, Task, Tasks, Download } from '../../components';
 import type { Page } from '../../page';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
@@ -13,37 +14,45 @@ import { Network, networkDocument } from '../../parts/results/network';
 import { Choice, chosenPeriod } from './period';
 import { lastTwelveMonths, monthNames, type Period } from '../../parts/results/months';
 import { choicesDocument, resultsDocument, type Clusters, type Results } from './query';
-import { ByAction, ByMember, ByMonth, sheetOf, Totals, type Unpaid } from './savings';
+import { ByAction, ByMember, ByMonth, buildSheet, Totals, type Unpaid } from './savings';
+import type { Sheet } from '../../download';
+import { withHeader } from '../../parts/page-content';
 
 /** What joint actions saved in a period, who took part, and how well commitments were kept. */
 export const results: Page = async (visit) => {
   const { t, format, address } = visit;
   if (!keepsBooks(visit)) return undefined;
-  const choices = await visit.query(choicesDocument, {});
+  const choices = await visit.query(choicesDocument);
   const [{ foundedAt }, clusters] = [choices.association!, choices.clusters?.nodes ?? []];
   const cluster = clusters.find(({ id }) => id === address.searchParams.get('cluster'));
   const period = chosenPeriod(visit, foundedAt);
-  const shown = period ? await resultsIn(visit, period, cluster?.id) : { body: <Notice>{t('results.noDays')}</Notice> };
+  const shown: Shown = period
+    ? await loadResults(visit, period, cluster?.id)
+    : { body: <Notice>{t('results.noDays')}</Notice> };
   const lastDay = period && lastMomentBefore(period.end);
   const days =
     period && t('print.period', { from: format.dayAndYear(period.start), until: format.dayAndYear(lastDay!) });
-  const title = t('results.title');
-  const body = (
+  return withHeader(
+    { title: t('results.title'), note: joinWithDots(cluster?.name, days) },
     <>
-      <PageHeader title={title} note={joinWithDots(cluster?.name, days)} />
       <Choice foundedAt={foundedAt} clusters={clusters} clusterId={cluster?.id} />
       {shown.body}
-      {period && (await networkIn(visit, period, cluster ? [cluster] : clusters))}
-    </>
+      {period && (await loadNetwork(visit, period, cluster ? [cluster] : clusters))}
+      {shown.sheet && <Download sheet={shown.sheet} />}
+    </>,
   );
-  return { ...shown, title, body };
 };
 
-async function resultsIn(visit: MemberVisit, period: Period, clusterId: string | undefined) {
+interface Shown {
+  readonly body: ComponentChildren;
+  readonly sheet?: () => Sheet;
+}
+
+async function loadResults(visit: MemberVisit, period: Period, clusterId: string | undefined): Promise<Shown> {
   const record = await associationRecord(visit);
   const [data, unpaid] = await Promise.all([
     visit.query(resultsDocument, { ...period, clusterId: clusterId ?? null }),
-    unpaidOf(visit),
+    loadUnpaid(visit),
   ]);
   const found = unlessWithheld(() => data.results);
   // A role that is limited to a cluster shows the results of that cluster only.
@@ -56,10 +65,10 @@ async function resultsIn(visit: MemberVisit, period: Period, clusterId: string |
       {record && <AssociationRecord of={record} />}
     </>
   );
-  return { body, table: sheetOf(visit, hardOnes(found), unpaid) };
+  return { body, sheet: () => buildSheet(visit, hardOnes(found), unpaid) };
 }
 
-async function unpaidOf(visit: MemberVisit): Promise<Unpaid> {
+async function loadUnpaid(visit: MemberVisit): Promise<Unpaid> {
   const items = (await openItems(visit)).filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
   const owed = groupBy(items, ({ action }) => action?.id ?? '');
   return (actionId, currency) =>
@@ -71,7 +80,7 @@ async function unpaidOf(visit: MemberVisit): Promise<Unpaid> {
 
 const hardOnes = ({ savings }: Results) => savings.filter((one) => one.class === 'HARD');
 
-const actionsIn = (savings: Results['savings']) =>
+const collectActionIds = (savings: Results['savings']) =>
   new Set(
     savings.flatMap(({ basis, byAction }) => (basis === campaignSales ? [] : byAction.map(({ action }) => action?.id))),
   );
@@ -86,7 +95,7 @@ function AllSavings({ of, unpaid, isUnfinished }: AllSavingsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const groups = hardOnes(of);
-  const unproven = actionsIn(of.savings).size - actionsIn(groups).size;
+  const unproven = collectActionIds(of.savings).size - collectActionIds(groups).size;
   return (
     <>
       {groups.length === 0 && (
@@ -111,7 +120,7 @@ function AllSavings({ of, unpaid, isUnfinished }: AllSavingsProps) {
 }
 
 /** The picture of one cluster, or links to those of several. */
-async function networkIn(visit: MemberVisit, period: Period, clusters: Clusters) {
+async function loadNetwork(visit: MemberVisit, period: Period, clusters: Clusters) {
   const { t, linkTo } = visit;
   if (clusters.length > 1)
     return (

@@ -51,12 +51,10 @@ export function Participation({ of }: Props) {
 function Inactive({ of: { inactive: rows } }: Props) {
   const { t, format, linkTo } = useMemberVisit();
   if (rows.length === 0) return null;
-  const title = t('results.inactive', { count: rows.length });
   return (
     <Table
       id="inactive"
-      name={title}
-      title={title}
+      title={t('results.inactive', { count: rows.length })}
       rows={rows}
       sort="name"
       pageSize={10}
@@ -64,7 +62,7 @@ function Inactive({ of: { inactive: rows } }: Props) {
         name: {
           label: t('common.member'),
           value: ({ enterprise }) => format.name(enterprise),
-          href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
+          href: ({ enterprise }) => enterprise && linkTo('members', enterprise.id),
         },
         answered: {
           label: t('results.funnel.responded'),

@@ -1,4 +1,4 @@
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
 
@@ -27,4 +27,4 @@ const document = graphql(`
 
 /** All open items of the association's book. */
 export const openItems = ({ query }: MemberVisit) =>
-  allOf(async (after) => (await query(document, { after })).accountItems);
+  loadAll(async (after) => (await query(document, { after })).accountItems);

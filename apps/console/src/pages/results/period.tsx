@@ -1,15 +1,15 @@
 // The period and the cluster whose results are shown. Both are part of the address.
 import { useMemberVisit, type MemberVisit } from '../../visit';
-import { periodIn, PeriodForm } from '../../parts/pickers/period';
-import { dayOf, lastTwelveMonths, type Period } from '../../parts/results/months';
+import { readPeriod, PeriodForm } from '../../parts/pickers/period';
+import { getStartOfDay, lastTwelveMonths, type Period } from '../../parts/results/months';
 import { Field, Tabs } from '../../components';
 import type { Clusters } from './query';
 
 /** The days that the address names, as far as they lie between the founding and today. Undefined if none does. */
 export function chosenPeriod(visit: MemberVisit, foundedAt: string): Period | undefined {
-  const [asked, usual] = [periodIn(visit), lastTwelveMonths(visit)];
+  const [asked, usual] = [readPeriod(visit), lastTwelveMonths(visit)];
   const first = asked.start ?? (asked.end ? foundedAt : usual.start);
-  const start = Math.max(Date.parse(first), dayOf(visit, foundedAt).epochMilliseconds);
+  const start = Math.max(Date.parse(first), getStartOfDay(visit, foundedAt).epochMilliseconds);
   const end = Math.min(Date.parse(asked.end ?? usual.end), Date.parse(usual.end));
   return start < end ? { start: new Date(start).toISOString(), end: new Date(end).toISOString() } : undefined;
 }

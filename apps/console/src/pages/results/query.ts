@@ -1,5 +1,4 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 
 export const choicesDocument = graphql(`
   query ResultChoices {
@@ -123,6 +122,6 @@ export const resultsDocument = graphql(`
   }
 `);
 
-export type Results = NonNullable<ResultOf<typeof resultsDocument>['results']>;
+export type Results = ResultField<typeof resultsDocument, 'results'>;
 export type Savings = Results['savings'][number];
-export type Clusters = NonNullable<ResultOf<typeof choicesDocument>['clusters']>['nodes'];
+export type Clusters = ResultField<typeof choicesDocument, 'clusters'>['nodes'];

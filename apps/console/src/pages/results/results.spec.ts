@@ -1,6 +1,5 @@
-import { pages } from '..';
 import { regularPairs } from '../../components/links';
-import { noMore, shown, visitBy } from '../../shown-pages.fixture';
+import { noMore, shown, visitBy, downloaded } from '../../shown-pages.fixture';
 
 /** The savings on one basis. Each joint action has its title, and its amounts alone, together and the difference. */
 function savings(basis: string, actions: readonly (readonly string[])[], { currency = 'USD', kind = 'HARD' } = {}) {
@@ -82,13 +81,13 @@ describe('The results of joint actions', () => {
 
   it('have their basis and their currency in a spreadsheet', async () => {
     const amounts = ['376.20', '153.90', '222.30', '0.00'].map((amount) => ({ amount }));
-    expect((await pages['results']!(visitWith([table])))?.table?.rows).toEqual([
+    expect((await downloaded(visitWith([table]), 'results'))?.rows).toEqual([
       ['Table', ...amounts, 'USD', 'Compared with hiring elsewhere'],
     ]);
   });
 
   it('are not all called savings in a spreadsheet that has a sale', async () => {
-    const headWith = async (...all: object[]) => (await pages['results']!(visitWith(all)))?.table?.head[3];
+    const headWith = async (...all: object[]) => (await downloaded(visitWith(all), 'results'))?.head[3];
     expect([await headWith(buying), await headWith(buying, cocoa)]).toEqual(['Saved', 'Saved or gained']);
   });
 

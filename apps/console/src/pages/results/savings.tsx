@@ -2,7 +2,7 @@
 import { Decimal } from 'decimal.js';
 import { gatePrice } from '@jointly/kernel';
 import { Card, Stat, Stats, Table } from '../../components';
-import type { Table as Sheet } from '../../download';
+import type { Sheet } from '../../download';
 import type { Money } from '../../texts/formatter';
 import { useVisit, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../../parts/joint-actions/folders';
@@ -74,16 +74,13 @@ function amountColumns(visit: MemberVisit, of: Savings) {
   };
 }
 
-export function ByAction({ id, unpaid, ...props }: SavingsProps & { readonly id: string; readonly unpaid: Unpaid }) {
+export function ByAction({ id, unpaid, of }: SavingsProps & { readonly id: string; readonly unpaid: Unpaid }) {
   const visit = useMemberVisit();
-  const { of } = props;
   const { t, linkTo } = visit;
-  const title = t('results.byAction', { what: wordsFor(visit, of).saving });
   return (
     <Table
       id={id}
-      name={title}
-      title={title}
+      title={t('results.byAction', { what: wordsFor(visit, of).saving })}
       rows={of.byAction}
       sort="-saving"
       sortable={['action', 'members', 'alone', 'together', 'saving', 'open']}
@@ -93,10 +90,10 @@ export function ByAction({ id, unpaid, ...props }: SavingsProps & { readonly id:
         action: {
           label: t('results.action'),
           value: ({ action }) => action?.title,
-          href: ({ action }) => (action ? linkTo(folders[action.__typename], action.id) : undefined),
+          href: ({ action }) => action && linkTo(folders[action.__typename], action.id),
         },
         members: { label: t('common.members'), value: ({ members }) => members },
-        ...amountColumns(visit, props.of),
+        ...amountColumns(visit, of),
         open: {
           label: t('results.unpaid'),
           value: ({ action, saving }) => unpaid(action?.id, saving.currency),
@@ -107,16 +104,13 @@ export function ByAction({ id, unpaid, ...props }: SavingsProps & { readonly id:
   );
 }
 
-export function ByMember({ id, ...props }: SavingsProps & { readonly id: string }) {
+export function ByMember({ id, of }: SavingsProps & { readonly id: string }) {
   const visit = useMemberVisit();
-  const { of } = props;
   const { t, format, linkTo } = visit;
-  const title = t('results.byMember', { what: wordsFor(visit, of).saving });
   return (
     <Table
       id={id}
-      name={title}
-      title={title}
+      title={t('results.byMember', { what: wordsFor(visit, of).saving })}
       rows={of.byMember}
       sort="-saving"
       sortable={['member', 'alone', 'together', 'saving']}
@@ -127,16 +121,16 @@ export function ByMember({ id, ...props }: SavingsProps & { readonly id: string 
         member: {
           label: t('common.member'),
           value: ({ enterprise }) => format.name(enterprise),
-          href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
+          href: ({ enterprise }) => enterprise && linkTo('members', enterprise.id),
         },
-        ...amountColumns(visit, props.of),
+        ...amountColumns(visit, of),
       }}
     />
   );
 }
 
 /** All joint actions in one file, each with its basis and currency. */
-export function sheetOf(visit: Visit, all: readonly Savings[], unpaid: Unpaid): Sheet {
+export function buildSheet(visit: Visit, all: readonly Savings[], unpaid: Unpaid): Sheet {
   const { t } = visit;
   const difference = t(all.some(({ basis }) => basis === gatePrice) ? 'results.savingOrGain' : 'results.saving');
   const words = t.labels('results', ['action', 'alone', 'together', 'unpaid', 'currency', 'basis']);

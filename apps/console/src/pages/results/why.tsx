@@ -1,9 +1,9 @@
 import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Facts, Figure, PageHeader, SavingBar } from '../../components';
 import type { Page } from '../../page';
 import { provenSaving, stageFields } from '../../parts/money/gain';
-import { plus } from '../../parts/money/amounts';
+import { plus, isZero } from '../../parts/money/amounts';
 import { useVisit } from '../../visit';
 
 const document = graphql(
@@ -88,7 +88,7 @@ export const why: Page = async (visit, id) => {
 };
 
 type CostLine = NonNullable<
-  NonNullable<ResultOf<typeof document>['bulkPurchase']>['part']
+  ResultField<typeof document, 'bulkPurchase'>['part']
 >['allocations'][number]['lines'][number];
 
 /** One line for each kind of cost. What was charged by a wrong invoice and taken back adds up to nothing. */
@@ -100,11 +100,11 @@ function linesByKind(lines: readonly CostLine[]): CostLine[] {
     const sum = plus(amount, before);
     sums.set(line.kind, { ...line, amount: { amount: sum, currency } });
   }
-  return [...sums.values()].filter(({ amount }) => Number(amount.amount) !== 0);
+  return [...sums.values()].filter(({ amount }) => !isZero(amount));
 }
 
 interface SourcesProps {
-  readonly purchase: NonNullable<ResultOf<typeof document>['bulkPurchase']>;
+  readonly purchase: ResultField<typeof document, 'bulkPurchase'>;
   readonly realised: ResultOf<typeof stageFields>;
 }
 

@@ -2,18 +2,18 @@
 import { Card, EmptyState, Form, Input, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
-import { SettingsHeader } from './header';
-import { allClusters } from '../../parts/pickers/clusters';
+import { loadClusters } from '../../parts/pickers/clusters';
+import { settingsPage } from './header';
 
 export async function clusters(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   const title = t('people.clusters.title');
-  const body = (
+  return settingsPage(
+    { title, note: t('people.clusters.help') },
     <>
-      <SettingsHeader title={title} note={t('people.clusters.help')} />
       <Table
         name={title}
-        rows={await allClusters(visit)}
+        rows={await loadClusters(visit)}
         columns={{
           name: { label: t('common.name'), value: (one) => one.name, href: (one) => linkTo('clusters', one.id) },
           sector: { label: t('people.clusters.sector'), value: (one) => one.sector },
@@ -31,7 +31,6 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
           </Form>
         </Card>
       )}
-    </>
+    </>,
   );
-  return { title, body };
 }

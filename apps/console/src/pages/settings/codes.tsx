@@ -9,8 +9,8 @@ import { representedBy, sheetFields, type Sheet } from '../../parts/approvals/ap
 import { currentMandates } from '../../parts/members/current-mandates';
 import { NextNames, Search } from '../../parts/pickers/search';
 import { Send } from '../../parts/members/send';
-import { SettingsHeader } from './header';
 import { tellApart } from './tell-apart';
+import { settingsPage } from './header';
 
 const document = graphql(
   `
@@ -80,36 +80,33 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
   const ownUnapprovedSheets = sheets.filter(({ codes, preparedBy }) => !codes && preparedBy?.id === who.me?.person?.id);
   // After a list was imported, the address says how many members it added and changed.
   const [entered, updated] = ['entered', 'updated'].map((name) => Number(address.searchParams.get(name)));
-  return {
-    title: t('people.codes.title'),
-    body: (
-      <>
-        <SettingsHeader title={t('people.codes.title')} />
-        {address.searchParams.has('entered') && (
-          <Notice tone="good">{t('people.import.done', { entered: entered!, updated: updated! })}</Notice>
-        )}
-        {data.expiredSignInCodes && (
-          <Notice>
-            {t('people.codes.expired', {
-              count: data.expiredSignInCodes.persons.length,
-              day: format.day(data.expiredSignInCodes.expiredAt),
-            })}
-          </Notice>
-        )}
-        {ownUnapprovedSheets.map(({ persons }) => (
-          <Notice tone="wait">{t('people.codes.awaitingApproval', { count: persons.length })}</Notice>
-        ))}
-        {sheets.map((sheet) => sheet.codes && <Halves sheet={sheet} />)}
-        <MarkAsSent sheets={sheets} />
-        {sheets.length === 0 && !keepsBooks(visit) && (
-          <Card isFlush>
-            <EmptyState icon="phone" title={t('people.codes.empty')} />
-          </Card>
-        )}
-        {keepsBooks(visit) && <Prepare data={data} sheets={sheets} />}
-      </>
-    ),
-  };
+  return settingsPage(
+    { title: t('people.codes.title') },
+    <>
+      {address.searchParams.has('entered') && (
+        <Notice tone="good">{t('people.import.done', { entered: entered!, updated: updated! })}</Notice>
+      )}
+      {data.expiredSignInCodes && (
+        <Notice>
+          {t('people.codes.expired', {
+            count: data.expiredSignInCodes.persons.length,
+            day: format.day(data.expiredSignInCodes.expiredAt),
+          })}
+        </Notice>
+      )}
+      {ownUnapprovedSheets.map(({ persons }) => (
+        <Notice tone="wait">{t('people.codes.awaitingApproval', { count: persons.length })}</Notice>
+      ))}
+      {sheets.map((sheet) => sheet.codes && <Halves sheet={sheet} />)}
+      <MarkAsSent sheets={sheets} />
+      {sheets.length === 0 && !keepsBooks(visit) && (
+        <Card isFlush>
+          <EmptyState icon="phone" title={t('people.codes.empty')} />
+        </Card>
+      )}
+      {keepsBooks(visit) && <Prepare data={data} sheets={sheets} />}
+    </>,
+  );
 }
 
 function MarkAsSent({ sheets }: Pick<PrepareProps, 'sheets'>) {
@@ -243,7 +240,7 @@ function Prepare({ data, sheets }: PrepareProps) {
           }}
         />
       )}
-      <NextNames page={data.enterprises?.pageInfo} />
+      <NextNames page={data.enterprises} />
     </>
   );
 }

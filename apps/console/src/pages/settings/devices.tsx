@@ -1,8 +1,9 @@
 // The browsers and apps in which a person is signed in.
 import { graphql } from '../../api/graphql';
-import { Badge, Card, MutationForm, PageHeader, Row, Table } from '../../components';
+import { Badge, Card, MutationForm, Row, Table } from '../../components';
 import type { Page } from '../../page';
 import type { Visit } from '../../visit';
+import { withHeader } from '../../parts/page-content';
 
 const document = graphql(`
   {
@@ -21,19 +22,19 @@ const document = graphql(`
 
 export const devices: Page = async (visit) => {
   const { t, who } = visit;
-  const { sessions } = await visit.query(document, {});
+  const { sessions } = await visit.query(document);
   const title = t('devices.title');
-  const body = (
+  return withHeader(
+    { title, isNarrow: true },
     <>
-      <PageHeader title={title} />
       <Table
         name={title}
         rows={(sessions ?? []).toSorted((one, other) => Number(other.isCurrent) - Number(one.isCurrent))}
         columns={{
           device: {
             label: t('devices.device'),
-            value: (one) => (one.kind === 'APP' ? (one.appName ?? t('devices.app')) : softwareOf(visit, one)),
-            note: (one) => (one.kind === 'APP' ? softwareOf(visit, one) : undefined),
+            value: (one) => (one.kind === 'APP' ? (one.appName ?? t('devices.app')) : describeSoftware(visit, one)),
+            note: (one) => (one.kind === 'APP' ? describeSoftware(visit, one) : undefined),
           },
           since: { label: t('devices.since'), value: (one) => ({ at: one.startedAt }), place: 'wide-only' },
           used: { label: t('common.lastUsed'), value: (one) => ({ at: one.lastUsedAt }), place: 'brief' },
@@ -59,11 +60,13 @@ export const devices: Page = async (visit) => {
           </Row>
         </MutationForm>
       </Card>
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 };
 
-function softwareOf({ t }: Visit, { browser, system }: Readonly<Record<'browser' | 'system', string | null>>): string {
+function describeSoftware(
+  { t }: Visit,
+  { browser, system }: Readonly<Record<'browser' | 'system', string | null>>,
+): string {
   return browser && system ? t('devices.browserOn', { browser, system }) : (browser ?? system ?? t('devices.unknown'));
 }

@@ -1,8 +1,20 @@
-import type { ComponentProps } from 'preact';
-import { PageHeader, Tabs } from '../../components';
+import type { ComponentChildren } from 'preact';
+import { Tabs } from '../../components';
 import { mayAudit, isCoordinator, useMemberVisit } from '../../visit';
+import { withHeader, type Header } from '../../parts/page-content';
+import type { PageContent } from '../../frame';
 
-export function SettingsHeader({ ...header }: ComponentProps<typeof PageHeader>) {
+/** A page below the tabs of the settings. */
+export const settingsPage = (header: Header, content: ComponentChildren): PageContent =>
+  withHeader(
+    header,
+    <>
+      <SettingsTabs />
+      {content}
+    </>,
+  );
+
+function SettingsTabs() {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const tabs = [
@@ -14,10 +26,5 @@ export function SettingsHeader({ ...header }: ComponentProps<typeof PageHeader>)
     { href: linkTo('people', 'clusters'), label: t('people.clusters.title') },
     mayAudit(visit) && { href: linkTo('people', 'keys'), label: t('keys.title') },
   ];
-  return (
-    <>
-      <PageHeader {...header} />
-      <Tabs label={t('navigation.to.people')} tabs={tabs} />
-    </>
-  );
+  return <Tabs label={t('navigation.to.people')} tabs={tabs} />;
 }

@@ -3,8 +3,8 @@ import { graphql } from '../../api/graphql';
 import { Card, Figure, Form, Input, Notice } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, type MemberVisit } from '../../visit';
-import { SettingsHeader } from './header';
 import { lostPhoneFields, reportInWords, type Report } from '../../parts/tasks/lost-phones';
+import { settingsPage } from './header';
 
 const document = graphql(
   `
@@ -27,32 +27,29 @@ const document = graphql(
 
 export async function lostPhone(visit: MemberVisit): Promise<PageContent> {
   const { t, who } = visit;
-  const { lostPhones, association } = await visit.query(document, {});
+  const { lostPhones, association } = await visit.query(document);
   const others = Object.fromEntries(
     (association?.roles ?? []).flatMap(({ person }) =>
       person?.name && person.id !== who.me?.person?.id ? [[person.id, person.name]] : [],
     ),
   );
   const mayReport = who.me?.roles.some((role) => !['AUDITOR', 'PROGRAMME', 'CDA'].includes(role));
-  return {
-    title: t('lostPhone.title'),
-    body: (
-      <>
-        <SettingsHeader title={t('lostPhone.title')} />
-        {lostPhones?.map((report) => (
-          <Reported report={report} />
-        ))}
-        <Card>
-          <p>{t('lostPhone.help')}</p>
-          {mayReport && (
-            <Form mutation="reportLostPhone" submit={t('lostPhone.report')}>
-              <Input name="personId" label={t('lostPhone.person')} options={{ '': '', ...others }} required />
-            </Form>
-          )}
-        </Card>
-      </>
-    ),
-  };
+  return settingsPage(
+    { title: t('lostPhone.title') },
+    <>
+      {lostPhones?.map((report) => (
+        <Reported report={report} />
+      ))}
+      <Card>
+        <p>{t('lostPhone.help')}</p>
+        {mayReport && (
+          <Form mutation="reportLostPhone" submit={t('lostPhone.report')}>
+            <Input name="personId" label={t('lostPhone.person')} options={{ '': '', ...others }} required />
+          </Form>
+        )}
+      </Card>
+    </>,
+  );
 }
 
 function Reported({ report }: { readonly report: Report }) {

@@ -6,7 +6,7 @@ import type { PageContent } from '../../frame';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { joinWithCommas } from '../../texts/join';
 import { Phone } from '../../parts/members/phone';
-import { SettingsHeader } from './header';
+import { settingsPage } from './header';
 
 const document = graphql(`
   query Messages {
@@ -32,38 +32,35 @@ const document = graphql(`
 /** The newest message to each person. People whom messages do not reach come first. */
 export async function messages(visit: MemberVisit): Promise<PageContent> {
   const { t, format } = visit;
-  const { messages: all, association } = await visit.query(document, {});
+  const { messages: all, association } = await visit.query(document);
   // An installation without a message service reaches nobody. The page says so once, and not for each person.
   const sendsNone = all?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
-  return {
-    title: t('people.messages.title'),
-    body: (
-      <>
-        <SettingsHeader title={t('people.messages.title')} />
-        {sendsNone && <Notice>{t('people.messages.obstacles.NO_SERVICE')}</Notice>}
-        <Table
-          name={t('people.messages.title')}
-          rows={all ?? []}
-          hasSearch
-          columns={{
-            name: {
-              label: t('common.name'),
-              value: ({ person }) => format.name(person),
-              note: ({ obstacle }) => !sendsNone && obstacle && t(`people.messages.obstacles.${obstacle}`),
-            },
-            last: {
-              label: t('people.messages.last'),
-              value: ({ writtenAt }) => (writtenAt ? { at: writtenAt } : null),
-              note: ({ subjects }) =>
-                joinWithCommas(...(subjects ?? []).map((one) => one && 'title' in one && one.title)),
-            },
-            phone: { label: t('people.phone'), cell: ({ person }) => <Phone number={person?.phone} /> },
-          }}
-        />
-        {isCoordinator(visit) && <Language locale={association?.locale ?? 'en'} />}
-      </>
-    ),
-  };
+  return settingsPage(
+    { title: t('people.messages.title') },
+    <>
+      {sendsNone && <Notice>{t('people.messages.obstacles.NO_SERVICE')}</Notice>}
+      <Table
+        name={t('people.messages.title')}
+        rows={all ?? []}
+        hasSearch
+        columns={{
+          name: {
+            label: t('common.name'),
+            value: ({ person }) => format.name(person),
+            note: ({ obstacle }) => !sendsNone && obstacle && t(`people.messages.obstacles.${obstacle}`),
+          },
+          last: {
+            label: t('people.messages.last'),
+            value: ({ writtenAt }) => (writtenAt ? { at: writtenAt } : null),
+            note: ({ subjects }) =>
+              joinWithCommas(...(subjects ?? []).map((one) => one && 'title' in one && one.title)),
+          },
+          phone: { label: t('people.phone'), cell: ({ person }) => <Phone number={person?.phone} /> },
+        }}
+      />
+      {isCoordinator(visit) && <Language locale={association?.locale ?? 'en'} />}
+    </>,
+  );
 }
 
 /** The country in the association's tag stays, since telephone numbers are read by it. */

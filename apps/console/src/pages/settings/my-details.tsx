@@ -3,11 +3,12 @@ import type { ResultOf } from 'gql.tada';
 import { findLanguage } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
 import { languageNames } from '../../chosen-language';
-import { Card, Checkbox, Form, Input, Notice, PageHeader, Row, Stack } from '../../components';
+import { Card, Checkbox, Form, Input, Notice, Row, Stack } from '../../components';
 import { LanguageButtons } from '../../components/shell/shell';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
 import { hours } from '../../messages/hours';
+import { withHeader } from '../../parts/page-content';
 
 const document = graphql(`
   query MyDetails {
@@ -42,13 +43,13 @@ interface Parts {
 
 export async function myDetails(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
-  const { association, me, myMessages } = await visit.query(document, {});
+  const { association, me, myMessages } = await visit.query(document);
   const parts = { person: me!.person!, choice: myMessages! };
   const names = languageNames();
   const language = findLanguage(parts.choice.language ?? association?.locale) ?? 'en';
-  const body = (
+  return withHeader(
+    { title: t('myDetails.title'), note: t('myDetails.help'), isNarrow: true },
     <>
-      <PageHeader title={t('myDetails.title')} note={t('myDetails.help')} />
       <Contact {...parts} contact="PHONE" />
       <Contact {...parts} contact="EMAIL" />
       <Card title={t('myDetails.language')} note={t('myDetails.languageHelp', { language: names[language]! })}>
@@ -57,9 +58,8 @@ export async function myDetails(visit: MemberVisit): Promise<PageContent> {
         </Row>
       </Card>
       <DailyMessage {...parts} />
-    </>
+    </>,
   );
-  return { title: t('myDetails.title'), body, isNarrow: true };
 }
 
 function Contact({ person, choice, contact }: Parts & { readonly contact: 'PHONE' | 'EMAIL' }) {

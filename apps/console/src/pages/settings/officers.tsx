@@ -2,12 +2,12 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, Card, FoldedForm, Form, Input, Stack, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, isDownload, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { Search } from '../../parts/pickers/search';
 import { Phone } from '../../parts/members/phone';
-import { SettingsHeader } from './header';
 import { joinWithCommas } from '../../texts/join';
+import { settingsPage } from './header';
 
 /** The roles that are given on this page. An auditor is invited in the audit's pages. */
 const grantedRoles = [
@@ -92,26 +92,18 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
   const data = await visit.query(document, { search: address.searchParams.get('q') });
   const id = address.searchParams.get('former');
   const former = id ? (await visit.query(formerDocument, { id })).person : null;
-  const title = t('people.officers.title');
-  const body = (
+  return settingsPage(
+    { title: t('people.officers.title') },
     <>
-      <SettingsHeader title={title} />
       <Roles data={data} />
       {isCoordinator(visit) && <Appoint data={data} former={former} />}
-    </>
+    </>,
   );
-  return { title, body };
 }
 
 /** The API also lists roles that have ended, which can be given again. */
 const currentRoles = ({ format }: MemberVisit, { association }: Data) =>
   (association?.roles ?? []).filter(({ end }) => !end || end > format.now);
-
-/** The names of people with a role, by their ids. */
-const officersIn = ({ format }: MemberVisit, { association }: Data): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    (association?.roles ?? []).flatMap(({ person }) => (person ? [[person.id, format.name(person)]] : [])),
-  );
 
 function Roles({ data }: Omit<Parts, 'former'>) {
   const visit = useMemberVisit();
@@ -139,7 +131,7 @@ function Roles({ data }: Omit<Parts, 'former'>) {
           cell: ({ person }) => <Phone number={person?.phone} />,
         },
         remove: isCoordinator(visit) &&
-          !address.searchParams.has('download') && {
+          !isDownload(visit) && {
             label: t('people.officers.revoke'),
             place: 'end',
             cell: ({ person, role, awaits }) =>
@@ -177,7 +169,7 @@ function Appoint({ data, former }: Parts) {
   // The person whose role was just taken back comes first and is selected. Otherwise, nobody among several people is
   // selected beforehand, so that nobody gets a role by mistake.
   const offered = former || Object.keys(people).length === 1 ? people : { '': '–', ...people };
-  const holders = officersIn(visit, data);
+  const holders = format.namesById((data.association?.roles ?? []).flatMap(({ person }) => person ?? []));
   const anyOf = (all: readonly (readonly [string, string])[]) => ({ '': '–', ...Object.fromEntries(all) });
   const clusters = anyOf((data.clusters?.nodes ?? []).map(({ id, name }) => [id, name]));
   const actions = anyOf((data.jointActions?.nodes ?? []).map(({ id, title }) => [id, title]));

@@ -1,6 +1,5 @@
 // The keys with which other programs read the association's events.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultRow } from '../../api/graphql';
 import {
   Badge,
   Card,
@@ -19,7 +18,7 @@ import {
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, useVisit, useMemberVisit, type MemberVisit } from '../../visit';
-import { SettingsHeader } from './header';
+import { settingsPage } from './header';
 
 const document = graphql(`
   {
@@ -37,7 +36,7 @@ const document = graphql(`
   }
 `);
 
-type Key = NonNullable<ResultOf<typeof document>['programKeys']>[number];
+type Key = ResultRow<typeof document, 'programKeys'>;
 
 const scopes = ['MONEY', 'JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE'] as const;
 
@@ -46,12 +45,11 @@ const tones: Partial<Record<Key['status'], Tone>> = { ACTIVE: 'good', PROPOSED: 
 
 export async function programKeys(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, secret } = visit;
-  const keys = (await visit.query(document, {})).programKeys;
+  const keys = (await visit.query(document)).programKeys;
   if (!keys) return undefined;
-  const title = t('keys.title');
-  const body = (
+  return settingsPage(
+    { title: t('keys.title') },
     <>
-      <SettingsHeader title={title} />
       {secret && <Secret secret={secret} />}
       {keys.some(({ status }) => status === 'SUSPENDED') && <Notice tone="bad">{t('keys.suspended')}</Notice>}
       {keys.length > 0 ? (
@@ -62,9 +60,8 @@ export async function programKeys(visit: MemberVisit): Promise<PageContent | und
         </Card>
       )}
       {keepsBooks(visit) && <NewKey isOpen={keys.length === 0} />}
-    </>
+    </>,
   );
-  return { title, body };
 }
 
 function Secret({ secret }: { readonly secret: string }) {

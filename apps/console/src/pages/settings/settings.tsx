@@ -1,11 +1,10 @@
 // All rules of the association. Each says which of its changes wait for a second person.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Facts, Form, Input, Notice } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { changeFields, ChangesInBrief } from '../../parts/approvals/changes';
-import { SettingsHeader } from './header';
+import { settingsPage } from './header';
 
 const document = graphql(`
   query Settings {
@@ -59,7 +58,7 @@ const waitingDocument = graphql(
   [changeFields],
 );
 
-type Rules = NonNullable<ResultOf<typeof document>['association']>['rules'];
+type Rules = ResultField<typeof document, 'association'>['rules'];
 
 /** For each rule: its kind of value, and which changes one coordinator may make alone. */
 const rules = {
@@ -95,11 +94,11 @@ const groups = {
 
 export async function settings(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
-  const { association, allProposals } = await visit.query(document, {});
+  const { association, allProposals } = await visit.query(document);
   const id = allProposals?.nodes.find(({ kind }) => kind === 'RULES')?.id;
   const waiting = id && (await visit.query(waitingDocument, { id })).node;
   const cards = (Object.keys(groups) as (keyof typeof groups)[]).map((group) => {
-    const all = groups[group].map((name) => ruleOf(visit, name, association!.rules));
+    const all = groups[group].map((name) => buildRule(visit, name, association!.rules));
     return (
       <Card title={t(`people.settings.groups.${group}`)}>
         {isCoordinator(visit) ? (
@@ -110,10 +109,9 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
       </Card>
     );
   });
-  const title = t('people.settings.title');
-  const body = (
+  return settingsPage(
+    { title: t('people.settings.title'), note: t('people.settings.help') },
     <>
-      <SettingsHeader title={title} note={t('people.settings.help')} />
       {waiting && waiting.__typename === 'Proposal' && (
         <Notice tone="wait" title={t('people.settings.waiting')}>
           <ChangesInBrief of={waiting} />
@@ -126,13 +124,12 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
       ) : (
         cards
       )}
-    </>
+    </>,
   );
-  return { title, body };
 }
 
 /** A rule as a field and as text. An amount, a fee or a tax that is absent is zero. */
-function ruleOf({ t, format, who }: MemberVisit, name: keyof Rules, all: Rules) {
+function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, all: Rules) {
   const [kind, alone] = rules[name];
   const { currency } = who.association!;
   const present = all[name] ?? '0';

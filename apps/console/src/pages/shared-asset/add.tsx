@@ -1,9 +1,10 @@
 import { graphql } from '../../api/graphql';
-import { Card, Form, Input, PageHeader, Stack } from '../../components';
+import { Form, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
 import { clustersDocument } from '../../parts/pickers/clusters';
 import { otherRules, RulesFields, usualRules } from './rules';
+import { formPage } from '../../parts/page-content';
 
 const document = graphql(`
   query Custodians {
@@ -21,44 +22,39 @@ const document = graphql(`
 /** Adds a machine that members will share. */
 export async function addMachine(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, who, query } = visit;
-  const [{ association }, { clusters }] = await Promise.all([query(document, {}), query(clustersDocument, {})]);
+  const [{ association }, { clusters }] = await Promise.all([query(document), query(clustersDocument)]);
   const officers = (association?.roles ?? []).flatMap(({ person }) => person ?? []);
   const title = t('equipment.add');
-  const body = (
-    <>
-      <PageHeader back={[linkTo('equipment'), t('equipment.title')]} title={title} note={t('equipment.addHelp')} />
-      <Card>
-        <Form
-          mutation="registerAsset"
-          values={otherRules(usualRules)}
-          then={linkTo('equipment', '{id}')}
-          submit={title}
-          cancel={linkTo('equipment')}
-        >
-          <Input name="title" label={t('common.name')} />
-          <Input
-            name="kind"
-            label={t('common.type')}
-            options={t.labels('equipment.kinds', ['EQUIPMENT', 'FACILITY', 'SPECIALIST'])}
-          />
-          <Input name="meterUnit" label={t('equipment.meterUnit')} hint={t('equipment.meterUnitHelp')} />
-          {clusters && clusters.nodes.length > 1 && <Input name="clusterId" options={clusters.nodes} />}
-          <Input name="custodians" label={t('equipment.custodian')} value={who.me?.person?.id} options={officers} />
-          <details open={Boolean(visit.refused)}>
-            <summary>{t('equipment.ownership')}</summary>
-            <OwnerFields />
-          </details>
-          <details open={Boolean(visit.refused)}>
-            <summary>{t('equipment.bookingRules')}</summary>
-            <Stack>
-              <RulesFields rules={usualRules} />
-            </Stack>
-          </details>
-        </Form>
-      </Card>
-    </>
+  return formPage(
+    { back: [linkTo('equipment'), t('equipment.title')], title, note: t('equipment.addHelp') },
+    <Form
+      mutation="registerAsset"
+      values={otherRules(usualRules)}
+      then={linkTo('equipment', '{id}')}
+      submit={title}
+      cancel={linkTo('equipment')}
+    >
+      <Input name="title" label={t('common.name')} />
+      <Input
+        name="kind"
+        label={t('common.type')}
+        options={t.labels('equipment.kinds', ['EQUIPMENT', 'FACILITY', 'SPECIALIST'])}
+      />
+      <Input name="meterUnit" label={t('equipment.meterUnit')} hint={t('equipment.meterUnitHelp')} />
+      {clusters && clusters.nodes.length > 1 && <Input name="clusterId" options={clusters.nodes} />}
+      <Input name="custodians" label={t('equipment.custodian')} value={who.me?.person?.id} options={officers} />
+      <details open={Boolean(visit.refused)}>
+        <summary>{t('equipment.ownership')}</summary>
+        <OwnerFields />
+      </details>
+      <details open={Boolean(visit.refused)}>
+        <summary>{t('equipment.bookingRules')}</summary>
+        <Stack>
+          <RulesFields rules={usualRules} />
+        </Stack>
+      </details>
+    </Form>,
   );
-  return { title, body, isNarrow: true };
 }
 
 function OwnerFields() {

@@ -1,5 +1,5 @@
 import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { fundingFields } from '../../parts/funding/query';
 import { proposalFields } from '../../parts/approvals/decisions';
 import { stageFields } from '../../parts/money/gain';
@@ -244,9 +244,9 @@ export const assetDocument = graphql(
   [exchangeFields, fundingFields, pastFields, proposalFields, rejectedPaperFields, stageFields, weekFields],
 );
 
-export type Booking = NonNullable<ResultOf<typeof bookingsDocument>['sharedAsset']>['bookings']['nodes'][number];
+export type Booking = ResultField<typeof bookingsDocument, 'sharedAsset'>['bookings']['nodes'][number];
 export type AssetData = ResultOf<typeof assetDocument>;
-export type Asset = NonNullable<ResultOf<typeof assetDocument>['sharedAsset']>;
+export type Asset = ResultField<typeof assetDocument, 'sharedAsset'>;
 
 /** What most parts of an asset's page get. */
 export interface AssetProps {

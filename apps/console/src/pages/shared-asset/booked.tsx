@@ -1,13 +1,13 @@
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import { Badge, Card, EmptyState, FoldedForm, Form, Input, Row, Stack, Table, Task, Tasks } from '../../components';
 import { isStaff, isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { bookingsDocument, type Asset, type AssetProps, type Booking } from './asset.query';
-import { choiceIn } from './hours';
+import { buildChoice } from './hours';
 import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
 
 export const comingBookings = (visit: MemberVisit, { id }: Asset): Promise<Booking[]> =>
-  allOf(
+  loadAll(
     async (after) => (await visit.query(bookingsDocument, { id, from: visit.format.now, after })).sharedAsset?.bookings,
   );
 
@@ -148,7 +148,7 @@ function CancelOnPaper({ booking }: BookingProps) {
 function Shorten({ asset: { rules, timeZone }, booking }: BookingProps) {
   const { t, format } = useAssetVisit();
   // The shorter part has to begin and to end within the booking.
-  const choice = choiceIn(booking, booking, rules, timeZone);
+  const choice = buildChoice(booking, booking, rules, timeZone);
   const starts = choice?.starts.filter((start) => start >= format.now) ?? [];
   // With only one start and one end, there is nothing to choose.
   if (!choice || starts.length + choice.ends.length < 3) return null;

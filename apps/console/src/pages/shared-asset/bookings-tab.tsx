@@ -8,9 +8,9 @@ import { Booked, comingBookings, Displaced } from './booked';
 import { Days } from './days';
 import { Downtime } from './downtime';
 import { HandOversAndReturns } from './exchanges';
-import { Figures, statementOf } from './finances';
+import { Figures, loadStatement } from './finances';
 import { Missed } from './missed';
-import { ChooseMember, memberIn, membersToBookFor, WaitingOnPaper } from './on-behalf';
+import { ChooseMember, findChosenMember, membersToBookFor, WaitingOnPaper } from './on-behalf';
 import { AssetSteps } from './steps';
 import { Prices } from './tariff';
 
@@ -27,9 +27,9 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
   const [members, bookings, statement] = await Promise.all([
     membersToBookFor(visit),
     comingBookings(visit, asset),
-    isStaff(visit) ? statementOf(visit, asset) : undefined,
+    isStaff(visit) ? loadStatement(visit, asset) : undefined,
   ]);
-  const chosen = memberIn(visit, members);
+  const chosen = findChosenMember(visit, members);
   const main = (
     <>
       <HandOversAndReturns asset={asset} toDo={data.me?.toDo ?? []} />

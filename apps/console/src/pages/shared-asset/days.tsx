@@ -2,7 +2,7 @@ import { Card, Facts, Form, Input, LinkButton, Stack } from '../../components';
 import { shift } from '../../texts/moments';
 import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
-import { choiceIn, joined, type Choice, type Slot } from './hours';
+import { buildChoice, joined, type Choice, type Slot } from './hours';
 import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
 
@@ -19,16 +19,16 @@ interface ShownDay {
 }
 
 /** The days from `from` on that have free times, or have none although the asset is open. */
-function daysOf({ format }: MemberVisit, asset: Asset, from: string): ShownDay[] {
+function listDays({ format }: MemberVisit, asset: Asset, from: string): ShownDay[] {
   const ahead = [...asset.week.days, ...asset.weekAfter.days].filter(({ span }) => span.end > from);
   // A booking can go on into the next day, so free times of several days are joined.
   const freeTimes = joined(ahead.flatMap((day) => day.free));
   // Nobody can book later than this.
   const horizon = shift(format.now, asset.rules.horizonDays * dayLength);
   return ahead.slice(0, daysShown).flatMap((day) => {
-    const choices = choicesIn(day.free, freeTimes, asset);
+    const choices = listChoices(day.free, freeTimes, asset);
     if (choices.length > 0) return { day, choices, isFull: false };
-    const openChoices = choicesIn(openAfter(format.now, day), day.open, asset);
+    const openChoices = listChoices(openAfter(format.now, day), day.open, asset);
     return openChoices.length > 0 && day.span.start < horizon ? { day, choices: openChoices, isFull: true } : [];
   });
 }
@@ -48,7 +48,7 @@ interface DaysProps extends AssetProps {
 export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
   const visit = useAssetVisit();
   const { t, format } = visit;
-  const days = daysOf(visit, asset, from);
+  const days = listDays(visit, asset, from);
   const refusedStart = visit.refused?.form.get('start');
   return (
     <Card
@@ -63,7 +63,7 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
         <Facts
           of={days.map((one) => [
             format.weekday(one.day.span.start),
-            one.choices.map((choice) => timeOf(visit, one, choice)).join(', '),
+            one.choices.map((choice) => describeTime(visit, one, choice)).join(', '),
           ])}
         />
       )}
@@ -74,7 +74,7 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
               <details name="free" open={choice.starts.some((start) => start === refusedStart)}>
                 <summary>
                   <span>
-                    {format.weekday(one.day.span.start)} <small>{timeOf(visit, one, choice)}</small>
+                    {format.weekday(one.day.span.start)} <small>{describeTime(visit, one, choice)}</small>
                   </span>
                 </summary>
                 <Request asset={asset} choice={choice} firm={firm} isOnPaper={isOnPaper} isFull={one.isFull} />
@@ -87,7 +87,7 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
   );
 }
 
-function timeOf({ t, format }: MemberVisit, { day, isFull }: ShownDay, choice: Slot): string {
+function describeTime({ t, format }: MemberVisit, { day, isFull }: ShownDay, choice: Slot): string {
   const time = isWhole(choice, day)
     ? t('equipment.booking.allDay')
     : `${format.time(choice.start)} – ${format.time(choice.end)}`;
@@ -97,10 +97,10 @@ function timeOf({ t, format }: MemberVisit, { day, isFull }: ShownDay, choice: S
 const isWhole = ({ start, end }: Slot, { span }: Day): boolean => start === span.start && end === span.end;
 
 /** The times to choose from for bookings that begin in one of the `parts`. Each may end later in the same whole. */
-const choicesIn = (parts: readonly Slot[], wholes: readonly Slot[], { rules, timeZone }: Asset): Choice[] =>
+const listChoices = (parts: readonly Slot[], wholes: readonly Slot[], { rules, timeZone }: Asset): Choice[] =>
   parts.flatMap((part) => {
     const whole = wholes.find(({ start, end }) => start <= part.start && part.end <= end);
-    return (whole && choiceIn(part, whole, rules, timeZone)) ?? [];
+    return (whole && buildChoice(part, whole, rules, timeZone)) ?? [];
   });
 
 const quarter = 900_000;

@@ -1,5 +1,4 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 
 const moneyFields = graphql(`
   fragment Sum on Money {
@@ -69,7 +68,7 @@ export const statementDocument = graphql(
   [moneyFields],
 );
 
-export type Statement = NonNullable<NonNullable<ResultOf<typeof statementDocument>['sharedAsset']>['statement']>;
+export type Statement = NonNullable<ResultField<typeof statementDocument, 'sharedAsset'>['statement']>;
 
 export const costsDocument = graphql(
   `
@@ -100,4 +99,4 @@ export const costsDocument = graphql(
   [moneyFields],
 );
 
-export type Cost = NonNullable<NonNullable<ResultOf<typeof costsDocument>['sharedAsset']>['costs']>['nodes'][number];
+export type Cost = NonNullable<ResultField<typeof costsDocument, 'sharedAsset'>['costs']>['nodes'][number];

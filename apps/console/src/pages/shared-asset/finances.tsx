@@ -1,5 +1,5 @@
 // What an asset earns and costs, and how much it is used.
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import { maySend } from '../../api/mutations';
 import {
   Badge,
@@ -23,11 +23,12 @@ import type { AssetProps, Asset } from './asset.query';
 import { costsDocument, statementDocument, type Cost, type Statement } from './finances.query';
 import { suppliersFor } from './set-up';
 import { rateInWords } from './tariff';
+import { withoutSign, isZero } from '../../parts/money/amounts';
 
 const year = 365 * 86_400_000;
 
 /** The last twelve months, including this moment. */
-export async function statementOf(visit: MemberVisit, { id }: Asset) {
+export async function loadStatement(visit: MemberVisit, { id }: Asset) {
   const now = Date.parse(visit.format.now) + 1;
   const [start, end] = [new Date(now - year).toISOString(), new Date(now).toISOString()];
   return (await visit.query(statementDocument, { id, start, end })).sharedAsset?.statement;
@@ -37,7 +38,7 @@ export function Figures({ statement: { uses, utilisation, costRecovery } }: { re
   const { t, format } = useVisit();
   const hours = (text: string) => format.number(text, { maximumFractionDigits: 1 });
   const { income, cost, recovery, result } = costRecovery;
-  const amount = format.money({ ...result, amount: result.amount.replace('-', '') });
+  const amount = format.money(withoutSign(result));
   return (
     <Stats>
       <Stat
@@ -64,17 +65,15 @@ const costs = ['variableCosts', 'fixedCosts', 'runCosts', 'depreciation'] as con
 
 export async function financesTab(visit: MemberVisit, asset: Asset) {
   const { t, format } = visit;
-  const statement = await statementOf(visit, asset);
+  const statement = await loadStatement(visit, asset);
   if (!statement) return <Notice>{t('frame.withheld')}</Notice>;
   const [rows, suppliers] = await Promise.all([
-    allOf(async (after) => (await visit.query(costsDocument, { id: asset.id, after })).sharedAsset?.costs),
+    loadAll(async (after) => (await visit.query(costsDocument, { id: asset.id, after })).sharedAsset?.costs),
     suppliersFor(visit),
   ]);
   const { costRecovery: sums, utilisation } = statement;
   const lines = (names: typeof incomes | typeof costs) =>
-    names.map(
-      (name) => Number(sums[name].amount) !== 0 && ([t(`equipment.lines.${name}`), format.money(sums[name])] as const),
-    );
+    names.map((name) => !isZero(sums[name]) && ([t(`equipment.lines.${name}`), format.money(sums[name])] as const));
   const rate = (amount: string | null, per: 'HOUR' | 'METER') =>
     amount && rateInWords(visit, asset, { amount, currency: asset.currency }, per);
   return (
@@ -123,7 +122,6 @@ function Costs({ asset, rows }: AssetProps & { readonly rows: readonly Cost[] })
   const status = (cost: Cost) => t(`campaign.costStatuses.${statusOf(cost)}`);
   return (
     <Table
-      name={t('equipment.runningCosts')}
       title={t('equipment.runningCosts')}
       rows={rows}
       hasSearch={rows.length > 10}

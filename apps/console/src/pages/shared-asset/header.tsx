@@ -22,14 +22,14 @@ interface Phased extends Pick<Asset, 'phase'> {
 }
 
 /** The phase that people see. The API's stays `FUNDING` after the funding has ended. */
-export function phaseOf({ phase, fundings }: Phased): keyof typeof tones {
+export function getPhase({ phase, fundings }: Phased): keyof typeof tones {
   const outcome = fundings.at(-1)?.outcome;
   if (phase !== 'FUNDING' || !outcome) return phase;
   return outcome === 'REACHED' ? 'FUNDED' : 'PROPOSED';
 }
 
 export const PhaseBadge = ({ of }: { readonly of: Phased }) => (
-  <Badge tone={tones[phaseOf(of)]}>{useVisit().t(`equipment.phases.${phaseOf(of)}`)}</Badge>
+  <Badge tone={tones[getPhase(of)]}>{useVisit().t(`equipment.phases.${getPhase(of)}`)}</Badge>
 );
 
 export const isBeingSetUp = ({ phase }: Asset): boolean => ['PROPOSED', 'FUNDING', 'ACQUIRED'].includes(phase);
@@ -54,7 +54,7 @@ export function Header({ asset }: AssetProps) {
     (isUsed || phase === 'ACQUIRED') && (isOfficer || fundings.length > 0) && tab('funding'),
     (maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline')) && tab('settings'),
   ];
-  const stage = phase === 'ACQUIRED' ? 2 : Number(phaseOf(asset) === 'FUNDED' || priceWaits(asset));
+  const stage = phase === 'ACQUIRED' ? 2 : Number(getPhase(asset) === 'FUNDED' || priceWaits(asset));
   return (
     <>
       <PageHeader

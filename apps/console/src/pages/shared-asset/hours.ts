@@ -6,7 +6,7 @@ export interface Slot {
 }
 
 /** The times at which a booking can begin or end in a period: its start, each full local hour, and its end. */
-export function hoursOf({ start, end }: Slot, timeZone: string): string[] {
+export function listHours({ start, end }: Slot, timeZone: string): string[] {
   const hours = [start];
   const first = Temporal.Instant.from(start).toZonedDateTimeISO(timeZone);
   let next = first.round({ smallestUnit: 'hour', roundingMode: 'floor' }).add({ hours: 1 });
@@ -44,14 +44,14 @@ export interface Choice extends Slot {
  * The times to choose from for a booking that begins in `part` and ends in `whole`, which contains it. Undefined if
  * nothing as long as the rules require fits in.
  */
-export function choiceIn(part: Slot, whole: Slot, limits: Limits, timeZone: string): Choice | undefined {
+export function buildChoice(part: Slot, whole: Slot, limits: Limits, timeZone: string): Choice | undefined {
   const { minimumMinutes, maximumMinutes } = limits;
-  const starts = hoursOf(part, timeZone)
+  const starts = listHours(part, timeZone)
     .slice(0, -1)
     .filter((start) => minutesBetween(start, whole.end) >= minimumMinutes);
   const [first, last] = [starts[0], starts.at(-1)];
   if (first === undefined || last === undefined) return undefined;
-  const ends = hoursOf({ start: first, end: whole.end }, timeZone).filter(
+  const ends = listHours({ start: first, end: whole.end }, timeZone).filter(
     (end) => minutesBetween(first, end) >= minimumMinutes && minutesBetween(last, end) <= maximumMinutes,
   );
   return ends.length > 0 ? { ...part, starts, ends } : undefined;

@@ -17,7 +17,7 @@ export const membersToBookFor = async (visit: MemberVisit): Promise<ChoiceProps[
   visit.address.searchParams.has('member') && isCoordinator(visit) ? membersByName(visit) : undefined;
 
 /** The chosen member. */
-export function memberIn(
+export function findChosenMember(
   visit: MemberVisit,
   members: readonly { readonly id: string; readonly name: string | null }[] | undefined,
 ): Firm | undefined {
@@ -37,7 +37,7 @@ export function ChooseMember({ members }: ChoiceProps) {
     );
   return (
     <form method="get" class="inline">
-      <Field name="member" label={t('common.member')} options={members} value={memberIn(visit, members)?.id} />
+      <Field name="member" label={t('common.member')} options={members} value={findChosenMember(visit, members)?.id} />
       <button>{t('equipment.onBehalf.choose')}</button>
     </form>
   );

@@ -55,7 +55,7 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
         <small>{t('equipment.openingHelp')}</small>
         <Stack isTight>
           {days.map(({ weekday, place, opening }, index) => {
-            // Only the ticked days are sent, each with the times beside it. `requestsIn` reads names with `each.`.
+            // Only the ticked days are sent, each with the times beside it. `splitIntoRequests` reads names with `each.`.
             const row = `each.rules.openingHours.${index}.`;
             const { start, end } = opening ?? workingHours;
             return (

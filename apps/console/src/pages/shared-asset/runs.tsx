@@ -1,7 +1,6 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Badge, EmptyState, LinkButton, pageOf, Row, Table } from '../../components';
+import { Badge, EmptyState, LinkButton, loadPage, Row, Table } from '../../components';
 import { PartLink } from '../../parts/funding/part-link';
 import type { Asset } from './asset.query';
 import type { MemberVisit } from '../../visit';
@@ -47,7 +46,7 @@ const document = graphql(`
   }
 `);
 
-type Run = NonNullable<ResultOf<typeof document>['sharedAsset']>['runs']['nodes'][number];
+type Run = ResultField<typeof document, 'sharedAsset'>['runs']['nodes'][number];
 
 const tones = { JOINING: 'wait', READY: 'good', COMPLETED: undefined, CANCELLED: undefined } as const;
 
@@ -55,7 +54,7 @@ const tones = { JOINING: 'wait', READY: 'good', COMPLETED: undefined, CANCELLED:
 export async function runsTab(visit: MemberVisit, asset: Asset) {
   const { t, format, firm, linkTo } = visit;
   const { id } = asset;
-  const rows = await pageOf(
+  const rows = await loadPage(
     visit,
     async ({ first, after }) => (await visit.query(document, { id, first, after })).sharedAsset?.runs,
   );
@@ -73,7 +72,6 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
   };
   return (
     <Table
-      name={t('equipment.tabs.runs')}
       title={t('equipment.tabs.runs')}
       action={
         maySchedule && <LinkButton href={linkTo('actions', id, 'scheduleRun')}>{t('command.scheduleRun')}</LinkButton>

@@ -1,6 +1,5 @@
 // How an asset is paid for and made ready, and what can be changed later.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Columns, Facts, Notice, Stack, Table } from '../../components';
 import { useVisit, VisitContext, type MemberVisit } from '../../visit';
 import { Contribution } from '../../parts/funding/contribution';
@@ -114,7 +113,7 @@ export async function fundingTab(visit: MemberVisit, asset: Asset) {
   return [<Ownership of={ownership} />, await money(visit, asset)];
 }
 
-function Ownership({ of }: { readonly of: NonNullable<ResultOf<typeof ownershipDocument>['sharedAsset']> }) {
+function Ownership({ of }: { readonly of: ResultField<typeof ownershipDocument, 'sharedAsset'> }) {
   const { t, format } = useVisit();
   const { owner, acquisition, shareCapital, shares } = of;
   return (

@@ -9,6 +9,7 @@ import { canSayWhen } from './exchanges';
 import { otherRules, RulesFields } from './rules';
 import { HirePriceFields, TariffFields } from './tariff';
 import { useAssetVisit } from './asset-visit';
+import { isAboveZero } from '../../parts/money/amounts';
 
 /** The phase stays `FUNDING` until the purchase, also once the funding is closed. */
 export const isToBeBought = ({ phase }: Pick<Asset, 'phase'>): boolean => phase === 'PROPOSED' || phase === 'FUNDING';
@@ -77,7 +78,7 @@ export const stepsBeforeService = (asset: Asset): Step[] =>
 function PurchaseFields({ asset: { currency, fundings }, suppliers }: Pick<StepsProps, 'asset' | 'suppliers'>) {
   const { t } = useVisit();
   const granted = fundings.findLast(({ outcome }) => outcome === 'REACHED')?.granted;
-  const hasGrants = Number(granted?.amount) > 0;
+  const hasGrants = isAboveZero(granted);
   return (
     <>
       <Input

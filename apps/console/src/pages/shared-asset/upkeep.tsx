@@ -1,6 +1,5 @@
 // The meter, the maintenance and the damage of an asset.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import {
   Badge,
@@ -12,7 +11,7 @@ import {
   Form,
   Input,
   LinkButton,
-  pageOf,
+  loadPage,
   Row,
   Stack,
   Table,
@@ -71,7 +70,7 @@ const document = graphql(`
   }
 `);
 
-type Upkeep = NonNullable<ResultOf<typeof document>['sharedAsset']>;
+type Upkeep = ResultField<typeof document, 'sharedAsset'>;
 
 export async function upkeepTab(visit: MemberVisit, asset: Asset) {
   const upkeep = (await visit.query(document, { id: asset.id })).sharedAsset!;
@@ -108,13 +107,12 @@ function Meter({ asset }: AssetProps) {
 async function readings(visit: MemberVisit, asset: Asset) {
   const { t, format } = visit;
   const { id, meterUnit } = asset;
-  const rows = await pageOf(
+  const rows = await loadPage(
     visit,
     async ({ first, after }) => (await visit.query(readingsDocument, { id, first, after })).sharedAsset?.readings,
   );
   return (
     <Table
-      name={t('equipment.readings')}
       title={t('equipment.readings')}
       rows={rows}
       hasDownload

@@ -1,6 +1,7 @@
-import { Card, PageHeader, Task, Tasks } from '../../components';
+import { Card, Task, Tasks } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
+import { withHeader } from '../../parts/page-content';
 
 /** Stands in place of every page for a leader who has no firm of their own, until they choose whom they act for. */
 export function choiceOfFirm(
@@ -8,18 +9,14 @@ export function choiceOfFirm(
   path: string[],
 ): PageContent | undefined {
   if (firm || !me || me.roles.length > 0 || me.enterprises.length === 0) return undefined;
-  const title = t('frame.chooseFirm');
-  const body = (
-    <>
-      <PageHeader title={title} />
-      <Card isFlush>
-        <Tasks>
-          {me.enterprises.map(({ id, name }) => (
-            <Task title={format.name(name)} href={linkAs(id, ...path)} />
-          ))}
-        </Tasks>
-      </Card>
-    </>
+  return withHeader(
+    { title: t('frame.chooseFirm'), isNarrow: true },
+    <Card isFlush>
+      <Tasks>
+        {me.enterprises.map(({ id, name }) => (
+          <Task title={format.name(name)} href={linkAs(id, ...path)} />
+        ))}
+      </Tasks>
+    </Card>,
   );
-  return { title, body, isNarrow: true };
 }

@@ -1,10 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import type { Server } from '@jointly/console-contract';
-import { textIn } from '../../forms/form-text';
-import { Card, Field, PageHeader, Row } from '../../components';
+import { readText } from '../../forms/form-text';
+import { Card, Field, Row } from '../../components';
 import { renderPage, type PageContent } from '../../frame';
 import { sentTo } from '../../sent-to';
 import type { Visit } from '../../visit';
+import { withHeader } from '../../parts/page-content';
 
 /**
  * The page to sign in with a code. A code has two halves, which come in two messages or on two sheets of paper, and can
@@ -14,43 +15,40 @@ import type { Visit } from '../../visit';
 export function signInPage({ t, address }: Visit, code = '', extraContent?: ComponentChildren): PageContent {
   const then = address.searchParams.get('then');
   const isWhole = code.length === 10;
-  return {
-    title: t('signIn.title'),
-    body: (
-      <>
-        <PageHeader title={t('signIn.title')} />
-        {extraContent}
-        <Card>
-          <form method="post" action="/enter" class="form">
-            {then && <input type="hidden" name="then" value={then} />}
-            {isWhole ? (
-              <>
-                <input type="hidden" name="code" value={code} />
-                <p>{t('signIn.linkReady')}</p>
-              </>
-            ) : (
-              <Field
-                label={t('signIn.codeLabel')}
-                hint={code ? t('signIn.firstHalfReceived') : t('signIn.codeHelp')}
-                name="code"
-                // The person types the other half after the space.
-                value={code && `${code} `}
-                class="code"
-                size={14}
-                autocomplete="one-time-code"
-                autocapitalize="characters"
-                spellcheck={false}
-                required
-              />
-            )}
-            <Row>
-              <button class="primary">{t('signIn.submit')}</button>
-            </Row>
-          </form>
-        </Card>
-      </>
-    ),
-  };
+  return withHeader(
+    { title: t('signIn.title') },
+    <>
+      {extraContent}
+      <Card>
+        <form method="post" action="/enter" class="form">
+          {then && <input type="hidden" name="then" value={then} />}
+          {isWhole ? (
+            <>
+              <input type="hidden" name="code" value={code} />
+              <p>{t('signIn.linkReady')}</p>
+            </>
+          ) : (
+            <Field
+              label={t('signIn.codeLabel')}
+              hint={code ? t('signIn.firstHalfReceived') : t('signIn.codeHelp')}
+              name="code"
+              // The person types the other half after the space.
+              value={code && `${code} `}
+              class="code"
+              size={14}
+              autocomplete="one-time-code"
+              autocapitalize="characters"
+              spellcheck={false}
+              required
+            />
+          )}
+          <Row>
+            <button class="primary">{t('signIn.submit')}</button>
+          </Row>
+        </form>
+      </Card>
+    </>,
+  );
 }
 
 /** The halves of codes are kept as long as codes for a meeting can be valid. */
@@ -71,10 +69,10 @@ export function enterByLink(visit: Visit, cookies: string | null, half: string):
 
 /** Signs in with the code in the form, and opens the page `then` if it belongs to the code's association. */
 export async function signIn(visit: Visit, server: Server, form: FormData): Promise<Response> {
-  const answer = await server.enter(textIn(form, 'code'));
+  const answer = await server.enter(readText(form, 'code'));
   if ('association' in answer) {
     const home = `/${answer.association}`;
-    const then = textIn(form, 'then');
+    const then = readText(form, 'then');
     return sentTo(then.startsWith(`${home}/`) ? then : home);
   }
   const refused = { ...visit, refused: { form, reasons: [answer] } };

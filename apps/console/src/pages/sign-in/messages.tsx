@@ -1,6 +1,6 @@
 import type { MessageServer } from '@jointly/console-contract';
 import { languageOfMessages } from '../../chosen-language';
-import { textIn } from '../../forms/form-text';
+import { readText } from '../../forms/form-text';
 import { Card, Field, Notice, PageHeader, Row } from '../../components';
 import { renderPage } from '../../frame';
 import { sentTo } from '../../sent-to';
@@ -72,8 +72,8 @@ function SendCode({ then }: { readonly then: string }) {
 
 /** The answer does not tell who is known here. The browser remembers the next page for an hour. */
 export function codeAsked(visit: Visit, messages: MessageServer, form: FormData): Response {
-  const then = textIn(form, 'then');
-  messages.sendCodes(textIn(form, 'to'), then);
+  const then = readText(form, 'then');
+  messages.sendCodes(readText(form, 'to'), then);
   const page = renderPage(
     visit,
     signInPage(
@@ -108,7 +108,7 @@ export async function messageChoicePage(visit: Visit, messages: MessageServer, p
   const change =
     form?.get('List-Unsubscribe') === 'One-Click'
       ? await withoutMails(messages, pageId)
-      : form && choiceIn(form, visit);
+      : form && readChoice(form, visit);
   const found = await messages.choiceAt(pageId, change);
   if (!found)
     return renderPage(visit, { title: t('frame.notFound'), body: <h1>{t('frame.notFound')}</h1>, status: 404 });
@@ -151,10 +151,10 @@ async function withoutMails(messages: MessageServer, pageId: string) {
 }
 
 /** Undefined if the form has no choice that the page offers. An empty `stopped` means that no messages are stopped. */
-function choiceIn(form: FormData, { t }: Visit) {
+function readChoice(form: FormData, { t }: Visit) {
   const stopped = form.get('stopped');
   if (typeof stopped !== 'string' || !/^(PHONE|EMAIL|PHONE EMAIL)?$/.test(stopped)) return undefined;
-  const [hour] = hours.find(([one]) => String(one) === textIn(form, 'hour')) ?? [];
+  const [hour] = hours.find(([one]) => String(one) === readText(form, 'hour')) ?? [];
   return {
     stopped: stopped.split(' ').filter(Boolean),
     ...(hour && { hour }),

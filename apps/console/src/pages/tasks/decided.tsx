@@ -1,10 +1,10 @@
 // Requests that no longer wait, the latest first.
 import { graphql } from '../../api/graphql';
-import { Badge, pageOf, Table } from '../../components';
+import { Badge, loadPage, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
-import { questionOf } from '../../parts/approvals/decisions';
-import { pathOf, titleAbout } from '../../parts/tasks/proposal-place';
+import { getQuestion } from '../../parts/approvals/decisions';
+import { getDecisionPath, titleAbout } from '../../parts/tasks/proposal-place';
 import { proposalTaskFields } from '../../parts/tasks/to-do.query';
 
 const document = graphql(
@@ -46,19 +46,19 @@ const tones = { ACCEPTED: 'good', REJECTED: 'bad', LAPSED: undefined, OPEN: 'wai
 
 export async function decidedRequests(visit: MemberVisit) {
   const { t, format, linkTo } = visit;
-  const rows = await pageOf(visit, async ({ first, after }, { show }) => {
+  const rows = await loadPage(visit, async ({ first, after }, { show }) => {
     return (await visit.query(document, { first, after, mine: show === 'mine' })).allProposals;
   });
   return (
     <Table
       name={t('tasks.done')}
       rows={rows}
-      filters={{ all: { label: t('tasks.allRequests') }, mine: { label: t('tasks.yourRequests') } }}
+      filters={{ all: t('tasks.allRequests'), mine: t('tasks.yourRequests') }}
       columns={{
         request: {
           label: t('tasks.request'),
-          value: (one) => t(`approval.question.${questionOf(one)}`),
-          href: (one) => (pathOf(one).length > 1 ? linkTo(...pathOf(one)) : undefined),
+          value: (one) => t(`approval.question.${getQuestion(one)}`),
+          href: (one) => (getDecisionPath(one).length > 1 ? linkTo(...getDecisionPath(one)) : undefined),
           note: (one) => joinWithCommas(titleAbout(one), (one.person ?? one.enterprise ?? one.supplier)?.name),
         },
         by: { label: t('tasks.requestedBy'), value: (one) => format.name(one.proposedBy) },

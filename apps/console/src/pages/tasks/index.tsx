@@ -1,20 +1,19 @@
 // `/tasks`: what the viewer has to approve, their other tasks, and what others have to do.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Facts, LinkButton, PageHeader, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
-import type { Page } from '../../page';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../visit';
 import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { ApproveCodes, sheetFields } from '../../parts/approvals/approve-codes';
 import { ApprovePeople, isAboutPerson } from './approve-people';
-import { pathOf, titleAbout } from '../../parts/tasks/proposal-place';
+import { getDecisionPath, titleAbout } from '../../parts/tasks/proposal-place';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { decidedRequests } from './decided';
-import { othersTaskFields, OthersTasks, othersTasksIn } from './of-others';
+import { othersTaskFields, OthersTasks, listOthersTasks } from './of-others';
 import { hasCard, ownTasks } from '../../parts/tasks/own';
 import { ToDos } from '../../parts/tasks/rows';
+import { route } from '../../page';
 
 const document = graphql(
   `
@@ -56,20 +55,16 @@ const othersDocument = graphql(
   [othersTaskFields],
 );
 
-type Proposal = NonNullable<ResultOf<typeof document>['proposals']>[number];
+type Proposal = ResultRow<typeof document, 'proposals'>;
 
 /** The API lists no more at once. Beyond them, only the number of those from the same papers is known. */
 const mostProposals = 200;
 
-export const tasks: Page = async (visit, part) => {
-  if (part === undefined) return forViewer(visit);
-  if (part === 'done') return done(visit);
-  return part === 'others' ? ofOthers(visit) : undefined;
-};
+export const tasks = route({ '': forViewer, done, others: ofOthers });
 
 async function forViewer(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
-  const { proposals, signInSheets } = await visit.query(document, {});
+  const { proposals, signInSheets } = await visit.query(document);
   const all = (proposals ?? []).filter(hasCard);
   const shown = new Set(all.map(({ id }) => id));
   const { toDos, waiting } = await ownTasks(visit, ({ subject }) => !shown.has(subject?.id ?? ''));
@@ -101,11 +96,11 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
 }
 
 async function ofOthers(visit: MemberVisit): Promise<PageContent> {
-  const { stuck } = await visit.query(othersDocument, {});
+  const { stuck } = await visit.query(othersDocument);
   const body = (
     <>
       <Header note={visit.t('tasks.ofOthersHelp')} />
-      <OthersTasks all={othersTasksIn(visit, stuck)} />
+      <OthersTasks all={listOthersTasks(visit, stuck)} />
     </>
   );
   return { title: visit.t('tasks.ofOthers'), body };
@@ -145,7 +140,7 @@ interface AboutProps {
 function About({ proposal, waiting }: AboutProps) {
   const { t, linkTo } = useMemberVisit();
   const task = waiting.find(({ subject }) => subject?.id === proposal.id)?.subject;
-  const path = task?.__typename === 'Proposal' ? pathOf(task) : [];
+  const path = task?.__typename === 'Proposal' ? getDecisionPath(task) : [];
   return (
     <>
       {task?.__typename === 'Proposal' && path.length > 1 && (

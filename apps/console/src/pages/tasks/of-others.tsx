@@ -23,7 +23,7 @@ export const othersTaskFields = graphql(
 );
 
 /** Payments that wait are one task, which began with the first of them. */
-export const othersTasksIn = (visit: MemberVisit, all: readonly ResultOf<typeof othersTaskFields>[] | null) =>
+export const listOthersTasks = (visit: MemberVisit, all: readonly ResultOf<typeof othersTaskFields>[] | null) =>
   (all ?? [])
     .flatMap((task) => listToDos(visit, [task]).map((toDo) => ({ ...task, ...toDo })))
     .filter(
@@ -32,7 +32,7 @@ export const othersTasksIn = (visit: MemberVisit, all: readonly ResultOf<typeof 
     // Only people who keep the accounts can open the pages on which payments are entered.
     .map((one) => ({ ...one, href: one.command !== 'enterPayments' || keepsBooks(visit) ? one.href : undefined }));
 
-type Row = ReturnType<typeof othersTasksIn>[number] & { readonly association?: string | undefined };
+type Row = ReturnType<typeof listOthersTasks>[number] & { readonly association?: string | undefined };
 
 export function OthersTasks({ all, title }: { readonly all: readonly Row[]; readonly title?: string }) {
   const { t } = useVisit();

@@ -6,10 +6,10 @@ import { Warnings } from './warnings';
 import { valuesInWords, type Change } from './change-words';
 import { Changes } from './changes';
 import { RecordInBrief } from '../members/record-in-brief';
-import { givesCredit, questionOf, type Proposal } from './proposal';
+import { givesCredit, getQuestion, type Proposal } from './proposal';
 
 /** The texts `approval.ask.<name>` of a question, with the fields that each one states. The first that fits is used. */
-const asks: Partial<Record<ReturnType<typeof questionOf>, Readonly<Record<string, readonly string[]>>>> = {
+const asks: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<string, readonly string[]>>>> = {
   AWARD: { offer: ['supplierId'], buyer: ['buyerId'] },
   BOOKING: { booking: ['enterpriseId'] },
   BUDGET: { budget: ['total'] },
@@ -25,17 +25,17 @@ const asks: Partial<Record<ReturnType<typeof questionOf>, Readonly<Record<string
   WORD: { memberPaper: ['enterpriseId'], supplierPaper: ['supplierId'] },
 };
 
-const newValueOf = (changes: readonly Change[], name: string) =>
+const getNewValue = (changes: readonly Change[], name: string) =>
   changes.find(({ field }) => field === name)?.after ?? [];
 
 const isDearer = (changes: readonly Change[]): boolean =>
-  Number(newValueOf(changes, 'difference')[0]?.money?.amount) > 0;
+  Number(getNewValue(changes, 'difference')[0]?.money?.amount) > 0;
 
-function titleOf(visit: Visit, proposal: Proposal): { title: string; stated: readonly string[] } {
-  const question = questionOf(proposal);
+function getTitle(visit: Visit, proposal: Proposal): { title: string; stated: readonly string[] } {
+  const question = getQuestion(proposal);
   const changes = proposal.changes ?? [];
   for (const [name, stated] of Object.entries(asks[question] ?? {})) {
-    const values = stated.map((field) => [field, valuesInWords(visit, field, newValueOf(changes, field))] as const);
+    const values = stated.map((field) => [field, valuesInWords(visit, field, getNewValue(changes, field))] as const);
     if (values.some(([, words]) => !words) || (name === 'dearer' && !isDearer(changes))) continue;
     const title = visit.t.optional(`approval.ask.${name}`, Object.fromEntries(values));
     if (title) return { title, stated };
@@ -53,9 +53,9 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
   const visit = useVisit();
   const { t, format } = visit;
   const { kind, amount, changes, warnings = [] } = proposal;
-  const { title, stated } = titleOf(visit, proposal);
-  const number = kind === 'INVOICE' && newValueOf(changes ?? [], 'number')[0]?.text;
-  const effect = t.optional(`approval.effect.${questionOf(proposal)}`);
+  const { title, stated } = getTitle(visit, proposal);
+  const number = kind === 'INVOICE' && getNewValue(changes ?? [], 'number')[0]?.text;
+  const effect = t.optional(`approval.effect.${getQuestion(proposal)}`);
   return (
     <Approval
       proposal={proposal}

@@ -1,6 +1,6 @@
 // Puts the fields and values of a proposal's changes into words.
 import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultRow } from '../../api/graphql';
 import { joinWithCommas } from '../../texts/join';
 import type { Visit } from '../../visit';
 
@@ -44,11 +44,11 @@ export const changeFields = graphql(
   [valueFields],
 );
 
-export type Change = NonNullable<ResultOf<typeof changeFields>['changes']>[number];
+export type Change = ResultRow<typeof changeFields, 'changes'>;
 export type Value = ResultOf<typeof valueFields>;
 
 /** "scope.end" has a label of its own, and "motion.amount" has that of "amount". */
-export const labelOf = ({ t }: Visit, { field, label }: Pick<Value, 'field' | 'label'>): string =>
+export const getLabel = ({ t }: Visit, { field, label }: Pick<Value, 'field' | 'label'>): string =>
   t.optional(`change.field.${field.replace('.', '_')}`) ??
   t.optional(`change.field.${field.split('.').at(-1)}`) ??
   label;
@@ -85,7 +85,7 @@ export function valuesInWords(visit: Visit, field: string, values: readonly Valu
   const parts = values.map((one) => {
     const words = valueInWords(visit, one);
     const needsLabel = one.field !== field && !['TEXT', 'CODE', 'REFERENCE', 'QUANTITY'].includes(one.type);
-    return words && needsLabel ? visit.t('change.part', { label: labelOf(visit, one), value: words }) : words;
+    return words && needsLabel ? visit.t('change.part', { label: getLabel(visit, one), value: words }) : words;
   });
   return joinWithCommas(...parts);
 }

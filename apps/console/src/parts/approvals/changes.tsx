@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { groupBy } from '@jointly/kernel';
 import { BeforeAndAfter, Checks, Facts, Notice, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { labelOf, readable, valuesInWords, type Change, type changeFields, type Value } from './change-words';
+import { getLabel, readable, valuesInWords, type Change, type changeFields, type Value } from './change-words';
 
 export { changeFields } from './change-words';
 
@@ -21,12 +21,12 @@ export function Changes({ of, stated = [] }: ChangesProps & { readonly stated?: 
   const fields = [...groupBy(readable(visit, of.changes), ({ field }) => field).values()];
   const isList = (rows: readonly Change[]) => rows.length > 1 || isRow(rows[0]!);
   const single = fields.flatMap((rows) => (isList(rows) ? [] : rows));
-  const comparison = comparisonIn(visit, single);
+  const comparison = findComparison(visit, single);
   const rest = single.filter((one) => !comparison?.shows.includes(one));
   // The lines of an invoice replace nothing. They stand beside what was agreed.
   const earlier = single.some(({ field }) => field === 'agreed') ? 'change.agreed' : 'change.before';
   const replaced = rest.filter((one) => earlier === 'change.before' && isReplaced(visit, one));
-  const warned = rest.filter((one) => warningsOf(visit, one).length === one.after.length && one.after.length > 0);
+  const warned = rest.filter((one) => listWarnings(visit, one).length === one.after.length && one.after.length > 0);
   const isShown = (one: Change) =>
     [...replaced, ...warned].includes(one) || (stated.includes(one.field) && !isReplaced(visit, one));
   const facts = rest.filter((one) => !isShown(one));
@@ -34,10 +34,10 @@ export function Changes({ of, stated = [] }: ChangesProps & { readonly stated?: 
     <>
       {comparison && <BeforeAndAfter {...comparison} />}
       {replaced.map((one) => (
-        <BeforeAndAfter {...sidesOf(visit, one)} isSmall />
+        <BeforeAndAfter {...describeSides(visit, one)} isSmall />
       ))}
-      {warned.length > 0 && <Checks of={warned.flatMap((one) => warningsOf(visit, one))} />}
-      {facts.length > 0 && <Facts of={facts.map((one) => [labelOf(visit, one), oldAndNew(visit, one, earlier)])} />}
+      {warned.length > 0 && <Checks of={warned.flatMap((one) => listWarnings(visit, one))} />}
+      {facts.length > 0 && <Facts of={facts.map((one) => [getLabel(visit, one), oldAndNew(visit, one, earlier)])} />}
       {fields.map((rows) => isList(rows) && <Rows rows={rows} earlier={earlier} />)}
     </>
   );
@@ -51,7 +51,9 @@ export function ChangesInBrief({ of, stated = [] }: ChangesProps & { readonly st
     const value = oldAndNew(visit, change, 'change.before');
     if (!value || (stated.includes(change.field) && !isReplaced(visit, change))) return null;
     const speaksForItself = change.field === 'entry' || change.after[0]?.field === 'article';
-    return <div>{speaksForItself ? value : visit.t.rich('change.line', { label: labelOf(visit, change), value })}</div>;
+    return (
+      <div>{speaksForItself ? value : visit.t.rich('change.line', { label: getLabel(visit, change), value })}</div>
+    );
   });
 }
 
@@ -70,7 +72,7 @@ function isReplaced(visit: Visit, change: Sides): boolean {
 const isRow = ({ field, after }: Change): boolean => after.filter((one) => one.field !== field).length > 1;
 
 /** Why a proposal needs approval, a sentence for each reason. */
-const warningsOf = ({ t }: Visit, { field, after }: Change) =>
+const listWarnings = ({ t }: Visit, { field, after }: Change) =>
   after.flatMap((one) => {
     const text = field === 'grounds' && one.type === 'CODE' && t.optional(`change.warning.${one.text}`);
     return text ? { tone: 'bad' as const, text } : [];
@@ -87,15 +89,15 @@ function oldAndNew(visit: Visit, change: Sides, earlier: Earlier) {
   );
 }
 
-const sidesOf = (visit: Visit, change: Change) =>
+const describeSides = (visit: Visit, change: Change) =>
   ({
-    before: [labelOf(visit, change), inWords(visit, change, 'before')],
+    before: [getLabel(visit, change), inWords(visit, change, 'before')],
     after: [visit.t('change.proposed'), inWords(visit, change) || visit.t('change.none')],
   }) as const;
 
 /** The figure that the decision is about: a sum beside what was agreed, or the only amount that is replaced. */
-function comparisonIn(visit: Visit, changes: readonly Change[]) {
-  const labelled = (change: Change) => [labelOf(visit, change), inWords(visit, change)] as const;
+function findComparison(visit: Visit, changes: readonly Change[]) {
+  const labelled = (change: Change) => [getLabel(visit, change), inWords(visit, change)] as const;
   const find = (name: string) => changes.find(({ field, before }) => field === name && before.length === 0);
   const [agreed, invoiced, difference] = ['agreed', 'invoiced', 'difference'].map(find);
   if (agreed && invoiced && difference) {
@@ -105,7 +107,7 @@ function comparisonIn(visit: Visit, changes: readonly Change[]) {
   const replaced = changes.filter((one) => isReplaced(visit, one));
   const [only] = replaced;
   if (agreed || !only || replaced.length > 1 || only.after.length !== 1 || !only.after[0]!.money) return undefined;
-  return { shows: replaced, ...sidesOf(visit, only) };
+  return { shows: replaced, ...describeSides(visit, only) };
 }
 
 /** A field that is a list of rows, such as the lines of an invoice. The approver has to see all, so it has no pages. */
@@ -118,12 +120,12 @@ function Rows({ rows, earlier }: { readonly rows: readonly Change[]; readonly ea
   const columnOf = (part: Value): Column<Change> => {
     const own = (values: readonly Value[]) => values.filter(({ field }) => field === part.field);
     return {
-      label: labelOf(visit, part),
+      label: getLabel(visit, part),
       cell: ({ before, after }) =>
         oldAndNew(visit, { field: part.field, before: own(before), after: own(after) }, earlier),
     };
   };
   const readParts = [...parts].filter(([, values]) => valuesInWords(visit, '', values));
   const columns = Object.fromEntries(readParts.map(([field, [part]]) => [field, columnOf(part!)]));
-  return <Table name={labelOf(visit, rows[0]!)} rows={rows} columns={columns} pageSize={Infinity} isBare />;
+  return <Table name={getLabel(visit, rows[0]!)} rows={rows} columns={columns} pageSize={Infinity} isBare />;
 }

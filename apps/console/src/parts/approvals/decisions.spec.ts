@@ -1,10 +1,10 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { VisitContext } from '../../visit';
-import { actionOf, ProposalsToDecide, proposalsAbout } from './decisions';
+import { getAction, ProposalsToDecide, proposalsAbout } from './decisions';
 import { shown, visitBy } from '../../shown-pages.fixture';
 
-type Proposal = Parameters<typeof actionOf>[0];
+type Proposal = Parameters<typeof getAction>[0];
 
 const proposal = (kind: Proposal['kind'], about: object): Proposal =>
   ({ purchase: null, sale: null, consortium: null, asset: null, campaign: null, mark: null, kind, ...about }) as never;
@@ -15,12 +15,12 @@ describe('A proposal that is decided on the page of what it is about', () => {
     ['a quality mark', proposal('MARK', { mark: { id: 'it' }, subject: { id: 'enterprise_1' } })],
     ['a dispute', proposal('DISPUTE', { subject: { id: 'it' } })],
   ])('can be about %s', (_what, one) => {
-    expect(actionOf(one)).toEqual({ id: 'it' });
+    expect(getAction(one)).toEqual({ id: 'it' });
     expect(proposalsAbout('it', [one])).toEqual([one]);
   });
 
   it('is not about a person', () => {
-    expect(actionOf(proposal('ROLE', { subject: { id: 'person_1' } }))).toBeFalsy();
+    expect(getAction(proposal('ROLE', { subject: { id: 'person_1' } }))).toBeFalsy();
   });
 });
 

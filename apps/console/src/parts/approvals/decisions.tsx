@@ -5,7 +5,7 @@ import { useVisit } from '../../visit';
 import { ApprovalCard } from './approval-card';
 import { ChangesInBrief } from './changes';
 import { RecordInBrief } from '../members/record-in-brief';
-import { actionOf, givesCredit, type Proposal } from './proposal';
+import { getAction, givesCredit, type Proposal } from './proposal';
 
 export * from './proposal';
 export { termsInWords } from './terms-in-words';
@@ -113,7 +113,7 @@ function Progress({ of: { total, open }, shown }: ProgressProps) {
 
 /** The proposals that one person entered from one paper about one thing. */
 export const enteredTogether = <One extends Proposal>(all: readonly One[]) => [
-  ...groupBy(all, (one) => [one.kind, one.proposedBy?.name, one.evidence?.path, actionOf(one)?.id].join()).values(),
+  ...groupBy(all, (one) => [one.kind, one.proposedBy?.name, one.evidence?.path, getAction(one)?.id].join()).values(),
 ];
 
 interface DecisionsProps<One> {

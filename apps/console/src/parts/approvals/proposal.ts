@@ -72,7 +72,7 @@ export const isSupplyTerms = ({ subject }: { readonly subject: { readonly __type
   subject?.__typename === 'SupplyAgreement';
 
 /** The joint action, agreement or dispute of a proposal; null if it is about a person, a payment or a code. */
-export function actionOf(proposal: Proposal) {
+export function getAction(proposal: Proposal) {
   const { kind, subject, purchase, round, sale, consortium, asset, campaign, mark } = proposal;
   const isOwnPage = kind === 'DISPUTE' || isSupplyTerms(proposal);
   return purchase ?? round ?? sale ?? consortium ?? asset ?? campaign ?? mark ?? (isOwnPage ? subject : null);
@@ -81,7 +81,7 @@ export function actionOf(proposal: Proposal) {
 type Asked = Pick<Proposal, 'kind'> & Parameters<typeof isSupplyTerms>[0] & { readonly asset: object | null };
 
 /** The key of the question in the texts. Assets have no agreed price with which an invoice could be compared. */
-export function questionOf(proposal: Asked) {
+export function getQuestion(proposal: Asked) {
   if (proposal.kind === 'AWARD' && isSupplyTerms(proposal)) return 'SUPPLY_TERMS';
   return proposal.kind === 'INVOICE' && proposal.asset ? 'COST' : proposal.kind;
 }
@@ -92,4 +92,4 @@ export const givesCredit = ({ kind, purchase, round }: Pick<Proposal, 'kind' | '
 
 /** The proposals about this joint action or dispute. */
 export const proposalsAbout = (id: string, all: readonly Proposal[] | null): Proposal[] =>
-  (all ?? []).filter((one) => (actionOf(one) ?? one.subject)?.id === id);
+  (all ?? []).filter((one) => (getAction(one) ?? one.subject)?.id === id);

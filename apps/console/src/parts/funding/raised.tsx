@@ -68,7 +68,6 @@ export function Contributors({ action }: { readonly action: Funded }) {
   return (
     <Table
       id="contributors"
-      name={t('funding.contributors')}
       title={t('funding.contributors')}
       rows={rows}
       hasSearch={rows.length > 10}

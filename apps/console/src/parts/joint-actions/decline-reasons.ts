@@ -1,5 +1,5 @@
 import type { Translate } from '@jointly/languages';
 
 /** Why members don't take part, in the order in which the reasons are offered. */
-export const declineReasonsIn = (t: Translate) =>
+export const getDeclineReasons = (t: Translate) =>
   t.labels('purchase.declineReasons', ['COST', 'COORDINATION', 'TRUST', 'CULTURE', 'ENFORCEMENT', 'OTHER']);

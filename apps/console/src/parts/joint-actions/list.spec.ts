@@ -1,12 +1,12 @@
-import type { Table } from '../../download';
+import type { Sheet } from '../../download';
 import { noMore, shown, visitBy } from '../../shown-pages.fixture';
 
 it('The list of consortia is downloaded with the stage of each', async () => {
   const nodes = [{ id: 'consortium_1', title: 'Pressers of Ambo', phase: 'ACTIVE', stage: 'RUNNING' }];
-  const downloads: Table[] = [];
+  const downloads: Sheet[] = [];
   const visit = visitBy([], () => ({ consortia: { nodes, pageInfo: noMore } }), {
     address: new URL('http://localhost/village/consortia?download=csv'),
-    onDownload: (table: Table) => downloads.push(table),
+    onDownload: (table: Sheet) => downloads.push(table),
   });
   await shown(visit, 'consortia');
   expect(downloads.map(({ rows }) => rows)).toEqual([[['Pressers of Ambo', 'Registered']]]);

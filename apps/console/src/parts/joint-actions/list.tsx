@@ -1,9 +1,10 @@
 // The lists of purchases, sales, campaigns and consortia.
-import { Badge, EmptyState, LinkButton, PageHeader, Table, type IconName } from '../../components';
+import { Badge, EmptyState, LinkButton, Table, type IconName } from '../../components';
 import type { PageContent } from '../../frame';
 import type { StageProgress } from './progress';
 import type { MemberVisit } from '../../visit';
-import { PeriodForm, periodIn } from '../pickers/period';
+import { PeriodForm, readPeriod } from '../pickers/period';
+import { withHeader } from '../page-content';
 
 interface Listed {
   readonly id: string;
@@ -44,19 +45,19 @@ export function jointActionList(visit: MemberVisit, kind: Kind, icon: IconName, 
     </LinkButton>
   );
   const isLong = all.length > 8;
-  const { start: from, end: until } = periodIn(visit);
+  const { start: from, end: until } = readPeriod(visit);
   const inPeriod = all.filter(
     ({ openedAt }) => !openedAt || ((!from || openedAt >= from) && (!until || openedAt < until)),
   );
   const hasDays = all.some(({ openedAt }) => openedAt);
   const filters = {
-    all: { label: t('jointActions.all') },
+    all: t('jointActions.all'),
     running: { label: t('jointActions.running'), keeps: (one: Listed) => !one.isOver },
     ended: { label: t('jointActions.ended'), keeps: (one: Listed) => one.isOver },
   };
-  const body = (
+  return withHeader(
+    { title, actions: start },
     <>
-      <PageHeader title={title} actions={start} />
       {isLong && hasDays && <PeriodForm />}
       <Table
         name={title}
@@ -91,7 +92,6 @@ export function jointActionList(visit: MemberVisit, kind: Kind, icon: IconName, 
           </EmptyState>
         }
       />
-    </>
+    </>,
   );
-  return { title, body };
 }

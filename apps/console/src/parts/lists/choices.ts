@@ -1,7 +1,7 @@
 // Reads from a form what a person says about a list, and remembers their columns for lists with the same headings.
 import { createHash } from 'node:crypto';
 import { cellPattern, type ColumnChoice, type ListColumn } from '@jointly/tables';
-import { textIn } from '../../forms/form-text';
+import { readText } from '../../forms/form-text';
 import type { MemberVisit } from '../../visit';
 
 export interface Choices {
@@ -26,14 +26,16 @@ export async function understood(
   meanings: readonly string[],
   columnsWith: (choices: Choices) => Promise<readonly ListColumn[]> | readonly ListColumn[],
 ): Promise<Understood> {
-  const cells = correctionsIn(form);
+  const cells = readCorrections(form);
   const found = await columnsWith({ columns: [], cells });
   const kept = new URLSearchParams(keptColumns?.text);
-  const key = found.some(({ heading }) => heading) ? keyOf([meanings, found.map(({ heading }) => heading)]) : undefined;
+  const key = found.some(({ heading }) => heading)
+    ? hashHeadings([meanings, found.map(({ heading }) => heading)])
+    : undefined;
   const isAnswered = found.some(({ column }) => form.has(`column.${column}`));
   const earlier = new URLSearchParams((key && kept.get(key)) ?? '');
   const columns = found.flatMap(({ column, meaning: own }) => {
-    const meaning = (isAnswered ? textIn(form, `column.${column}`) : earlier.get(column)) ?? own;
+    const meaning = (isAnswered ? readText(form, `column.${column}`) : earlier.get(column)) ?? own;
     return meaning !== own && [...meanings, 'none'].includes(meaning) ? [{ column, meaning }] : [];
   });
   if (isAnswered && key) keptColumns?.keep(withNewest(kept, key, columns));
@@ -42,7 +44,7 @@ export async function understood(
   return { choices, columns: isChosen ? await columnsWith(choices) : found, isRemembered: isChosen && !isAnswered };
 }
 
-const keyOf = (headings: object): string =>
+const hashHeadings = (headings: object): string =>
   createHash('sha256').update(JSON.stringify(headings)).digest('hex').slice(0, 10);
 
 /** Browsers drop a cookie of more than 4 KB, and it is encoded once more. So the oldest choices are forgotten. */
@@ -54,11 +56,11 @@ function withNewest(kept: URLSearchParams, key: string, columns: readonly Column
 }
 
 /** A field `cell.C6` corrects that cell, unless it still has the text of `was.C6`. Any other cell is named in `other.cell`. */
-function correctionsIn(form: FormData): Choices['cells'] {
+function readCorrections(form: FormData): Choices['cells'] {
   const names = [...form.keys()].flatMap((name) => /^cell\.(.*)$/.exec(name)?.[1] ?? []);
   const changed = names.filter((cell) => form.get(`cell.${cell}`) !== form.get(`was.${cell}`));
-  const texts = new Map(changed.map((cell) => [cell, textIn(form, `cell.${cell}`)]));
-  texts.set(textIn(form, 'other.cell').trim().toUpperCase(), textIn(form, 'other.text'));
+  const texts = new Map(changed.map((cell) => [cell, readText(form, `cell.${cell}`)]));
+  texts.set(readText(form, 'other.cell').trim().toUpperCase(), readText(form, 'other.text'));
   return [...texts]
     .filter(([cell]) => new RegExp(cellPattern).test(cell))
     .slice(0, 500)
@@ -66,7 +68,7 @@ function correctionsIn(form: FormData): Choices['cells'] {
 }
 
 /** The choices as hidden fields, for another form that may lead back to the preview. */
-export const fieldsOf = ({ choices, columns }: Understood): Record<string, string> =>
+export const toFields = ({ choices, columns }: Understood): Record<string, string> =>
   Object.fromEntries([
     ...columns.map(({ column, meaning }) => [`column.${column}`, meaning] as const),
     ...choices.cells.map(({ cell, text }) => [`cell.${cell}`, text] as const),

@@ -27,7 +27,7 @@ export const reliabilityInWords = ({ format }: Visit, expected: string): string 
   format.wholePercent(expected, 'floor');
 
 /** Whether each commitment was kept, the earliest first. What was excused counts neither way. */
-export const ticksOf = (latestFirst: readonly { readonly result: string }[]): boolean[] =>
+export const listTicks = (latestFirst: readonly { readonly result: string }[]): boolean[] =>
   latestFirst
     .filter(({ result }) => result !== 'EXCUSED')
     .map(({ result }) => result === 'KEPT')

@@ -1,12 +1,11 @@
 // A member's record: what it kept, what was late or broken, and what would raise its reliability.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Badge, Card, Checks, Facts, LineChart, Table, Ticks, type WithChildren } from '../../components';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../joint-actions/folders';
 import { lastTwelveMonths, monthNames } from '../results/months';
-import { RecordBadge, reliabilityInWords, ticksOf } from './record-in-brief';
+import { RecordBadge, reliabilityInWords, listTicks } from './record-in-brief';
 
 const document = graphql(`
   query MemberRecord($id: ID!, $start: DateTime!, $end: DateTime!, $hasTrend: Boolean!) {
@@ -72,7 +71,7 @@ const document = graphql(`
 `);
 
 /** Undefined if the viewer may not see it. */
-export async function recordOf(visit: MemberVisit, id: string, { hasTrend }: { readonly hasTrend: boolean }) {
+export async function loadRecord(visit: MemberVisit, id: string, { hasTrend }: { readonly hasTrend: boolean }) {
   const data = await visit.query(document, { id, hasTrend, ...lastTwelveMonths(visit) });
   const [record, reliability] =
     unlessWithheld(() => [data.enterprise?.record, data.enterprise?.reliability] as const) ?? [];
@@ -81,8 +80,8 @@ export async function recordOf(visit: MemberVisit, id: string, { hasTrend }: { r
     : undefined;
 }
 
-type MemberRecord = NonNullable<Awaited<ReturnType<typeof recordOf>>>;
-type Entry = NonNullable<NonNullable<ResultOf<typeof document>['enterprise']>['record']>['notKept'][number];
+type MemberRecord = NonNullable<Awaited<ReturnType<typeof loadRecord>>>;
+type Entry = NonNullable<ResultField<typeof document, 'enterprise'>['record']>['notKept'][number];
 
 interface RecordProps extends WithChildren {
   readonly of: MemberRecord;
@@ -104,7 +103,7 @@ export function RecordCard({ of, isOwn, children }: RecordProps) {
         action={<RecordBadge of={reliability} />}
         footer={children}
       >
-        {kept.n > 0 && <Ticks kept={ticksOf(entries)} isLarge />}
+        {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
         <Facts
           of={[
             ...byKind.map(
@@ -163,7 +162,6 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
   return (
     <Table
       id="notKept"
-      name={t('memberRecord.notKept')}
       title={t('memberRecord.notKept')}
       note={keptInARow > 0 && t('memberRecord.keptSince', { count: keptInARow })}
       rows={notKept}
@@ -172,7 +170,7 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
         action: {
           label: t('memberRecord.commitment'),
           value: ({ action, kind }) => action?.title ?? t(`memberRecord.kind.${kind}`),
-          href: ({ action }) => (action ? linkTo(folders[action.__typename], action.id) : undefined),
+          href: ({ action }) => action && linkTo(folders[action.__typename], action.id),
           note: ({ action, kind }) => action && t(`memberRecord.kind.${kind}`),
         },
         due: { label: t('memberRecord.due'), value: ({ dueAt }) => ({ at: dueAt }) },

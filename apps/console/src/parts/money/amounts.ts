@@ -5,17 +5,26 @@ import { countDecimals } from '../../texts/decimals';
 import type { Money } from '../../texts/formatter';
 
 /** A result with all decimals of the amounts that it was computed from. */
-const withDecimalsOf = (result: Decimal, ...amounts: readonly string[]): string =>
+const keepDecimals = (result: Decimal, ...amounts: readonly string[]): string =>
   result.toFixed(Math.max(...amounts.map((text) => countDecimals(text))));
 
 export const plus = (amount: string, other: string): string =>
-  withDecimalsOf(new Decimal(amount).plus(other), amount, other);
+  keepDecimals(new Decimal(amount).plus(other), amount, other);
 
 export const less = (amount: string, other: string): string =>
-  withDecimalsOf(new Decimal(amount).minus(other), amount, other);
+  keepDecimals(new Decimal(amount).minus(other), amount, other);
 
 /** A price with at least the decimals of its currency. It is never rounded. */
 export function priced({ amount, currency }: Money): Money {
   const [whole, decimals = ''] = amount.split('.');
   return { amount: [whole, decimals.padEnd(currencyDigits(currency), '0')].filter(Boolean).join('.'), currency };
 }
+
+export const subtract = (money: Money, other: Money): Money => ({ ...money, amount: less(money.amount, other.amount) });
+
+export const withoutSign = (money: Money): Money => ({ ...money, amount: money.amount.replace('-', '') });
+
+export const isZero = ({ amount }: Pick<Money, 'amount'>): boolean => Number(amount) === 0;
+
+/** False if there is no amount. */
+export const isAboveZero = (money: Pick<Money, 'amount'> | null | undefined): boolean => Number(money?.amount) > 0;

@@ -54,5 +54,8 @@ interface StatedRate {
 }
 
 /** A rate, such as "1 EUR = 655.957 XOF, BCEAO". */
-export const rateOf = ({ format }: Visit, exchange: StatedRate | null, { of, named }: ExchangeProps): string | null =>
-  exchange && `1 ${named} = ${format.number(exchange.rate)} ${of}, ${exchange.source}`;
+export const describeRate = (
+  { format }: Visit,
+  exchange: StatedRate | null,
+  { of, named }: ExchangeProps,
+): string | null => exchange && `1 ${named} = ${format.number(exchange.rate)} ${of}, ${exchange.source}`;

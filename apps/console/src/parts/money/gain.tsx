@@ -1,8 +1,9 @@
 import type { ResultOf } from 'gql.tada';
+import type { Key, Translate } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
 import { Card, Figure, Meter } from '../../components';
-import type { Key, Translate } from '@jointly/languages';
 import { useVisit } from '../../visit';
+import { isAboveZero } from './amounts';
 
 /** What something costs or brings alone and together. */
 export const stageFields = graphql(`
@@ -71,15 +72,15 @@ export const isOtherGain = (basis: string): basis is (typeof otherGains)[number]
  * What an enterprise saved by buying together, and its other advantages, such as what it gained by selling together. These
  * figures are never added up.
  */
-export function savingsIn(t: Translate, all: readonly Savings[] | null | undefined) {
+export function splitSavings(t: Translate, all: readonly Savings[] | null | undefined) {
   const others = (all ?? []).flatMap(({ basis, realised }) => {
     const what = isOtherGain(basis) && t(`home.otherGains.${basis}`);
-    return what && realised && Number(realised.saving.amount) > 0 ? [{ what, saving: realised.saving }] : [];
+    return what && realised && isAboveZero(realised.saving) ? [{ what, saving: realised.saving }] : [];
   });
   return { total: provenSaving(all?.filter(({ basis }) => !isOtherGain(basis)))?.realised?.saving, others };
 }
 
-export function OtherAdvantages({ others }: Pick<ReturnType<typeof savingsIn>, 'others'>) {
+export function OtherAdvantages({ others }: Pick<ReturnType<typeof splitSavings>, 'others'>) {
   const { format } = useVisit();
   return others.map(({ what, saving }) => (
     <p>

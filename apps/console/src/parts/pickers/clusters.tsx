@@ -1,7 +1,6 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultField } from '../../api/graphql';
 import { Input } from '../../components';
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import type { MemberVisit } from '../../visit';
 
 export const clustersDocument = graphql(`
@@ -15,7 +14,7 @@ export const clustersDocument = graphql(`
   }
 `);
 
-export type Clusters = NonNullable<ResultOf<typeof clustersDocument>['clusters']>['nodes'] | undefined;
+export type Clusters = ResultField<typeof clustersDocument, 'clusters'>['nodes'] | undefined;
 
 /** The choice of a cluster. It is shown only if there are several. */
 export const Cluster = ({ label, of = [] }: { readonly label: string; readonly of?: Clusters }) =>
@@ -38,5 +37,5 @@ const allClustersDocument = graphql(`
   }
 `);
 
-export const allClusters = ({ query }: MemberVisit) =>
-  allOf(async (after) => (await query(allClustersDocument, { after })).clusters);
+export const loadClusters = ({ query }: MemberVisit) =>
+  loadAll(async (after) => (await query(allClustersDocument, { after })).clusters);

@@ -1,5 +1,5 @@
 import type { VariablesOf } from 'gql.tada';
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import type { MemberVisit, Visit } from '../../visit';
 
@@ -26,7 +26,7 @@ export function sortedByName<One extends { readonly name: string | null }>({ for
 }
 
 async function allByName(visit: MemberVisit, which: Omit<VariablesOf<typeof document>, 'after'>) {
-  const all = await allOf(async (after) => (await visit.query(document, { ...which, after })).enterprises);
+  const all = await loadAll(async (after) => (await visit.query(document, { ...which, after })).enterprises);
   return sortedByName(visit, all);
 }
 

@@ -1,6 +1,6 @@
 import { graphql } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
-import { allOf } from '../../api/all';
+import { loadAll } from '../../api/all';
 import { unlessWithheld } from '../../api/withheld';
 import { sortedByName } from './members-by-name';
 
@@ -69,22 +69,24 @@ export interface Named {
 }
 
 export async function members(visit: MemberVisit): Promise<Named[]> {
-  const all = await allOf(async (after) => {
+  const all = await loadAll(async (after) => {
     const data = await visit.query(membersDocument, { after });
     return unlessWithheld(() => data.enterprises);
   });
   return sortedByName(visit, all);
 }
 
-export async function suppliers(visit: MemberVisit): Promise<Named[]> {
-  const all = await allOf(async (after) => (await visit.query(suppliersDocument, { after })).suppliers);
-  return all.filter(({ status }) => status === 'ACTIVE');
-}
+/** Also the suppliers that are no longer active. */
+export const loadSuppliers = ({ query }: MemberVisit) =>
+  loadAll(async (after) => (await query(suppliersDocument, { after })).suppliers);
+
+export const loadActiveSuppliers = async (visit: MemberVisit): Promise<Named[]> =>
+  (await loadSuppliers(visit)).filter(({ status }) => status === 'ACTIVE');
 
 /** Officers, and the people who act for members. */
 export async function people(visit: MemberVisit): Promise<Named[]> {
   const officers: (Named | null)[] = [];
-  const firms = await allOf(async (after) => {
+  const firms = await loadAll(async (after) => {
     const { association, enterprises } = await visit.query(peopleDocument, { after });
     officers.push(...(association?.roles.map(({ person }) => person) ?? []));
     return enterprises;
@@ -105,8 +107,8 @@ export const parties: Readonly<Record<string, (visit: MemberVisit) => Promise<Na
   enterpriseId: members,
   relatedId: members,
   to: members,
-  grantorId: suppliers,
-  supplierId: suppliers,
-  partyId: async (visit) => [...(await members(visit)), ...(await suppliers(visit))],
+  grantorId: loadActiveSuppliers,
+  supplierId: loadActiveSuppliers,
+  partyId: async (visit) => [...(await members(visit)), ...(await loadActiveSuppliers(visit))],
   custodians: people,
 };

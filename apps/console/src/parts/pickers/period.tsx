@@ -1,5 +1,5 @@
 // The days that a printed page covers. They are part of its address.
-import { Field, Hidden, Notice, type WithChildren } from '../../components';
+import { Field, Hidden, Alert, type WithChildren } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 
 /** The days, such as "2026-11-01", of a page whose address names none. */
@@ -15,7 +15,7 @@ function typedPeriod({ address: { searchParams }, format }: MemberVisit, usual: 
 }
 
 /** The first moment of the period and the first one after it; null for a day that is missing or can't be read. */
-export function periodIn(visit: MemberVisit, usual: UsualDays = {}) {
+export function readPeriod(visit: MemberVisit, usual: UsualDays = {}) {
   const [start = null, end = null] = typedPeriod(visit, usual).moments.map(
     (one) => (typeof one === 'string' && one) || null,
   );
@@ -33,14 +33,7 @@ export function PeriodForm({ usual = {}, children }: PeriodFormProps) {
   const { from, until, moments } = typedPeriod(visit, usual);
   return (
     <form class="inline no-print">
-      {moments.map(
-        (moment) =>
-          typeof moment === 'object' && (
-            <Notice tone="bad" role="alert">
-              {t.refusal(moment)}
-            </Notice>
-          ),
-      )}
+      {moments.map((moment) => typeof moment === 'object' && <Alert>{t.refusal(moment)}</Alert>)}
       <Hidden
         values={Object.fromEntries(
           ['for', 'book', 'show'].map((name) => [name, address.searchParams.get(name) ?? undefined]),

@@ -1,5 +1,6 @@
 import { Field, LinkButton, Row } from '../../components';
 import { withParameter, useVisit, useMemberVisit } from '../../visit';
+import { linkToNextPage, type Connection } from '../../api/all';
 
 interface SearchProps {
   /** How many names are shown. */
@@ -40,21 +41,16 @@ export function AllOrNone({ isTicked }: AllOrNoneProps) {
   );
 }
 
-interface NextProps {
-  readonly page: { readonly hasNextPage: boolean; readonly endCursor: string | null } | undefined;
-}
-
 /** As many names as the queries of these lists ask for. */
 const namesPerPage = 100;
 
 /** A link to the next names. */
-export function NextNames({ page }: NextProps) {
+export function NextNames({ page }: { readonly page: Connection<unknown> | null | undefined }) {
   const visit = useMemberVisit();
-  return page?.hasNextPage && page.endCursor ? (
+  const next = page && linkToNextPage(visit, page);
+  return next ? (
     <Row>
-      <LinkButton href={withParameter(visit, 'after', page.endCursor)}>
-        {visit.t('people.nextPage', { count: namesPerPage })}
-      </LinkButton>
+      <LinkButton href={next}>{visit.t('people.nextPage', { count: namesPerPage })}</LinkButton>
     </Row>
   ) : null;
 }

@@ -8,13 +8,13 @@ export interface Period {
   readonly end: string;
 }
 
-export const dayOf = ({ format }: Visit, at: string) =>
+export const getStartOfDay = ({ format }: Visit, at: string) =>
   Temporal.Instant.from(at).toZonedDateTimeISO(format.timeZone).startOfDay();
 const moment = (at: Temporal.ZonedDateTime): string => new Date(at.epochMilliseconds).toISOString();
 
 /** This month and the eleven before it, up to the end of today. */
 export function lastTwelveMonths(visit: Visit): Period {
-  const today = dayOf(visit, visit.format.now);
+  const today = getStartOfDay(visit, visit.format.now);
   return { start: moment(today.with({ day: 1 }).subtract({ months: 11 })), end: moment(today.add({ days: 1 })) };
 }
 

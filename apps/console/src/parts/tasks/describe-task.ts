@@ -1,8 +1,8 @@
 // Says what one task is, and on which page it is done.
 import type { MemberVisit } from '../../visit';
-import { questionOf } from '../approvals/proposal';
+import { getQuestion } from '../approvals/proposal';
 import { folders } from '../joint-actions/folders';
-import { pathOf, titleAbout } from './proposal-place';
+import { getDecisionPath, titleAbout } from './proposal-place';
 import type { Waiting } from './to-do.query';
 
 export interface TaskWords {
@@ -46,7 +46,11 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
   const { id } = subject;
   switch (subject.__typename) {
     case 'Proposal':
-      return { title: t(`approval.question.${questionOf(subject)}`), as: titleAbout(subject), path: pathOf(subject) };
+      return {
+        title: t(`approval.question.${getQuestion(subject)}`),
+        as: titleAbout(subject),
+        path: getDecisionPath(subject),
+      };
     case 'Dispute':
       return { title: t('task.dispute'), as: subject.action?.title, path: ['disputes', id] };
     case 'Meeting':

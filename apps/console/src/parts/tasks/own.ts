@@ -43,7 +43,7 @@ const renewalMs = 7 * 86_400_000;
 /** The navigation and the page both need the tasks, and ask only once in a request. */
 const asked = new WeakMap<MemberVisit['who'], Promise<ResultOf<typeof document>>>();
 
-function tasksIn(visit: MemberVisit) {
+function loadTasks(visit: MemberVisit) {
   const answer = asked.get(visit.who) ?? visit.query(document, { keepsBooks: isStaff(visit) && keepsBooks(visit) });
   asked.set(visit.who, answer);
   return answer;
@@ -63,7 +63,7 @@ export async function countOfTasks(visit: MemberVisit): Promise<number> {
 /** The most urgent first. `keeps` chooses among the tasks of the API, which are all in `waiting`. */
 export async function ownTasks(visit: MemberVisit, keeps: (one: Waiting) => boolean = () => true) {
   const { t, format, linkTo } = visit;
-  const data = await tasksIn(visit);
+  const data = await loadTasks(visit);
   const waiting = data.me?.toDo ?? [];
   const aboutCodes = { href: linkTo('people', 'codes'), icon: 'phone' } as const;
   // Codes with ten letters are the viewer's own.

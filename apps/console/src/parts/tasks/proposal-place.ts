@@ -10,7 +10,7 @@ export const titleAbout = ({ purchase, round, sale, consortium, campaign, asset,
   (purchase ?? round ?? sale ?? consortium ?? campaign ?? asset ?? mark)?.title;
 
 /** The path of the page on which a proposal is decided: of its joint action, mark or dispute, or else `tasks`. */
-export function pathOf({
+export function getDecisionPath({
   kind,
   purchase,
   round,

@@ -5,7 +5,7 @@ import { MutationForm, Notice } from '../../../components';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { MyPurchase, Parts } from './member.query';
 import { defineCheck } from '../../../forms/checks';
-import { textIn } from '../../../forms/form-text';
+import { readText } from '../../../forms/form-text';
 
 export const formId = 'answer';
 
@@ -54,14 +54,14 @@ export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
 /** The button names a quantity, which is in `said.quantity.value`. The field must not contain another one by then. */
 const unchangedQuantity = defineCheck('unchangedQuantity', (form, { format }) => {
   if (!form.has('said.quantity.value')) return form;
-  const read = (name: string) => format.read(textIn(form, name), { unit: textIn(form, 'quantity.unit') });
+  const read = (name: string) => format.read(readText(form, name), { unit: readText(form, 'quantity.unit') });
   const typed = read('quantity.value');
   if (typeof typed === 'object') return typed;
   // The page has its own text for this code.
   return typed === read('said.quantity.value') ? form : { code: 'CHANGED_SINCE', message: '' };
 });
 
-function valuesOf({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
+function buildValues({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
   const { id, termsVersion, item, currency } = purchase;
   const always = { purchaseId: id, enterpriseId: firm.id, termsVersion, 'quantity.unit': item.unit };
   if (answerMutation(purchase) === 'registerDemand')
@@ -85,7 +85,7 @@ export function AnswerForm(parts: Parts) {
   const mutation = answerMutation(purchase);
   if (!mutation) return null;
   const isOrder = mutation === 'makeCommitment';
-  const form = { mutation, id: formId, values: valuesOf(visit, parts) };
+  const form = { mutation, id: formId, values: buildValues(visit, parts) };
   const day = format.lastDay(isOrder ? purchase.commitmentsCloseAt : purchase.demandClosesAt);
   const until = isAskedAgain(visit, parts)
     ? t('purchase.prepayment.priceRose')

@@ -1,19 +1,20 @@
 import { maySend } from '../../../api/mutations';
-import { Card, Checks, FoldedForm, FormWithReason, Input, Notice, PageHeader } from '../../../components';
+import { Card, Checks, FoldedForm, FormWithReason, Input, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { QueryFailed, useVisit, useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { answeredQuantity, AnswerForm, answerMutation, highestPrice, isAnswered, isDeclined } from './answer';
-import { declineReasonsIn } from '../../../parts/joint-actions/decline-reasons';
+import { getDeclineReasons } from '../../../parts/joint-actions/decline-reasons';
 import { Ended } from '../ended';
 import { FinalQuantity, finalQuantity, isBuyer } from './final-quantity';
 import { memberDocument, type MyPurchase, type Parts } from './member.query';
-import { invoicesOf } from '../outcome.query';
+import { loadInvoices } from '../outcome.query';
 import { Bill, Prepayment, prepaymentTerms } from './payment';
 import { Pool } from './pool';
 import { Price } from './price';
-import { Quantity, quantityIn, Wishes } from './quantity';
+import { Quantity, readQuantity, Wishes } from './quantity';
 import { PurchaseStages } from '../stage';
+import { withHeader } from '../../../parts/page-content';
 
 /** A purchase for a member: the price, the time to change the answer, and whether the purchase goes ahead. */
 export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string): Promise<PageContent | undefined> {
@@ -21,16 +22,17 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
   if (!loaded) return undefined;
   const { parts, proposals } = loaded;
   const { purchase } = parts;
-  const invoices = await invoicesOf(visit, purchase, firm.id);
+  const invoices = await loadInvoices(visit, purchase, firm.id);
   // A payment in advance is for what was ordered, so it is not shown beside the price of another quantity.
   const showsOther = parts.quantity && Number(parts.quantity.value) !== Number(knownQuantity(purchase)?.value);
-  const body = (
+  return withHeader(
+    {
+      back: [visit.linkTo('purchases'), visit.t('navigation.to.purchases')],
+      title: purchase.title,
+      note: purchase.item.name,
+      isNarrow: true,
+    },
     <>
-      <PageHeader
-        back={[visit.linkTo('purchases'), visit.t('navigation.to.purchases')]}
-        title={purchase.title}
-        note={purchase.item.name}
-      />
       <PurchaseStages of={purchase} />
       <Ended purchase={purchase} />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
@@ -47,9 +49,8 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       <Decline {...parts} />
       {/* The button comes last, so that it stays in view. */}
       {!isAnswered(visit, parts) && <AnswerForm {...parts} />}
-    </>
+    </>,
   );
-  return { title: purchase.title, body, isNarrow: true };
 }
 
 /** The quantity of the member's last answer or, when it can't answer any more, what it gets. */
@@ -58,7 +59,7 @@ const knownQuantity = (purchase: MyPurchase) =>
 
 /** Loads the purchase, with the price of the typed quantity or of the member's last answer. */
 async function load(visit: MemberVisit, firm: Firm, id: string) {
-  const typedQuantity = quantityIn(visit);
+  const typedQuantity = readQuantity(visit);
   const isUnclear = typeof typedQuantity === 'object';
   const clearQuantity = isUnclear ? null : (typedQuantity ?? null);
   const ask = (quantity: string | null) => visit.query(memberDocument, { id, firm: firm.id, quantity });
@@ -142,7 +143,7 @@ function Decline({ firm, purchase }: Parts) {
   const title = t('purchase.answer.decline');
   return (
     <FoldedForm title={title} submit={title} look="plain" mutation="declineInvitation" values={values}>
-      <Input name="reason" label={t('common.reason')} options={declineReasonsIn(t)} />
+      <Input name="reason" label={t('common.reason')} options={getDeclineReasons(t)} />
     </FoldedForm>
   );
 }

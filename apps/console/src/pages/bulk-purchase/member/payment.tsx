@@ -4,6 +4,7 @@ import { InvoiceLinks } from '../invoice-links';
 import type { Parts } from './member.query';
 import type { MemberInvoice } from '../outcome.query';
 import { useVisit, useMemberVisit, type Visit } from '../../../visit';
+import { isAboveZero, isZero } from '../../../parts/money/amounts';
 
 export function Prepayment({ purchase: { part, terms } }: Parts) {
   const { t, format } = useVisit();
@@ -26,9 +27,9 @@ export function prepaymentTerms({ t, format }: Visit, quoted: NonNullable<Parts[
   const { amount, allowance, dueAt } = quoted;
   const asked = t('purchase.prepayment.forMember', { amount: format.money(amount), day: format.lastDay(dueAt) });
   if (!allowance) return [asked];
-  if (Number(allowance.amount) === 0) return [asked, t('purchase.prepayment.noAllowance')];
+  if (isZero(allowance)) return [asked, t('purchase.prepayment.noAllowance')];
   const waived = t('purchase.prepayment.allowance', { amount: format.money(allowance) });
-  return Number(amount.amount) > 0 ? [waived, asked] : [waived];
+  return isAboveZero(amount) ? [waived, asked] : [waived];
 }
 
 /** What the member owes after the costs are shared: the exact amount, the due date, and its invoices. */

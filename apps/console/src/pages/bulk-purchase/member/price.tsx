@@ -8,7 +8,7 @@ import { useMemberVisit, type MemberVisit } from '../../../visit';
  * The most that the member can be charged, in whole units of the currency: its highest price times the quantity, plus
  * sales tax. The saving is the cost of buying alone minus this, so that the three figures add up.
  */
-function sumsOf(visit: MemberVisit, parts: Parts) {
+function computeSums(visit: MemberVisit, parts: Parts) {
   const { quote, quantity, rules } = parts;
   const highest = highestPrice(visit, parts);
   if (!quote || !quantity || !highest) return undefined;
@@ -26,7 +26,7 @@ function sumsOf(visit: MemberVisit, parts: Parts) {
 export function Price(parts: Parts) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const sums = sumsOf(visit, parts);
+  const sums = computeSums(visit, parts);
   // Once the costs are shared, the page shows what the member has to pay instead of the most that it can be.
   const isCharged = Boolean(parts.purchase.part?.allocations.length);
   if (!sums || isCharged) return null;

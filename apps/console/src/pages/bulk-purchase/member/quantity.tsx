@@ -1,7 +1,7 @@
 // The fields of a member's answer. They belong to the form in `answer.tsx`, although they stand apart from it.
 import Decimal from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
-import { Card, Field, Icon, Notice, Row, Stack } from '../../../components';
+import { Card, Field, Icon, Row, Stack, Alert } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { answerMutation, formId } from './answer';
 import type { MyPurchase, Parts } from './member.query';
@@ -12,7 +12,7 @@ const typedQuantity = ({ form, address }: MemberVisit): string =>
   (form?.get('quantity.value') as string | null) ?? address.searchParams.get('quantity') ?? '';
 
 /** The quantity that was typed, as the API takes it, or why it is unclear; undefined if nothing was typed. */
-export function quantityIn(visit: MemberVisit): string | Unclear | undefined {
+export function readQuantity(visit: MemberVisit): string | Unclear | undefined {
   const unit = visit.form?.get('quantity.unit') as string | null | undefined;
   const text = typedQuantity(visit);
   return text === '' ? undefined : visit.format.read(text, unit ? { unit } : {});
@@ -28,7 +28,7 @@ function roundFigure(most: number): number {
  * How much − and + change: one package or, without packages, about a tenth. From an empty field, + goes to about what
  * each member has to take if the purchase just reaches its threshold.
  */
-function stepOf(value: number, { item, threshold, packSize }: MyPurchase): number {
+function chooseStep(value: number, { item, threshold, packSize }: MyPurchase): number {
   if (packSize !== null) return Number(packSize);
   if (value === 0) return roundFigure(Number(threshold.quantity.value) / threshold.members);
   return item.unitDecimals > 0 && value < 10 ? 0.5 : roundFigure(value / 10);
@@ -59,7 +59,7 @@ export function Quantity(parts: Parts) {
   const { t, format } = visit;
   const { unit } = purchase.item;
   const value = Number(quantity?.value ?? 0);
-  const step = stepOf(value, purchase);
+  const step = chooseStep(value, purchase);
   // From a quantity that is no whole packages, the steps lead to the nearest ones that are.
   const packs = purchase.packSize === null ? undefined : new Decimal(value).div(step);
   const [lower = 0, higher = 0] = packs
@@ -94,11 +94,7 @@ export function Quantity(parts: Parts) {
       <button id="ask" class="hide" name="ask" value="price" form={formId}>
         {t('purchase.answer.showPrice')}
       </button>
-      {problem && (
-        <Notice tone="bad" role="alert">
-          {problem}
-        </Notice>
-      )}
+      <Alert>{problem}</Alert>
     </>
   );
 }

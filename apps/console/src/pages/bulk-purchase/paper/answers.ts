@@ -31,8 +31,8 @@ export interface PaperAnswers {
   readonly unclear: ReadonlyMap<string, string>;
 }
 
-/** The rows of a form, by the members' ids. `each..` is explained at `requestsIn`. */
-export function typedRowsIn(form: FormData | undefined): ReadonlyMap<string, TypedRow> {
+/** The rows of a form, by the members' ids. `each..` is explained at `splitIntoRequests`. */
+export function readTypedRows(form: FormData | undefined): ReadonlyMap<string, TypedRow> {
   const rows = new Map<string, TypedRow>();
   for (const [name, id] of form ?? []) {
     const [, row] = /^(each\.\.\d+)\.enterpriseId$/.exec(name) ?? [];
@@ -60,12 +60,12 @@ export function refusedRows(
  * The answers in the typed rows. A typed quantity counts more than the tick for the quantity that the member had asked
  * for. An empty row is no answer.
  */
-export function answersIn(visit: Visit, purchase: StaffPurchase, rows: ReadonlyMap<string, TypedRow>): PaperAnswers {
+export function readAnswers(visit: Visit, purchase: StaffPurchase, rows: ReadonlyMap<string, TypedRow>): PaperAnswers {
   const unclear = new Map<string, string>();
   const answers = purchase.participants.flatMap((member): PaperAnswer[] => {
     const { id = '' } = member.enterprise ?? {};
     const row = rows.get(id);
-    const answer = row && answerIn(visit, purchase, member, row);
+    const answer = row && readAnswer(visit, purchase, member, row);
     if (answer && 'code' in answer) unclear.set(id, visit.t.refusal(answer));
     return answer && 'mutation' in answer ? [answer] : [];
   });
@@ -73,7 +73,7 @@ export function answersIn(visit: Visit, purchase: StaffPurchase, rows: ReadonlyM
 }
 
 /** Undefined for an empty row. */
-function answerIn(
+function readAnswer(
   { format }: Visit,
   { item, currency, phase }: StaffPurchase,
   member: Participant,

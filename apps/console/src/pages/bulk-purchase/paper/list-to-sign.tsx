@@ -4,7 +4,7 @@ import { joinWithDots } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import { priceToSign } from '../staff/held-back';
 import { membersCanAnswer } from '../stage';
-import { byName, staffDataOf, type Participant } from '../staff/data';
+import { byName, loadStaffData, type Participant } from '../staff/data';
 import { termsToNote } from '../terms-to-note';
 
 /**
@@ -13,7 +13,7 @@ import { termsToNote } from '../terms-to-note';
  */
 export async function listToSign(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo, who } = visit;
-  const purchase = (await staffDataOf(visit, id))?.purchase;
+  const purchase = (await loadStaffData(visit, id))?.purchase;
   if (!purchase) return undefined;
   const { title, item, phase } = purchase;
   const isHandOut = !membersCanAnswer(purchase);

@@ -4,28 +4,29 @@ import {
   Input,
   LinkButton,
   MutationContext,
-  Notice,
-  PageHeader,
   rowsPerForm,
   Stack,
   Table,
+  Download,
+  Alert,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { VisitContext, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { termsInWords } from '../../../parts/approvals/decisions';
 import { priceToAgree, priceToSign } from '../staff/held-back';
-import { answersIn, refusedRows, typedRowsIn, type PaperAnswers, type TypedRow } from './answers';
+import { readAnswers, refusedRows, readTypedRows, type PaperAnswers, type TypedRow } from './answers';
 import { PaperPreview } from './preview';
 import { membersCanAnswer } from '../stage';
 import {
   byName,
-  staffDataOf,
+  loadStaffData,
   waitingAnswers,
   type OfPurchase,
   type Participant,
   type StaffPurchase,
 } from '../staff/data';
 import { termsToNote } from '../terms-to-note';
+import { withHeader } from '../../../parts/page-content';
 
 /**
  * Enters the answers that members without a phone gave at a meeting. They are typed into one table, shown again in
@@ -33,33 +34,28 @@ import { termsToNote } from '../terms-to-note';
  */
 export async function onPaper(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo, address, form, refused } = visit;
-  const found = (await staffDataOf(visit, id))?.purchase;
+  const found = (await loadStaffData(visit, id))?.purchase;
   if (!found || !membersCanAnswer(found)) return undefined;
   const purchase = { ...found, participants: byName(visit, found) };
-  const typedRows = typedRowsIn(form);
+  const typedRows = readTypedRows(form);
   const rows = refused ? refusedRows(typedRows, purchase.participants, refused.reasons) : typedRows;
-  const { answers, unclear } = answersIn(visit, purchase, rows);
+  const { answers, unclear } = readAnswers(visit, purchase, rows);
   const isPreview = !refused && answers.length > 0 && unclear.size === 0;
   const table = <AnswerTable purchase={purchase} rows={rows} unclear={unclear} />;
-  const title = t('purchase.onPaper.title');
   const then = isLong(purchase) ? address.pathname + address.search : linkTo('purchases', id);
-  const body = (
+  return withHeader(
+    {
+      back: [linkTo('purchases', id), purchase.title],
+      title: t('purchase.onPaper.title'),
+      note: !isPreview && [t('purchase.onPaper.help'), ...termsToNote(visit, purchase)].join(' '),
+      actions: (
+        <LinkButton href={linkTo('purchases', id, 'list')} icon="print">
+          {t('purchase.listToSign.open')}
+        </LinkButton>
+      ),
+    },
     <>
-      <PageHeader
-        back={[linkTo('purchases', id), purchase.title]}
-        title={title}
-        note={!isPreview && [t('purchase.onPaper.help'), ...termsToNote(visit, purchase)].join(' ')}
-        actions={
-          <LinkButton href={linkTo('purchases', id, 'list')} icon="print">
-            {t('purchase.listToSign.open')}
-          </LinkButton>
-        }
-      />
-      {form && !refused && answers.length + unclear.size === 0 && (
-        <Notice tone="bad" role="alert">
-          {t('purchase.onPaper.noAnswers')}
-        </Notice>
-      )}
+      {form && !refused && answers.length + unclear.size === 0 && <Alert>{t('purchase.onPaper.noAnswers')}</Alert>}
       {isPreview && <PaperPreview purchase={purchase} answers={answers} then={then} />}
       {isPreview ? (
         <details>
@@ -69,15 +65,15 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
       ) : (
         table
       )}
-    </>
+      <Download sheet={() => buildSheet(visit, purchase)} />
+    </>,
   );
-  return { title, body, table: sheetOf(visit, purchase) };
 }
 
 /** A long list is typed in and saved page by page. */
 const isLong = ({ participants }: OfPurchase['purchase']): boolean => participants.length > rowsPerForm;
 
-const sheetOf = ({ t }: MemberVisit, { title, item, participants }: StaffPurchase) => ({
+const buildSheet = ({ t }: MemberVisit, { title, item, participants }: StaffPurchase) => ({
   name: title,
   head: [t('common.member'), t('purchase.fields.quantity', { unit: item.unit }), t('purchase.onPaper.signature')],
   rows: participants.map(({ enterprise, commitment, demand }) => {
@@ -91,7 +87,7 @@ interface TableProps extends OfPurchase {
   readonly unclear: PaperAnswers['unclear'];
 }
 
-function rowsOf(visit: MemberVisit, { purchase, rows, unclear }: TableProps) {
+function buildRows(visit: MemberVisit, { purchase, rows, unclear }: TableProps) {
   return purchase.participants.map((member, place) => {
     const { id = '', name } = member.enterprise ?? {};
     const known = knownAnswer(visit, purchase, member);
@@ -120,7 +116,7 @@ function AnswerTable(props: TableProps) {
       <MutationContext.Provider value="makeCommitment">
         <Table
           name={t('purchase.onPaper.title')}
-          rows={rowsOf(visit, props)}
+          rows={buildRows(visit, props)}
           pageSize={rowsPerForm}
           {...(isLong(purchase) && { hasSearch: true, title: t('common.members'), note: t('table.saveEachPage') })}
           buttons={<button class="primary">{t('purchase.onPaper.preview')}</button>}
@@ -154,7 +150,7 @@ function AnswerTable(props: TableProps) {
 }
 
 /** The fields for a member's new or corrected quantity. */
-function Quantity({ purchase, row, label }: OfPurchase & { row: ReturnType<typeof rowsOf>[number]; label: string }) {
+function Quantity({ purchase, row, label }: OfPurchase & { row: ReturnType<typeof buildRows>[number]; label: string }) {
   const { t, format } = useVisit();
   const { id, name, field, asked, typed, problem } = row;
   return (
@@ -173,11 +169,7 @@ function Quantity({ purchase, row, label }: OfPurchase & { row: ReturnType<typeo
           {t('purchase.onPaper.asAsked', { quantity: format.quantity(asked) })}
         </Checkbox>
       )}
-      {problem && (
-        <Notice tone="bad" role="alert">
-          {problem}
-        </Notice>
-      )}
+      <Alert>{problem}</Alert>
     </Stack>
   );
 }

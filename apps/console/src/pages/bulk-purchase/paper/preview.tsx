@@ -29,10 +29,10 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
         done={t('purchase.onPaper.done', { count })}
         then={then}
       >
-        <Facts of={answers.map((answer) => [nameIn(visit, answer), inWords(visit, answer, item.unit)])} />
+        <Facts of={answers.map((answer) => [getMemberName(visit, answer), inWords(visit, answer, item.unit)])} />
         {answers.map((answer, place) => {
-          // Each row is a request of its own, see `requestsIn`.
-          const fields = Object.entries(fieldsOf(visit, answer, item.unit));
+          // Each row is a request of its own, see `splitIntoRequests`.
+          const fields = Object.entries(toFields(visit, answer, item.unit));
           return (
             <Hidden values={Object.fromEntries(fields.map(([name, value]) => [`each..${place}.${name}`, value]))} />
           );
@@ -43,7 +43,7 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
   );
 }
 
-const nameIn = ({ format }: Visit, { member }: PaperAnswer): string => format.name(member.enterprise);
+const getMemberName = ({ format }: Visit, { member }: PaperAnswer): string => format.name(member.enterprise);
 
 function inWords({ t, format }: Visit, { quantity, price }: PaperAnswer, unit: string): string {
   if (!quantity) return t('purchase.onPaper.declined');
@@ -51,12 +51,12 @@ function inWords({ t, format }: Visit, { quantity, price }: PaperAnswer, unit: s
   return price ? t('purchase.onPaper.atMost', { amount, price: format.perUnit(price, unit) }) : amount;
 }
 
-function fieldsOf(visit: Visit, answer: PaperAnswer, unit: string): Record<string, string | undefined> {
+function toFields(visit: Visit, answer: PaperAnswer, unit: string): Record<string, string | undefined> {
   const { t, format } = visit;
   const { member, mutation, quantity, price } = answer;
   return {
     do: mutation,
-    about: nameIn(visit, answer),
+    about: getMemberName(visit, answer),
     enterpriseId: member.enterprise?.id,
     // Zero stands for a no if the row is refused and shown again.
     'quantity.value': quantity ? format.typed(quantity.value) : '0',

@@ -1,7 +1,7 @@
 // The members of a purchase, with their answers and payments.
 import { groupBy } from '@jointly/kernel';
 import { Badge, Table, type Tone } from '../../../components';
-import { plus } from '../../../parts/money/amounts';
+import { plus, isAboveZero } from '../../../parts/money/amounts';
 import { InvoiceLinks } from '../invoice-links';
 import type { MemberInvoice } from '../outcome.query';
 import type { OfPurchase, Participant, StaffPurchase } from './data';
@@ -23,7 +23,7 @@ export function askedNotOrdered({ participants, demanded, committed }: StaffPurc
 function dueFrom(one: Participant) {
   if (isBound(one) && one.prepayment?.settled === false) return one.prepayment.amount;
   const [first, ...others] = one.allocations
-    .filter(({ settled, amount }) => !settled && Number(amount.amount) > 0)
+    .filter(({ settled, amount }) => !settled && isAboveZero(amount))
     .map(({ charge, amount }) => charge?.open ?? amount);
   return first && others.reduce((sum, { amount }) => ({ ...sum, amount: plus(sum.amount, amount) }), first);
 }
@@ -41,7 +41,7 @@ const tones = {
 type Status = keyof typeof tones;
 const statuses = Object.keys(tones) as Status[];
 
-function statusOf(one: Participant, { phase }: StaffPurchase): Status {
+function getStatus(one: Participant, { phase }: StaffPurchase): Status {
   if (dueFrom(one)) return 'unpaid';
   if (one.allocations.length > 0) return 'paid';
   if (isBound(one)) return 'ordered';
@@ -50,26 +50,26 @@ function statusOf(one: Participant, { phase }: StaffPurchase): Status {
 }
 
 /** What the member gets, once that is shared out; until then what it wants. */
-const quantityOf = (one: Participant) =>
+const getQuantity = (one: Participant) =>
   one.acceptedQuantity ?? (isBound(one) ? one.commitment : asksOnly(one) ? one.demand : undefined)?.quantity;
 
 /** After the order, only those who buy are listed. The largest quantities come first. */
-function rowsOf(purchase: StaffPurchase) {
+function buildRows(purchase: StaffPurchase) {
   const isOrdered = ['ORDERED', 'DELIVERING', 'SETTLING', 'CLOSED'].includes(purchase.phase);
   return purchase.participants
     .filter((one) => !isOrdered || isBound(one) || one.allocations.length > 0)
-    .map((one) => ({ ...one, status: statusOf(one, purchase), quantity: quantityOf(one), due: dueFrom(one) }))
+    .map((one) => ({ ...one, status: getStatus(one, purchase), quantity: getQuantity(one), due: dueFrom(one) }))
     .sort(
       (a, b) =>
         statuses.indexOf(a.status) - statuses.indexOf(b.status) ||
         Number(b.quantity?.value ?? 0) - Number(a.quantity?.value ?? 0),
     );
 }
-type Row = ReturnType<typeof rowsOf>[number];
+type Row = ReturnType<typeof buildRows>[number];
 
 export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices: readonly MemberInvoice[] }) {
   const { t, format, linkTo } = useMemberVisit();
-  const rows = rowsOf(purchase);
+  const rows = buildRows(purchase);
   if (rows.length === 0) return null;
   const invoicesByMember = groupBy(invoices, ({ enterprise }) => enterprise?.id ?? '');
   const filters = [...groupBy(rows, ({ status }) => status)].map(([status, { length }]) => {
@@ -79,7 +79,6 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
   return (
     <Table
       id="members"
-      name={t('common.members')}
       title={t('common.members')}
       note={filters.map(([, { label }]) => label).join(' · ')}
       action={
@@ -88,7 +87,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
       rows={rows}
       {...(rows.length > 8 && {
         hasSearch: true,
-        filters: { all: { label: t('jointActions.all') }, ...Object.fromEntries(filters) },
+        filters: { all: t('jointActions.all'), ...Object.fromEntries(filters) },
       })}
       hasDownload
       pageSize={25}
@@ -96,7 +95,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
         name: {
           label: t('common.member'),
           value: ({ enterprise }) => format.name(enterprise),
-          href: ({ enterprise }) => (enterprise ? linkTo('members', enterprise.id) : undefined),
+          href: ({ enterprise }) => enterprise && linkTo('members', enterprise.id),
           note: ({ declineReason: why }) => why && why !== 'OTHER' && t(`purchase.declineReasons.${why}`),
         },
         status: {

@@ -1,14 +1,14 @@
 import type { MemberVisit, Visit } from '../../../visit';
 import { searchedSupplier } from '../../../parts/pickers/find-supplier';
 import { membersByName } from '../../../parts/pickers/members-by-name';
-import { participantsOf } from './participants.query';
+import { loadParticipants } from './participants.query';
 import { staffDocument } from './staff.query';
 
 /** Everything that officers see of a purchase. Undefined if the purchase does not exist. */
-export async function staffDataOf(visit: MemberVisit, id: string) {
+export async function loadStaffData(visit: MemberVisit, id: string) {
   const data = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
   if (!data.bulkPurchase) return undefined;
-  const [participants, members] = await Promise.all([participantsOf(visit, id), membersByName(visit)]);
+  const [participants, members] = await Promise.all([loadParticipants(visit, id), membersByName(visit)]);
   const suppliers = data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
   return {
     ...data,
@@ -20,7 +20,7 @@ export async function staffDataOf(visit: MemberVisit, id: string) {
   };
 }
 
-export type StaffData = NonNullable<Awaited<ReturnType<typeof staffDataOf>>>;
+export type StaffData = NonNullable<Awaited<ReturnType<typeof loadStaffData>>>;
 export type StaffPurchase = StaffData['purchase'];
 export type Participant = StaffPurchase['participants'][number];
 

@@ -6,6 +6,7 @@ import { keepsBooks, useVisit, useMemberVisit } from '../../../visit';
 import { askedNotOrdered } from './answers';
 import { isOver } from '../stage';
 import type { OfPurchase } from './data';
+import { isAboveZero } from '../../../parts/money/amounts';
 
 export const Figures = (props: OfPurchase & { readonly saving: Money | undefined }) =>
   props.purchase.confirmation ? <AfterOrder {...props} /> : <BeforeOrder {...props} />;
@@ -57,7 +58,7 @@ function AfterOrder({ purchase, saving }: Parameters<typeof Figures>[0]) {
   if (!quantity) return null;
   return (
     <Stats>
-      {saving && Number(saving.amount) > 0 && (
+      {saving && isAboveZero(saving) && (
         <Stat
           label={t('saving.membersSaved')}
           value={saving}

@@ -1,28 +1,30 @@
 import { maySend } from '../../../api/mutations';
-import { Field, Form, Hidden, Input, LinkButton, Notice, PageHeader, rowsPerForm, Table } from '../../../components';
-import { textIn } from '../../../forms/form-text';
+import { Field, Form, Hidden, Input, LinkButton, Notice, rowsPerForm, Table } from '../../../components';
+import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
-import { byName, staffDataOf, type OfPurchase, type StaffPurchase } from './data';
+import { byName, loadStaffData, type OfPurchase, type StaffPurchase } from './data';
+import { withHeader } from '../../../parts/page-content';
 
 /** Records what members really took, where it differs from their share. Their bills follow once it is approved. */
 export async function handOut(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
-  const purchase = (await staffDataOf(visit, id))?.purchase;
+  const purchase = (await loadStaffData(visit, id))?.purchase;
   if (!purchase || !(maySend(purchase, 'recordHandOut') || visit.refused)) return undefined;
   const [title, back] = [t('purchase.handOut.title'), linkTo('purchases', id)];
-  const body = (
+  return withHeader(
+    {
+      back: [back, purchase.title],
+      title,
+      note: t('purchase.handOut.help'),
+      actions: (
+        <LinkButton href={linkTo('purchases', id, 'list')} icon="print">
+          {t('purchase.listToSign.open')}
+        </LinkButton>
+      ),
+      isNarrow: true,
+    },
     <>
-      <PageHeader
-        back={[back, purchase.title]}
-        title={title}
-        note={t('purchase.handOut.help')}
-        actions={
-          <LinkButton href={linkTo('purchases', id, 'list')} icon="print">
-            {t('purchase.listToSign.open')}
-          </LinkButton>
-        }
-      />
       {purchase.waiting.some(({ kind }) => kind === 'HAND_OUT') && (
         <Notice tone="wait">{t('purchase.handOut.replaces')}</Notice>
       )}
@@ -37,32 +39,31 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
         <Taken purchase={purchase} />
         <Input name="evidence" label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} />
       </Form>
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 }
 
 /** A hand-out replaces the earlier one, so the quantities of that one are filled in. */
-function rowsOf(visit: MemberVisit, purchase: StaffPurchase) {
+function buildRows(visit: MemberVisit, purchase: StaffPurchase) {
   const { form, format } = visit;
   return byName(visit, purchase)
     .filter(({ acceptedQuantity }) => acceptedQuantity)
     .map(({ name, enterprise, acceptedQuantity, isHandedOut }, place) => {
       const field = `members.${place}`;
       const earlier = isHandedOut ? format.typed(acceptedQuantity!.value) : '';
-      const typed = form ? textIn(form, `${field}.quantity.value`) : earlier;
+      const typed = form ? readText(form, `${field}.quantity.value`) : earlier;
       return { name, id: enterprise?.id, share: acceptedQuantity, field, typed };
     });
 }
 
-type Row = ReturnType<typeof rowsOf>[number];
+type Row = ReturnType<typeof buildRows>[number];
 
 /** A hand-out is saved as a whole. So its pages are turned inside the form, which carries what was typed on the others. */
 function Taken({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
   const { t, form } = visit;
   const { unit } = purchase.item;
-  const rows = rowsOf(visit, purchase);
+  const rows = buildRows(visit, purchase);
   const pages = Array.from({ length: Math.ceil(rows.length / rowsPerForm) }, (_, page) =>
     rows.slice(page * rowsPerForm, (page + 1) * rowsPerForm),
   );

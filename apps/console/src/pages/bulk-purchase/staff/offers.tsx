@@ -38,9 +38,8 @@ export function Offers({ purchase }: OfPurchase) {
   if (rows.length === 0) return null;
   return (
     <>
-      {phase === 'AWARDED' && warningsOf(visit, purchase).map((warning) => <Notice tone="bad">{warning}</Notice>)}
+      {phase === 'AWARDED' && listWarnings(visit, purchase).map((warning) => <Notice tone="bad">{warning}</Notice>)}
       <Table
-        name={t('purchase.offers.title')}
         title={t('purchase.offers.title')}
         note={compared && t('purchase.offers.compared', { quantity: format.quantity(compared.quantity) })}
         rows={rows}
@@ -154,7 +153,7 @@ function UnitPrices({ canBeOrdered, unitPrice, atHalf, atDouble }: NonNullable<R
 }
 
 /** Why the proposed offer may be the wrong one: another offer costs less, or buying alone does. */
-function warningsOf({ t, format }: MemberVisit, purchase: StaffPurchase): string[] {
+function listWarnings({ t, format }: MemberVisit, purchase: StaffPurchase): string[] {
   const { offerComparison, award } = purchase;
   const offers = offersByCost(purchase);
   const chosenOffer = offers.find(({ offerId }) => offerId === award?.offerId);

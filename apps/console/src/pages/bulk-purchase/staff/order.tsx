@@ -15,7 +15,7 @@ export function Order({ purchase }: OfPurchase) {
   const text = t('purchase.order.message', {
     supplier,
     association: book?.title ?? who.association?.name ?? '',
-    goods: goodsIn(visit, purchase),
+    goods: describeGoods(visit, purchase),
   });
   return (
     <Card title={t('purchase.order.title', { supplier })} note={t('purchase.order.help')}>
@@ -29,7 +29,7 @@ export function Order({ purchase }: OfPurchase) {
  * What is ordered, how much, the price of the highest tier that this quantity reaches, and the agreed freight, other
  * charges and time of delivery.
  */
-function goodsIn({ t, format }: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
+function describeGoods({ t, format }: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
   const quantity = confirmation?.quantity;
   const offer = offers.find(({ id }) => id === award?.offerId);
   const tiers = offer?.tiers ?? [];

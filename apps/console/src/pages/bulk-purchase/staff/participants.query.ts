@@ -1,4 +1,4 @@
-import { allOf } from '../../../api/all';
+import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
 
@@ -77,5 +77,5 @@ const participantsDocument = graphql(`
  * All members that were invited to a purchase, with what officers see of their part. An allocation is a member's part
  * of the costs.
  */
-export const participantsOf = (visit: MemberVisit, id: string) =>
-  allOf(async (after) => (await visit.query(participantsDocument, { id, after })).bulkPurchase?.participants);
+export const loadParticipants = (visit: MemberVisit, id: string) =>
+  loadAll(async (after) => (await visit.query(participantsDocument, { id, after })).bulkPurchase?.participants);

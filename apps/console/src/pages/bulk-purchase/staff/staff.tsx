@@ -1,5 +1,5 @@
 import { maySend } from '../../../api/mutations';
-import { LinkButton, MoreActions, Notice, PageHeader } from '../../../components';
+import { LinkButton, MoreActions, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
@@ -14,29 +14,30 @@ import { Figures } from './figures';
 import { HeldBack } from './held-back';
 import { Offers } from './offers';
 import { Order } from './order';
-import { outcomeOf } from '../outcome.query';
+import { loadOutcome } from '../outcome.query';
 import { PurchaseRecord } from './record';
 import { comparesOffers, isOver, membersCanAnswer, PurchaseStages } from '../stage';
-import { staffDataOf, waitingAnswers, type OfPurchase } from './data';
+import { loadStaffData, waitingAnswers, type OfPurchase } from './data';
 import { Steps } from './steps';
 import { termsToNote } from '../terms-to-note';
+import { withHeader } from '../../../parts/page-content';
 
 /** A purchase for officers: where it stands, the next step, and whom to call. */
 export async function staffPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const data = await staffDataOf(visit, id);
+  const data = await loadStaffData(visit, id);
   if (!data) return undefined;
   const { t, linkTo } = visit;
   const { purchase } = data;
   const { title, item, phase } = purchase;
-  const { saving, invoices } = await outcomeOf(visit, purchase);
-  const body = (
+  const { saving, invoices } = await loadOutcome(visit, purchase);
+  return withHeader(
+    {
+      back: [linkTo('purchases'), t('navigation.to.purchases')],
+      title,
+      note: [item.name, ...(isOver(phase) ? [] : termsToNote(visit, purchase))].join(' · '),
+      actions: <Actions purchase={purchase} />,
+    },
     <>
-      <PageHeader
-        back={[linkTo('purchases'), t('navigation.to.purchases')]}
-        title={title}
-        note={[item.name, ...(isOver(phase) ? [] : termsToNote(visit, purchase))].join(' · ')}
-        actions={<Actions purchase={purchase} />}
-      />
       <PurchaseStages of={purchase} />
       <Ended purchase={purchase} />
       <HeldBack purchase={purchase} />
@@ -55,9 +56,8 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
       {!comparesOffers(phase) && <Offers purchase={purchase} />}
       <PurchaseRecord purchase={purchase} />
       <Steps data={data} areRare />
-    </>
+    </>,
   );
-  return { title, body };
 }
 
 /** What has a page of its own. */

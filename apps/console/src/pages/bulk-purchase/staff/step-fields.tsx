@@ -41,7 +41,7 @@ export const fields = {
       <details open={all.length <= mostUnfolded}>
         <summary>{t('purchase.notInvitedCount', { count: all.length })}</summary>
         {all.map(({ id, name }, place) => (
-          // `requestsIn` makes the list `enterpriseIds` from the ticked members. "=" marks a plain value.
+          // `splitIntoRequests` makes the list `enterpriseIds` from the ticked members. "=" marks a plain value.
           <Checkbox name={`each.enterpriseIds.${place}.`} value={`=${id}`} checked>
             {format.name(name)}
           </Checkbox>

@@ -15,9 +15,10 @@ import { renderPage, type PageContent } from '../../../frame';
 import { useVisit, type Visit } from '../../../visit';
 import { OfferFields } from '../offer-fields';
 import { Currencies } from '../../../parts/money/exchange';
-import { halvesIn } from './link';
+import { readHalves } from './link';
 import { Restored } from './restored';
 import { readerFor } from '../../../forms/reader';
+import { withHeader } from '../../../parts/page-content';
 
 /**
  * The page of a supplier without an account: what is wanted, and a form that shows no earlier bid. Two people each sent
@@ -30,7 +31,7 @@ export async function bidPage(
   [association = '', purchaseId = '', half = '']: readonly string[],
   form: FormData | undefined,
 ): Promise<Response> {
-  const { halves, cookie } = halvesIn(asked.address, half, request.headers.get('cookie'));
+  const { halves, cookie } = readHalves(asked.address, half, request.headers.get('cookie'));
   const link = { association, purchaseId, halves };
   const invitation = await server.invitation(link);
   // A supplier reads times in the association's time zone.
@@ -70,9 +71,9 @@ const otherHalfPage = ({ t, address }: Visit): PageContent => ({
 /** What is wanted, and the form for a bid as long as the server `takes` bids. Afterwards it says what became of them. */
 function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: Receipt | undefined): PageContent {
   const { title, item, association, restoredAt, answers, takes, result, winningPrice } = invitation;
-  const body = (
+  return withHeader(
+    { title, note: t('tender.bid.invitedBy', { association }) },
     <>
-      <PageHeader title={title} note={t('tender.bid.invitedBy', { association })} />
       {restoredAt && !receipt && (
         <Restored at={restoredAt} says="tender.restored.supplier" then={takes && 'tender.restored.bidAgain'} />
       )}
@@ -90,9 +91,8 @@ function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: R
       <Wanted invitation={invitation} />
       {answers.length > 0 && <Answers all={answers} />}
       {takes && <Bid invitation={invitation} />}
-    </>
+    </>,
   );
-  return { title, body };
 }
 
 /** `about` is the approximate quantity, and `tellsPrice` whether all suppliers are told the winning price. */

@@ -5,7 +5,7 @@ const secondsKept = 120 * 86_400;
  * The halves of a link that a browser has: the one in its address, and the one that another link brought before or that
  * was pasted. The parameter `of` of a link says whose half it is, since several suppliers may share a phone.
  */
-export function halvesIn({ searchParams }: URL, half: string, cookies: string | null) {
+export function readHalves({ searchParams }: URL, half: string, cookies: string | null) {
   const whose = /^\w{1,8}$/.exec(searchParams.get('of') ?? '')?.[0] ?? '';
   const [, knownHalves = ''] = new RegExp(`(?:^|; )bid-${whose}=([\\w.-]+)`).exec(cookies ?? '') ?? [];
   // A half has twenty characters and is the last part of a link's path.

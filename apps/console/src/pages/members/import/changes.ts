@@ -1,7 +1,6 @@
 // Asks the API what the members of a list would change, with the person's answers to "Is this the same?".
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../forms/form-text';
+import { graphql, type ResultRow } from '../../../api/graphql';
+import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 import type { ListedMember } from './member-list';
 
@@ -24,7 +23,7 @@ const document = graphql(`
   }
 `);
 
-type Change = NonNullable<ResultOf<typeof document>['memberListChanges']>[number];
+type Change = ResultRow<typeof document, 'memberListChanges'>;
 
 export interface Compared extends Change {
   readonly member: ListedMember;
@@ -48,7 +47,7 @@ export async function compared({ query, form }: MemberVisit, members: readonly L
     const like = first[index]!.outcome === 'UNCLEAR' ? first[index]!.enterprises : undefined;
     // After a cell was corrected, an earlier answer may not fit any more.
     const answer =
-      like && ['new', ...like.map(({ id }) => id)].find((one) => one === textIn(form!, answerField(member)));
+      like && ['new', ...like.map(({ id }) => id)].find((one) => one === readText(form!, answerField(member)));
     const input = { ...given[index], ...(answer && (answer === 'new' ? { isNew: true } : { id: answer })) };
     return { member, like, answer: answer ?? '', input };
   });

@@ -10,7 +10,7 @@ interface Props {
   readonly rows: readonly Compared[];
 }
 
-const detailsOf = ({ person, phones, email, village, registrationNumber }: ListedMember): string =>
+const describeMember = ({ person, phones, email, village, registrationNumber }: ListedMember): string =>
   joinWithCommas(registrationNumber, village, person, ...phones, email);
 
 /** Asks about each row that is like a member in the register. It belongs into a `PreviewForm`. */
@@ -40,7 +40,7 @@ export function Questions({ rows }: Props) {
           name={answerField(one.member)}
           type="radio"
           label={t('people.import.row', { row: one.member.row, name: one.member.name })}
-          hint={detailsOf(one.member)}
+          hint={describeMember(one.member)}
           options={optionsOf(one)}
           value={one.answer}
         />
@@ -76,7 +76,7 @@ export function Group({ rows, outcome }: Props & { readonly outcome: Exclude<Com
         details: {
           label: t(outcome === 'CHANGED' ? 'people.import.changes' : 'common.details'),
           place: 'full',
-          cell: (one) => (outcome === 'CHANGED' ? <Differences of={one.differences} /> : detailsOf(one.member)),
+          cell: (one) => (outcome === 'CHANGED' ? <Differences of={one.differences} /> : describeMember(one.member)),
         },
       }}
     />

@@ -1,9 +1,9 @@
 import { readTable } from '@jointly/tables';
-import { membersIn } from './member-list';
+import { readMembers } from './member-list';
 
 /** Each member as the list has it: name, who speaks for it, telephone numbers, village. */
 const read = async (...lines: string[]): Promise<string[]> => {
-  const list = membersIn((await readTable(lines.join('\n'))).rows, 'ET');
+  const list = readMembers((await readTable(lines.join('\n'))).rows, 'ET');
   return list.members.map(({ name, person, phones, village }) =>
     [name, person, ...phones, village].filter(Boolean).join(', '),
   );
@@ -31,13 +31,13 @@ describe('A list of members', () => {
 
   it('may have e-mail addresses below a heading that names a person', async () => {
     const { rows } = await readTable('Enterprise;Person;Person email\nAmbo Mill;Joyce;joyce@ambo.example');
-    expect(membersIn(rows, 'ET').members).toMatchObject([{ person: 'Joyce', email: 'joyce@ambo.example' }]);
+    expect(readMembers(rows, 'ET').members).toMatchObject([{ person: 'Joyce', email: 'joyce@ambo.example' }]);
   });
 
   it('says what each column was taken for', async () => {
     const lines = ['N°;Enterprise;Tipo de persona;Phone;Age;;Empty', '1;Ambo Mill;Natural;0911223344;45;x;'];
     const { rows } = await readTable(lines.join('\n'));
-    expect(membersIn(rows, 'ET')).toMatchObject({
+    expect(readMembers(rows, 'ET')).toMatchObject({
       members: [{ name: 'Ambo Mill', phones: ['+251911223344'] }],
       columns: ['none', 'enterprise', 'none', 'phone', 'none', 'none', 'none'].map((meaning) => ({ meaning })),
     });
@@ -65,7 +65,7 @@ describe('A list of members', () => {
     ];
     for (const headings of ['Xa;Tels.', '']) {
       const { rows } = await readTable(`${headings}\nAmbo Mill;0911223344\nTown Press;0922`);
-      expect(membersIn(rows, 'ET', { columns, cells: [{ cell: 'B3', text: '0922334455' }] }).members).toEqual([
+      expect(readMembers(rows, 'ET', { columns, cells: [{ cell: 'B3', text: '0922334455' }] }).members).toEqual([
         { row: 2, name: 'Ambo Mill', phones: ['+251911223344'] },
         { row: 3, name: 'Town Press', phones: ['+251922334455'] },
       ]);
@@ -75,7 +75,7 @@ describe('A list of members', () => {
   describe('says who is a woman and who is a man', () => {
     const sexes = async (...cells: string[]) => {
       const { rows } = await readTable(['Name;Sex', ...cells.map((cell, index) => `Mill ${index};${cell}`)].join('\n'));
-      return membersIn(rows, 'ET').members.map(({ sex }) => sex);
+      return readMembers(rows, 'ET').members.map(({ sex }) => sex);
     };
 
     it.each([

@@ -65,7 +65,7 @@ export const meanings = [
 ] as const;
 
 /** The members in the tables of a list. There are none if no column is known to contain names. */
-export function membersIn(
+export function readMembers(
   rows: readonly (readonly Cell[])[],
   country: CountryCode | undefined,
   choices: ListChoices = {},

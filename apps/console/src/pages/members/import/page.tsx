@@ -2,16 +2,17 @@
 import { countryOf } from '@jointly/contacts';
 import { tabbed, type Rows, type UnreadableReason } from '@jointly/tables';
 import { graphql } from '../../../api/graphql';
-import { Card, Columns, Field, Form, Input, Notice, PageHeader, Row, Stack } from '../../../components';
-import { textIn } from '../../../forms/form-text';
-import { fieldsOf, understood } from '../../../parts/lists/choices';
+import { Card, Columns, Field, Form, Input, Notice, Row, Stack, Alert } from '../../../components';
+import { readText } from '../../../forms/form-text';
+import { toFields, understood } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../parts/lists/preview';
 import type { Page } from '../../../page';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { answerField, compared, type Compared } from './changes';
 import { Group, Questions } from './groups';
-import { meanings, membersIn, type MemberList } from './member-list';
-import { codesForAll, importProgress, latestImport, progressOf } from './progress';
+import { meanings, readMembers, type MemberList } from './member-list';
+import { codesForAll, importProgress, latestImport, linkToProgress } from './progress';
+import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(`
   query BeforeImport {
@@ -36,24 +37,22 @@ export const importMembers: Page = async (visit, step) => {
   const latest = visit.form ? null : await latestImport(visit);
   // Whoever comes back sees the import that is running, and not the form to start it again.
   if (step === 'progress' || latest?.status === 'RUNNING') return importProgress(visit, latest);
-  const table = await tableIn(visit);
+  const table = await readTable(visit);
   const content = typeof table === 'object' ? await preview(visit, table) : table;
   const isPreview = typeof content === 'object';
-  const title = t('people.import.title');
-  const body = (
+  return withHeader(
+    { back: [linkTo('members'), t('common.members')], title: t('people.import.title'), isNarrow: !isPreview },
     <>
-      <PageHeader back={[linkTo('members'), t('common.members')]} title={title} />
       {latest?.status === 'STOPPED' && <Notice tone="bad">{t('people.import.progress.stopped')}</Notice>}
       {isPreview ? content : <ListForm fault={content} />}
-    </>
+    </>,
   );
-  return { title, body, isNarrow: !isPreview };
 };
 
 /** The rows of an uploaded file or of pasted cells. The preview sends them again with each form, so nothing is stored. */
-async function tableIn({ form, tableOf }: MemberVisit): Promise<Rows | UnreadableReason | undefined> {
+async function readTable({ form, tableOf }: MemberVisit): Promise<Rows | UnreadableReason | undefined> {
   const file = form?.get('file');
-  const content = file instanceof File && file.size > 0 ? file : form && textIn(form, 'cells');
+  const content = file instanceof File && file.size > 0 ? file : form && readText(form, 'cells');
   if (!content) return undefined;
   const table = await tableOf(content);
   if ('reason' in table) return table.reason as UnreadableReason;
@@ -64,11 +63,7 @@ function ListForm({ fault }: { readonly fault: UnreadableReason | undefined }) {
   const { t } = useVisit();
   return (
     <>
-      {fault && (
-        <Notice tone="bad" role="alert">
-          {t(`list.unreadable.${fault}`)}
-        </Notice>
-      )}
+      {fault && <Alert>{t(`list.unreadable.${fault}`)}</Alert>}
       <Card>
         <PreviewForm>
           <Field
@@ -90,24 +85,24 @@ function ListForm({ fault }: { readonly fault: UnreadableReason | undefined }) {
 
 async function preview(visit: MemberVisit, { rows, ...notRead }: Rows) {
   const { t } = visit;
-  const { association, clusters } = await visit.query(document, {});
+  const { association, clusters } = await visit.query(document);
   const country = countryOf(association!);
-  const chosen = await understood(visit, meanings, (choices) => membersIn(rows, country, choices).columns);
-  const { members, wrong } = membersIn(rows, country, chosen.choices);
+  const chosen = await understood(visit, meanings, (choices) => readMembers(rows, country, choices).columns);
+  const { members, wrong } = readMembers(rows, country, chosen.choices);
   if (members.length > mostMembers) return 'TOO_MANY_ROWS';
   const changes = await compared(visit, members);
   const cells = `sep=\t\n${tabbed(rows)}`;
   return (
     <Columns hasAside isAsideFirst>
       <Stack>
-        <Summary rows={changes} values={{ cells, ...fieldsOf(chosen) }} isFirst={clusters?.totalCount === 0} />
+        <Summary rows={changes} values={{ cells, ...toFields(chosen) }} isFirst={clusters?.totalCount === 0} />
       </Stack>
       <PreviewForm values={{ cells }}>
         <NotRead {...notRead} />
         {members.length === 0 && <Notice tone="wait">{t('people.import.noNames')}</Notice>}
         <Questions rows={changes} />
         <ListColumns of={chosen} meanings={t.labels('people.import.meanings', meanings)} />
-        <ListCells of={chosen} wrong={problemsOf(visit, wrong)} />
+        <ListCells of={chosen} wrong={listProblems(visit, wrong)} />
         {(['CHANGED', 'NEW', 'LEFT', 'UNCHANGED'] as const).map((outcome) => (
           <Group rows={changes} outcome={outcome} />
         ))}
@@ -117,7 +112,7 @@ async function preview(visit: MemberVisit, { rows, ...notRead }: Rows) {
 }
 
 /** A member without a registration number gets a member number, so that is no problem. */
-const problemsOf = ({ t }: MemberVisit, wrong: MemberList['wrong']) =>
+const listProblems = ({ t }: MemberVisit, wrong: MemberList['wrong']) =>
   wrong.flatMap(({ cell, holds, why, sameAs }) => {
     if (why === 'NO_NUMBER') return [];
     const seeRow = sameAs === undefined ? '' : ` ${t('people.import.seeRow', { row: sameAs })}`;
@@ -152,7 +147,7 @@ function Summary({ rows, values, isFirst }: SummaryProps) {
       {toEnter.length > 0 && (
         <Form
           mutation="registerEnterprises"
-          then={isLong ? progressOf(visit, toEnter.length) : codesForAll(visit)}
+          then={isLong ? linkToProgress(visit, toEnter.length) : codesForAll(visit)}
           done={isLong ? t('people.import.progress.started') : undefined}
           values={{
             ...values,

@@ -1,6 +1,5 @@
 // `/members/import/progress`: how far the import of a long list is, and what became of it.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 import { Card, LinkButton, Meter, Notice, PageHeader, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -17,15 +16,15 @@ const document = graphql(`
   }
 `);
 
-type Import = NonNullable<ResultOf<typeof document>['memberImport']>;
+type Import = ResultField<typeof document, 'memberImport'>;
 
 /** The page that follows the import of so many rows. */
-export const progressOf = ({ linkTo }: MemberVisit, rows: number): string =>
+export const linkToProgress = ({ linkTo }: MemberVisit, rows: number): string =>
   `${linkTo('members', 'import', 'progress')}?rows=${rows}`;
 
 /** If another server carries out the import that the address names, this one may know an earlier one. That is left out. */
 export async function latestImport(visit: MemberVisit): Promise<Import | null> {
-  const { memberImport } = await visit.query(document, {});
+  const { memberImport } = await visit.query(document);
   const rows = visit.address.searchParams.get('rows');
   return rows === null || Number(rows) === memberImport?.total ? memberImport : null;
 }

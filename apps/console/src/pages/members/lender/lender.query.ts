@@ -1,5 +1,4 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 
 export const recordDocument = graphql(`
   query PaymentRecord($id: ID!) {
@@ -57,7 +56,7 @@ export const recordDocument = graphql(`
     }
   }
 `);
-export type PaymentRecord = NonNullable<ResultOf<typeof recordDocument>['paymentRecord']>;
+export type PaymentRecord = ResultField<typeof recordDocument, 'paymentRecord'>;
 
 export const fileDocument = graphql(`
   query PaymentRecordFile($id: ID!) {

@@ -1,18 +1,19 @@
 // A member's own page: what it has to pay, where, and what happened on its account.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
-import { Card, EmptyState, Figure, LinkButton, Notice, PageHeader, Table } from '../../../components';
-import { sumOf } from '../../../components/table/columns';
+import { graphql, type ResultRow } from '../../../api/graphql';
+import { Card, EmptyState, Figure, LinkButton, Notice, Table, type TableColumns } from '../../../components';
+import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, useVisit, type Firm, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
-import { countedFrom, daysOf, entryName, withJoinedSteps } from '../items/entry-name';
+import { countedFrom, describeDays, entryName, withJoinedSteps } from '../items/entry-name';
 import { DueBadge } from '../items/item-words';
 import { noticeFields } from './notice.query';
 import { cashierFields, PayTo } from '../../../parts/money/pay-to';
 import { ReportPayments } from './report-payment';
+import { withHeader } from '../../../parts/page-content';
+import { isAboveZero, isZero } from '../../../parts/money/amounts';
 
 const document = graphql(
   `
@@ -111,8 +112,8 @@ const document = graphql(
   [cashierFields, noticeFields],
 );
 
-type Bill = NonNullable<ResultOf<typeof document>['myObligations']>[number];
-type Entry = NonNullable<ResultOf<typeof document>['memberStatement']>['nodes'][number];
+type Bill = ResultRow<typeof document, 'myObligations'>;
+type Entry = ResultRow<typeof document, 'memberStatement'>;
 
 export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { t, linkAs, address } = visit;
@@ -129,9 +130,9 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       <LinkButton href={linkAs(firm.id, 'print', 'statement', firm.id)}>{t('print.statementTitle')}</LinkButton>
     </>
   );
-  const body = (
+  return withHeader(
+    { title: t('money.title'), note: firm.name, actions: papers, isNarrow: true },
     <>
-      <PageHeader title={t('money.title')} note={firm.name} actions={papers} />
       {nodes
         .filter((entry) => isCreditWrittenOff(visit, entry))
         .map(({ amount, at }) => (
@@ -143,23 +144,17 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
       {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: billName(visit, bill) }))} />}
       {memberStatement && nodes.length > 0 && (
-        <Table
-          name={t('money.history')}
-          title={t('money.history')}
-          rows={{ ...memberStatement, nodes }}
-          columns={historyColumns(visit, firm)}
-        />
+        <Table title={t('money.history')} rows={{ ...memberStatement, nodes }} columns={historyColumns(visit, firm)} />
       )}
-    </>
+    </>,
   );
-  return { title: t('money.title'), body, isNarrow: true };
 }
 
 /** Whether money that the member was owed was written off in the last 90 days, and this was not reversed. */
 const isCreditWrittenOff = ({ format }: MemberVisit, { kind, amount, item, at }: Entry): boolean =>
   kind === 'WRITE_OFF' &&
-  Number(amount.amount) > 0 &&
-  Number(item?.amount.amount) > 0 &&
+  isAboveZero(amount) &&
+  isAboveZero(item?.amount) &&
   Date.parse(format.now) - Date.parse(at) < 90 * 86_400_000;
 
 /** Dues are known by their title. A joining fee and an opening balance also say what they are. */
@@ -173,7 +168,7 @@ const billName = (visit: MemberVisit, { kind, ...bill }: Bill): string =>
 function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
   const visit = useMemberVisit();
   const { t, linkAs } = visit;
-  const total = sumOf(bills.map(({ open }) => open)) as Money;
+  const total = sumValues(bills.map(({ open }) => open)) as Money;
   const report = ({ id, dispute }: Bill) => (
     <LinkButton href={linkAs(firm.id, 'disputes', id)} look="quiet">
       {t(dispute ? 'money.viewDispute' : 'money.reportProblem')}
@@ -213,12 +208,12 @@ function NothingToPay({ balance }: { balance: Money | undefined }) {
   );
 }
 
-function historyColumns(visit: MemberVisit, firm: Firm): Parameters<typeof Table<Entry>>[0]['columns'] {
+function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
   const { t, linkAs } = visit;
   // A payment has a receipt unless it was reversed. A bill leads to the invoices of its joint action, if it has one.
   const pageOf = ({ item, action }: Entry) => {
     if (!item?.paidAt) return item?.invoiceNumber && action ? linkAs(firm.id, 'invoices', 'for', action.id) : undefined;
-    return Number(item.amount.amount) === 0 ? undefined : linkAs(firm.id, 'print', 'receipt', item.id);
+    return isZero(item.amount) ? undefined : linkAs(firm.id, 'print', 'receipt', item.id);
   };
   return {
     what: {
@@ -226,7 +221,7 @@ function historyColumns(visit: MemberVisit, firm: Firm): Parameters<typeof Table
       value: (entry) => entryName(t, entry),
       note: (entry) =>
         joinWithCommas(
-          daysOf(visit, entry),
+          describeDays(visit, entry),
           countedFrom(visit, entry.item),
           billFor(visit, { ...entry.item, action: entry.action }),
         ),

@@ -3,9 +3,9 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
 import { entryName, withJoinedSteps } from '../items/entry-name';
-import { less } from '../../../parts/money/amounts';
-import { periodIn } from '../../../parts/pickers/period';
+import { readPeriod } from '../../../parts/pickers/period';
 import { sealFields } from '../../../parts/print/seal';
+import { subtract } from '../../../parts/money/amounts';
 
 const pageFields = graphql(`
   fragment StatementPage on StatementLineConnection {
@@ -134,27 +134,27 @@ const issuerDocument = graphql(
 );
 
 /** The consortium whose book it is; null for the association's own. */
-export const bookIn = ({ address }: MemberVisit): string | null => address.searchParams.get('book') || null;
+export const readBookId = ({ address }: MemberVisit): string | null => address.searchParams.get('book') || null;
 
-export type Issuer = Awaited<ReturnType<typeof issuerOf>>;
+export type Issuer = Awaited<ReturnType<typeof loadIssuer>>;
 
 /** The name of the book's owner, and the checkpoint that seals its statements. */
-export async function issuerOf(visit: MemberVisit) {
-  const book = bookIn(visit);
+export async function loadIssuer(visit: MemberVisit) {
+  const book = readBookId(visit);
   const { owner, checkpoint } = await visit.query(issuerDocument, { book: book ?? '-', isConsortium: book !== null });
   return { name: owner && 'title' in owner ? owner.title : visit.who.association?.name, checkpoint };
 }
 
-export type Statement = NonNullable<Awaited<ReturnType<typeof statementOf>>>;
+export type Statement = NonNullable<Awaited<ReturnType<typeof loadStatement>>>;
 
 /**
  * The balance brought forward, and the lines after it. Undefined if the viewer may not see the account.
  * @param page where to begin a page of 100 lines; absent for all lines
  */
-export async function statementOf(visit: MemberVisit, id: string, page?: { readonly after: string | null }) {
+export async function loadStatement(visit: MemberVisit, id: string, page?: { readonly after: string | null }) {
   const { t, format, who } = visit;
-  const { start, end } = periodIn(visit);
-  const asked = { id, book: bookIn(visit), start, end };
+  const { start, end } = readPeriod(visit);
+  const asked = { id, book: readBookId(visit), start, end };
   const { node, memberStatement, before } = await visit.query(startDocument, {
     ...asked,
     after: page?.after ?? null,
@@ -169,7 +169,7 @@ export async function statementOf(visit: MemberVisit, id: string, page?: { reado
   const lines = withJoinedSteps(pages.flatMap(({ nodes }) => nodes));
   const [first] = lines;
   const balance = first
-    ? { ...first.balance, amount: less(first.balance.amount, first.amount.amount) }
+    ? subtract(first.balance, first.amount)
     : (before?.nodes[0]?.balance ?? { amount: '0', currency: who.association?.currency ?? '' });
   const datedAt = (!page?.after && start) || (first?.datedAt ?? format.now);
   const nodes: Row[] = [

@@ -1,31 +1,26 @@
-import { PageHeader, PrintSheet, Table } from '../../../components';
-import { Download } from '../../../components/table/controls';
+import { PageHeader, PrintSheet, Table, DownloadMenu, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';
-import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
 import { countedFrom } from '../items/entry-name';
-import { isDownload } from '../items/items.query';
-import { PeriodForm, periodIn } from '../../../parts/pickers/period';
+import { PeriodForm, readPeriod } from '../../../parts/pickers/period';
 import { Seal } from '../../../parts/print/seal';
-import { bookIn, issuerOf, statementOf, type Issuer, type Row, type Statement } from './statement.query';
+import { readBookId, loadIssuer, loadStatement, type Issuer, type Row, type Statement } from './statement.query';
+import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
 
 /** The account of a member or supplier for a period, to print. A sheet has 100 lines, and the next one continues it. */
 export async function statement(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, address } = visit;
   const page = isDownload(visit) ? undefined : { after: address.searchParams.get('after') || null };
-  const [found, issuer] = await Promise.all([statementOf(visit, id, page), issuerOf(visit)]);
+  const [found, issuer] = await Promise.all([loadStatement(visit, id, page), loadIssuer(visit)]);
   if (!found) return undefined;
   const body = (
     <>
       <div class="no-print">
-        <PageHeader
-          back={backToBook(visit)}
-          title={found.name}
-          actions={<Download link={(type) => withParameter(visit, 'download', type)} />}
-        />
+        <PageHeader back={backToBook(visit)} title={found.name} actions={<DownloadMenu />} />
       </div>
       <PeriodForm />
       <StatementSheet of={found} issuer={issuer} />
@@ -35,14 +30,14 @@ export async function statement(visit: MemberVisit, id: string): Promise<PageCon
 }
 
 export function backToBook(visit: MemberVisit) {
-  const book = bookIn(visit);
+  const book = readBookId(visit);
   return [visit.linkTo('money', ...(book ? [book] : [])), visit.t('money.title')] as const;
 }
 
 export function StatementSheet({ of, issuer }: { of: Statement; issuer: Issuer }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const { start, end } = periodIn(visit);
+  const { start, end } = readPeriod(visit);
   const title = t('print.statementTitle');
   const until = format.dayAndYear(end ? lastMomentBefore(end) : format.now);
   const period = start ? t('print.period', { from: format.dayAndYear(start), until }) : t('print.upTo', { until });
@@ -58,23 +53,23 @@ export function StatementSheet({ of, issuer }: { of: Statement; issuer: Issuer }
       }
       footer={issuer.checkpoint && <Seal checkpoint={issuer.checkpoint} />}
     >
-      <Table name={title} rows={of} columns={columnsOf(visit)} hasDownload={isDownload(visit)} isBare />
+      <Table name={title} rows={of} columns={buildColumns(visit)} hasDownload={isDownload(visit)} isBare />
       <p>
-        <b>{closingOf(visit, of.name, of.nodes.at(-1)!.balance, of.pageInfo.hasNextPage)}</b>
+        <b>{describeBalance(visit, of.name, of.nodes.at(-1)!.balance, of.pageInfo.hasNextPage)}</b>
       </p>
     </PrintSheet>
   );
 }
 
 /** Says who owes whom after the last line. */
-function closingOf({ t, format }: MemberVisit, name: string, balance: Money, isContinued: boolean): string {
+function describeBalance({ t, format }: MemberVisit, name: string, balance: Money, isContinued: boolean): string {
   if (isContinued) return t('print.carriedForward', { amount: format.money(balance) });
-  const amount = format.money({ ...balance, amount: balance.amount.replace('-', '') });
-  if (Number(balance.amount) === 0) return t('print.closing.settled');
-  return t(Number(balance.amount) > 0 ? 'print.closing.owes' : 'print.closing.isOwed', { name, amount });
+  const amount = format.money(withoutSign(balance));
+  if (isZero(balance)) return t('print.closing.settled');
+  return t(isAboveZero(balance) ? 'print.closing.owes' : 'print.closing.isOwed', { name, amount });
 }
 
-function columnsOf(visit: MemberVisit): Parameters<typeof Table<Row>>[0]['columns'] {
+function buildColumns(visit: MemberVisit): TableColumns<Row> {
   const { t, format, linkTo } = visit;
   const isSheet = isDownload(visit);
   const purposeOf = ({ item, action = null }: Row) => billFor(visit, { ...item, action });
@@ -90,7 +85,7 @@ function columnsOf(visit: MemberVisit): Parameters<typeof Table<Row>>[0]['column
     );
   // Nothing is left of a payment that was reversed, and it has no receipt.
   const receiptOf = ({ item }: Row) =>
-    item?.paidAt && Number(item.amount.amount) !== 0 ? linkTo('print', 'receipt', item.id) : undefined;
+    item?.paidAt && !isZero(item.amount) ? linkTo('print', 'receipt', item.id) : undefined;
   return {
     date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
     what: {

@@ -1,12 +1,14 @@
 // The statements of all members, to print in one go. Each begins a new sheet.
 import { graphql } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
-import { EmptyState, LinkButton, PageHeader } from '../../../components';
+import { EmptyState, LinkButton } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { withParameter, type MemberVisit } from '../../../visit';
 import { PeriodForm } from '../../../parts/pickers/period';
 import { backToBook, StatementSheet } from './statement';
-import { bookIn, issuerOf, linesAskedFor, statementOf, type Statement } from './statement.query';
+import { readBookId, loadIssuer, linesAskedFor, loadStatement, type Statement } from './statement.query';
+import { printPage } from '../../../parts/page-content';
+import { isZero } from '../../../parts/money/amounts';
 
 const document = graphql(`
   query AccountsOfMembers($book: ID) {
@@ -23,21 +25,21 @@ const document = graphql(`
 const mostLines = 12_000;
 
 /** A member without a line in the period and without a balance gets no sheet. */
-const saysSomething = ({ nodes }: Statement): boolean => nodes.length > 1 || Number(nodes[0]!.balance.amount) !== 0;
+const saysSomething = ({ nodes }: Statement): boolean => nodes.length > 1 || !isZero(nodes[0]!.balance);
 
 /** The members that have an account in the book, also those that left. */
-async function membersOf(visit: MemberVisit): Promise<string[]> {
-  const { trialBalance } = await visit.query(document, { book: bookIn(visit) });
+async function loadMembers(visit: MemberVisit): Promise<string[]> {
+  const { trialBalance } = await visit.query(document, { book: readBookId(visit) });
   if (!trialBalance) throw new Withheld();
   return trialBalance.flatMap(({ account }) => /^party:(enterprise_.+)/.exec(account)?.[1] ?? []);
 }
 
 /** The statements from the member at `start` on, and the place of the first member that did not fit. */
-async function sheetsOf(visit: MemberVisit, members: readonly string[], start: number) {
+async function loadSheets(visit: MemberVisit, members: readonly string[], start: number) {
   const sheets: Statement[] = [];
   let end = start;
   for (let lines = 0; end < members.length && lines < mostLines; end++) {
-    const found = await statementOf(visit, members[end]!);
+    const found = await loadStatement(visit, members[end]!);
     lines += linesAskedFor((found?.nodes.length ?? 1) - 1);
     if (found && saysSomething(found)) sheets.push(found);
   }
@@ -46,21 +48,18 @@ async function sheetsOf(visit: MemberVisit, members: readonly string[], start: n
 
 export async function statements(visit: MemberVisit): Promise<PageContent> {
   const { t, format, address } = visit;
-  const [members, issuer] = await Promise.all([membersOf(visit), issuerOf(visit)]);
+  const [members, issuer] = await Promise.all([loadMembers(visit), loadIssuer(visit)]);
   const skipped = Math.max(0, Math.trunc(Number(address.searchParams.get('skip'))) || 0);
-  const { sheets, end } = await sheetsOf(visit, members, skipped);
+  const { sheets, end } = await loadSheets(visit, members, skipped);
   const next = end < members.length && withParameter(visit, 'skip', `${end}`);
-  const title = t('print.allStatements');
-  const body = (
+  return printPage(
+    {
+      back: backToBook(visit),
+      title: t('print.allStatements'),
+      note: t('print.statementCount', { count: sheets.length }),
+      actions: next && <LinkButton href={next}>{t('print.nextMembers')}</LinkButton>,
+    },
     <>
-      <div class="no-print">
-        <PageHeader
-          back={backToBook(visit)}
-          title={title}
-          note={t('print.statementCount', { count: sheets.length })}
-          actions={next && <LinkButton href={next}>{t('print.nextMembers')}</LinkButton>}
-        />
-      </div>
       <PeriodForm />
       {sheets.length === 0 && <EmptyState title={t('table.empty')} />}
       {sheets
@@ -68,7 +67,6 @@ export async function statements(visit: MemberVisit): Promise<PageContent> {
         .map((one) => (
           <StatementSheet of={one} issuer={issuer} />
         ))}
-    </>
+    </>,
   );
-  return { title, body };
 }

@@ -1,11 +1,11 @@
 // Reads a bank's list through the API.
-import type { ResultOf } from 'gql.tada';
 import type { Hidden } from '@jointly/tables';
-import { allOf } from '../../../api/all';
-import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../forms/form-text';
+import { loadAll } from '../../../api/all';
+import { graphql, type ResultRow } from '../../../api/graphql';
+import { readText } from '../../../forms/form-text';
 import { understood, type Understood } from '../../../parts/lists/choices';
 import { QueryFailed, type MemberVisit } from '../../../visit';
+import { loadSuppliers } from '../../../parts/pickers/parties';
 
 const document = graphql(`
   query Bank($text: String!, $book: ID, $dayOrder: DayOrder, $decimalMark: DecimalMark, $choices: ListChoicesInput) {
@@ -58,7 +58,7 @@ const document = graphql(`
   }
 `);
 
-export type Row = NonNullable<ResultOf<typeof document>['bankRows']>[number];
+export type Row = ResultRow<typeof document, 'bankRows'>;
 
 /** What the person has to answer before the list can be read. */
 export interface Question {
@@ -106,22 +106,22 @@ const startOfList = 40_000;
 /** Reads the list in a form: an uploaded file, or pasted text. */
 export async function readList(visit: MemberVisit, form: FormData, book: string | null): Promise<BankList> {
   const file = form.get('list');
-  const read = file instanceof File && file.size > 0 ? await visit.textOf(file) : { text: textIn(form, 'rows') };
+  const read = file instanceof File && file.size > 0 ? await visit.textOf(file) : { text: readText(form, 'rows') };
   if ('reason' in read) return { text: '', ...read };
   const text = read.text.slice(0, startOfList);
   const columnsWith = async (choices: Understood['choices']) =>
     (await visit.query(columnsDocument, { text, choices, book })).bankColumns ?? [];
   const chosen = await understood(visit, meanings, columnsWith);
-  return { ...read, chosen, ...(await rowsIn(visit, argumentsOf(form, read.text, chosen, book))) };
+  return { ...read, chosen, ...(await loadRows(visit, toArguments(form, read.text, chosen, book))) };
 }
 
 /** The list with what the person said about it, as the API takes them. */
-export function argumentsOf(form: FormData, text: string, { choices }: Understood, book: string | null) {
-  const [dayOrder, decimalMark] = ['dayOrder', 'decimalMark'].map((name) => textIn(form, name) || null);
+export function toArguments(form: FormData, text: string, { choices }: Understood, book: string | null) {
+  const [dayOrder, decimalMark] = ['dayOrder', 'decimalMark'].map((name) => readText(form, name) || null);
   return { text, choices, dayOrder, decimalMark, book };
 }
 
-async function rowsIn({ query }: MemberVisit, asked: ReturnType<typeof argumentsOf>) {
+async function loadRows({ query }: MemberVisit, asked: ReturnType<typeof toArguments>) {
   try {
     const { bankRows } = await query(document, asked as never);
     return bankRows?.length ? { rows: bankRows } : { reason: 'NO_ROWS' };
@@ -149,26 +149,11 @@ const membersDocument = graphql(`
   }
 `);
 
-const suppliersDocument = graphql(`
-  query PaidSuppliers($after: String) {
-    suppliers(first: 100, after: $after) {
-      nodes {
-        id
-        name
-      }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
-    }
-  }
-`);
-
 /**
  * The members and suppliers that a payment can be from or for, by name. The value is a query string with the fields
  * that name the party in the input of a payment. If two have the same name, the second is listed with its id.
  */
-export async function partiesByName({ query }: MemberVisit): Promise<Readonly<Record<string, string>>> {
+export async function partiesByName(visit: MemberVisit): Promise<Readonly<Record<string, string>>> {
   const found: Record<string, string> = {};
   const add = (kind: string, all: readonly { readonly id: string; readonly name: string | null }[]): void => {
     for (const { id, name } of all) {
@@ -177,7 +162,7 @@ export async function partiesByName({ query }: MemberVisit): Promise<Readonly<Re
       found[uniqueName] = new URLSearchParams({ 'party.kind': kind, 'party.id': id }).toString();
     }
   };
-  add('SUPPLIER', await allOf(async (after) => (await query(suppliersDocument, { after })).suppliers));
-  add('MEMBER', await allOf(async (after) => (await query(membersDocument, { after })).enterprises));
+  add('SUPPLIER', await loadSuppliers(visit));
+  add('MEMBER', await loadAll(async (after) => (await visit.query(membersDocument, { after })).enterprises));
   return found;
 }

@@ -1,16 +1,17 @@
 import type { Translate } from '@jointly/languages';
-import { Card, Field, Notice, PageHeader, Row as Buttons } from '../../../components';
-import { textIn } from '../../../forms/form-text';
+import { Card, Field, Notice, Row as Buttons, Alert } from '../../../components';
+import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
-import { fieldsOf } from '../../../parts/lists/choices';
+import { toFields } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead as HiddenRows, PreviewForm } from '../../../parts/lists/preview';
 import { useVisit, type MemberVisit } from '../../../visit';
-import { argumentsOf, meanings, readList, partiesByName, type BankList, type Question } from './bank.query';
+import { toArguments, meanings, readList, partiesByName, type BankList, type Question } from './bank.query';
 import { Comparison } from './comparison';
-import { comparisonOf } from './comparison.query';
+import { loadComparison } from './comparison.query';
 import { optionsFor } from './question';
 import { Rows } from './rows';
 import type { Book } from '../book';
+import { withHeader } from '../../../parts/page-content';
 
 /**
  * The bank's list, uploaded or pasted. Each row shows what will be entered. One button enters all rows that are certain
@@ -22,21 +23,18 @@ export async function bank(visit: MemberVisit, book: Book): Promise<PageContent>
   const list: BankList = form ? await readList(visit, form, book.consortium ?? null) : { text: '' };
   const { text, rows = [], chosen, question, reason, hidden } = list;
   const answers = Object.fromEntries(
-    ['dayOrder', 'decimalMark'].map((name) => [name, (form && textIn(form, name)) || undefined]),
+    ['dayOrder', 'decimalMark'].map((name) => [name, (form && readText(form, name)) || undefined]),
   );
   const values = { rows: text, ...answers };
-  const withChoices = { ...values, ...(chosen && fieldsOf(chosen)) };
+  const withChoices = { ...values, ...(chosen && toFields(chosen)) };
   const compared =
-    rows.length > 0 && (await comparisonOf(visit, argumentsOf(form!, text, chosen!, book.consortium ?? null)));
-  const title = t('money.bank.title');
-  const body = (
+    rows.length > 0 && (await loadComparison(visit, toArguments(form!, text, chosen!, book.consortium ?? null)));
+  return withHeader(
+    { back: [book.linkTo(), t('money.title')], title: t('money.bank.title'), isNarrow: !form },
     <>
-      <PageHeader back={[book.linkTo(), t('money.title')]} title={title} />
       <HiddenRows hidden={hidden} />
       {reason && (
-        <Notice tone="bad" role="alert">
-          {t.optional(`list.unreadable.${reason}`) ?? t(`money.bank.unreadable.${reason as 'NO_ROWS'}`)}
-        </Notice>
+        <Alert>{t.optional(`list.unreadable.${reason}`) ?? t(`money.bank.unreadable.${reason as 'NO_ROWS'}`)}</Alert>
       )}
       {question && (
         <PreviewForm values={withChoices}>
@@ -52,9 +50,8 @@ export async function bank(visit: MemberVisit, book: Book): Promise<PageContent>
         </PreviewForm>
       )}
       <ListForm {...list} />
-    </>
+    </>,
   );
-  return { title, body, isNarrow: !form };
 }
 
 const unreadMeanings: Readonly<Record<string, readonly string[]>> = {

@@ -1,9 +1,8 @@
 // Compares a bank's list with the cash book, through the API.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../forms/form-text';
+import { graphql, type ResultField } from '../../../api/graphql';
+import { readText } from '../../../forms/form-text';
 import { QueryFailed, type MemberVisit } from '../../../visit';
-import type { argumentsOf } from './bank.query';
+import type { toArguments } from './bank.query';
 import { itemFields } from '../items/items.query';
 import { tills } from '../till';
 
@@ -79,12 +78,12 @@ const document = graphql(
   [itemFields],
 );
 
-export type Compared = NonNullable<ResultOf<typeof document>['bankComparison']>;
+export type Compared = ResultField<typeof document, 'bankComparison'>;
 
 /** The comparison, and why a closing balance that the person typed was not used. Undefined if there is none. */
-export async function comparisonOf(visit: MemberVisit, list: ReturnType<typeof argumentsOf>) {
+export async function loadComparison(visit: MemberVisit, list: ReturnType<typeof toArguments>) {
   const { t, format, query, form, who } = visit;
-  const typed = textIn(form!, 'closingBalance').trim();
+  const typed = readText(form!, 'closingBalance').trim();
   const size = typed && format.read(typed.replace(/^[-−]\s*/, ''), { currency: who.association!.currency });
   const closingBalance = size && typeof size === 'string' ? `${/^[-−]/.test(typed) ? '-' : ''}${size}` : null;
   const account = tills.find((till) => till === form!.get('account')) ?? null;

@@ -1,5 +1,5 @@
 // A bank list's closing balance beside the cash book's, and the rows that explain a difference.
-import { Card, Facts, Field, FieldGroup, Notice, Row as Buttons, Table } from '../../../components';
+import { Card, Facts, Field, FieldGroup, Notice, Row as Buttons, Table, Alert } from '../../../components';
 import { PreviewForm } from '../../../parts/lists/preview';
 import type { Money } from '../../../texts/formatter';
 import type { Compared } from './comparison.query';
@@ -7,6 +7,7 @@ import type { Book } from '../book';
 import { wordsFor } from '../items/item-words';
 import { TillField } from '../till';
 import { useVisit, useMemberVisit } from '../../../visit';
+import { isZero } from '../../../parts/money/amounts';
 
 interface ComparisonProps {
   readonly book: Book;
@@ -21,7 +22,7 @@ interface ComparisonProps {
 export function Comparison({ book, of, values, typed, problem }: ComparisonProps) {
   const { t, format } = useVisit();
   const day = format.day(format.noonOf(of.lastDay));
-  const unlessZero = (amount: Money | null) => amount && Number(amount.amount) !== 0 && format.money(amount);
+  const unlessZero = (amount: Money | null) => amount && !isZero(amount) && format.money(amount);
   const difference = unlessZero(of.difference);
   return (
     <>
@@ -41,11 +42,7 @@ export function Comparison({ book, of, values, typed, problem }: ComparisonProps
           total={of.listBalance ? [t('money.compare.listBalance'), format.money(of.listBalance)] : undefined}
         />
         <PreviewForm values={values}>
-          {problem && (
-            <Notice tone="bad" role="alert">
-              {problem}
-            </Notice>
-          )}
+          <Alert>{problem}</Alert>
           <FieldGroup label={t('money.compare.again')}>
             <Field name="closingBalance" type="decimal" label={t('money.cashBook.closing')} value={typed} size={14} />
             <TillField name="account" label={t('money.compare.account')} value={of.account} />
@@ -72,13 +69,11 @@ function Explanation({ book, of }: Pick<ComparisonProps, 'book' | 'of'>) {
       return { ...line, text: item && wordsFor(visit, book, item).name, why: t('money.compare.notInList'), href };
     }),
   ];
-  const title = t('money.compare.rows');
   if (rows.length === 0) return null;
   return (
     <Table
       id="difference"
-      name={title}
-      title={title}
+      title={t('money.compare.rows')}
       rows={rows}
       pageSize={Infinity}
       columns={{

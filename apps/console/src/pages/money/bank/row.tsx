@@ -3,10 +3,10 @@ import { joinWithCommas } from '../../../texts/join';
 import type { Row } from './bank.query';
 import type { Book } from '../book';
 import { billFor } from '../../../parts/money/bill';
-import { categoriesOf } from '../payments/own-entries';
-import { partyKindOf } from '../payments/pay';
+import { listCategories } from '../payments/own-entries';
+import { getPartyKind } from '../payments/pay';
 
-// The form has many rows. `requestsIn` makes payments of them from these fields of a row:
+// The form has many rows. `splitIntoRequests` makes payments of them from these fields of a row:
 // - `with`: the payment without its party.
 // - the field without a name: the chosen party, and the item that is paid.
 // - `who`: the name of another party, if somebody typed one.
@@ -35,12 +35,14 @@ export function BankRow({ book, index, row }: BankRowProps) {
         {format.exact(amount)} {amount.currency !== who.association?.currency && amount.currency}
       </td>
       <td class="full">
-        {canBeEntered && <input type="hidden" name={fieldOf(index, 'with')} value={paymentOf(row, format, book)} />}
-        {canBeEntered && <input type="hidden" name={`same.${fieldOf(index, 'through')}`} value="through" />}
+        {canBeEntered && (
+          <input type="hidden" name={getFieldName(index, 'with')} value={encodePayment(row, format, book)} />
+        )}
+        {canBeEntered && <input type="hidden" name={`same.${getFieldName(index, 'through')}`} value="through" />}
         {certainty === 'SURE' && (
           <>
-            <input type="hidden" name={fieldOf(index, '')} value={partyAndItem(book, row, ...items)} />
-            {nameOf(items[0]!, format)}
+            <input type="hidden" name={getFieldName(index, '')} value={partyAndItem(book, row, ...items)} />
+            {describeItem(items[0]!, format)}
             {items.length > 1 && <small>{t('money.bank.paysBills', { count: items.length })}</small>}
           </>
         )}
@@ -50,10 +52,10 @@ export function BankRow({ book, index, row }: BankRowProps) {
   );
 }
 
-const fieldOf = (index: number, name: string): string => `each.payments.${index}.${name}`;
+const getFieldName = (index: number, name: string): string => `each.payments.${index}.${name}`;
 
 /** The fields of the payment, without its party. */
-const paymentOf = ({ day, amount, direction, reference }: Row, format: MemberVisit['format'], book: Book): string =>
+const encodePayment = ({ day, amount, direction, reference }: Row, format: MemberVisit['format'], book: Book): string =>
   new URLSearchParams({
     ...(book.consortium && { book: book.consortium }),
     direction,
@@ -66,13 +68,14 @@ const paymentOf = ({ day, amount, direction, reference }: Row, format: MemberVis
 type Item = Row['items'][number];
 
 /** An item on the association's own account has no party, and is known by its joint action. */
-const nameOf = ({ party, action }: Item, format: MemberVisit['format']): string => format.name(party ?? action?.title);
+const describeItem = ({ party, action }: Item, format: MemberVisit['format']): string =>
+  format.name(party ?? action?.title);
 
 /** The party of the payment, and the items that it pays. Without an item, it is an advance payment. */
 function partyAndItem(book: Book, row: Row, ...[item, ...further]: readonly Item[]): string {
   const party = item ? item.party : row.party;
   return new URLSearchParams({
-    'party.kind': partyKindOf(party),
+    'party.kind': getPartyKind(party),
     'party.id': party?.id ?? (row.direction === 'OUT' ? book.id : 'association'),
     ...(item && { obligationId: item.id }),
     ...Object.fromEntries(further.map(({ id }, place) => [`furtherObligationIds.${place}`, id])),
@@ -88,23 +91,23 @@ function PartyChoice({ book, index, row }: BankRowProps) {
       <legend class="hide">{t('money.bank.choosePayer')}</legend>
       {items.map((item) => (
         <label class="choice">
-          <input type="radio" name={fieldOf(index, '')} value={partyAndItem(book, row, item)} />
+          <input type="radio" name={getFieldName(index, '')} value={partyAndItem(book, row, item)} />
           <span>
-            {nameOf(item, format)}{' '}
+            {describeItem(item, format)}{' '}
             <small>{joinWithCommas(format.exact(item.open), billFor({ t, format }, item))}</small>
           </span>
         </label>
       ))}
       {party && (
         <label class="choice">
-          <input type="radio" name={fieldOf(index, '')} value={partyAndItem(book, row)} />
+          <input type="radio" name={getFieldName(index, '')} value={partyAndItem(book, row)} />
           <span>
             {format.name(party)} <small>{t('money.bank.advancePayment')}</small>
           </span>
         </label>
       )}
       <input
-        name={fieldOf(index, 'who')}
+        name={getFieldName(index, 'who')}
         list="parties"
         placeholder={t('money.bank.otherMember')}
         aria-label={t('money.bank.otherMember')}
@@ -122,9 +125,9 @@ function CategoryChoice({ book, index, row }: BankRowProps) {
   const choiceOf = (category: string) =>
     new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, [`${kind}Category`]: category }).toString();
   return (
-    <select name={fieldOf(index, '')} aria-label={label}>
+    <select name={getFieldName(index, '')} aria-label={label}>
       <option value="">{label}</option>
-      {Object.entries(categoriesOf(t, kind)).map(([category, name]) => (
+      {Object.entries(listCategories(t, kind)).map(([category, name]) => (
         <option value={choiceOf(category)}>{name}</option>
       ))}
     </select>

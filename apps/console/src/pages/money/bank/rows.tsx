@@ -7,7 +7,7 @@ import type { Row } from './bank.query';
 import type { Book } from '../book';
 import { TillField } from '../till';
 import { defineCheck } from '../../../forms/checks';
-import { parsedField, textIn } from '../../../forms/form-text';
+import { parsedField, readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
 
 const pageSize = 200;
@@ -16,7 +16,7 @@ const pageSize = 200;
  * The part of the table for a row: by how certain its match with an open item is. Money that went out and matches
  * nothing is usually a charge of the bank. It is in a part of its own, because nobody has to choose a party for it.
  */
-const groupOf = ({ certainty, direction }: Row) =>
+const chooseGroup = ({ certainty, direction }: Row) =>
   certainty === 'UNKNOWN' && direction === 'OUT' ? ('OUT' as const) : certainty;
 
 /** The parts of the table, in their order. */
@@ -32,10 +32,10 @@ interface RowsProps {
 }
 
 /** The rows of the page that the form asks for, with their places in the list. Those that are entered come last. */
-function pageOf({ form }: MemberVisit, all: readonly Row[]) {
+function slicePage({ form }: MemberVisit, all: readonly Row[]) {
   const last = Math.ceil(all.length / pageSize) - 1;
   const page = Math.max(0, Math.min(last, Math.trunc(Number(form?.get('ask') ?? form?.get('page'))) || 0));
-  const rank = (row: Row): number => groups.indexOf(groupOf(row));
+  const rank = (row: Row): number => groups.indexOf(chooseGroup(row));
   const sorted = [...all.entries()].sort(([, one], [, other]) => rank(one) - rank(other));
   return { page, last, shown: sorted.slice(page * pageSize, (page + 1) * pageSize) };
 }
@@ -65,7 +65,7 @@ const unknownParty = 'party.kind=MEMBER&party.id=unknown';
 
 /** A name that was typed into a row's field `who` is the choice for that row. It is looked up in the field `parties`. */
 const typedParties = defineCheck('typedParties', (form) => {
-  const parties = parsedField(textIn(form, 'parties')) as RowsProps['parties'];
+  const parties = parsedField(readText(form, 'parties')) as RowsProps['parties'];
   const choose = (name: string) => name && (parties[name.trim()] ?? unknownParty);
   return toForm(
     [...form].map(([name, value]) =>
@@ -78,7 +78,7 @@ const typedParties = defineCheck('typedParties', (form) => {
 export function Rows({ book, values, rows: all, parties }: RowsProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const { page, last, shown } = pageOf(visit, all);
+  const { page, last, shown } = slicePage(visit, all);
   const rows = shown.map(([, row]) => row);
   const certainRows = rows.filter(({ certainty }) => certainty === 'SURE');
   const canChoose = rows.some(({ certainty }) => certainty === 'CHOOSE' || certainty === 'UNKNOWN');
@@ -134,7 +134,8 @@ export function Rows({ book, values, rows: all, parties }: RowsProps) {
   );
 }
 
-interface RowGroupProps extends Pick<RowsProps, 'book'> {
+interface RowGroupProps {
+  readonly book: Book;
   readonly shown: readonly (readonly [index: number, row: Row])[];
   readonly group: (typeof groups)[number];
 }
@@ -142,7 +143,7 @@ interface RowGroupProps extends Pick<RowsProps, 'book'> {
 /** One part of the table, with a heading that counts its rows. */
 function RowGroup({ book, group, shown }: RowGroupProps) {
   const visit = useMemberVisit();
-  const rowsOfGroup = shown.filter(([, row]) => groupOf(row) === group);
+  const rowsOfGroup = shown.filter(([, row]) => chooseGroup(row) === group);
   if (rowsOfGroup.length === 0) return null;
   return (
     <tbody>

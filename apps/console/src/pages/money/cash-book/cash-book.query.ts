@@ -1,14 +1,13 @@
 // Loads a book's cash book for the period and the account that the address names.
-import type { ResultOf } from 'gql.tada';
 import { Temporal } from 'temporal-polyfill';
 import { currencyDigits } from '@jointly/kernel';
-import { allOf } from '../../../api/all';
-import { graphql } from '../../../api/graphql';
+import { loadAll } from '../../../api/all';
+import { graphql, type ResultRow } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
-import { pageOf } from '../../../components';
+import { loadPage } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import type { MemberVisit } from '../../../visit';
-import { periodIn } from '../../../parts/pickers/period';
+import { readPeriod } from '../../../parts/pickers/period';
 import type { Book } from '../book';
 import { itemFields } from '../items/items.query';
 import { tills } from '../till';
@@ -85,10 +84,10 @@ const document = graphql(
 
 export type Till = (typeof tills)[number];
 export type Balances = Readonly<Record<Till, Money>>;
-export type Line = NonNullable<ResultOf<typeof document>['cashBook']>['nodes'][number];
+export type Line = ResultRow<typeof document, 'cashBook'>;
 
 /** What each account holds by the entries before a time or, without one, by all. */
-async function balancesOf({ query }: MemberVisit, book: Book, before: string | null): Promise<Balances> {
+async function loadBalances({ query }: MemberVisit, book: Book, before: string | null): Promise<Balances> {
   const { trialBalance } = await query(balancesDocument, { book: book.consortium ?? null, before });
   if (!trialBalance) throw new Withheld();
   const moneyIn = (till: Till) => {
@@ -99,23 +98,23 @@ async function balancesOf({ query }: MemberVisit, book: Book, before: string | n
 }
 
 /** Without days in the address, the period is the month of the latest line. */
-export async function cashBookOf(visit: MemberVisit, book: Book) {
+export async function loadCashBook(visit: MemberVisit, book: Book) {
   const { query, format, address } = visit;
   const asked = { book: book.consortium ?? null };
-  const [onHand, { cashBook }] = await Promise.all([balancesOf(visit, book, null), query(latestDocument, asked)]);
+  const [onHand, { cashBook }] = await Promise.all([loadBalances(visit, book, null), query(latestDocument, asked)]);
   const latest = cashBook?.nodes[0];
   const day = Temporal.PlainDate.from(format.field(latest?.datedAt ?? format.now));
   const usual = { from: day.with({ day: 1 }).toString(), until: day.with({ day: day.daysInMonth }).toString() };
-  const { start, end } = periodIn(visit, usual);
+  const { start, end } = readPeriod(visit, usual);
   const account = tills.find((till) => till === address.searchParams.get('show')) ?? null;
   const load = async ({ first, after }: { first: number; after: string | null }) =>
     (await query(document, { ...asked, account, start, end, first, after })).cashBook;
   // The table searches rows that it has, so a search loads the whole period.
   const isSearch = Boolean(address.searchParams.get('q')?.trim());
   const [lines, opening, closing] = await Promise.all([
-    isSearch ? allOf((after) => load({ first: 100, after })) : pageOf(visit, load),
-    balancesOf(visit, book, start ?? new Date(0).toISOString()),
-    end ? balancesOf(visit, book, end) : onHand,
+    isSearch ? loadAll((after) => load({ first: 100, after })) : loadPage(visit, load),
+    loadBalances(visit, book, start ?? new Date(0).toISOString()),
+    end ? loadBalances(visit, book, end) : onHand,
   ]);
   return {
     onHand,

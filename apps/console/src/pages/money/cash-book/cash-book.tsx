@@ -2,20 +2,20 @@
 import { EmptyState, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { useVisit, isDownload, type MemberVisit } from '../../../visit';
 import { NegativeBalance } from '../../../parts/money/balance';
 import { PeriodForm } from '../../../parts/pickers/period';
 import { BookHeader, type Book } from '../book';
 import { cashBookColumns, type Row } from './columns';
-import { cashBookOf, type Balances, type Line } from './cash-book.query';
-import { isDownload, latestWaiting } from '../items/items.query';
-import { plus } from '../../../parts/money/amounts';
+import { loadCashBook, type Balances, type Line } from './cash-book.query';
+import { latestWaiting } from '../items/items.query';
+import { plus, isZero } from '../../../parts/money/amounts';
 import { WaitingEntries } from '../payments/payments';
 import { tills } from '../till';
 
 export async function cashBook(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, who } = visit;
-  const [data, waiting] = await Promise.all([cashBookOf(visit, book), latestWaiting(visit, book)]);
+  const [data, waiting] = await Promise.all([loadCashBook(visit, book), latestWaiting(visit, book)]);
   const accounts = { all: t('money.cashBook.allAccounts'), ...t.labels('money.till', tills) };
   const opening = book.mayRecord && data.isEmpty && (
     <LinkButton href={book.linkTo('opening')}>{t('opening.enter')}</LinkButton>
@@ -33,9 +33,9 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
       {!data.isEmpty && <PeriodForm usual={data.usual} />}
       <Table
         name={t('money.tabs.cashBook')}
-        rows={data.isEmpty ? [] : rowsOf(visit, data)}
+        rows={data.isEmpty ? [] : buildRows(visit, data)}
         columns={cashBookColumns(visit, book, isDownload(visit) ? data.accounts : accountsInUse(data))}
-        filters={Object.fromEntries(Object.entries(accounts).map(([name, label]) => [name, { label }]))}
+        filters={accounts}
         sortable={[]}
         hasSearch
         hasDownload
@@ -67,29 +67,29 @@ function OnHand({ balances }: { readonly balances: Balances }) {
   );
 }
 
-type Loaded = Awaited<ReturnType<typeof cashBookOf>>;
+type Loaded = Awaited<ReturnType<typeof loadCashBook>>;
 
 /** An account without money and without a line gets no column, unless that would leave none. */
 function accountsInUse({ accounts, lines, opening, closing }: Loaded) {
   const movements = ('nodes' in lines ? lines.nodes : lines).flatMap((line) => line.movements);
   const used = accounts.filter(
     (till) =>
-      [opening, closing].some((balances) => Number(balances[till].amount) !== 0) ||
+      [opening, closing].some((balances) => !isZero(balances[till])) ||
       movements.some(({ account }) => account === till),
   );
   return used.length > 0 ? used : accounts;
 }
 
-const rowOf = (line: Line): Row => ({
+const toRow = (line: Line): Row => ({
   line,
   datedAt: line.datedAt,
   balances: Object.fromEntries(line.movements.map(({ account, balance }) => [account, balance])),
 });
 
 /** The first page begins with the opening balances, and the last one ends with the closing balances. */
-function rowsOf({ t, format, address }: MemberVisit, data: Loaded) {
+function buildRows({ t, format, address }: MemberVisit, data: Loaded) {
   const { lines, start, end, opening, closing } = data;
-  const nodes = ('nodes' in lines ? lines.nodes : lines).map(rowOf);
+  const nodes = ('nodes' in lines ? lines.nodes : lines).map(toRow);
   const first: Row = { title: t('money.cashBook.opening'), datedAt: start, balances: opening };
   const lastDay = end && Date.parse(end) < Date.parse(format.now) ? lastMomentBefore(end) : format.now;
   const last: Row = { title: t('money.cashBook.closing'), datedAt: lastDay, balances: closing };

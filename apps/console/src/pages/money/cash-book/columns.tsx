@@ -1,14 +1,14 @@
-import type { Table } from '../../../components';
-import { sumOf } from '../../../components/table/columns';
+import { sumValues } from '../../../components/table/columns';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
-import type { MemberVisit } from '../../../visit';
+import { isDownload, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Balances, Line, Till } from './cash-book.query';
 import { billFor } from '../../../parts/money/bill';
 import { hasReceipt, wordsFor } from '../items/item-words';
-import { isDownload } from '../items/items.query';
-import { referenceOf } from '../payments/payments';
+import { getReference } from '../payments/payments';
+import type { TableColumns, Column } from '../../../components';
+import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
 
 /** A line of the cash book or, with a `title`, the opening or closing balances. */
 export interface Row {
@@ -19,17 +19,15 @@ export interface Row {
   readonly balances: Partial<Balances>;
 }
 
-type Columns = Parameters<typeof Table<Row>>[0]['columns'];
-
 /** What came in less what went out. It is zero for a transfer between two of the accounts shown. */
-const netOf = ({ line }: Row) => line && (sumOf(line.movements.map(({ amount }) => amount)) as Money);
+const computeNet = ({ line }: Row) => line && (sumValues(line.movements.map(({ amount }) => amount)) as Money);
 
-export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readonly Till[]): Columns {
+export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readonly Till[]): TableColumns<Row> {
   const { t, linkTo } = visit;
   const isSheet = isDownload(visit);
   const nameOf = ({ line, title }: Row) => title ?? (line?.item && wordsFor(visit, book, line.item).name);
-  const purpose = (row: Row) => purposeOf(visit, book, row);
-  const balances = accounts.map((till): [string, Columns[string]] => [
+  const purpose = (row: Row) => describePurpose(visit, book, row);
+  const balances = accounts.map((till): [string, Column<Row>] => [
     till,
     { label: t(`money.cashBook.balance.${till}`), value: (row) => row.balances[till], place: 'brief' },
   ]);
@@ -39,7 +37,7 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
       value: nameOf,
       cell: (row) => (row.title ? <b>{row.title}</b> : nameOf(row)),
       note: purpose,
-      href: ({ line }) => (line?.item ? linkTo('money', 'items', line.item.id) : undefined),
+      href: ({ line }) => line?.item && linkTo('money', 'items', line.item.id),
     },
     purpose: isSheet && { label: t('money.columns.purpose'), value: purpose },
     date: {
@@ -48,35 +46,41 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
       cell: ({ datedAt }) => datedAt && visit.format.shortDay(datedAt).replaceAll(' ', '\u00a0'),
       place: 'brief',
     },
-    amount: { label: t('common.amount'), value: netOf, cell: (row) => amountOf(visit, row), place: 'key' },
+    amount: { label: t('common.amount'), value: computeNet, cell: (row) => showAmount(visit, row), place: 'key' },
     ...Object.fromEntries(balances),
-    paper: { label: t('money.cashBook.paper'), cell: (row) => paperOf(visit, row), place: 'end' },
+    paper: { label: t('money.cashBook.paper'), cell: (row) => linkToPaper(visit, row), place: 'end' },
     recorded: isSheet && { label: t('print.columns.recorded'), value: ({ line }) => line && { at: line.at } },
   };
 }
 
 /** The bill that a payment names or else its kind, with its reference and its reason. */
-function purposeOf(visit: MemberVisit, book: Book, { line }: Row): string | undefined {
+function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string | undefined {
   if (!line?.item) return undefined;
   const { item } = line;
   const { name, kind, details } = wordsFor(visit, book, item);
   const bill = item.settles ? billFor(visit, item.settles) : details;
   const late = item.belongsAt && visit.t('year.belongsTo', { day: visit.format.dayAndYear(item.belongsAt) });
   const isPlain = bill && item.kind.startsWith('PAYMENT');
-  return joinWithCommas(!isPlain && name !== kind && kind, bill !== name && bill, referenceOf(item), item.reason, late);
+  return joinWithCommas(
+    !isPlain && name !== kind && kind,
+    bill !== name && bill,
+    getReference(item),
+    item.reason,
+    late,
+  );
 }
 
 /** A transfer between the accounts has no sign. */
-function amountOf({ format }: MemberVisit, row: Row) {
-  const net = netOf(row);
+function showAmount({ format }: MemberVisit, row: Row) {
+  const net = computeNet(row);
   if (!net) return undefined;
-  if (Number(net.amount) === 0) return format.exact(row.line!.movements.at(-1)!.amount);
-  const size = format.exact({ ...net, amount: net.amount.replace('-', '') });
-  return <bdi>{(Number(net.amount) > 0 ? '+' : '−') + size}</bdi>;
+  if (isZero(net)) return format.exact(row.line!.movements.at(-1)!.amount);
+  const size = format.exact(withoutSign(net));
+  return <bdi>{(isAboveZero(net) ? '+' : '−') + size}</bdi>;
 }
 
 /** The paper that was entered with the line or, without one, its receipt. */
-function paperOf({ t, linkTo }: MemberVisit, { line }: Row) {
+function linkToPaper({ t, linkTo }: MemberVisit, { line }: Row) {
   const item = line?.item;
   if (item?.evidence?.path) return <a href={item.evidence.path}>{t('money.cashBook.paper')}</a>;
   return item && hasReceipt(item) && <a href={linkTo('print', 'receipt', item.id)}>{t('print.receiptTitle')}</a>;

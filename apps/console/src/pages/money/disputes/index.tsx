@@ -1,5 +1,5 @@
 import { maySend } from '../../../api/mutations';
-import { Card, Columns, Figure, Notice, PageHeader, Stack } from '../../../components';
+import { Card, Columns, Figure, Notice, Stack } from '../../../components';
 import type { Page } from '../../../page';
 import { seesMoney, type Firm, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
@@ -9,6 +9,7 @@ import { Statements } from './statements';
 import { DisputeForm, Steps } from './steps';
 import { billFor } from '../../../parts/money/bill';
 import { joinWithCommas } from '../../../texts/join';
+import { withHeader } from '../../../parts/page-content';
 
 /**
  * `/disputes`: all disputes, or one of them, found by its own id or by that of the disputed line. A line is what a
@@ -22,44 +23,40 @@ export const dispute: Page = async (visit, id) => {
   // can dispute the line now, or why not.
   const { node, lineActions, proposals } = await visit.query(disputeDocument, { id, firm: firm?.id ?? '-', isLine });
   if (!node) return undefined;
-  const found = disputeIn(node, id, firm);
+  const found = findDispute(node, id, firm);
   const amount = found?.amount ?? (node.__typename === 'AccountItem' ? node.charged : null);
-  const title = titleOf(visit, node);
-  return {
-    title,
-    body: (
-      <>
-        <PageHeader
-          back={seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined}
-          title={title}
-          note={joinWithCommas(node.__typename === 'AccountItem' && billFor(visit, node), found?.enterprise?.name)}
-        />
-        {found && <ProposalsToDecide all={proposalsAbout(found.id, proposals)} />}
-        <Columns>
-          <Stack>
-            {amount && (
-              <Card title={t('change.field.amount')}>
-                <Figure value={amount} />
-              </Card>
-            )}
-            {found && <Statements dispute={found} />}
-          </Stack>
-          <Stack>
-            {found && <Steps dispute={found} />}
-            {firm && lineActions && maySend({ viewerActions: lineActions }, 'openDispute') && (
-              <DisputeForm firm={firm} lineId={id} />
-            )}
-            {!found && lineActions?.length === 0 && <Notice>{t('dispute.nothingToDispute')}</Notice>}
-            {!found && lineActions?.map(({ refusal }) => refusal && <Notice>{t.refusal(refusal)}</Notice>)}
-          </Stack>
-        </Columns>
-      </>
-    ),
-  };
+  return withHeader(
+    {
+      back: seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined,
+      title: getTitle(visit, node),
+      note: joinWithCommas(node.__typename === 'AccountItem' && billFor(visit, node), found?.enterprise?.name),
+    },
+    <>
+      {found && <ProposalsToDecide all={proposalsAbout(found.id, proposals)} />}
+      <Columns>
+        <Stack>
+          {amount && (
+            <Card title={t('change.field.amount')}>
+              <Figure value={amount} />
+            </Card>
+          )}
+          {found && <Statements dispute={found} />}
+        </Stack>
+        <Stack>
+          {found && <Steps dispute={found} />}
+          {firm && lineActions && maySend({ viewerActions: lineActions }, 'openDispute') && (
+            <DisputeForm firm={firm} lineId={id} />
+          )}
+          {!found && lineActions?.length === 0 && <Notice>{t('dispute.nothingToDispute')}</Notice>}
+          {!found && lineActions?.map(({ refusal }) => refusal && <Notice>{t.refusal(refusal)}</Notice>)}
+        </Stack>
+      </Columns>
+    </>,
+  );
 };
 
 /** The dispute itself, or the latest one about this line. */
-function disputeIn(node: DisputeOrLine, id: string, firm: Firm | undefined): Dispute | undefined {
+function findDispute(node: DisputeOrLine, id: string, firm: Firm | undefined): Dispute | undefined {
   if (node.__typename === 'Dispute') return node;
   if (node.__typename === 'AccountItem') return node.lastDispute ?? undefined;
   const all =
@@ -67,7 +64,7 @@ function disputeIn(node: DisputeOrLine, id: string, firm: Firm | undefined): Dis
   return all?.findLast(({ subject, enterprise }) => subject?.id === id && (!firm || enterprise?.id === firm.id));
 }
 
-function titleOf({ t, format }: MemberVisit, node: DisputeOrLine): string {
+function getTitle({ t, format }: MemberVisit, node: DisputeOrLine): string {
   switch (node.__typename) {
     case 'AccountItem':
       return t(`money.entryKinds.${node.kind}`);

@@ -1,9 +1,9 @@
-import type { ResultOf } from 'gql.tada';
-import { allOf } from '../../../api/all';
-import { graphql } from '../../../api/graphql';
-import { Badge, EmptyState, PageHeader, Table } from '../../../components';
+import { loadAll } from '../../../api/all';
+import { graphql, type ResultRow } from '../../../api/graphql';
+import { Badge, EmptyState, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { seesMoney, type MemberVisit } from '../../../visit';
+import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(`
   query Disputes($after: String) {
@@ -58,56 +58,53 @@ const ofBatches = graphql(`
 
 /** Dues and opening items come from no joint action. */
 async function aboutBatches({ t, query }: MemberVisit): Promise<Listed[]> {
-  const { batchDisputes } = await query(ofBatches, {});
+  const { batchDisputes } = await query(ofBatches);
   return (batchDisputes ?? []).map(({ subject, ...one }) => ({
     ...one,
     title: (subject?.__typename === 'AccountItem' && subject.purpose) || t('money.entryKinds.OPENING'),
   }));
 }
 
-type Action = NonNullable<ResultOf<typeof document>['jointActions']>['nodes'][number];
+type Action = ResultRow<typeof document, 'jointActions'>;
 type Listed = Action['disputes'][number] & Pick<Action, 'title'>;
 
 /** All disputes that the viewer may see, the latest first. */
 export async function disputes(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const actions = await allOf(async (after) => (await visit.query(document, { after })).jointActions);
+  const actions = await loadAll(async (after) => (await visit.query(document, { after })).jointActions);
   const all = actions
     .flatMap((action): Listed[] => action.disputes.map((one) => ({ ...one, title: action.title })))
     .concat(await aboutBatches(visit))
     .sort((a, b) => (a.openedAt < b.openedAt ? 1 : -1));
   const title = t('dispute.list.title');
   const statusOf = ({ status }: Listed) => t(`dispute.list.statuses.${status}`);
-  const body = (
-    <>
-      <PageHeader back={seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined} title={title} />
-      <Table
-        name={title}
-        rows={all}
-        hasSearch={all.length > 8}
-        hasDownload
-        columns={{
-          action: {
-            label: t('change.field.action'),
-            value: (one) => one.title,
-            href: (one) => linkTo('disputes', one.id),
-          },
-          member: { label: t('change.field.enterpriseId'), value: (one) => one.enterprise?.name },
-          opened: { label: t('change.field.incurredAt'), value: (one) => ({ at: one.openedAt }) },
-          reason: { label: t('change.field.reason'), value: (one) => t(`dispute.reasons.${one.reason}`) },
-          amount: { label: t('change.field.amount'), value: (one) => one.amount },
-          status: {
-            label: t('common.status'),
-            value: statusOf,
-            cell: (one) => (
-              <Badge tone={['OPENED', 'MEDIATION'].includes(one.status) ? 'wait' : undefined}>{statusOf(one)}</Badge>
-            ),
-            place: 'full',
-          },
-        }}
-        empty={<EmptyState icon="check" title={t('dispute.list.empty')} />}
-      />
-    </>
+  return withHeader(
+    { back: seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined, title },
+    <Table
+      name={title}
+      rows={all}
+      hasSearch={all.length > 8}
+      hasDownload
+      columns={{
+        action: {
+          label: t('change.field.action'),
+          value: (one) => one.title,
+          href: (one) => linkTo('disputes', one.id),
+        },
+        member: { label: t('change.field.enterpriseId'), value: (one) => one.enterprise?.name },
+        opened: { label: t('change.field.incurredAt'), value: (one) => ({ at: one.openedAt }) },
+        reason: { label: t('change.field.reason'), value: (one) => t(`dispute.reasons.${one.reason}`) },
+        amount: { label: t('change.field.amount'), value: (one) => one.amount },
+        status: {
+          label: t('common.status'),
+          value: statusOf,
+          cell: (one) => (
+            <Badge tone={['OPENED', 'MEDIATION'].includes(one.status) ? 'wait' : undefined}>{statusOf(one)}</Badge>
+          ),
+          place: 'full',
+        },
+      }}
+      empty={<EmptyState icon="check" title={t('dispute.list.empty')} />}
+    />,
   );
-  return { title, body };
 }

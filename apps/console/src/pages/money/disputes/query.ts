@@ -1,5 +1,5 @@
 import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 import { proposalFields } from '../../../parts/approvals/decisions';
 
 const disputeFields = graphql(`
@@ -127,4 +127,4 @@ export const disputeDocument = graphql(
 );
 
 export type Dispute = ResultOf<typeof disputeFields>;
-export type DisputeOrLine = NonNullable<ResultOf<typeof disputeDocument>['node']>;
+export type DisputeOrLine = ResultField<typeof disputeDocument, 'node'>;

@@ -42,7 +42,10 @@ export const batchFields = graphql(`
 `);
 export type Batch = ResultOf<typeof batchFields>;
 
-export const periodOf = ({ t, format }: MemberVisit, { periodStartsAt, periodEndsAt }: NonNullable<Batch['dues']>) =>
+export const describePeriod = (
+  { t, format }: MemberVisit,
+  { periodStartsAt, periodEndsAt }: NonNullable<Batch['dues']>,
+) =>
   t('dues.period', {
     start: format.dayAndYear(periodStartsAt),
     end: format.dayAndYear(lastMomentBefore(periodEndsAt)),

@@ -1,27 +1,16 @@
 // One run of dues or one opening list: its approval, its lines with what is open, and how to take it back.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import {
-  Badge,
-  Card,
-  FoldedForm,
-  Hidden,
-  Input,
-  LinkButton,
-  Notice,
-  PageHeader,
-  Stat,
-  Stats,
-  Table,
-} from '../../../components';
+import { Badge, Card, FoldedForm, Hidden, Input, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalFields, ProposalsToDecide, RejectForm } from '../../../parts/approvals/decisions';
-import { bookOf, withQuery, type Book } from '../book';
+import { loadBook, withQuery, type Book } from '../book';
 import { DueBadge } from '../items/item-words';
-import { less } from '../../../parts/money/amounts';
-import { BatchBadge, batchFields, periodOf } from './batch.query';
+import { BatchBadge, batchFields, describePeriod } from './batch.query';
+import { withHeader } from '../../../parts/page-content';
+import { subtract, isAboveZero } from '../../../parts/money/amounts';
 
 const document = graphql(
   `
@@ -92,24 +81,23 @@ export async function batchPage(visit: MemberVisit, id: string): Promise<PageCon
   const { t, format } = visit;
   const { node: batch } = await visit.query(document, { id });
   if (batch?.__typename !== 'Batch') return undefined;
-  const props = { batch, book: await bookOf(visit, batch.book?.id) };
+  const props = { batch, book: await loadBook(visit, batch.book?.id) };
   const { dues, status, proposal, reason } = batch;
   const toDecide = proposal?.waitsFor.some((person) => person.id === visit.who.me?.person?.id) ? [proposal] : [];
-  const title = dues?.title ?? t('opening.title');
-  const body = (
+  return withHeader(
+    {
+      back: dues
+        ? [props.book.linkTo('dues'), t('money.tabs.dues')]
+        : [props.book.linkTo('opening'), t('opening.page')],
+      title: dues?.title ?? t('opening.title'),
+      note: joinWithCommas(
+        dues ? describePeriod(visit, dues) : format.dayAndYear(batch.datedAt),
+        ...describeDecisions(visit, props),
+      ),
+      badge: <BatchBadge of={batch} />,
+      actions: <Actions {...props} />,
+    },
     <>
-      <PageHeader
-        back={
-          dues ? [props.book.linkTo('dues'), t('money.tabs.dues')] : [props.book.linkTo('opening'), t('opening.page')]
-        }
-        title={title}
-        note={joinWithCommas(
-          dues ? periodOf(visit, dues) : format.dayAndYear(batch.datedAt),
-          ...peopleOf(visit, props),
-        )}
-        badge={<BatchBadge of={batch} />}
-        actions={<Actions {...props} />}
-      />
       <ProposalsToDecide all={toDecide} />
       {proposal && toDecide.length === 0 && (
         <Notice tone="wait">{t(status === 'PROPOSED' ? 'batch.waits' : 'batch.reversalWaits')}</Notice>
@@ -120,12 +108,11 @@ export async function batchPage(visit: MemberVisit, id: string): Promise<PageCon
       {status === 'APPROVED' && <Totals {...props} />}
       {!(status === 'PROPOSED' && toDecide.length > 0) && <Lines {...props} />}
       {props.book.mayRecord && toDecide.length === 0 && <TakeBack {...props} />}
-    </>
+    </>,
   );
-  return { title, body };
 }
 
-const peopleOf = ({ t, format }: MemberVisit, { batch: { proposedBy, decidedBy, status } }: Props) => [
+const describeDecisions = ({ t, format }: MemberVisit, { batch: { proposedBy, decidedBy, status } }: Props) => [
   t('batch.enteredBy', { name: format.name(proposedBy) }),
   decidedBy &&
     t(status === 'REJECTED' ? 'batch.rejectedBy' : 'batch.approvedBy', {
@@ -138,7 +125,7 @@ function Actions({ book, batch: { id, dues, status, evidence } }: Props) {
   if (!dues) return evidence?.path ? <LinkButton href={evidence.path}>{t('common.viewPaper')}</LinkButton> : null;
   const label = t(status === 'APPROVED' ? 'dues.chargeNew' : 'dues.chargeAgain');
   return book.mayRecord && status !== 'PROPOSED' ? (
-    <LinkButton href={withQuery(book.linkTo('charge-dues'), 'like', id)}>{label}</LinkButton>
+    <LinkButton href={withQuery(book.linkTo('charge-dues'), { like: id })}>{label}</LinkButton>
   ) : null;
 }
 
@@ -147,15 +134,15 @@ function Totals({ batch: { dues, total, open } }: Props) {
   return (
     <Stats>
       <Stat label={t(dues ? 'dues.charged' : 'opening.toReserve')} value={total} />
-      {dues && <Stat label={t('batch.settled')} value={{ ...total, amount: less(total.amount, open.amount) }} />}
+      {dues && <Stat label={t('batch.settled')} value={subtract(total, open)} />}
       <Stat label={t('batch.stillOwed')} value={open} />
     </Stats>
   );
 }
 
-const isOpen = ({ item }: Line): boolean => Number(item?.open.amount) > 0;
+const isOpen = ({ item }: Line): boolean => isAboveZero(item?.open);
 
-const nameOf = ({ t, format }: MemberVisit, { party, kind }: Line): string =>
+const describeLine = ({ t, format }: MemberVisit, { party, kind }: Line): string =>
   party ? format.name(party) : t(`code.kind.${kind}`);
 
 function Lines({ batch: { lines, status, dues } }: Props) {
@@ -174,15 +161,15 @@ function Lines({ batch: { lines, status, dues } }: Props) {
       hasSearch
       hasDownload
       {...(counts && {
-        filters: { all: { label: t('batch.all') }, open: { label: t('money.columns.open'), keeps: isOpen } },
+        filters: { all: t('batch.all'), open: { label: t('money.columns.open'), keeps: isOpen } },
       })}
       columns={{
         name: {
           label: t('common.details'),
-          value: (line) => nameOf(visit, line),
+          value: (line) => describeLine(visit, line),
           note: ({ party, kind, document }) =>
             joinWithCommas(party && kind !== 'DUES' && t(`code.kind.${kind}`), document),
-          href: ({ item }) => (item ? linkTo('money', 'items', item.id) : undefined),
+          href: ({ item }) => item && linkTo('money', 'items', item.id),
         },
         kind: { label: t('common.type'), value: ({ kind }) => t(`code.kind.${kind}`), place: 'wide-only' },
         amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
@@ -211,7 +198,7 @@ function TakeBack({ batch: { id, status, proposal, lines } }: Props) {
     );
   if (status !== 'APPROVED') return null;
   const parties = lines.flatMap((line) =>
-    line.party && !line.isReversed ? [[line.party.id, nameOf(visit, line)] as const] : [],
+    line.party && !line.isReversed ? [[line.party.id, describeLine(visit, line)] as const] : [],
   );
   const options = {
     '': t('batch.everything'),

@@ -1,30 +1,15 @@
 // Charges dues: fill in the run, see what each member would pay, and send it for approval.
-import type { ResultOf } from 'gql.tada';
-import { allOf } from '../../../api/all';
-import { graphql } from '../../../api/graphql';
-import { Card, Columns, Figure, Form, Notice, PageHeader, Row, Stack, Table } from '../../../components';
+import { graphql, type ResultField } from '../../../api/graphql';
+import { Card, Columns, Figure, Form, Notice, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { PreviewForm } from '../../../parts/lists/preview';
 import { VisitContext, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { duesRunsIn } from './dues';
-import { classesOf, DuesFields, inputOf, termsIn, textsAfter, textsLike } from './dues-terms';
+import { loadDuesRuns } from './dues';
+import { listClasses, DuesFields, toInputFields, readTerms, textsAfter, textsLike } from './dues-terms';
 import { Typed } from './typed';
-
-const clustersDocument = graphql(`
-  query ClustersForDues($after: String) {
-    clusters(first: 100, after: $after) {
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
-      nodes {
-        id
-        name
-      }
-    }
-  }
-`);
+import { loadClusters } from '../../../parts/pickers/clusters';
+import { withHeader } from '../../../parts/page-content';
 
 const previewDocument = graphql(`
   query DuesPreview($book: ID, $terms: DuesTermsInput!) {
@@ -50,11 +35,11 @@ const previewDocument = graphql(`
     }
   }
 `);
-type Preview = NonNullable<ResultOf<typeof previewDocument>['duesPreview']>;
+type Preview = ResultField<typeof previewDocument, 'duesPreview'>;
 
 /** `?like=<id>` repeats a run. */
 async function firstTexts(visit: MemberVisit, book: Book) {
-  const runs = await duesRunsIn(visit, book);
+  const runs = await loadDuesRuns(visit, book);
   const repeated = runs.find(({ id }) => id === visit.address.searchParams.get('like'))?.dues;
   const latest = runs.find(({ status }) => status === 'APPROVED')?.dues ?? undefined;
   return repeated ? textsLike(visit, repeated) : textsAfter(visit, latest);
@@ -62,9 +47,9 @@ async function firstTexts(visit: MemberVisit, book: Book) {
 
 export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, form, query } = visit;
-  const classes = classesOf(visit, await allOf(async (after) => (await query(clustersDocument, { after })).clusters));
+  const classes = listClasses(visit, await loadClusters(visit));
   const typed = form?.has('run.title') ? new Typed(visit, form, book.currency) : undefined;
-  const terms = typed && termsIn(typed, classes);
+  const terms = typed && readTerms(typed, classes);
   const preview = terms && (await query(previewDocument, { book: book.consortium ?? null, terms })).duesPreview;
   const texts = typed?.fields('run.') ?? (await firstTexts(visit, book));
   const fields = (
@@ -79,24 +64,25 @@ export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageCo
       </VisitContext.Provider>
     </Card>
   );
-  const title = t('dues.charge');
-  const body = (
-    <>
-      <PageHeader back={[book.linkTo('dues'), t('money.tabs.dues')]} title={title} note={t('dues.help')} />
-      {preview ? (
-        <Columns hasAside>
-          <Stack>
-            <Summary book={book} preview={preview} values={inputOf(visit, typed, terms)} />
-            <Members members={preview.members} />
-          </Stack>
-          {fields}
-        </Columns>
-      ) : (
-        fields
-      )}
-    </>
+  return withHeader(
+    {
+      back: [book.linkTo('dues'), t('money.tabs.dues')],
+      title: t('dues.charge'),
+      note: t('dues.help'),
+      isNarrow: !preview,
+    },
+    preview ? (
+      <Columns hasAside>
+        <Stack>
+          <Summary book={book} preview={preview} values={toInputFields(visit, typed, terms)} />
+          <Members members={preview.members} />
+        </Stack>
+        {fields}
+      </Columns>
+    ) : (
+      fields
+    ),
   );
-  return { title, body, isNarrow: !preview };
 }
 
 interface SummaryProps {

@@ -10,12 +10,15 @@ type Texts = Readonly<Record<string, string>>;
 type Run = NonNullable<Batch['dues']>;
 
 /** The classes that can have an amount of their own. Of two that fit a member, the earlier one here counts. */
-export const classesOf = ({ t }: MemberVisit, clusters: readonly { readonly id: string; readonly name: string }[]) => ({
+export const listClasses = (
+  { t }: MemberVisit,
+  clusters: readonly { readonly id: string; readonly name: string }[],
+) => ({
   kind: t.labels('dues.kinds', ['FIRM', 'ARTISAN', 'FAMILY', 'CONSORTIUM'] as const),
   size: t.labels('code.size', ['MICRO', 'SMALL', 'MEDIUM'] as const),
   clusterId: Object.fromEntries(clusters.length > 1 ? clusters.map(({ id, name }) => [id, name]) : []),
 });
-export type Classes = ReturnType<typeof classesOf>;
+export type Classes = ReturnType<typeof listClasses>;
 
 const eachClass = (classes: Classes) =>
   Object.entries(classes).flatMap(([by, names]) =>
@@ -60,7 +63,7 @@ export function textsAfter(visit: MemberVisit, last: Run | undefined): Texts {
 }
 
 /** The run for the API; undefined if a required field is empty or can't be read. */
-export function termsIn(typed: Typed, classes: Classes) {
+export function readTerms(typed: Typed, classes: Classes) {
   const own = eachClass(classes).map(({ by, value, field }) => ({ [by]: value, amount: typed.money(field) }));
   const rates = [...own, { amount: typed.money('run.amount') }].flatMap(({ amount, ...of }) =>
     amount ? [{ ...of, amount }] : [],
@@ -71,10 +74,10 @@ export function termsIn(typed: Typed, classes: Classes) {
   const isWhole = title && periodStartsAt && periodEndsAt && dueAt && typed.refused.reasons.length === 0;
   return isWhole ? { title, periodStartsAt, periodEndsAt, dueAt, rates, ...fee } : undefined;
 }
-export type Terms = NonNullable<ReturnType<typeof termsIn>>;
+export type Terms = NonNullable<ReturnType<typeof readTerms>>;
 
 /** The run as the fields of the form that proposes it. */
-export function inputOf({ format }: MemberVisit, typed: Typed, { title, rates, joiningFee }: Terms) {
+export function toInputFields({ format }: MemberVisit, typed: Typed, { title, rates, joiningFee }: Terms) {
   const money = (name: string, { amount, currency }: Terms['rates'][number]['amount']) => ({
     [`${name}.amount`]: format.typed(amount),
     [`${name}.currency`]: currency,

@@ -5,7 +5,7 @@ import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
-import { BatchBadge, batchFields, periodOf } from './batch.query';
+import { BatchBadge, batchFields, describePeriod } from './batch.query';
 
 const document = graphql(
   `
@@ -18,12 +18,12 @@ const document = graphql(
   [batchFields],
 );
 
-export const duesRunsIn = async ({ query }: MemberVisit, book: Book) =>
+export const loadDuesRuns = async ({ query }: MemberVisit, book: Book) =>
   (await query(document, { book: book.consortium ?? null })).duesRuns ?? [];
 
 export async function dues(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const runs = await duesRunsIn(visit, book);
+  const runs = await loadDuesRuns(visit, book);
   const charge = book.mayRecord && (
     <LinkButton href={book.linkTo('charge-dues')} icon="add">
       {t('dues.charge')}
@@ -40,7 +40,7 @@ export async function dues(visit: MemberVisit, book: Book): Promise<PageContent>
           title: {
             label: t('common.title'),
             value: (run) => run.dues!.title,
-            note: (run) => periodOf(visit, run.dues!),
+            note: (run) => describePeriod(visit, run.dues!),
             href: ({ id }) => linkTo('money', 'batches', id),
           },
           due: {

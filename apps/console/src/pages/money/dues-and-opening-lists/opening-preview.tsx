@@ -1,15 +1,15 @@
 // Shows an opening list as it was understood, and sends it for approval.
 import { tabbed, type Language, type Rows } from '@jointly/tables';
-import { allOf } from '../../../api/all';
+import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import { Card, Columns, Facts, Field, FieldGroup, Form, Input, Notice, Stack, Table } from '../../../components';
-import { textIn } from '../../../forms/form-text';
-import { fieldsOf, understood } from '../../../parts/lists/choices';
+import { readText } from '../../../forms/form-text';
+import { toFields, understood } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm, UpdateButton } from '../../../parts/lists/preview';
 import { useVisit, VisitContext, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { less, plus } from '../../../parts/money/amounts';
-import { meanings, openRowsIn, type OpenRow, type Party } from './opening-rows';
+import { meanings, readOpenRows, type OpenRow, type Party } from './opening-rows';
 import { Typed } from './typed';
 
 const membersDocument = graphql(`
@@ -42,9 +42,9 @@ const suppliersDocument = graphql(`
   }
 `);
 
-async function partiesOf({ query }: MemberVisit): Promise<Party[]> {
-  const members = await allOf(async (after) => (await query(membersDocument, { after })).enterprises);
-  const suppliers = await allOf(async (after) => (await query(suppliersDocument, { after })).suppliers);
+async function loadParties({ query }: MemberVisit): Promise<Party[]> {
+  const members = await loadAll(async (after) => (await query(membersDocument, { after })).enterprises);
+  const suppliers = await loadAll(async (after) => (await query(suppliersDocument, { after })).suppliers);
   const all = [
     ...members.map((one) => ({ ...one, kind: 'MEMBER' as const })),
     ...suppliers.map((one) => ({ ...one, kind: 'SUPPLIER' as const })),
@@ -60,7 +60,7 @@ const [money, funds] = [
 /** The day of the list, and the balances that belong to no party. */
 export function BalanceFields({ currency }: { readonly currency: string }) {
   const { t, format, form } = useMemberVisit();
-  const of = (name: string) => ({ name: `opening.${name}`, value: form && textIn(form, `opening.${name}`) });
+  const of = (name: string) => ({ name: `opening.${name}`, value: form && readText(form, `opening.${name}`) });
   const amounts = (kinds: typeof money | typeof funds) =>
     kinds.map((kind) => <Field {...of(kind)} type="decimal" label={t(`code.kind.${kind}`)} size={12} />);
   return (
@@ -98,13 +98,13 @@ export async function openingPreview(
     return Number(amount) > 0 ? [{ kind, amount }] : [];
   });
   const known = {
-    parties: cells.length > 0 ? await partiesOf(visit) : [],
+    parties: cells.length > 0 ? await loadParties(visit) : [],
     currency,
     language: format.language as Language,
-    ...answersIn(typed),
+    ...readAnswers(typed),
   };
-  const chosen = await understood(visit, meanings, (choices) => openRowsIn(cells, known, choices).columns);
-  const { rows, wrong, withoutAmount } = openRowsIn(cells, known, chosen.choices);
+  const chosen = await understood(visit, meanings, (choices) => readOpenRows(cells, known, choices).columns);
+  const { rows, wrong, withoutAmount } = readOpenRows(cells, known, chosen.choices);
   const list = { cells: cells.length > 0 ? `sep=\t\n${tabbed(cells)}` : '' };
   const isUnread = cells.length > 0 && rows.length + wrong.length === 0;
   const isReady = wrong.length + typed.refused.reasons.length === 0 && !isUnread;
@@ -135,14 +135,14 @@ export async function openingPreview(
         <Summary
           book={book}
           lines={[...balances, ...rows]}
-          values={isReady ? { ...list, ...fieldsOf(chosen), ...typed.fields('opening.') } : undefined}
+          values={isReady ? { ...list, ...toFields(chosen), ...typed.fields('opening.') } : undefined}
         />
       </Stack>
     </Columns>
   );
 }
 
-const answersIn = (typed: Typed) => ({
+const readAnswers = (typed: Typed) => ({
   dayOrder: (['DAY_FIRST', 'MONTH_FIRST', 'YEAR_FIRST'] as const).find(
     (one) => one === typed.text('opening.DAY_ORDER'),
   ),
@@ -178,7 +178,6 @@ function OpenItems({ rows, currency }: { readonly rows: readonly OpenRow[]; read
   });
   return (
     <Table
-      name={t('opening.items', { count: rows.length })}
       title={t('opening.items', { count: rows.length })}
       rows={rows}
       pageSize={Infinity}

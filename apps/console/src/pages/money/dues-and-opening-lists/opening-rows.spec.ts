@@ -1,4 +1,4 @@
-import { openRowsIn, type Known } from './opening-rows';
+import { readOpenRows, type Known } from './opening-rows';
 
 const parties = [
   { kind: 'MEMBER', id: 'almaz', name: 'Almaz Oil', memberNumber: 'M-1' },
@@ -10,7 +10,7 @@ const parties = [
 
 function read(list: string, more: Partial<Known> = {}) {
   const cells = list.split('\n').map((line) => line.split(';'));
-  const { rows, wrong } = openRowsIn(cells, { parties, currency: 'ETB', language: 'en', ...more });
+  const { rows, wrong } = readOpenRows(cells, { parties, currency: 'ETB', language: 'en', ...more });
   const items = rows.map(({ party, kind, amount, due, document }) =>
     [party.id, kind, amount, due, document].filter(Boolean).join(' '),
   );
@@ -74,7 +74,7 @@ describe('A list of open items', () => {
       ['Almaz Oil', ''],
       ['Hawi Café', 0],
     ];
-    expect(openRowsIn(cells, { parties, currency: 'ETB', language: 'en' }).withoutAmount).toEqual([2]);
+    expect(readOpenRows(cells, { parties, currency: 'ETB', language: 'en' }).withoutAmount).toEqual([2]);
   });
 
   it('asks if a date can be read in two ways, and follows the answer', () => {

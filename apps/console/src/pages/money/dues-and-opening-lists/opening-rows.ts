@@ -156,7 +156,7 @@ type CellOf = (meaning: Meaning) => Cell;
 const isBlank = (cell: Cell): boolean => /^[\s\-–—]*$/.test(`${cell}`);
 
 /** The open items of a list, its columns as they were understood, and the cells that can't be read. */
-export function openRowsIn(cells: readonly (readonly Cell[])[], known: Known, choices: ListChoices = {}) {
+export function readOpenRows(cells: readonly (readonly Cell[])[], known: Known, choices: ListChoices = {}) {
   const table = chosenTable(corrected(cells, choices), headings, choices.columns);
   const placeOf = (meaning: Meaning) => table.columns[meaning]?.[0];
   const cellsOf =

@@ -1,14 +1,15 @@
 // The opening balances of a book: its lists so far, and the form for a new one.
 import type { UnreadableReason } from '@jointly/tables';
 import { graphql } from '../../../api/graphql';
-import { Card, Field, Notice, PageHeader, Row, Table } from '../../../components';
-import { textIn } from '../../../forms/form-text';
+import { Card, Field, Row, Table, Alert } from '../../../components';
+import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { PreviewForm } from '../../../parts/lists/preview';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { BatchBadge, batchFields } from './batch.query';
 import { BalanceFields, openingPreview } from './opening-preview';
+import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(
   `
@@ -25,9 +26,10 @@ const document = graphql(
 const mostRows = 3_100;
 
 /** The rows of an uploaded file or of pasted cells. The preview sends them again with each form, so nothing is stored. */
-async function tableIn({ tableOf }: MemberVisit, form: FormData) {
+async function readTable({ tableOf }: MemberVisit, form: FormData) {
   const file = form.get('file');
-  const content = file instanceof File && file.size > 0 ? file : textIn(form, 'cells').trim() && textIn(form, 'cells');
+  const content =
+    file instanceof File && file.size > 0 ? file : readText(form, 'cells').trim() && readText(form, 'cells');
   if (!content) return { rows: [], hidden: [], otherSheets: [] };
   const table = await tableOf(content);
   if ('reason' in table) return table.reason as UnreadableReason;
@@ -36,16 +38,17 @@ async function tableIn({ tableOf }: MemberVisit, form: FormData) {
 
 export async function opening(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, form } = visit;
-  const table = form?.has('opening.day') ? await tableIn(visit, form) : undefined;
+  const table = form?.has('opening.day') ? await readTable(visit, form) : undefined;
   const isPreview = typeof table === 'object';
-  const title = t('opening.page');
-  const body = (
-    <>
-      <PageHeader back={[book.linkTo(), t('money.title')]} title={title} note={t('opening.help')} />
-      {isPreview ? await openingPreview(visit, book, form!, table) : await start(visit, book, table)}
-    </>
+  return withHeader(
+    {
+      back: [book.linkTo(), t('money.title')],
+      title: t('opening.page'),
+      note: t('opening.help'),
+      isNarrow: !isPreview,
+    },
+    isPreview ? await openingPreview(visit, book, form!, table) : await start(visit, book, table),
   );
-  return { title, body, isNarrow: !isPreview };
 }
 
 async function start(visit: MemberVisit, book: Book, fault: UnreadableReason | undefined) {
@@ -53,11 +56,7 @@ async function start(visit: MemberVisit, book: Book, fault: UnreadableReason | u
   const lists = (await visit.query(document, { book: book.consortium ?? null })).openingLists ?? [];
   return (
     <>
-      {fault && (
-        <Notice tone="bad" role="alert">
-          {t(`list.unreadable.${fault}`)}
-        </Notice>
-      )}
+      {fault && <Alert>{t(`list.unreadable.${fault}`)}</Alert>}
       {lists.length > 0 && (
         <Table
           name={t('opening.page')}

@@ -1,6 +1,6 @@
 // Reads the fields of a form that is previewed before it is sent.
 import type { Refusal } from '@jointly/console-contract';
-import { textIn } from '../../../forms/form-text';
+import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 
 /** The texts of the fields by their names, and their values for the API. What can't be read is in `refused`. */
@@ -19,7 +19,7 @@ export class Typed {
   }
 
   text(name: string): string {
-    return textIn(this.form, name).trim();
+    return readText(this.form, name).trim();
   }
 
   /** Undefined for an empty field. */

@@ -1,10 +1,11 @@
 // The name, address and tax number that invoices state for the seller or a buyer.
 import { graphql } from '../../../api/graphql';
-import { Card, Field, Form, Input, PageHeader, Row } from '../../../components';
+import { Card, Field, Form, Input, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { firmShown, useVisit, type MemberVisit } from '../../../visit';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import type { Invoice } from './sheet';
+import { withHeader } from '../../../parts/page-content';
 
 export const sellerDocument = graphql(`
   query SellerDetails($book: ID) {
@@ -96,12 +97,13 @@ export async function detailsPage(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   const book = address.searchParams.get('book');
   const buyer = address.searchParams.get('member') ?? (book ? undefined : firmShown(visit)?.id);
-  const title = t('invoices.details.title');
-  const body = (
-    <>
-      <PageHeader title={title} note={t('invoices.details.about')} back={[linkTo('invoices'), t('invoices.title')]} />
-      {await (buyer ? buyerForm(visit, buyer) : sellerForm(visit, book))}
-    </>
+  return withHeader(
+    {
+      title: t('invoices.details.title'),
+      note: t('invoices.details.about'),
+      back: [linkTo('invoices'), t('invoices.title')],
+      isNarrow: true,
+    },
+    await (buyer ? buyerForm(visit, buyer) : sellerForm(visit, book)),
   );
-  return { title, body, isNarrow: true };
 }

@@ -1,12 +1,14 @@
 // Members' invoices: the list, and one or many to print. See docs/domain/invoices.md.
 import { graphql } from '../../../api/graphql';
-import { EmptyState, LinkButton, PageHeader, pageOf, Table } from '../../../components';
+import { EmptyState, LinkButton, loadPage, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { lastMomentBefore } from '../../../texts/moments';
-import { firmShown, withParameter, type MemberVisit } from '../../../visit';
+import { firmShown, withParameter, isDownload, type MemberVisit } from '../../../visit';
 import { detailsPage } from './details';
 import { invoiceFields, InvoiceSheet, type Invoice } from './sheet';
+import { linkToNextPage } from '../../../api/all';
+import { withHeader, printPage } from '../../../parts/page-content';
 
 const listDocument = graphql(
   `
@@ -40,17 +42,10 @@ const document = graphql(
 
 function sheetsPage({ t, linkTo }: MemberVisit, title: string, all: readonly Invoice[], next?: string): PageContent {
   const actions = next && <LinkButton href={next}>{t('invoices.next')}</LinkButton>;
-  const body = (
-    <>
-      <div class="no-print">
-        <PageHeader title={title} back={[linkTo('invoices'), t('invoices.title')]} actions={actions} />
-      </div>
-      {all.map((invoice) => (
-        <InvoiceSheet invoice={invoice} />
-      ))}
-    </>
+  return printPage(
+    { title, back: [linkTo('invoices'), t('invoices.title')], actions },
+    all.map((invoice) => <InvoiceSheet invoice={invoice} />),
   );
-  return { title, body };
 }
 
 /** The invoices of the viewer's firm, or all of a book. The address can name a consortium's book, or one member. */
@@ -59,22 +54,14 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
   const book = address.searchParams.get('book');
   const firm = book ? undefined : firmShown(visit);
   const only = { actionId, book, enterpriseId: firm?.id ?? address.searchParams.get('member') };
-  const rows = await pageOf(
+  const rows = await loadPage(
     visit,
     async ({ first, after }) => (await query(listDocument, { first, after, ...only })).memberInvoices,
   );
-  const { nodes, pageInfo } = rows;
+  const { nodes } = rows;
   const title = t('invoices.title');
-  if (
-    address.searchParams.has('print') ||
-    (firm && actionId && nodes.length > 0 && !address.searchParams.has('download'))
-  )
-    return sheetsPage(
-      visit,
-      title,
-      nodes,
-      pageInfo.hasNextPage ? withParameter(visit, 'after', pageInfo.endCursor!) : undefined,
-    );
+  if (address.searchParams.has('print') || (firm && actionId && nodes.length > 0 && !isDownload(visit)))
+    return sheetsPage(visit, title, nodes, linkToNextPage(visit, rows));
   const details = book
     ? `${linkAs(undefined, 'invoices', 'details')}?${new URLSearchParams({ book })}`
     : linkTo('invoices', 'details');
@@ -88,42 +75,39 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
       )}
     </>
   );
-  const body = (
-    <>
-      <PageHeader title={title} note={actionId && nodes[0]?.action?.title} actions={actions} />
-      <Table
-        name={title}
-        rows={rows}
-        hasDownload
-        columns={{
-          number: {
-            label: t('invoices.number'),
-            value: (one) => `${t(`invoices.kind.${one.kind}`)} ${one.number}`,
-            href: (one) => linkTo('invoices', one.id),
-          },
-          member: !firm && {
-            label: t('common.member'),
-            value: (one) => format.name(one.buyer),
-            place: 'full',
-          },
-          action: { label: t('invoices.for'), value: (one) => one.action?.title, place: 'brief' },
-          issued: { label: t('invoices.issued'), value: (one) => ({ at: one.issuedAt }), place: 'brief' },
-          due: {
-            label: t('invoices.due'),
-            value: (one) => (one.kind === 'INVOICE' ? { at: lastMomentBefore(one.dueAt) } : null),
-            place: 'brief',
-          },
-          total: { label: t('round.sum.total'), value: (one) => one.total, place: 'key' },
-        }}
-        empty={
-          <EmptyState icon="paper" title={t('invoices.empty')}>
-            {t('invoices.about')}
-          </EmptyState>
-        }
-      />
-    </>
+  return withHeader(
+    { title, note: actionId && nodes[0]?.action?.title, actions },
+    <Table
+      name={title}
+      rows={rows}
+      hasDownload
+      columns={{
+        number: {
+          label: t('invoices.number'),
+          value: (one) => `${t(`invoices.kind.${one.kind}`)} ${one.number}`,
+          href: (one) => linkTo('invoices', one.id),
+        },
+        member: !firm && {
+          label: t('common.member'),
+          value: (one) => format.name(one.buyer),
+          place: 'full',
+        },
+        action: { label: t('invoices.for'), value: (one) => one.action?.title, place: 'brief' },
+        issued: { label: t('invoices.issued'), value: (one) => ({ at: one.issuedAt }), place: 'brief' },
+        due: {
+          label: t('invoices.due'),
+          value: (one) => (one.kind === 'INVOICE' ? { at: lastMomentBefore(one.dueAt) } : null),
+          place: 'brief',
+        },
+        total: { label: t('round.sum.total'), value: (one) => one.total, place: 'key' },
+      }}
+      empty={
+        <EmptyState icon="paper" title={t('invoices.empty')}>
+          {t('invoices.about')}
+        </EmptyState>
+      }
+    />,
   );
-  return { title, body };
 }
 
 /** `/invoices/for/<id>` has those of one joint action. */

@@ -3,6 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import type { Money } from '../../../texts/formatter';
 import type { MemberVisit } from '../../../visit';
+import { isZero } from '../../../parts/money/amounts';
 
 export const differenceFields = graphql(`
   fragment DifferenceFields on AccountItem {
@@ -29,7 +30,7 @@ export function factsOfDifference({ t, format }: MemberVisit, { foreignAmount, d
   const facts: (readonly [string, string])[] = [];
   if (foreignAmount) facts.push([t('change.field.foreignAmount'), format.money(foreignAmount)]);
   // Nothing is left of a difference whose payment was reversed.
-  if (difference && Number(difference.amount.amount) !== 0) {
+  if (difference && !isZero(difference.amount)) {
     const { kind, inFavourOf, amount } = difference;
     facts.push([t(labels[kind as keyof typeof labels][inFavourOf]), format.money(amount)]);
   }

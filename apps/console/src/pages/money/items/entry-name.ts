@@ -22,7 +22,7 @@ export function entryName(t: Translate, { kind, item }: Pick<Entry, 'kind' | 'it
 }
 
 /** The day on which an entry counts, with the day in a closed year that it belongs to, or another day of recording. */
-export function daysOf(
+export function describeDays(
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
   { at, datedAt, belongsAt }: { readonly at: string; readonly datedAt: string; readonly belongsAt?: string | null },
 ): string {

@@ -3,7 +3,7 @@ import { Card, FoldedForm, Form, Input } from '../../../components';
 import type { Book } from '../book';
 import type { Item } from './items.query';
 import { isCredit, wordsFor } from './item-words';
-import { AccountingDate, partyKindOf, PaymentFields } from '../payments/pay';
+import { AccountingDate, getPartyKind, PaymentFields } from '../payments/pay';
 import { useMemberVisit, useVisit } from '../../../visit';
 
 export interface ItemProps {
@@ -31,7 +31,7 @@ export function PayForm({ book, item, then, amount }: ItemProps & { readonly amo
         submit={t('money.submitPayment')}
         then={then}
         values={{
-          'payments.0.party.kind': partyKindOf(party),
+          'payments.0.party.kind': getPartyKind(party),
           'payments.0.party.id': partyId,
           'payments.0.book': book.consortium,
           'payments.0.direction': isOut ? 'OUT' : 'IN',

@@ -7,6 +7,7 @@ import type { Book } from '../book';
 import { billFor } from '../../../parts/money/bill';
 import { entryName } from './entry-name';
 import type { Item } from './items.query';
+import { isZero } from '../../../parts/money/amounts';
 
 /** Money that a party paid above its debts. It is returned from the party's credit, and not as the payment of a debt. */
 export const isCredit = ({ kind }: Pick<Item, 'kind'>): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
@@ -16,12 +17,12 @@ export const isOfAssociation = (book: Book, { party, kind }: Item): boolean =>
   !party && Boolean(book.consortium) && kind === 'CHARGE';
 
 /** The member or supplier; undefined for an item on the book's own account. */
-export function partyOf({ format, who }: MemberVisit, book: Book, item: Item): string | undefined {
+export function getPartyName({ format, who }: MemberVisit, book: Book, item: Item): string | undefined {
   if (item.party) return format.name(item.party);
   return isOfAssociation(book, item) ? who.association?.name : undefined;
 }
 
-const categoryOf = ({ t }: MemberVisit, { incomeCategory, expenseCategory }: Item): string | undefined =>
+const getCategoryName = ({ t }: MemberVisit, { incomeCategory, expenseCategory }: Item): string | undefined =>
   incomeCategory
     ? t(`code.incomeCategory.${incomeCategory}`)
     : expenseCategory
@@ -30,12 +31,12 @@ const categoryOf = ({ t }: MemberVisit, { incomeCategory, expenseCategory }: Ite
 
 /** The two lines that name an item. Without a party, the first is its joint action, its category or its kind. */
 export function wordsFor(visit: MemberVisit, book: Book, item: Item) {
-  const party = partyOf(visit, book, item);
+  const party = getPartyName(visit, book, item);
   const kind = entryName(visit.t, { kind: item.kind, item });
   const purpose = joinWithCommas(billFor(visit, item), item.note);
   if (party) return { name: party, details: purpose, purpose, kind };
   const details = joinWithCommas(billFor(visit, { ...item, action: null }), item.note);
-  return { name: item.action?.title ?? categoryOf(visit, item) ?? kind, details, purpose, kind };
+  return { name: item.action?.title ?? getCategoryName(visit, item) ?? kind, details, purpose, kind };
 }
 
 /** "Due 13 Nov", "25 days overdue" or "In dispute". */
@@ -57,12 +58,12 @@ export function DueBadge({ of }: { readonly of: Parameters<typeof dueInWords>[1]
 }
 
 /** Why an entry does not count; undefined if it does. Nothing is left of the amount of one that was reversed. */
-export function flawOf({ status, amount }: Item) {
+export function findFlaw({ status, amount }: Item) {
   if (status === 'ENTERED') return { key: 'money.status.waiting', tone: 'wait' } as const;
   if (status === 'REJECTED') return { key: 'money.status.rejected', tone: 'bad' } as const;
-  return Number(amount.amount) === 0 ? ({ key: 'money.status.reversed', tone: undefined } as const) : undefined;
+  return isZero(amount) ? ({ key: 'money.status.reversed', tone: undefined } as const) : undefined;
 }
 
 /** The book's own expense has the receipt that was entered with it. */
 export const hasReceipt = (item: Item): boolean =>
-  Boolean(item.paidAt) && item.kind !== 'EXPENSE' && item.kind !== 'INCOME' && !flawOf(item);
+  Boolean(item.paidAt) && item.kind !== 'EXPENSE' && item.kind !== 'INCOME' && !findFlaw(item);

@@ -1,23 +1,24 @@
 // One bill, payment or correction, with what can be done about it.
 import { graphql } from '../../../api/graphql';
-import { Badge, Card, Facts, LinkButton, Notice, PageHeader } from '../../../components';
+import { Badge, Card, Facts, LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { bookOf, withQuery } from '../book';
+import { loadBook, withQuery } from '../book';
 import { CheckNotice } from './check-notice';
 import { differenceFields, factsOfDifference } from './difference';
-import { daysOf } from './entry-name';
+import { describeDays } from './entry-name';
 import { CurrencyOfPayment, ForeignPayForm } from './foreign-payment';
 import { PayForm, ReverseForm, WriteOffForm, type ItemProps } from './item-forms';
-import { DueBadge, flawOf, hasReceipt, isCredit, wordsFor } from './item-words';
+import { DueBadge, findFlaw, hasReceipt, isCredit, wordsFor } from './item-words';
 import { EvidenceForm } from './evidence-form';
 import { itemFields } from './items.query';
 import { noticeFields } from '../account/notice.query';
-import { less } from '../../../parts/money/amounts';
+import { less, isAboveZero } from '../../../parts/money/amounts';
 import { withCostNotes } from './unnamed-costs';
-import { waitingFor, waitingIn, type Waiting } from './waiting';
+import { waitingFor, loadWaiting, type Waiting } from './waiting';
+import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(
   `
@@ -65,26 +66,27 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const { t, format } = visit;
   const { node } = await visit.query(document, { id });
   if (node?.__typename !== 'AccountItem') return undefined;
-  const book = await bookOf(visit, node.book?.id);
+  const book = await loadBook(visit, node.book?.id);
   const [item = node] = book.consortium ? [] : await withCostNotes(visit, [node]);
-  const waiting = waitingFor(item, await waitingIn(visit, book.id, item.party?.id ?? book.id));
+  const waiting = waitingFor(item, await loadWaiting(visit, book.id, item.party?.id ?? book.id));
   const { name, kind, details } = wordsFor(visit, book, item);
-  const [flaw, isOpen] = [flawOf(item), Number(item.open.amount) > 0];
+  const [flaw, isOpen] = [findFlaw(item), isAboveZero(item.open)];
   const list = item.inFavourOf === 'PARTY' ? (['pay', 'payables'] as const) : (['receive', 'receivables'] as const);
   const back = isOpen
     ? ([book.linkTo(list[0]), t(`money.tabs.${list[1]}`)] as const)
     : ([book.linkTo(), t('money.title')] as const);
   const personOf = (person: typeof node.enteredBy) => person && format.name(person);
   const props = { book, item, then: back[0] };
-  const body = (
+  return withHeader(
+    {
+      back,
+      title: name,
+      note: joinWithCommas(name !== kind && kind, details),
+      badge: flaw ? <Badge tone={flaw.tone}>{t(flaw.key)}</Badge> : isOpen && <DueBadge of={item} />,
+      actions: <Papers {...props} />,
+      isNarrow: true,
+    },
     <>
-      <PageHeader
-        back={back}
-        title={name}
-        note={joinWithCommas(name !== kind && kind, details)}
-        badge={flaw ? <Badge tone={flaw.tone}>{t(flaw.key)}</Badge> : isOpen && <DueBadge of={item} />}
-        actions={<Papers {...props} />}
-      />
       {waiting.map((entry) => (
         <Notice tone="wait">
           {t('money.item.waiting', { kind: t(`money.entryKinds.${entry.kind}`), amount: format.money(entry.amount) })}
@@ -93,7 +95,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       <Card>
         <Facts
           of={[
-            [t('common.date'), daysOf(visit, { ...item, at: item.recordedAt })],
+            [t('common.date'), describeDays(visit, { ...item, at: item.recordedAt })],
             [t('money.evidence.countedAt'), node.countedAt && format.day(node.countedAt)],
             [t('money.reference'), item.reference ?? (isOpen && node.paymentReference)],
             [t('money.reason'), item.reason],
@@ -110,9 +112,8 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
         <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />
       )}
       {book.mayRecord && !flaw && <Forms {...props} waiting={waiting} foreignOpen={node.foreignOpen} />}
-    </>
+    </>,
   );
-  return { title: name, body, isNarrow: true };
 }
 
 const invoiced: readonly string[] = ['BulkPurchase', 'OrderRound'];
@@ -125,17 +126,13 @@ function Papers({ book, item }: ItemProps) {
     <>
       {hasReceipt(item) && <LinkButton href={linkTo('print', 'receipt', id)}>{t('print.receiptTitle')}</LinkButton>}
       {party && (
-        <LinkButton href={withQuery(linkTo('print', 'statement', party.id), 'book', book.consortium)}>
+        <LinkButton href={withQuery(linkTo('print', 'statement', party.id), { book: book.consortium })}>
           {t('print.statementTitle')}
         </LinkButton>
       )}
       {hasInvoice && (
         <LinkButton
-          href={withQuery(
-            withQuery(linkTo('invoices', 'for', action.id), 'member', party?.id),
-            'book',
-            book.consortium,
-          )}
+          href={withQuery(linkTo('invoices', 'for', action.id), { member: party?.id, book: book.consortium })}
         >
           {t('invoices.title')}
         </LinkButton>

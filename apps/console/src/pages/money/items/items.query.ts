@@ -1,9 +1,9 @@
 // Loads the items of a book page by page: bills, payments and corrections.
 import type { ResultOf, VariablesOf } from 'gql.tada';
-import { allOf } from '../../../api/all';
+import { loadAll, asOnePage } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
-import { pageOf } from '../../../components';
-import { QueryFailed, type MemberVisit } from '../../../visit';
+import { loadPage } from '../../../components';
+import { QueryFailed, isDownload, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { withCostNotes } from './unnamed-costs';
 
@@ -137,10 +137,8 @@ export type Selection = Omit<VariablesOf<typeof document>, 'book' | 'first' | 'a
 /** Why a list is not what was asked for. */
 type Limit = 'money.tooLongToSort' | 'money.tooManyNames';
 
-export const isDownload = ({ address }: MemberVisit): boolean => address.searchParams.has('download');
-
 /** The items that the address asks for: a page, all for a download, or all of the parties that a search finds. */
-export async function itemsOf(visit: MemberVisit, book: Book, selection: Selection) {
+export async function loadItems(visit: MemberVisit, book: Book, selection: Selection) {
   const search = visit.address.searchParams.get('q')?.trim();
   const { rows, limit } = await (search ? found(visit, book, selection, search) : paged(visit, book, selection));
   // In a consortium's book, an item without a party can also be owed by the association.
@@ -151,7 +149,7 @@ export async function itemsOf(visit: MemberVisit, book: Book, selection: Selecti
 /** The API sorts a few thousand items. A longer list, and every download, is in the order of recording. */
 async function paged(visit: MemberVisit, book: Book, selection: Selection) {
   const load = (order: Selection) =>
-    pageOf(visit, async ({ first, after }) => {
+    loadPage(visit, async ({ first, after }) => {
       const asked = { ...selection, ...order, book: book.id, first, after };
       return (await visit.query(document, asked)).accountItems;
     });
@@ -169,12 +167,12 @@ async function found({ query }: MemberVisit, book: Book, selection: Selection, s
   const parties = [enterprises, suppliers].flatMap((list) => list?.nodes ?? []);
   const asked = { ...selection, orderBy: null, descending: null, book: book.id, first: 100 };
   const lists = parties.map(({ id: partyId }) =>
-    allOf(async (after) => (await query(document, { ...asked, partyId, after })).accountItems),
+    loadAll(async (after) => (await query(document, { ...asked, partyId, after })).accountItems),
   );
   const nodes = (await Promise.all(lists)).flat();
   const hasMore = [enterprises, suppliers].some((list) => list?.pageInfo.hasNextPage);
   return {
-    rows: { nodes, totalCount: nodes.length, pageInfo: { hasNextPage: false, endCursor: null } },
+    rows: { ...asOnePage(nodes), totalCount: nodes.length },
     limit: hasMore ? ('money.tooManyNames' as const) : undefined,
   };
 }

@@ -1,5 +1,5 @@
 import { graphql } from '../../../api/graphql';
-import { Facts, Figure, LinkButton, PageHeader, PrintSheet } from '../../../components';
+import { Facts, Figure, LinkButton, PrintSheet } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { keepsBooks, type MemberVisit } from '../../../visit';
 import { withQuery } from '../book';
@@ -7,6 +7,8 @@ import { differenceFields, factsOfDifference } from './difference';
 import { billFor } from '../../../parts/money/bill';
 import { noReference } from '../payments/pay';
 import { Seal, sealFields } from '../../../parts/print/seal';
+import { printPage } from '../../../parts/page-content';
+import { isZero } from '../../../parts/money/amounts';
 
 const document = graphql(
   `
@@ -73,7 +75,7 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
   const { node: item, history, checkpoint } = await visit.query(document, { id });
   if (item?.__typename !== 'AccountItem' || item.status !== 'POSTED' || !item.paidAt) return undefined;
   // The amount of a payment that was reversed is zero.
-  if (Number(item.amount.amount) === 0) return undefined;
+  if (isZero(item.amount)) return undefined;
   const { party, amount, paidAt, kind, reference, action, settles, book, enteredBy, decidedBy } = item;
   const isIn = kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
   const message = t('money.cash.receiptMessage', {
@@ -88,36 +90,31 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
           {t('print.sendByWhatsApp')}
         </LinkButton>
       )}
-      <LinkButton href={withQuery(linkTo('money', 'items', id), 'reverse', '1')}>
+      <LinkButton href={withQuery(linkTo('money', 'items', id), { reverse: '1' })}>
         {t('money.reversal.title')}
       </LinkButton>
     </>
   );
   const title = t('print.receiptTitle');
-  const body = (
-    <>
-      <div class="no-print">
-        <PageHeader back={[linkTo('money'), t('money.title')]} title={title} actions={actions} />
-      </div>
-      <PrintSheet
-        from={book?.title ?? who.association?.name}
-        title={t(`money.entryKinds.${kind}`)}
-        details={`${title}, ${format.dayAndYear(paidAt)}`}
-        footer={checkpoint && <Seal checkpoint={checkpoint} covers={history?.nodes.at(-1)?.sequence} />}
-      >
-        <Figure value={amount} />
-        <Facts
-          of={[
-            [t(isIn ? 'print.receivedFrom' : 'print.paidTo'), party && format.name(party)],
-            [t('money.columns.purpose'), (settles && billFor(visit, settles)) || action?.title],
-            ...factsOfDifference(visit, item),
-            [t('money.reference'), reference !== noReference && reference],
-            [t('money.item.enteredBy'), format.name(enteredBy)],
-            [t('common.approvedBy'), format.name(decidedBy)],
-          ]}
-        />
-      </PrintSheet>
-    </>
+  return printPage(
+    { back: [linkTo('money'), t('money.title')], title, actions, isNarrow: true },
+    <PrintSheet
+      from={book?.title ?? who.association?.name}
+      title={t(`money.entryKinds.${kind}`)}
+      details={`${title}, ${format.dayAndYear(paidAt)}`}
+      footer={checkpoint && <Seal checkpoint={checkpoint} covers={history?.nodes.at(-1)?.sequence} />}
+    >
+      <Figure value={amount} />
+      <Facts
+        of={[
+          [t(isIn ? 'print.receivedFrom' : 'print.paidTo'), party && format.name(party)],
+          [t('money.columns.purpose'), (settles && billFor(visit, settles)) || action?.title],
+          ...factsOfDifference(visit, item),
+          [t('money.reference'), reference !== noReference && reference],
+          [t('money.item.enteredBy'), format.name(enteredBy)],
+          [t('common.approvedBy'), format.name(decidedBy)],
+        ]}
+      />
+    </PrintSheet>,
   );
-  return { title, body, isNarrow: true };
 }

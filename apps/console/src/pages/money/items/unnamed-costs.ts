@@ -50,7 +50,10 @@ const isUnnamedCost = ({ party, action, kind }: Item): boolean => !party && Bool
 const isUnnamedGrant = ({ party, action, kind }: Item): boolean => !party && Boolean(action) && kind === 'CHARGE';
 
 /** The names of grantors that have no account, by the ids of their grants. A grant has the same id as its item. */
-async function grantorsOf({ query }: MemberVisit, items: readonly Item[]): Promise<ReadonlyMap<string, string | null>> {
+async function loadGrantors(
+  { query }: MemberVisit,
+  items: readonly Item[],
+): Promise<ReadonlyMap<string, string | null>> {
   const actionIds = new Set(items.filter(isUnnamedGrant).map(({ action }) => action!.id));
   const actions = await Promise.all([...actionIds].map(async (id) => (await query(grantsDocument, { id })).node));
   const fundings = actions.flatMap((action) => (action && 'fundings' in action ? action.fundings : []));
@@ -70,7 +73,7 @@ export async function withCostNotes<One extends Item>(visit: MemberVisit, items:
     [...assetIds].map(async (id) => (await query(document, { id })).sharedAsset?.costs?.nodes ?? []),
   );
   const purposes = new Map(costs.flat().map(({ id, category }) => [id, t(`money.costPurposes.${category}`)]));
-  const grantors = await grantorsOf(visit, items);
+  const grantors = await loadGrantors(visit, items);
   return items.map((item) => {
     if (isUnnamedCost(item)) return { ...item, note: joinWithCommas(purposes.get(item.id), t('money.noPayee')) };
     const grantor = grantors.get(item.id);

@@ -1,7 +1,6 @@
 // What was entered and waits for a second person, so that nobody enters it again.
-import type { ResultOf } from 'gql.tada';
-import { allOf } from '../../../api/all';
-import { graphql } from '../../../api/graphql';
+import { loadAll } from '../../../api/all';
+import { graphql, type ResultRow } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
 import type { Item } from './items.query';
 
@@ -40,15 +39,15 @@ const document = graphql(`
   }
 `);
 
-export type Waiting = NonNullable<ResultOf<typeof document>['waiting']>['nodes'][number];
+export type Waiting = ResultRow<typeof document, 'waiting'>;
 
 /** A bank statement can leave thousands waiting. Lists look at this many pages of them. */
 const mostPages = 10;
 
 /** All that wait on the account of one party or, without a party, the first thousand of the book. */
-export function waitingIn({ query }: MemberVisit, book: string, partyId: string | null = null): Promise<Waiting[]> {
+export function loadWaiting({ query }: MemberVisit, book: string, partyId: string | null = null): Promise<Waiting[]> {
   let pages = 0;
-  return allOf(async (after) =>
+  return loadAll(async (after) =>
     partyId || pages++ < mostPages ? (await query(document, { book, partyId, after })).waiting : null,
   );
 }

@@ -1,12 +1,13 @@
 // Who owes how much, and for how long.
-import type { ResultOf } from 'gql.tada';
-import { allOf } from '../../../api/all';
-import { graphql } from '../../../api/graphql';
+import { loadAll } from '../../../api/all';
+import { graphql, type ResultRow } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
-import { EmptyState, LinkButton, PageHeader, Table } from '../../../components';
+import { EmptyState, LinkButton, Table, type TableColumns, type Column } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { MemberVisit } from '../../../visit';
 import { withQuery, type Book } from '../book';
+import { withHeader } from '../../../parts/page-content';
+import { isZero } from '../../../parts/money/amounts';
 
 const document = graphql(`
   query DebtsByAge($book: ID, $after: String) {
@@ -49,49 +50,45 @@ const document = graphql(`
   }
 `);
 
-type Debt = NonNullable<ResultOf<typeof document>['debtsByAge']>['nodes'][number];
-type Columns = Parameters<typeof Table<Debt>>[0]['columns'];
+type Debt = ResultRow<typeof document, 'debtsByAge'>;
 
 const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] as const;
 
 export async function ageing(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, format, query, linkTo } = visit;
-  const rows = await allOf(async (after) => {
+  const rows = await loadAll(async (after) => {
     const { debtsByAge } = await query(document, { book: book.consortium ?? null, after });
     if (!debtsByAge) throw new Withheld();
     return debtsByAge;
   });
   const title = t('money.ageing.title');
-  const statements = withQuery(linkTo('print', 'statements', 'all'), 'book', book.consortium);
-  const body = (
-    <>
-      <PageHeader
-        back={[book.linkTo('receive'), t('money.tabs.receivables')]}
-        title={title}
-        note={t('money.ageing.help', { day: format.dayAndYear(format.now) })}
-        actions={<LinkButton href={statements}>{t('print.allStatements')}</LinkButton>}
-      />
-      <Table
-        name={title}
-        rows={rows}
-        columns={columnsOf(visit, book)}
-        sort="-total"
-        hasSearch
-        hasDownload
-        empty={<EmptyState icon="check" title={t('money.empty.receivables')} />}
-      />
-    </>
+  const statements = withQuery(linkTo('print', 'statements', 'all'), { book: book.consortium });
+  return withHeader(
+    {
+      back: [book.linkTo('receive'), t('money.tabs.receivables')],
+      title,
+      note: t('money.ageing.help', { day: format.dayAndYear(format.now) }),
+      actions: <LinkButton href={statements}>{t('print.allStatements')}</LinkButton>,
+    },
+    <Table
+      name={title}
+      rows={rows}
+      columns={buildColumns(visit, book)}
+      sort="-total"
+      hasSearch
+      hasDownload
+      empty={<EmptyState icon="check" title={t('money.empty.receivables')} />}
+    />,
   );
-  return { title, body };
 }
 
-function columnsOf({ t, format, linkTo }: MemberVisit, book: Book): Columns {
-  const byAge = ages.map((age): [string, Columns[string]] => [
+function buildColumns({ t, format, linkTo }: MemberVisit, book: Book): TableColumns<Debt> {
+  const byAge = ages.map((age): [string, Column<Debt>] => [
     age,
     {
       label: t(`money.ages.${age}`),
       value: (debt) => debt[age],
-      cell: (debt) => Number(debt[age].amount) !== 0 && format.exact(debt[age]),
+      cell: (debt) => !isZero(debt[age]) && format.exact(debt[age]),
       total: true,
       place: 'brief',
     },
@@ -100,8 +97,7 @@ function columnsOf({ t, format, linkTo }: MemberVisit, book: Book): Columns {
     name: {
       label: t('money.columns.party'),
       value: ({ party }) => (party ? format.name(party) : t('money.ageing.others')),
-      href: ({ party }) =>
-        party ? withQuery(linkTo('print', 'statement', party.id), 'book', book.consortium) : undefined,
+      href: ({ party }) => party && withQuery(linkTo('print', 'statement', party.id), { book: book.consortium }),
     },
     ...Object.fromEntries(byAge),
     total: { label: t('table.total'), value: ({ total }) => total, total: true, place: 'key' },

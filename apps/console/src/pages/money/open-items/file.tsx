@@ -4,12 +4,13 @@ import { joinWithCommas } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { itemsOf } from '../items/items.query';
+import { loadItems } from '../items/items.query';
 import { byUrgency } from './open-items';
+import { Download } from '../../../components';
 
 export async function openItemsFile(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, format } = visit;
-  const { nodes } = (await itemsOf(visit, book, { open: true })).rows;
+  const { nodes } = (await loadItems(visit, book, { open: true })).rows;
   const rows = byUrgency(visit, nodes).map(({ party, action, note, open, inFavourOf, dueAt }) => [
     note ? joinWithCommas(action?.title, note) : party?.name,
     ...(inFavourOf === 'ASSOCIATION' ? [Number(open.amount), null] : [null, Number(open.amount)]),
@@ -17,5 +18,11 @@ export async function openItemsFile(visit: MemberVisit, book: Book): Promise<Pag
   ]);
   const title = t('money.title');
   const head = [t('common.member'), t('money.tabs.receivables'), t('money.tabs.payables'), t('money.dueOn')];
-  return { title, body: <h1>{title}</h1>, table: { name: title, head, rows } };
+  const body = (
+    <>
+      <h1>{title}</h1>
+      <Download sheet={() => ({ name: title, head, rows })} />
+    </>
+  );
+  return { title, body };
 }

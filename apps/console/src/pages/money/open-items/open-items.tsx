@@ -1,16 +1,16 @@
 // The tabs "To receive" and "To pay".
 import { graphql } from '../../../api/graphql';
-import { Badge, EmptyState, LinkButton, Notice, Table } from '../../../components';
-import { sumOf } from '../../../components/table/columns';
+import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns } from '../../../components';
+import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { lastMomentBefore } from '../../../texts/moments';
-import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
-import { DueBadge, dueInWords, isCredit, partyOf, wordsFor } from '../items/item-words';
-import { isDownload, itemsOf, type Item, type Selection } from '../items/items.query';
-import { less } from '../../../parts/money/amounts';
-import { waitingFor, waitingIn } from '../items/waiting';
+import { DueBadge, dueInWords, isCredit, getPartyName, wordsFor } from '../items/item-words';
+import { loadItems, type Item, type Selection } from '../items/items.query';
+import { waitingFor, loadWaiting } from '../items/waiting';
+import { subtract } from '../../../parts/money/amounts';
 
 /** What the viewer has to do includes the refunds that are due. */
 const refundsDocument = graphql(`
@@ -37,10 +37,10 @@ export const toPay = (visit: MemberVisit, book: Book) => openItems(visit, book, 
 
 async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<PageContent> {
   const { t, format, address } = visit;
-  const { rows, limit, isWhole } = await rowsOf(visit, book, side);
+  const { rows, limit, isWhole } = await loadRows(visit, book, side);
   const held = isWhole && !isDownload(visit) ? rows.nodes.filter(isHeld) : [];
   const nodes = rows.nodes.filter((row) => !held.includes(row));
-  const sum = (some: readonly Row[]) => sumOf(some.map(({ open }) => open)) as Money | undefined;
+  const sum = (some: readonly Row[]) => sumValues(some.map(({ open }) => open)) as Money | undefined;
   const overdue = isWhole && sum(nodes.filter(({ standing }) => standing === 'OVERDUE'));
   const count = isWhole ? nodes.length : rows.totalCount;
   const isNarrowed = ['q', 'show', 'after'].some((name) => address.searchParams.get(name));
@@ -60,9 +60,9 @@ async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<Pa
         note={overdue && t('money.overdueTotal', { amount: format.money(overdue) })}
         rows={nodes.length > 0 || isNarrowed ? { ...rows, nodes } : []}
         columns={
-          isDownload(visit) ? sheetColumns(visit, book) : columnsOf(visit, book, isWhole ? sum(nodes) : undefined)
+          isDownload(visit) ? sheetColumns(visit, book) : buildColumns(visit, book, isWhole ? sum(nodes) : undefined)
         }
-        filters={{ all: { label: t('money.show.all') }, overdue: { label: t('money.show.overdue') } }}
+        filters={{ all: t('money.show.all'), overdue: t('money.show.overdue') }}
         sortable={address.searchParams.get('q') ? [] : Object.keys(orders)}
         hasSearch
         hasDownload
@@ -80,20 +80,20 @@ async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<Pa
 
 const isHeld = ({ state }: Row): boolean => state === 'reserved' || state === 'advance';
 
-async function rowsOf(visit: MemberVisit, book: Book, side: Side) {
+async function loadRows(visit: MemberVisit, book: Book, side: Side) {
   const [show, sort] = ['show', 'sort'].map((name) => visit.address.searchParams.get(name) ?? '') as [string, string];
   const column = sort.replace(/^-/, '');
   const orderBy = Object.hasOwn(orders, column) ? orders[column] : undefined;
   const [{ rows, limit }, waiting, tasks] = await Promise.all([
-    itemsOf(visit, book, {
+    loadItems(visit, book, {
       open: true,
       inFavourOf: side === 'receivables' ? 'ASSOCIATION' : 'PARTY',
       overdue: show === 'overdue',
       orderBy: orderBy ?? 'DUE',
       descending: Boolean(orderBy) && sort !== column,
     }),
-    waitingIn(visit, book.id),
-    side === 'payables' && !book.consortium ? visit.query(refundsDocument, {}) : undefined,
+    loadWaiting(visit, book.id),
+    side === 'payables' && !book.consortium ? visit.query(refundsDocument) : undefined,
   ]);
   const refunds = new Set(tasks?.me?.toDo.flatMap(({ command, subject }) => (command && subject ? [subject.id] : [])));
   const stateOf = (item: Item): Row['state'] => {
@@ -119,11 +119,9 @@ export function byUrgency({ format }: MemberVisit, items: readonly Item[]): Item
     .map(({ item }) => item);
 }
 
-const paidOf = ({ amount, open }: Item): Money => ({ ...open, amount: less(amount.amount, open.amount) });
+const computePaid = ({ amount, open }: Item): Money => subtract(amount, open);
 
-type Columns = Parameters<typeof Table<Row>>[0]['columns'];
-
-function columnsOf(visit: MemberVisit, book: Book, total: Money | undefined): Columns {
+function buildColumns(visit: MemberVisit, book: Book, total: Money | undefined): TableColumns<Row> {
   const { t, linkTo } = visit;
   const pageOf = ({ id }: Row) => linkTo('money', 'items', id);
   return {
@@ -146,7 +144,7 @@ function columnsOf(visit: MemberVisit, book: Book, total: Money | undefined): Co
       place: 'brief',
     },
     billed: { label: t('money.columns.billed'), value: ({ amount }) => amount, place: 'wide-only' },
-    paid: { label: t('money.columns.settled'), value: paidOf, place: 'wide-only' },
+    paid: { label: t('money.columns.settled'), value: computePaid, place: 'wide-only' },
     open: { label: t('money.columns.open'), value: ({ open }) => open, total, place: 'key' },
     action: book.mayRecord && {
       label: t('money.submitPayment'),
@@ -161,11 +159,11 @@ function columnsOf(visit: MemberVisit, book: Book, total: Money | undefined): Co
   };
 }
 
-function sheetColumns(visit: MemberVisit, book: Book): Columns {
+function sheetColumns(visit: MemberVisit, book: Book): TableColumns<Row> {
   const { t } = visit;
   const figure = (of: (row: Row) => Money) => (row: Row) => Number(of(row).amount);
   return {
-    name: { label: t('money.columns.party'), value: (row) => partyOf(visit, book, row) },
+    name: { label: t('money.columns.party'), value: (row) => getPartyName(visit, book, row) },
     purpose: { label: t('money.columns.purpose'), value: (row) => wordsFor(visit, book, row).purpose },
     date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
     due: { label: t('money.dueOn'), value: ({ dueAt }) => dueAt && { at: lastMomentBefore(dueAt) } },
@@ -174,7 +172,7 @@ function sheetColumns(visit: MemberVisit, book: Book): Columns {
       value: (row) => (row.state ? t(`money.status.${row.state}`) : dueInWords(visit, row)),
     },
     billed: { label: t('money.columns.billed'), value: figure(({ amount }) => amount) },
-    paid: { label: t('money.columns.settled'), value: figure(paidOf) },
+    paid: { label: t('money.columns.settled'), value: figure(computePaid) },
     open: { label: t('money.columns.open'), value: figure(({ open }) => open) },
     currency: { label: t('common.currency'), value: ({ open }) => open.currency },
   };
@@ -183,13 +181,11 @@ function sheetColumns(visit: MemberVisit, book: Book): Columns {
 function PaidInAdvance({ book, rows }: { book: Book; rows: readonly Row[] }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { name, status, open } = columnsOf(visit, book, undefined);
-  const title = t('money.entryKinds.DEPOSIT');
+  const { name, status, open } = buildColumns(visit, book, undefined);
   return (
     <Table
       id="advances"
-      name={title}
-      title={title}
+      title={t('money.entryKinds.DEPOSIT')}
       note={t('money.notInTotal')}
       rows={rows}
       columns={{ name, status, open }}

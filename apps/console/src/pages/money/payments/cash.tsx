@@ -5,10 +5,11 @@ import { Card, Field, Form, Input } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { formPage } from '../form-page';
+import { bookFormPage } from '../form-page';
 import { owedAfterWaiting } from './owed';
 import { PaymentFields } from './pay';
-import { waitingIn } from '../items/waiting';
+import { loadWaiting } from '../items/waiting';
+import { isAboveZero } from '../../../parts/money/amounts';
 
 const document = graphql(`
   query Payers($search: String, $membership: Membership!) {
@@ -30,17 +31,17 @@ const document = graphql(`
 `);
 
 /** A former member still pays what it owes, and so does an enterprise that used a machine without being a member. */
-async function payersOf(visit: MemberVisit, search: string | null) {
+async function loadPayers(visit: MemberVisit, search: string | null) {
   const load = async (membership: 'MEMBER' | 'FORMER' | 'NONE') =>
     (await visit.query(document, { search, membership })).enterprises;
   const [waiting, ...lists] = await Promise.all([
-    waitingIn(visit, 'association'),
+    loadWaiting(visit, 'association'),
     load('MEMBER'),
     load('FORMER'),
     load('NONE'),
   ]);
   const payers = lists.flatMap((list, index) =>
-    (list?.nodes ?? []).filter(({ owed }) => index === 0 || Number(owed?.open.amount) > 0),
+    (list?.nodes ?? []).filter(({ owed }) => index === 0 || isAboveZero(owed?.open)),
   );
   return {
     hasMore: lists.some((list) => list?.pageInfo.hasNextPage),
@@ -56,7 +57,7 @@ export async function cash(visit: MemberVisit, book: Book) {
   const { t, format, address } = visit;
   const { currency } = book;
   const search = address.searchParams.get('q')?.trim() || null;
-  const { payers, hasMore } = await payersOf(visit, search);
+  const { payers, hasMore } = await loadPayers(visit, search);
   const options = payers.map(({ id, name, owes: amount }) => ({
     id,
     name: joinWithCommas(
@@ -68,7 +69,7 @@ export async function cash(visit: MemberVisit, book: Book) {
     bank: (words) => <a href={book.linkTo('bank')}>{words}</a>,
     pay: (words) => <a href={book.linkTo('pay')}>{words}</a>,
   });
-  return formPage(
+  return bookFormPage(
     visit,
     book,
     { title: t('money.cash.title'), note: t('money.cash.help') },

@@ -1,18 +1,17 @@
 // Payments that somebody else entered, to be compared with the bank statement, and other changes of accounts.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultRow } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
-import { Badge, Card, EmptyState, Input, Notice, PageHeader, Table } from '../../../components';
-import { sumOf } from '../../../components/table/columns';
+import { Badge, Card, EmptyState, Input, Notice, Table, type TableColumns } from '../../../components';
+import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
-import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
 import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { recordFields, RecordInBrief } from '../../../parts/members/record-in-brief';
-import { isDownload } from '../items/items.query';
-import { less } from '../../../parts/money/amounts';
+import { withHeader } from '../../../parts/page-content';
+import { subtract, isAboveZero } from '../../../parts/money/amounts';
 
 const document = graphql(
   `
@@ -57,7 +56,7 @@ const document = graphql(
   [changeFields, recordFields],
 );
 
-type Payment = NonNullable<ResultOf<typeof document>['proposals']>[number];
+type Payment = ResultRow<typeof document, 'proposals'>;
 
 const term = ({ terms }: Payment, name: string): string | undefined => terms.find(({ field }) => field === name)?.value;
 
@@ -65,15 +64,15 @@ const term = ({ terms }: Payment, name: string): string | undefined => terms.fin
  * The API lists every change of an account as a payment. This is the kind of a change without a payment; undefined for a
  * real payment.
  */
-const changeKindOf = (one: Payment) =>
+const getChangeKind = (one: Payment) =>
   term(one, 'kind') as 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL' | 'INCOME' | 'EXPENSE' | undefined;
 
 /** Payments, income and expenses are on the bank statement or in the cash box. */
-const movesMoney = (one: Payment): boolean => !changeKindOf(one) || term(one, 'direction') !== undefined;
+const movesMoney = (one: Payment): boolean => !getChangeKind(one) || term(one, 'direction') !== undefined;
 
 /** A loan or an advance names its joint action, and a refund does not. A write-off forgives credit that was given. */
 const givesCredit = (one: Payment): boolean =>
-  changeKindOf(one) === 'WRITE_OFF' ||
+  getChangeKind(one) === 'WRITE_OFF' ||
   (term(one, 'direction') === 'OUT' && Boolean(one.changes?.some(({ field }) => field === 'action')));
 
 /** The amount, below zero if it is paid out. */
@@ -84,7 +83,7 @@ const signedAmount = (one: Payment): Money | null =>
  * What a transfer changes in each of its two accounts, such as "−50.00 in the bank, +50.00 in cash". The reserve is no
  * place for money: a transfer from it adds money that was not recorded before, and the reserve grows as well.
  */
-function changesOf({ t, format }: MemberVisit, one: Payment): string {
+function describeTransfer({ t, format }: MemberVisit, one: Payment): string {
   const changes = (['from', 'to'] as const).map((side) => {
     const account = term(one, side);
     if (!account || !one.amount) return undefined;
@@ -101,14 +100,14 @@ const mostListed = 200;
 /** The API returns only what the viewer may decide on, so payments of the viewer's own firm are not among them. */
 export async function confirm(visit: MemberVisit): Promise<PageContent> {
   const { t, format, linkTo } = visit;
-  const proposals = (await visit.query(document, {})).proposals ?? [];
+  const proposals = (await visit.query(document)).proposals ?? [];
   const payments = proposals.filter(({ kind }) => kind === 'PAYMENT');
   // Only real payments are on the bank statement, so only their total can be compared with it.
-  const total = sumOf(payments.filter(movesMoney).map(signedAmount)) as Money | undefined;
+  const total = sumValues(payments.filter(movesMoney).map(signedAmount)) as Money | undefined;
   const title = t('money.confirm.title');
-  const body = (
+  return withHeader(
+    { back: [linkTo('money'), t('money.title')], title, note: t('money.confirm.help') },
     <>
-      <PageHeader back={[linkTo('money'), t('money.title')]} title={title} note={t('money.confirm.help')} />
       {proposals.length >= mostListed && <Notice>{t('money.confirm.more')}</Notice>}
       <Table
         name={title}
@@ -117,30 +116,29 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
         rows={payments}
         pageSize={Infinity}
         hasDownload
-        columns={columnsOf(visit)}
+        columns={buildColumns(visit)}
         select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: true }}
         form={{ mutation: 'decide', done: t('money.confirm.done') }}
         buttons={<button class="primary">{t('approval.approveSelected')}</button>}
         empty={<EmptyState icon="check" title={t('money.confirm.empty')} />}
       />
       {payments.length > 0 && <Reject payments={payments} />}
-    </>
+    </>,
   );
-  return { title, body };
 }
 
-const nameOf = ({ format, who }: MemberVisit, { enterprise, supplier }: Payment): string =>
+const getPartyName = ({ format, who }: MemberVisit, { enterprise, supplier }: Payment): string =>
   format.name(enterprise ?? supplier ?? who.association);
 
-const kindOf = ({ t }: MemberVisit, one: Payment): string =>
-  t(`money.entryKinds.${changeKindOf(one) ?? (term(one, 'direction') === 'OUT' ? 'PAYMENT_OUT' : 'PAYMENT_IN')}`);
+const describeKind = ({ t }: MemberVisit, one: Payment): string =>
+  t(`money.entryKinds.${getChangeKind(one) ?? (term(one, 'direction') === 'OUT' ? 'PAYMENT_OUT' : 'PAYMENT_IN')}`);
 
-function columnsOf(visit: MemberVisit): Parameters<typeof Table<Payment>>[0]['columns'] {
+function buildColumns(visit: MemberVisit): TableColumns<Payment> {
   const { t, format } = visit;
   const isSheet = isDownload(visit);
   const note = (one: Payment) => (
     <>
-      <div>{joinWithCommas(kindOf(visit, one), changesOf(visit, one))}</div>
+      <div>{joinWithCommas(describeKind(visit, one), describeTransfer(visit, one))}</div>
       <div>{t('money.confirm.enteredBy', { name: format.name(one.proposedBy) })}</div>
       {one.evidence?.path && <a href={one.evidence.path}>{t('common.viewPaper')}</a>}
       <Owed one={one} />
@@ -148,8 +146,8 @@ function columnsOf(visit: MemberVisit): Parameters<typeof Table<Payment>>[0]['co
     </>
   );
   return {
-    name: { label: t('money.columns.party'), value: (one) => nameOf(visit, one), note },
-    kind: isSheet && { label: t('common.type'), value: (one) => kindOf(visit, one) },
+    name: { label: t('money.columns.party'), value: (one) => getPartyName(visit, one), note },
+    kind: isSheet && { label: t('common.type'), value: (one) => describeKind(visit, one) },
     date: isSheet && { label: t('common.date'), value: (one) => ({ at: one.paidAt ?? one.proposedAt }) },
     reference: isSheet && { label: t('money.reference'), value: ({ reference }) => reference },
     changes: {
@@ -172,11 +170,11 @@ function Owed({ one }: { readonly one: Payment }) {
   const open = unlessWithheld(() => one.enterprise?.owed?.open);
   const isToAssociation = one.terms.length === 0 && !one.changes?.some(({ field }) => field === 'book');
   if (!open || !one.amount || !isToAssociation) return null;
-  const more = { ...open, amount: less(one.amount.amount, open.amount) };
+  const more = subtract(one.amount, open);
   return (
     <div>
       {t('money.confirm.owes', { amount: format.exact(open) })}{' '}
-      {Number(more.amount) > 0 && <Badge tone="bad">{t('money.cash.overpaid', { amount: format.exact(more) })}</Badge>}
+      {isAboveZero(more) && <Badge tone="bad">{t('money.cash.overpaid', { amount: format.exact(more) })}</Badge>}
     </div>
   );
 }
@@ -187,7 +185,10 @@ function Reject({ payments }: { readonly payments: readonly Payment[] }) {
   const options = payments.map((one) => {
     const amount = one.amount && format.exact(one.amount);
     const day = format.shortDay(one.paidAt ?? one.proposedAt);
-    return [one.id, joinWithCommas(nameOf(visit, one), kindOf(visit, one), amount, day, one.reference)] as const;
+    return [
+      one.id,
+      joinWithCommas(getPartyName(visit, one), describeKind(visit, one), amount, day, one.reference),
+    ] as const;
   });
   return (
     <Card>

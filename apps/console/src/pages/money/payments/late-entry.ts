@@ -1,7 +1,7 @@
 // Asks before a payment is saved in a way that harms the member's record: dated long ago, and without a receipt.
 import type { Refusal } from '@jointly/console-contract';
 import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../forms/form-text';
+import { readText } from '../../../forms/form-text';
 import { shift } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
 
@@ -30,13 +30,15 @@ const document = graphql(`
   }
 `);
 
-const fieldIn = (form: FormData, name: string): string => textIn(form, `payments.0.${name}`);
+const readPaymentField = (form: FormData, name: string): string => readText(form, `payments.0.${name}`);
 
 /** What the person agreed to: this day for this member. If one of them is changed, the question comes again. */
-export const agreedDate = (form: FormData): string => `${fieldIn(form, 'party.id')} ${fieldIn(form, 'paidAt.start')}`;
+export const agreedDate = (form: FormData): string =>
+  `${readPaymentField(form, 'party.id')} ${readPaymentField(form, 'paidAt.start')}`;
 
 function lacksEvidence(form: FormData): boolean {
-  const isFromMember = fieldIn(form, 'party.kind') === 'MEMBER' && fieldIn(form, 'direction') === 'IN';
+  const isFromMember =
+    readPaymentField(form, 'party.kind') === 'MEMBER' && readPaymentField(form, 'direction') === 'IN';
   return isFromMember && !form.getAll('payments.0.evidence').some((file) => typeof file !== 'string' && file.size > 0);
 }
 
@@ -44,11 +46,11 @@ function lacksEvidence(form: FormData): boolean {
 export async function questionAboutDate({ format, query }: MemberVisit, form: FormData): Promise<Refusal | undefined> {
   if (!lacksEvidence(form) || form.get('agreedDate') === agreedDate(form)) return undefined;
   const countsFrom = shift(format.now, -timeToEnter);
-  const paidAt = format.moment(fieldIn(form, 'paidAt.start'), 'start');
+  const paidAt = format.moment(readPaymentField(form, 'paidAt.start'), 'start');
   // The API says what is wrong with an unclear day. The form has no time of day, so a part of a day is not worth a question.
   if (typeof paidAt !== 'string' || format.field(paidAt) >= format.field(countsFrom)) return undefined;
-  const [named, book] = [fieldIn(form, 'obligationId'), fieldIn(form, 'book') || 'association'];
-  const { accountItems } = await query(document, { party: fieldIn(form, 'party.id'), book });
+  const [named, book] = [readPaymentField(form, 'obligationId'), readPaymentField(form, 'book') || 'association'];
+  const { accountItems } = await query(document, { party: readPaymentField(form, 'party.id'), book });
   const bills = (accountItems?.nodes ?? []).filter(({ id }) => named === '' || id === named);
   if (!bills.some(({ dueAt }) => dueAt !== null && dueAt < countsFrom)) return undefined;
   const values = [{ name: 'day', text: format.day(countsFrom) }];

@@ -2,14 +2,14 @@ import { Card, Form, Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import type { Book } from '../book';
-import { formPage } from '../form-page';
+import { bookFormPage } from '../form-page';
 import { PaymentFields } from './pay';
 
 /** A consortium lends one of its members a part of a loan that it took itself. */
 export async function lend(visit: MemberVisit, book: Book) {
   const { t } = visit;
   const members = await membersByName(visit);
-  return formPage(
+  return bookFormPage(
     visit,
     book,
     { title: t('money.lendTitle'), note: t('money.lendHelp') },

@@ -1,5 +1,5 @@
 import type { Refusal } from '@jointly/console-contract';
-import { parsedField, textIn } from '../../../forms/form-text';
+import { parsedField, readText } from '../../../forms/form-text';
 import type { Formatter } from '../../../texts/formatter';
 import { plus, less } from '../../../parts/money/amounts';
 
@@ -43,8 +43,8 @@ export function questionAboutAmount(form: FormData, format: Formatter): Refusal 
   const [who, open] = (parsedField(owed) as Record<string, [string, string]>)[
     form.get(`${payment}.party.id`) as string
   ] ?? ['', 'Infinity'];
-  const currency = textIn(form, `${payment}.amount.currency`);
-  const amount = format.read(textIn(form, `${payment}.amount.amount`), { currency });
+  const currency = readText(form, `${payment}.amount.currency`);
+  const amount = format.read(readText(form, `${payment}.amount.amount`), { currency });
   // The API says what is wrong with an unclear amount.
   if (typeof amount !== 'string' || !(Number(amount) > Number(open))) return undefined;
   const more = format.money({ amount: less(amount, open), currency });

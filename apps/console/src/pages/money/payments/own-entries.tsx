@@ -2,11 +2,11 @@
 import { Card, Form, Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { formPage } from '../form-page';
+import { bookFormPage } from '../form-page';
 import { TillField } from '../till';
 
 /** The categories that people choose from. The others are booked with dues, payments and counts. */
-export const categoriesOf = (t: MemberVisit['t'], kind: 'income' | 'expense') =>
+export const listCategories = (t: MemberVisit['t'], kind: 'income' | 'expense') =>
   kind === 'income'
     ? t.labels('code.incomeCategory', ['DONATIONS', 'GRANTS', 'SERVICES', 'INTEREST', 'OTHER'] as const)
     : t.labels('code.expenseCategory', [
@@ -26,7 +26,7 @@ export const ownEntry = (kind: 'income' | 'expense' | 'shortfall') => (visit: Me
   const { currency } = book;
   const title = t(`money.forms.${kind}.title`);
   const isShortfall = kind === 'shortfall';
-  return formPage(
+  return bookFormPage(
     visit,
     book,
     { title, note: t(`money.forms.${kind}.help`) },
@@ -40,7 +40,12 @@ export const ownEntry = (kind: 'income' | 'expense' | 'shortfall') => (visit: Me
         done={t(`money.forms.${kind}.done`)}
       >
         {!isShortfall && (
-          <Input name="category" label={t('money.category')} options={{ '': '', ...categoriesOf(t, kind) }} required />
+          <Input
+            name="category"
+            label={t('money.category')}
+            options={{ '': '', ...listCategories(t, kind) }}
+            required
+          />
         )}
         <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} size={14} />
         <Input name="reason" label={t(isShortfall ? 'money.reason' : 'money.own.purpose')} />

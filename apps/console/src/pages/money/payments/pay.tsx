@@ -10,7 +10,7 @@ import { defineCheck } from '../../../forms/checks';
  * The kind of party in the input of a payment. An item without a party, such as a cost that is owed to nobody, concerns
  * the association or the consortium itself: `BOOK`.
  */
-export const partyKindOf = (party: { readonly __typename: string } | null): string =>
+export const getPartyKind = (party: { readonly __typename: string } | null): string =>
   party ? (party.__typename === 'Supplier' ? 'SUPPLIER' : 'MEMBER') : 'BOOK';
 
 /** Cash has no reference, but the API requires one. */

@@ -5,7 +5,7 @@ import type { MemberVisit } from '../../../visit';
 import { Changes } from '../../../parts/approvals/changes';
 import { ProposalsToDecide, proposalFields } from '../../../parts/approvals/decisions';
 import type { Book } from '../book';
-import { formPage } from '../form-page';
+import { bookFormPage } from '../form-page';
 
 const document = graphql(
   `
@@ -28,12 +28,12 @@ const fields = ['provider', 'number', 'holder'] as const;
 
 export async function paymentDetails(visit: MemberVisit, book: Book) {
   const { t, format, linkTo, who } = visit;
-  const proposed = (await visit.query(document, {})).association?.proposedPaymentAccount;
+  const proposed = (await visit.query(document)).association?.proposedPaymentAccount;
   const account = who.association?.paymentAccount;
   const isForViewer = proposed?.waitsFor.some(({ id }) => id === who.me?.person?.id);
   const approvers = proposed?.waitsFor.map(format.name) ?? [];
   const action = t(account ? 'money.paymentAccount.change' : 'money.paymentAccount.add');
-  return formPage(
+  return bookFormPage(
     visit,
     book,
     { title: t('money.paymentAccount.details'), note: t('money.paymentAccount.help') },

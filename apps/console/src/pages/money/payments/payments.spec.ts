@@ -1,6 +1,5 @@
-import { pages } from '../..';
 import { QueryFailed } from '../../../visit';
-import { visitBy, type Asked } from '../../../shown-pages.fixture';
+import { visitBy, downloaded, type Asked } from '../../../shown-pages.fixture';
 import { etb, item, member, opened, page, treasurerWith, union } from '../books.fixture';
 
 const payment = (name: string, differences: object = {}) =>
@@ -81,8 +80,8 @@ it('A program that downloads /money gets the open items in four columns', async 
     item({ dueAt: '2026-03-10T00:00:00Z' }),
     item({ inFavourOf: 'PARTY', party: union, open: etb('7.50') }),
   ];
-  const { table } = (await pages['money']!(treasurerWith(bills, {}, '?download=csv')))!;
-  expect([table!.head, ...table!.rows]).toEqual([
+  const { head, rows } = (await downloaded(treasurerWith(bills), 'money'))!;
+  expect([head, ...rows]).toEqual([
     ['Member', 'To receive', 'To pay', 'Due on'],
     ['Mill', 100, null, { day: '2026-03-09' }],
     ['Union', null, 7.5, null],

@@ -1,12 +1,14 @@
 // All payments and corrections of a book, also those that wait or were rejected.
-import { Badge, EmptyState, LinkButton, Notice, PageHeader, Table } from '../../../components';
+import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
-import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
 import { withQuery, type Book } from '../book';
-import { flawOf, hasReceipt, partyOf, wordsFor } from '../items/item-words';
-import { isDownload, itemsOf, type Item, type Selection } from '../items/items.query';
+import { findFlaw, hasReceipt, getPartyName, wordsFor } from '../items/item-words';
+import { loadItems, type Item, type Selection } from '../items/items.query';
 import { noReference } from './pay';
+import { withHeader } from '../../../parts/page-content';
+import { isZero } from '../../../parts/money/amounts';
 
 const moneyIn = ['PAYMENT_IN', 'DEPOSIT', 'INCOME'] as const;
 const moneyOut = ['PAYMENT_OUT', 'ADVANCE', 'EXPENSE'] as const;
@@ -28,18 +30,18 @@ export const asksForPayments = ({ address }: MemberVisit): boolean =>
 export async function payments(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, address } = visit;
   const show = filterNames.find((name) => name === address.searchParams.get('show')) ?? 'all';
-  const { rows, limit } = await itemsOf(visit, book, { ...filters[show], orderBy: 'DATE', descending: true });
+  const { rows, limit } = await loadItems(visit, book, { ...filters[show], orderBy: 'DATE', descending: true });
   const nodes = limit ? rows.nodes : rows.nodes.toSorted((a, b) => b.datedAt.localeCompare(a.datedAt));
   const title = t('money.tabs.payments');
-  const body = (
+  return withHeader(
+    { back: [book.linkTo(), t('money.title')], title, note: t('money.paymentsHelp') },
     <>
-      <PageHeader back={[book.linkTo(), t('money.title')]} title={title} note={t('money.paymentsHelp')} />
       {limit && <Notice>{t(limit)}</Notice>}
       <Table
         name={title}
         rows={nodes.length > 0 || address.search ? { ...rows, nodes } : []}
-        columns={isDownload(visit) ? sheetColumns(visit, book) : columnsOf(visit, book, nodes)}
-        filters={Object.fromEntries(filterNames.map((name) => [name, { label: t(`money.show.${name}`) }]))}
+        columns={isDownload(visit) ? sheetColumns(visit, book) : buildColumns(visit, book, nodes)}
+        filters={t.labels('money.show', filterNames)}
         hasSearch
         hasDownload
         downloadFrom={book.linkTo('payments')}
@@ -49,34 +51,38 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
           </EmptyState>
         }
       />
-    </>
+    </>,
   );
-  return { title, body };
 }
 
 /** The entries that wait for a second person, so that whoever made one finds it beside the cash book. */
 export function WaitingEntries({ book, rows }: { book: Book; rows: readonly Item[] }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const title = t('money.show.waiting');
   const all = (
-    <LinkButton href={withQuery(book.linkTo('payments'), 'show', 'waiting')}>{t('money.cashBook.showAll')}</LinkButton>
+    <LinkButton href={withQuery(book.linkTo('payments'), { show: 'waiting' })}>
+      {t('money.cashBook.showAll')}
+    </LinkButton>
   );
   return (
-    <Table id="waiting" name={title} title={title} action={all} rows={rows} columns={columnsOf(visit, book, rows)} />
+    <Table
+      id="waiting"
+      title={t('money.show.waiting')}
+      action={all}
+      rows={rows}
+      columns={buildColumns(visit, book, rows)}
+    />
   );
 }
 
-type Columns = Parameters<typeof Table<Item>>[0]['columns'];
-
 const isAmong = (kinds: readonly string[], { kind }: Item): boolean => kinds.includes(kind);
-export const referenceOf = ({ reference }: Item) => (reference === noReference ? undefined : reference);
+export const getReference = ({ reference }: Item) => (reference === noReference ? undefined : reference);
 
-function columnsOf(visit: MemberVisit, book: Book, all: readonly Item[]): Columns {
+function buildColumns(visit: MemberVisit, book: Book, all: readonly Item[]): TableColumns<Item> {
   const { t, linkTo } = visit;
   const detailsOf = (item: Item) => {
     const { name, kind, details } = wordsFor(visit, book, item);
-    return joinWithCommas(name !== kind && kind, details, referenceOf(item), item.reason);
+    return joinWithCommas(name !== kind && kind, details, getReference(item), item.reason);
   };
   return {
     name: {
@@ -89,16 +95,16 @@ function columnsOf(visit: MemberVisit, book: Book, all: readonly Item[]): Column
     amount: {
       label: t('common.amount'),
       value: ({ amount }) => amount,
-      cell: (item) => amountOf(visit, item, all),
+      cell: (item) => showAmount(visit, item, all),
       place: 'key',
     },
-    status: { label: t('common.status'), cell: (item) => statusOf(visit, item), place: 'end' },
+    status: { label: t('common.status'), cell: (item) => showStatus(visit, item), place: 'end' },
   };
 }
 
 /** Payments have a sign. What was reversed is struck out, if its reversal is in the list to give the amount. */
-function amountOf({ format }: MemberVisit, item: Item, all: readonly Item[]) {
-  if (Number(item.amount.amount) === 0) {
+function showAmount({ format }: MemberVisit, item: Item, all: readonly Item[]) {
+  if (isZero(item.amount)) {
     const reversal = all.find(({ undoes, status }) => undoes?.id === item.id && status === 'POSTED');
     return reversal ? <s>{format.exact(reversal.amount)}</s> : '–';
   }
@@ -107,8 +113,8 @@ function amountOf({ format }: MemberVisit, item: Item, all: readonly Item[]) {
   return item.status === 'REJECTED' ? <s>{amount}</s> : amount;
 }
 
-function statusOf({ t, linkTo }: MemberVisit, item: Item) {
-  const flaw = flawOf(item);
+function showStatus({ t, linkTo }: MemberVisit, item: Item) {
+  const flaw = findFlaw(item);
   if (flaw) return <Badge tone={flaw.tone}>{t(flaw.key)}</Badge>;
   return (
     hasReceipt(item) && (
@@ -120,24 +126,24 @@ function statusOf({ t, linkTo }: MemberVisit, item: Item) {
 }
 
 /** Only payments that count are under "Money in" and "Money out", so that these columns can be added up. */
-function sheetColumns(visit: MemberVisit, book: Book): Columns {
+function sheetColumns(visit: MemberVisit, book: Book): TableColumns<Item> {
   const { t } = visit;
   const counted = (kinds: readonly string[]) => (item: Item) =>
-    isAmong(kinds, item) && !flawOf(item) ? Number(item.amount.amount) : undefined;
+    isAmong(kinds, item) && !findFlaw(item) ? Number(item.amount.amount) : undefined;
   return {
     date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
-    name: { label: t('money.columns.party'), value: (item) => partyOf(visit, book, item) },
+    name: { label: t('money.columns.party'), value: (item) => getPartyName(visit, book, item) },
     kind: { label: t('common.type'), value: (item) => wordsFor(visit, book, item).kind },
     purpose: {
       label: t('money.columns.purpose'),
       value: (item) => joinWithCommas(wordsFor(visit, book, item).purpose, item.reason),
     },
-    reference: { label: t('money.reference'), value: referenceOf },
+    reference: { label: t('money.reference'), value: getReference },
     amount: { label: t('common.amount'), value: ({ amount }) => Number(amount.amount) },
     in: { label: t('money.show.in'), value: counted(moneyIn) },
     out: { label: t('money.show.out'), value: counted(moneyOut) },
     currency: { label: t('common.currency'), value: ({ amount }) => amount.currency },
-    status: { label: t('common.status'), value: (item) => t(flawOf(item)?.key ?? 'money.status.approved') },
+    status: { label: t('common.status'), value: (item) => t(findFlaw(item)?.key ?? 'money.status.approved') },
     recorded: { label: t('print.columns.recorded'), value: ({ recordedAt }) => ({ at: recordedAt }) },
   };
 }

@@ -2,7 +2,7 @@
 import { Card, Form, Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { formPage } from '../form-page';
+import { bookFormPage } from '../form-page';
 import { AccountingDate } from './pay';
 import { TillField, tills } from '../till';
 
@@ -13,7 +13,7 @@ export const transfer = (kind: keyof typeof fixed) => (visit: MemberVisit, book:
   const { currency } = book;
   const title = t(`money.forms.${kind}.title`);
   const accounts = { ...t.labels('money.till', tills), ...t.labels('money.transfer', ['LOAN', 'EQUITY'] as const) };
-  return formPage(
+  return bookFormPage(
     visit,
     book,
     { title, note: t(`money.forms.${kind}.help`) },

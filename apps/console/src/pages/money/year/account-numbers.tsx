@@ -1,10 +1,11 @@
 // The numbers under which the journal lists accounts.
 import { graphql } from '../../../api/graphql';
-import { Card, Form, Hidden, Input, PageHeader } from '../../../components';
+import { Card, Form, Hidden, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { groupName } from '../../../parts/money/group-name';
+import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(`
   query AccountNumbers($book: ID!) {
@@ -15,7 +16,7 @@ const document = graphql(`
   }
 `);
 
-const partOf = (group: string) =>
+const classifyGroup = (group: string) =>
   /^(INCOME_|USE$|ACTION_(FEES|INCOME))/.test(group)
     ? 'income'
     : /^(EXPENSE_|ACTION_COSTS|LOSSES)/.test(group)
@@ -25,12 +26,11 @@ const partOf = (group: string) =>
 export async function accountNumbers(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t } = visit;
   const all = (await visit.query(document, { book: book.id })).accountNumbers ?? [];
-  const title = t('year.numbers.title');
   const journal = book.linkTo('journal');
   const rowsOf = (part: string) =>
     all.map(
       ({ group, number }, index) =>
-        partOf(group) === part && (
+        classifyGroup(group) === part && (
           <tr>
             <th scope="row">{groupName(t, group)}</th>
             <td class="num">
@@ -47,25 +47,27 @@ export async function accountNumbers(visit: MemberVisit, book: Book): Promise<Pa
           </tr>
         ),
     );
-  const body = (
-    <>
-      <PageHeader back={[journal, t('year.journal.title')]} title={title} note={t('year.numbers.help')} />
-      <Form
-        mutation="setAccountNumbers"
-        submit={t('year.numbers.submit')}
-        values={{ book: book.consortium }}
-        cancel={journal}
-        done={t('year.numbers.done')}
-      >
-        {(['balance', 'income', 'expenses'] as const).map((part) => (
-          <Card title={t(`year.parts.${part}`)}>
-            <table aria-label={t(`year.parts.${part}`)}>
-              <tbody>{rowsOf(part)}</tbody>
-            </table>
-          </Card>
-        ))}
-      </Form>
-    </>
+  return withHeader(
+    {
+      back: [journal, t('year.journal.title')],
+      title: t('year.numbers.title'),
+      note: t('year.numbers.help'),
+      isNarrow: true,
+    },
+    <Form
+      mutation="setAccountNumbers"
+      submit={t('year.numbers.submit')}
+      values={{ book: book.consortium }}
+      cancel={journal}
+      done={t('year.numbers.done')}
+    >
+      {(['balance', 'income', 'expenses'] as const).map((part) => (
+        <Card title={t(`year.parts.${part}`)}>
+          <table aria-label={t(`year.parts.${part}`)}>
+            <tbody>{rowsOf(part)}</tbody>
+          </table>
+        </Card>
+      ))}
+    </Form>,
   );
-  return { title, body, isNarrow: true };
 }

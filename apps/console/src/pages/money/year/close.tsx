@@ -1,15 +1,16 @@
 // Closing a year: what is unfinished, the cash count, and the second person's approval.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import { Card, Form, Input, Notice, PageHeader, Task, Tasks } from '../../../components';
+import { Card, Form, Input, Notice, Task, Tasks } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ApprovalCard } from '../../../parts/approvals/approval-card';
 import { Changes } from '../../../parts/approvals/changes';
 import { proposalFields, RejectForm } from '../../../parts/approvals/decisions';
-import { withQuery, type Book } from '../book';
-import { linkToYear, nameOfYear, yearsOf, type Year } from './years';
+import { withQuery, type Book, type InBook } from '../book';
+import { linkToYear, nameOfYear, loadYears, type Year } from './years';
+import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(`
   query BeforeClosing($book: ID!, $endsAt: DateTime!) {
@@ -52,7 +53,7 @@ type Figures = ResultOf<typeof document>;
 
 export async function closeYear(visit: MemberVisit, book: Book): Promise<PageContent | undefined> {
   const { t } = visit;
-  const { year } = await yearsOf(visit, book);
+  const { year } = await loadYears(visit, book);
   if (!year) return undefined;
   const figures = await visit.query(document, { book: book.id, endsAt: year.endsAt });
   const isReopening = year.proposal?.kind === 'YEAR_REOPENING';
@@ -60,24 +61,20 @@ export async function closeYear(visit: MemberVisit, book: Book): Promise<PageCon
   const form = year.isNextToClose && book.mayRecord && (
     <CountForm book={book} year={year} figures={figures} title={title} />
   );
-  const body = (
+  return withHeader(
+    {
+      back: [linkToYear(visit, book, 'statement', year), t('money.tabs.statement')],
+      title,
+      note: year.status !== 'CLOSED' && t('year.close.help'),
+      isNarrow: true,
+    },
     <>
-      <PageHeader
-        back={[linkToYear(visit, book, 'statement', year), t('money.tabs.statement')]}
-        title={title}
-        note={year.status !== 'CLOSED' && t('year.close.help')}
-      />
       {year.status !== 'CLOSED' && <Unfinished book={book} all={figures.unfinishedWork ?? []} />}
       {year.proposal
         ? await waiting(visit, book, year.proposal.id)
         : form || <Notice>{t(`year.close.not.${year.status}`)}</Notice>}
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
-}
-
-interface InBook {
-  readonly book: Book;
 }
 
 function Unfinished({ book, all }: InBook & { readonly all: NonNullable<Figures['unfinishedWork']> }) {
@@ -89,7 +86,7 @@ function Unfinished({ book, all }: InBook & { readonly all: NonNullable<Figures[
     UNSHARED_COSTS: linkTo('purchases'),
     UNNAMED_ITEMS: book.linkTo('pay'),
     DISPUTED_ITEMS: linkTo('disputes'),
-    OVERDUE_DEBTS: withQuery(book.linkTo('receive'), 'show', 'overdue'),
+    OVERDUE_DEBTS: withQuery(book.linkTo('receive'), { show: 'overdue' }),
     NEGATIVE_MONEY: book.linkTo(),
   };
   if (all.length === 0) return <Notice tone="good">{t('year.close.nothingUnfinished')}</Notice>;

@@ -4,6 +4,7 @@ import { lastMomentBefore, shift } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
 import type { Line, Part, Statement } from './statement.query';
 import { nameOfYear } from './years';
+import { isZero } from '../../../parts/money/amounts';
 
 /** The names of the year and of the one before. */
 export function yearNames(visit: Visit, { year }: Statement): [string, string] {
@@ -27,7 +28,7 @@ export function PartTable({ part: { title, lines, total }, statement, result }: 
   const visit = useVisit();
   const { income, expenses, assets, liabilities, funds, membersSaved } = statement;
   const hasPrevious = [income, expenses, assets, liabilities, funds, { rows: membersSaved }].some(({ rows }) =>
-    rows.some(({ previous }) => Number(previous.amount) !== 0),
+    rows.some(({ previous }) => !isZero(previous)),
   );
   const [name, previousName] = yearNames(visit, statement);
   const row = ({ label, amount, previous }: Line) => (

@@ -37,7 +37,7 @@ const plain = (text: string): string => text.replace(/[;|\s\p{Cc}]+/gu, ' ').tri
 const level = (text: string): string => plain(text.replaceAll(':', ' '));
 
 /** The name of each account in the file. Two members may have the same name, and still get an account each. */
-function namesOf(postings: readonly Posting[]): Map<string, string> {
+function nameAccounts(postings: readonly Posting[]): Map<string, string> {
   const names = new Map<string, string>();
   const uses = new Map<string, number>();
   for (const { account, number, name, of, ...posting } of postings) {
@@ -51,7 +51,10 @@ function namesOf(postings: readonly Posting[]): Map<string, string> {
   return names;
 }
 
-function linesOf({ day, code, description, tags = {}, postings }: Transaction, names: Map<string, string>): string[] {
+function writeTransaction(
+  { day, code, description, tags = {}, postings }: Transaction,
+  names: Map<string, string>,
+): string[] {
   const comment = Object.entries(tags).flatMap(([tag, value]) => (value ? `${tag}: ${value}` : []));
   return [
     `${day} (${code ?? ''}) ${plain(description)}${comment.length > 0 ? `  ; ${comment.join(', ')}` : ''}`,
@@ -63,7 +66,7 @@ function linesOf({ day, code, description, tags = {}, postings }: Transaction, n
 /** Accounts and the currency are declared, so the file passes `hledger check --strict`. */
 export function hledgerJournal(title: string, transactions: readonly Transaction[]): string {
   const postings = transactions.flatMap((one) => one.postings);
-  const names = namesOf(postings);
+  const names = nameAccounts(postings);
   const commodities = new Map(postings.map(({ amount }) => [amount.currency, amount.amount.split('.')[1] ?? '']));
   return [
     `; ${plain(title)}`,
@@ -74,6 +77,6 @@ export function hledgerJournal(title: string, transactions: readonly Transaction
     ...Object.values(classes).map(([name, type]) => `account ${name}  ; type: ${type}`),
     ...[...names].map(([account, name]) => `account ${name}  ; id: ${account}`).sort(),
     '',
-    ...transactions.flatMap((one) => linesOf(one, names)),
+    ...transactions.flatMap((one) => writeTransaction(one, names)),
   ].join('\n');
 }

@@ -1,10 +1,10 @@
 // Loads the journal of a period, and names its accounts and entries.
 import type { ResultOf } from 'gql.tada';
 import { groupBy } from '@jointly/kernel';
-import { graphql } from '../../../api/graphql';
-import { pageOf } from '../../../components';
+import { graphql, type ResultRow } from '../../../api/graphql';
+import { loadPage } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
-import type { MemberVisit } from '../../../visit';
+import { isDownload, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { billFor } from '../../../parts/money/bill';
 import { entryName } from '../items/entry-name';
@@ -81,7 +81,7 @@ const openingDocument = graphql(
   [accountFields],
 );
 
-export type Entry = NonNullable<ResultOf<typeof document>['journal']>['nodes'][number];
+export type Entry = ResultRow<typeof document, 'journal'>;
 export type AccountAmount = ResultOf<typeof accountFields>;
 
 interface Period {
@@ -90,12 +90,12 @@ interface Period {
 }
 
 /** One page in the order of recording or, for a download, all entries by their days. */
-export async function journalOf(visit: MemberVisit, { id: book }: Book, period: Period) {
-  const page = await pageOf(
+export async function loadJournal(visit: MemberVisit, { id: book }: Book, period: Period) {
+  const page = await loadPage(
     visit,
     async ({ first, after }) => (await visit.query(document, { book, ...period, first, after })).journal,
   );
-  if (!visit.address.searchParams.has('download')) return page;
+  if (!isDownload(visit)) return page;
   const byDay = groupBy(page.nodes, ({ datedAt }) => visit.format.field(datedAt));
   return { ...page, nodes: [...byDay.keys()].sort().flatMap((day) => byDay.get(day)!) };
 }
@@ -106,28 +106,28 @@ export const mostEntriesInFile = 15_000;
 export const fitsInFile = async (visit: MemberVisit, { id: book }: Book, period: Period): Promise<boolean> =>
   ((await visit.query(lengthDocument, { book, ...period })).journal?.totalCount ?? 0) <= mostEntriesInFile;
 
-export const openingOf = async (visit: MemberVisit, { id: book }: Book, start: string): Promise<AccountAmount[]> =>
+export const loadOpening = async (visit: MemberVisit, { id: book }: Book, start: string): Promise<AccountAmount[]> =>
   (await visit.query(openingDocument, { book, start })).openingBalances ?? [];
 
 /** The name of an account's group and, if it has one, of its party or joint action. */
-export const namesOf = ({ t, format }: MemberVisit, { group, party, action }: AccountAmount) => ({
+export const getAccountNames = ({ t, format }: MemberVisit, { group, party, action }: AccountAmount) => ({
   name: groupName(t, group),
   of: party ? format.name(party) : (action?.title ?? ''),
 });
 
 /** Such as "Payment received, Ama's Farm" and "Transfer 17". */
-export function wordsOf(visit: MemberVisit, { item, lines }: Entry) {
+export function getEntryWords(visit: MemberVisit, { item, lines }: Entry) {
   if (!item) return { title: '', details: '' };
   const party = lines.find((line) => line.party);
   const action = lines.find((line) => line.action)?.action ?? null;
   const reference = item.reference !== noReference && item.reference;
   return {
-    title: joinWithCommas(entryName(visit.t, { kind: item.kind, item }), party && namesOf(visit, party).of),
+    title: joinWithCommas(entryName(visit.t, { kind: item.kind, item }), party && getAccountNames(visit, party).of),
     details: joinWithCommas(billFor(visit, { ...item, action }), reference, item.reason),
   };
 }
 
 export function describe(visit: MemberVisit, entry: Entry): string {
-  const { title, details } = wordsOf(visit, entry);
+  const { title, details } = getEntryWords(visit, entry);
   return joinWithCommas(title, details);
 }

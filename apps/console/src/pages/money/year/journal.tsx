@@ -1,28 +1,30 @@
 // The journal of a period, for an accountant: on the page, as a workbook, as CSV and for hledger.
-import { EmptyState, LinkButton, Menu, Notice, PageHeader, Table } from '../../../components';
-import { sumOf } from '../../../components/table/columns';
-import { formats, type Table as Sheet } from '../../../download';
+import { EmptyState, LinkButton, Menu, Notice, Table, Download, type TableColumns } from '../../../components';
+import { sumValues } from '../../../components/table/columns';
+import { formats, type Sheet } from '../../../download';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
-import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
-import { PeriodForm, periodIn } from '../../../parts/pickers/period';
+import { withParameter, useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
+import { PeriodForm, readPeriod } from '../../../parts/pickers/period';
 import type { Book } from '../book';
 import { hledgerJournal, type Transaction } from './hledger';
 import {
   describe,
   fitsInFile,
-  journalOf,
+  loadJournal,
   mostEntriesInFile,
-  namesOf,
-  openingOf,
-  wordsOf,
+  getAccountNames,
+  loadOpening,
+  getEntryWords,
   type AccountAmount,
   type Entry,
 } from './journal.query';
+import { asOnePage } from '../../../api/all';
+import { withHeader } from '../../../parts/page-content';
 
 export async function journal(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, address } = visit;
-  const period = periodIn(visit);
+  const period = readPeriod(visit);
   const title = t('year.journal.title');
   const days = ['from', 'until'].map((name) => address.searchParams.get(name));
   const name = [title, book.name, ...days].filter(Boolean).join(' ');
@@ -30,34 +32,31 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
   const isRead = [period.start, period.end].every((moment, index) => moment ?? !days[index]);
   const isTooLong = isRead && !(await fitsInFile(visit, book, period));
   const download = isRead && !isTooLong && address.searchParams.get('download');
-  const isListed = download || (isRead && !address.searchParams.has('download'));
-  const entries = isListed
-    ? await journalOf(visit, book, period)
-    : { nodes: [], pageInfo: { hasNextPage: false, endCursor: null } };
+  const isListed = download || (isRead && !isDownload(visit));
+  const entries = isListed ? await loadJournal(visit, book, period) : asOnePage([]);
   if (download === 'hledger') {
-    const text = hledgerJournal(name, await transactionsOf(visit, book, period.start, entries.nodes));
+    const text = hledgerJournal(name, await loadTransactions(visit, book, period.start, entries.nodes));
     return { title, body: null, file: { name, extension: 'journal', text } };
   }
-  if (download) return { title, body: null, table: sheetOf(visit, name, entries.nodes) };
-  const body = (
+  if (download) return { title, body: <Download sheet={() => buildSheet(visit, name, entries.nodes)} /> };
+  return withHeader(
+    {
+      back: [book.linkTo('statement'), t('money.tabs.statement')],
+      title,
+      note: t('year.journal.help'),
+      actions: <Actions book={book} hasDownload={isRead && !isTooLong} />,
+    },
     <>
-      <PageHeader
-        back={[book.linkTo('statement'), t('money.tabs.statement')]}
-        title={title}
-        note={t('year.journal.help')}
-        actions={<Actions book={book} hasDownload={isRead && !isTooLong} />}
-      />
       <PeriodForm />
       {isTooLong && <Notice>{t('year.journalTooLong', { most: mostEntriesInFile })}</Notice>}
       <Table
         name={title}
         rows={entries}
-        columns={columnsOf(visit)}
+        columns={buildColumns(visit)}
         empty={<EmptyState title={t('year.journal.empty')} />}
       />
-    </>
+    </>,
   );
-  return { title, body };
 }
 
 function Actions({ book, hasDownload }: { book: Book; hasDownload: boolean }) {
@@ -80,21 +79,21 @@ function Actions({ book, hasDownload }: { book: Book; hasDownload: boolean }) {
 
 const isCredit = ({ amount }: AccountAmount): boolean => amount.amount.startsWith('-');
 
-function columnsOf(visit: MemberVisit): Parameters<typeof Table<Entry>>[0]['columns'] {
+function buildColumns(visit: MemberVisit): TableColumns<Entry> {
   const { t, format, linkTo } = visit;
   const side = (isOnSide: (line: AccountAmount) => boolean) => (entry: Entry) =>
     entry.lines.filter(isOnSide).map((line) => {
-      const { name, of } = namesOf(visit, line);
+      const { name, of } = getAccountNames(visit, line);
       return <div>{joinWithCommas(`${line.number} ${name}`, of)}</div>;
     });
   return {
     entry: {
       label: t('year.journal.entry'),
-      value: (entry) => wordsOf(visit, entry).title,
-      href: ({ item }) => (item ? linkTo('money', 'items', item.id) : undefined),
+      value: (entry) => getEntryWords(visit, entry).title,
+      href: ({ item }) => item && linkTo('money', 'items', item.id),
       note: (entry) =>
         joinWithCommas(
-          wordsOf(visit, entry).details,
+          getEntryWords(visit, entry).details,
           entry.belongsAt && t('year.belongsTo', { day: format.dayAndYear(entry.belongsAt) }),
         ),
     },
@@ -103,14 +102,14 @@ function columnsOf(visit: MemberVisit): Parameters<typeof Table<Entry>>[0]['colu
     credit: { label: t('year.journal.credit'), cell: side(isCredit), place: 'full' },
     amount: {
       label: t('common.amount'),
-      value: ({ lines }) => sumOf(lines.filter((line) => !isCredit(line)).map(({ amount }) => amount)),
+      value: ({ lines }) => sumValues(lines.filter((line) => !isCredit(line)).map(({ amount }) => amount)),
       place: 'key',
     },
   };
 }
 
 /** One row for each side of an entry. */
-function sheetOf(visit: MemberVisit, name: string, entries: readonly Entry[]): Sheet {
+function buildSheet(visit: MemberVisit, name: string, entries: readonly Entry[]): Sheet {
   const { t, format } = visit;
   const day = (at: string | null) => at && { day: format.field(at) };
   const columns = [
@@ -129,7 +128,7 @@ function sheetOf(visit: MemberVisit, name: string, entries: readonly Entry[]): S
   const rows = entries.flatMap((entry) => {
     const text = describe(visit, entry);
     return entry.lines.map((line) => {
-      const { name: account, of } = namesOf(visit, line);
+      const { name: account, of } = getAccountNames(visit, line);
       const amount = { amount: line.amount.amount.replace('-', '') };
       const sides = isCredit(line) ? [null, amount] : [amount, null];
       const more = [line.amount.currency, day(entry.belongsAt), day(entry.recordedAt)];
@@ -140,15 +139,16 @@ function sheetOf(visit: MemberVisit, name: string, entries: readonly Entry[]): S
 }
 
 /** A period with a start begins with the balances that are brought forward. */
-async function transactionsOf(
+async function loadTransactions(
   visit: MemberVisit,
   book: Book,
   start: string | null,
   entries: readonly Entry[],
 ): Promise<Transaction[]> {
   const { t, format } = visit;
-  const postingsOf = (lines: readonly AccountAmount[]) => lines.map((line) => ({ ...line, ...namesOf(visit, line) }));
-  const opening = start ? postingsOf(await openingOf(visit, book, start)) : [];
+  const postingsOf = (lines: readonly AccountAmount[]) =>
+    lines.map((line) => ({ ...line, ...getAccountNames(visit, line) }));
+  const opening = start ? postingsOf(await loadOpening(visit, book, start)) : [];
   return [
     ...(start && opening.length > 0
       ? [{ day: format.field(start), description: t('print.broughtForward'), postings: opening }]

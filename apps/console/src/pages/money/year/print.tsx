@@ -1,15 +1,15 @@
 // The annual statement on paper, for the general assembly.
 import { graphql } from '../../../api/graphql';
-import { PageHeader, PrintSheet } from '../../../components';
-import { Download } from '../../../components/table/controls';
-import type { Table } from '../../../download';
+import { PrintSheet, Download } from '../../../components';
+import type { Sheet } from '../../../download';
 import type { PageContent } from '../../../frame';
-import { withParameter, type MemberVisit } from '../../../visit';
+import type { MemberVisit } from '../../../visit';
 import { Seal, sealFields } from '../../../parts/print/seal';
 import type { Book } from '../book';
 import { balanceDay, CashCount, PartTable, stateInWords, yearNames } from './figures';
-import { partsOf, statementOf, type Part, type Statement } from './statement.query';
-import { linkToYear, nameOfYear, yearsOf } from './years';
+import { buildParts, loadStatement, type Part, type Statement } from './statement.query';
+import { linkToYear, nameOfYear, loadYears } from './years';
+import { printPage } from '../../../parts/page-content';
 
 const closedDocument = graphql(`
   query ClosingSeal($book: ID!, $yearEndsAt: DateTime!, $number: Int!) {
@@ -33,14 +33,14 @@ const draftDocument = graphql(
 
 export async function printedStatement(visit: MemberVisit, book: Book): Promise<PageContent | undefined> {
   const { t, who } = visit;
-  const { year } = await yearsOf(visit, book);
-  const statement = year && (await statementOf(visit, book, year));
+  const { year } = await loadYears(visit, book);
+  const statement = year && (await loadStatement(visit, book, year));
   if (!year || !statement) return undefined;
   const { closing, cashCount, lateEntryCount } = statement;
   const { checkpoint } = await (closing
     ? visit.query(closedDocument, { book: book.id, yearEndsAt: year.endsAt, number: closing.number })
-    : visit.query(draftDocument, {}));
-  const { income, expenses, result, assets, liabilities, saved } = partsOf(visit, statement);
+    : visit.query(draftDocument));
+  const { income, expenses, result, assets, liabilities, saved } = buildParts(visit, statement);
   const title = t(year.status === 'CLOSED' || closing ? 'year.printTitle' : 'year.draftTitle', {
     year: nameOfYear(visit, year),
   });
@@ -48,46 +48,37 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
   const signatures = (['proposed', 'approved'] as const).map((step) =>
     t(`year.signs.${step}`, { name: signers[step]?.name ?? '' }),
   );
-  const body = (
-    <>
-      <div class="no-print">
-        <PageHeader
-          back={[linkToYear(visit, book, 'statement', year), t('money.tabs.statement')]}
-          title={title}
-          actions={<Download link={(format) => withParameter(visit, 'download', format)} />}
-        />
-      </div>
-      <PrintSheet
-        from={book.name || who.association?.name}
-        title={title}
-        details={t('money.amountsIn', { currency: book.currency })}
-        signatures={signatures}
-        footer={<Seal checkpoint={checkpoint} covers={closing?.sequence} />}
-      >
-        <p>{stateInWords(visit, statement, year.status === 'CLOSED')}</p>
-        <h3>{t('year.incomeAndExpenses')}</h3>
-        <PartTable part={income} statement={statement} />
-        <PartTable part={expenses} statement={statement} result={result} />
-        <h3>{t('year.balanceOn', { day: balanceDay(visit, statement) })}</h3>
-        <PartTable part={assets} statement={statement} />
-        <PartTable part={liabilities} statement={statement} />
-        {saved.lines.length > 0 && <PartTable part={saved} statement={statement} />}
-        {closing && cashCount && <CashCount count={cashCount} />}
-        <p>
-          {t('year.passedOn')} {lateEntryCount > 0 && t('year.lateEntries', { count: lateEntryCount })}
-        </p>
-      </PrintSheet>
-    </>
+  return printPage(
+    {
+      back: [linkToYear(visit, book, 'statement', year), t('money.tabs.statement')],
+      title,
+      actions: <Download sheet={() => buildSheet(visit, title, statement)} isBare />,
+    },
+    <PrintSheet
+      from={book.name || who.association?.name}
+      title={title}
+      details={t('money.amountsIn', { currency: book.currency })}
+      signatures={signatures}
+      footer={<Seal checkpoint={checkpoint} covers={closing?.sequence} />}
+    >
+      <p>{stateInWords(visit, statement, year.status === 'CLOSED')}</p>
+      <h3>{t('year.incomeAndExpenses')}</h3>
+      <PartTable part={income} statement={statement} />
+      <PartTable part={expenses} statement={statement} result={result} />
+      <h3>{t('year.balanceOn', { day: balanceDay(visit, statement) })}</h3>
+      <PartTable part={assets} statement={statement} />
+      <PartTable part={liabilities} statement={statement} />
+      {saved.lines.length > 0 && <PartTable part={saved} statement={statement} />}
+      {closing && cashCount && <CashCount count={cashCount} />}
+      <p>
+        {t('year.passedOn')} {lateEntryCount > 0 && t('year.lateEntries', { count: lateEntryCount })}
+      </p>
+    </PrintSheet>,
   );
-  return {
-    title,
-    body,
-    ...(visit.address.searchParams.has('download') && { table: sheetOf(visit, title, statement) }),
-  };
 }
 
-function sheetOf(visit: MemberVisit, name: string, statement: Statement): Table {
-  const { income, expenses, assets, liabilities, saved } = partsOf(visit, statement);
+function buildSheet(visit: MemberVisit, name: string, statement: Statement): Sheet {
+  const { income, expenses, assets, liabilities, saved } = buildParts(visit, statement);
   const rows = [income, expenses, assets, liabilities, saved].flatMap(({ title, lines, total }: Part) =>
     [...lines, ...(total ? [total] : [])].map(({ label, amount, previous }) => [title, label, amount, previous]),
   );

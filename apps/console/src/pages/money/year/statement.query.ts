@@ -1,6 +1,5 @@
 // Loads an annual statement, and words its rows for the page, the paper and the download.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 import type { Money } from '../../../texts/formatter';
 import type { MemberVisit, Visit } from '../../../visit';
 import type { Book } from '../book';
@@ -114,10 +113,10 @@ const document = graphql(
   [sectionFields, fields],
 );
 
-export type Statement = NonNullable<ResultOf<typeof document>['annualStatement']>;
+export type Statement = ResultField<typeof document, 'annualStatement'>;
 
 /** The statement with the number in the address, or else the year as it stands. Undefined if no closing has that number. */
-export async function statementOf(visit: MemberVisit, book: Book, year: Year): Promise<Statement | undefined> {
+export async function loadStatement(visit: MemberVisit, book: Book, year: Year): Promise<Statement | undefined> {
   const asked = visit.address.searchParams.get('number');
   const closing = year.closings.find(({ number }) => `${number}` === asked);
   if (asked && !closing) return undefined;
@@ -138,7 +137,7 @@ export interface Part {
   readonly total?: Line;
 }
 
-function totalOf(label: string, lines: readonly Line[], zero: Money): Line {
+function buildTotal(label: string, lines: readonly Line[], zero: Money): Line {
   const sumOf = (year: 'amount' | 'previous'): Money => ({
     ...zero,
     amount: lines.reduce((sum, line) => plus(sum, line[year].amount), zero.amount),
@@ -146,7 +145,7 @@ function totalOf(label: string, lines: readonly Line[], zero: Money): Line {
   return { label, amount: sumOf('amount'), previous: sumOf('previous') };
 }
 
-export function partsOf({ t }: Visit, statement: Statement) {
+export function buildParts({ t }: Visit, statement: Statement) {
   const { surplus, previousSurplus, membersSaved } = statement;
   const linesOf = (section: 'income' | 'expenses' | 'assets' | 'liabilities' | 'funds'): Line[] =>
     statement[section].rows.map(({ group, action, ...amounts }) => {
@@ -157,7 +156,7 @@ export function partsOf({ t }: Visit, statement: Statement) {
   const part = (name: 'income' | 'expenses' | 'assets' | 'liabilities', lines = linesOf(name)): Part => ({
     title: t(`year.parts.${name}`),
     lines,
-    total: totalOf(t(`year.totals.${name}`), lines, zero),
+    total: buildTotal(t(`year.totals.${name}`), lines, zero),
   });
   const result = { label: t('year.result'), amount: surplus, previous: previousSurplus };
   const saved = membersSaved.map(({ isHard, ...amounts }) => ({

@@ -15,8 +15,8 @@ import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
 import { balanceDay, CashCount, PartTable, stateInWords } from './figures';
-import { partsOf, statementOf, type Statement } from './statement.query';
-import { linkToJournal, linkToYear, nameOfYear, yearsOf, type Year } from './years';
+import { buildParts, loadStatement, type Statement } from './statement.query';
+import { linkToJournal, linkToYear, nameOfYear, loadYears, type Year } from './years';
 
 interface InYear {
   readonly book: Book;
@@ -25,8 +25,8 @@ interface InYear {
 
 export async function statementPage(visit: MemberVisit, book: Book): Promise<PageContent | undefined> {
   const { t } = visit;
-  const { all, year } = await yearsOf(visit, book);
-  const statement = year && (await statementOf(visit, book, year));
+  const { all, year } = await loadYears(visit, book);
+  const statement = year && (await loadStatement(visit, book, year));
   if (!year || !statement) return undefined;
   const inYear = { book, year };
   const title = t('year.title', { year: nameOfYear(visit, year) });
@@ -81,7 +81,7 @@ function NextStep({ book, year, all }: InYear & { readonly all: readonly Year[] 
 function Figures({ statement }: { readonly statement: Statement }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { income, expenses, result, assets, liabilities, saved } = partsOf(visit, statement);
+  const { income, expenses, result, assets, liabilities, saved } = buildParts(visit, statement);
   const { amount } = statement.surplus;
   return (
     <>

@@ -1,6 +1,5 @@
 // The financial years of a book, and the one that the address names by its last day.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultRow } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
 import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit, Visit } from '../../../visit';
@@ -27,16 +26,16 @@ const document = graphql(`
   }
 `);
 
-export type Year = NonNullable<ResultOf<typeof document>['financialYears']>[number];
+export type Year = ResultRow<typeof document, 'financialYears'>;
 
-const lastDayIn = ({ format }: Visit, { endsAt }: Year): string => format.field(lastMomentBefore(endsAt));
+const getLastDay = ({ format }: Visit, { endsAt }: Year): string => format.field(lastMomentBefore(endsAt));
 
 /** Without a year in the address, it is the present one. `year` is undefined if the book has no such year. */
-export async function yearsOf(visit: MemberVisit, book: Book) {
+export async function loadYears(visit: MemberVisit, book: Book) {
   const { financialYears: all } = await visit.query(document, { book: book.id });
   if (!all) throw new Withheld();
   const asked = visit.address.searchParams.get('year');
-  return { all, year: asked ? all.find((year) => lastDayIn(visit, year) === asked) : all[0] };
+  return { all, year: asked ? all.find((year) => getLastDay(visit, year) === asked) : all[0] };
 }
 
 /** "2026", or "2026/27" for a year that does not end in the calendar year in which it begins. */
@@ -46,12 +45,8 @@ export function nameOfYear({ format }: Visit, { startsAt, endsAt }: Pick<Year, '
 }
 
 export const linkToYear = (visit: Visit, book: Book, page: string, year: Year, number?: number): string =>
-  withQuery(withQuery(book.linkTo(page), 'year', lastDayIn(visit, year)), 'number', number?.toString());
+  withQuery(book.linkTo(page), { year: getLastDay(visit, year), number: number?.toString() });
 
 /** The journal of the whole year. */
 export const linkToJournal = (visit: Visit, book: Book, year: Year): string =>
-  withQuery(
-    withQuery(book.linkTo('journal'), 'from', visit.format.field(year.startsAt)),
-    'until',
-    lastDayIn(visit, year),
-  );
+  withQuery(book.linkTo('journal'), { from: visit.format.field(year.startsAt), until: getLastDay(visit, year) });

@@ -1,7 +1,7 @@
 // A basket that is being filled. It travels in the form, so that searching and paging lose nothing.
 import { Decimal } from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
-import { textIn } from '../../../forms/form-text';
+import { readText } from '../../../forms/form-text';
 import type { Formatter } from '../../../texts/formatter';
 
 /** Both figures are as they were typed. */
@@ -15,7 +15,7 @@ export type Draft = ReadonlyMap<string, DraftLine>;
 
 type SavedLine = { readonly article: { readonly code: string }; readonly quantity: string; readonly most: string };
 
-export const draftOf = (lines: readonly SavedLine[], format: Formatter): Draft =>
+export const toDraft = (lines: readonly SavedLine[], format: Formatter): Draft =>
   new Map(
     lines.map(({ article, quantity, most }) => [
       article.code,
@@ -25,11 +25,11 @@ export const draftOf = (lines: readonly SavedLine[], format: Formatter): Draft =
 
 const isZero = (typed: string): boolean => /^0*$/.test(typed);
 
-export function draftIn(form: FormData): Draft {
+export function readDraft(form: FormData): Draft {
   const rows = [...form.keys()].flatMap((name) => /^(lines\.\d+)\.article$/.exec(name)?.[1] ?? []);
   const lines = rows.map((row) => {
-    const [quantity, most] = [textIn(form, `${row}.quantity`).trim(), textIn(form, `${row}.most`).trim()];
-    return [textIn(form, `${row}.article`), { quantity, most }] as const;
+    const [quantity, most] = [readText(form, `${row}.quantity`).trim(), readText(form, `${row}.most`).trim()];
+    return [readText(form, `${row}.article`), { quantity, most }] as const;
   });
   return new Map(lines.filter(([, { quantity, most }]) => !isZero(quantity) || !isZero(most)));
 }

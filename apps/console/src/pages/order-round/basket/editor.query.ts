@@ -1,9 +1,9 @@
 // Loads what the form of a basket shows: a page of articles, and the draft with its price.
 import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../forms/form-text';
+import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
-import { draftIn, readLine, stepped, type Draft } from './draft';
+import { readDraft, readLine, stepped, type Draft } from './draft';
 
 const articlesDocument = graphql(
   `
@@ -74,18 +74,23 @@ const quoteDocument = graphql(`
 const mostLines = 200;
 
 /** The search and the page. Another search begins on the first page. */
-function placeIn(form = new FormData()) {
-  const [search, section] = [textIn(form, 'q').trim(), textIn(form, 'section')];
+function readPlace(form = new FormData()) {
+  const [search, section] = [readText(form, 'q').trim(), readText(form, 'section')];
   const key = JSON.stringify([search, section]);
-  const [, turnedTo] = /^page:(.*)$/.exec(textIn(form, 'ask')) ?? [];
-  return { search, section, key, after: textIn(form, 'searched') === key ? (turnedTo ?? textIn(form, 'after')) : '' };
+  const [, turnedTo] = /^page:(.*)$/.exec(readText(form, 'ask')) ?? [];
+  return {
+    search,
+    section,
+    key,
+    after: readText(form, 'searched') === key ? (turnedTo ?? readText(form, 'after')) : '',
+  };
 }
 
 async function articlesFor(
   { query }: MemberVisit,
   id: string,
   draft: Draft,
-  { search, section, after }: ReturnType<typeof placeIn>,
+  { search, section, after }: ReturnType<typeof readPlace>,
 ) {
   const codes = [...draft.keys()];
   const ask = async (start: number) => {
@@ -108,7 +113,7 @@ async function articlesFor(
   };
 }
 
-async function priceOf({ query, format, t }: MemberVisit, id: string, draft: Draft) {
+async function quoteDraft({ query, format, t }: MemberVisit, id: string, draft: Draft) {
   const errors = new Map<string, string>();
   const lines = [...draft].flatMap(([article, typed]) => {
     const line = readLine(typed, format);
@@ -123,15 +128,15 @@ async function priceOf({ query, format, t }: MemberVisit, id: string, draft: Dra
   return { errors, problem, quote };
 }
 
-export type Editing = Awaited<ReturnType<typeof editingOf>>;
+export type Editing = Awaited<ReturnType<typeof loadEditing>>;
 
 /** @param start the draft until the form is sent */
-export async function editingOf(visit: MemberVisit, id: string, start: Draft) {
+export async function loadEditing(visit: MemberVisit, id: string, start: Draft) {
   const form = visit.form?.has('searched') ? visit.form : undefined;
-  const [typed, place] = [form ? draftIn(form) : start, placeIn(form)];
+  const [typed, place] = [form ? readDraft(form) : start, readPlace(form)];
   const { articles, sections, chosen } = await articlesFor(visit, id, typed, place);
   const stepOf = (code: string) => [...articles.nodes, ...chosen].find((one) => one.code === code)?.step;
-  const draft = form ? stepped(typed, textIn(form, 'ask'), stepOf, visit.format) : typed;
+  const draft = form ? stepped(typed, readText(form, 'ask'), stepOf, visit.format) : typed;
   const elsewhere = chosen.filter(({ code }) => draft.has(code) && !articles.nodes.some((one) => one.code === code));
-  return { draft, place, articles, sections, elsewhere, ...(await priceOf(visit, id, draft)) };
+  return { draft, place, articles, sections, elsewhere, ...(await quoteDraft(visit, id, draft)) };
 }

@@ -1,12 +1,12 @@
 // The form in which a member fills its basket, or a coordinator copies one from paper.
 import { groupBy } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
-import { Card, EmptyState, Field, Hidden, Input, MutationForm, Notice, Row, Stack } from '../../../components';
+import { Card, EmptyState, Field, Hidden, Input, MutationForm, Row, Stack, Alert } from '../../../components';
 import { Checkout, Product, updateButtonId } from '../../../components/checkout';
 import { useVisit, VisitContext, useMemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
-import { tiersOf } from '../prices/changes';
-import { comesInCases, isPositive, listPriceOf, packOf } from '../words';
+import { describeTiers } from '../prices/changes';
+import { comesInCases, isPositive, getListPrice, describePack } from '../words';
 import { joinWithDots } from '../../../texts/join';
 import { priced } from '../../../parts/money/amounts';
 import type { Editing } from './editor.query';
@@ -21,7 +21,7 @@ function Line({
   const visit = useVisit();
   const { t, format } = visit;
   const { code, name, priceAlone, step, unit } = article;
-  const [line, price, at] = [draft.get(code), listPriceOf(article), `lines.${row}`];
+  const [line, price, at] = [draft.get(code), getListPrice(article), `lines.${row}`];
   const saving = priceAlone && new Decimal(priceAlone.amount).minus(price.amount).toFixed();
   const amount = quote?.lines.find((one) => one.article.code === code)?.amount;
   return (
@@ -36,7 +36,7 @@ function Line({
       <Hidden values={{ [`${at}.article`]: code, [`else.${at}.quantity`]: line && '0' }} />
       <small>
         {joinWithDots(
-          packOf(visit, article),
+          describePack(visit, article),
           step !== '1' && t('round.basket.step', { step: format.quantity({ value: step, unit }) }),
         )}
       </small>
@@ -46,7 +46,7 @@ function Line({
           saving &&
             isPositive(saving) &&
             t('round.basket.less', { amount: format.exact(priced({ ...price, amount: saving })) }),
-          tiersOf(visit, article),
+          describeTiers(visit, article),
         )}
       </small>
       {line && (comesInCases(article) || line.most) && (
@@ -146,11 +146,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
     <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} {...next}>
       <Stack>
         <Hidden values={{ searched: place.key, after: place.after }} />
-        {problem && !refused && (
-          <Notice tone="bad" role="alert">
-            {problem}
-          </Notice>
-        )}
+        {problem && !refused && <Alert>{problem}</Alert>}
         <Search editing={editing} />
         <Articles editing={editing} />
         {isFromPaper && <Input name="evidence" label={t('round.paper.signed')} hint={t('round.paper.attachLast')} />}

@@ -2,7 +2,7 @@ import { Table } from '../../../components';
 import { useVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
 import { priced } from '../../../parts/money/amounts';
-import { quantityOf } from '../words';
+import { toQuantity } from '../words';
 
 interface LinesProps {
   readonly lines: Basket['lines'];
@@ -29,13 +29,13 @@ export function BasketLines({ lines, ...look }: LinesProps) {
         price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
         wanted: {
           label: t('round.wanted'),
-          value: (one) => quantityOf(one.quantity, one.article),
+          value: (one) => toQuantity(one.quantity, one.article),
           note: ({ most, quantity }) => most !== quantity && t('round.basket.upTo', { most: format.number(most) }),
           place: 'brief',
         },
         taken: isOrdered && {
           label: t('round.toCollect'),
-          value: (one) => quantityOf(one.taken, one.article),
+          value: (one) => toQuantity(one.taken, one.article),
           place: 'brief',
         },
         amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },

@@ -1,5 +1,4 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 import { basketFields, roundFields } from '../fields.query';
 
 export const memberDocument = graphql(
@@ -70,4 +69,4 @@ export const memberDocument = graphql(
   [roundFields, basketFields],
 );
 
-export type MemberRound = NonNullable<ResultOf<typeof memberDocument>['orderRound']>;
+export type MemberRound = ResultField<typeof memberDocument, 'orderRound'>;

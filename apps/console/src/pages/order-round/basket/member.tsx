@@ -1,17 +1,18 @@
 // A round as a member sees it: the form of its basket, and later what it gets and pays.
 import { maySend } from '../../../api/mutations';
-import { Card, Checks, Facts, Form, LinkButton, Notice, PageHeader, Row, Stat, Stats } from '../../../components';
+import { Card, Checks, Facts, Form, LinkButton, Notice, Row, Stat, Stats } from '../../../components';
 import type { Page } from '../../../page';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { less } from '../../../parts/money/amounts';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
 import { isPositive } from '../words';
-import { draftOf } from './draft';
+import { toDraft } from './draft';
 import { BasketEditor } from './editor';
-import { editingOf } from './editor.query';
+import { loadEditing } from './editor.query';
 import { BasketLines } from './lines';
 import { memberDocument, type MemberRound } from './member.query';
+import { withHeader } from '../../../parts/page-content';
 
 interface Props {
   readonly round: MemberRound;
@@ -181,8 +182,8 @@ export const memberPage: Page = async (visit, id = '', part) => {
   const mayChange = round.phase === 'OPEN' && maySend(round, 'setBasket');
   const isNew = basket?.status === 'NO_ANSWER';
   const isEditing = mayChange && (isNew || part === 'basket' || part === 'again');
-  const start = draftOf((part === 'again' ? lastBasket : basket)?.lines ?? [], format);
-  const editing = isEditing ? await editingOf(visit, id, start) : undefined;
+  const start = toDraft((part === 'again' ? lastBasket : basket)?.lines ?? [], format);
+  const editing = isEditing ? await loadEditing(visit, id, start) : undefined;
   const note = editing
     ? t('round.basket.orderBy', { time: format.shortDayAndTime(round.closesAt), currency: round.currency })
     : format.name(round.supplier);
@@ -191,9 +192,9 @@ export const memberPage: Page = async (visit, id = '', part) => {
       {t('round.basket.change')}
     </LinkButton>
   );
-  const body = (
+  return withHeader(
+    { title, note, back: [linkTo('rounds'), t('navigation.to.rounds')], actions: change, isNarrow: true },
     <>
-      <PageHeader title={title} note={note} back={[linkTo('rounds'), t('navigation.to.rounds')]} actions={change} />
       {basket?.paperWaits && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
       {editing ? (
         <>
@@ -204,7 +205,6 @@ export const memberPage: Page = async (visit, id = '', part) => {
       ) : (
         <Summary round={round} />
       )}
-    </>
+    </>,
   );
-  return { title, body, isNarrow: true };
 };

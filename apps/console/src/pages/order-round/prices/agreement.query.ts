@@ -1,5 +1,5 @@
 import type { ResultOf } from 'gql.tada';
-import { allOf } from '../../../api/all';
+import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
 import { proposalFields } from '../../../parts/approvals/decisions';
@@ -79,7 +79,7 @@ const listDocument = graphql(
 );
 
 export const allAgreements = ({ query }: MemberVisit): Promise<Agreement[]> =>
-  allOf(async (after) => (await query(listDocument, { after })).supplyAgreements);
+  loadAll(async (after) => (await query(listDocument, { after })).supplyAgreements);
 
 export const agreementDocument = graphql(
   `

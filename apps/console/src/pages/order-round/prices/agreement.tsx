@@ -2,28 +2,20 @@
 import type { ResultOf } from 'gql.tada';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
-import {
-  Badge,
-  Card,
-  Columns,
-  FormWithReason,
-  LinkButton,
-  Meter,
-  Notice,
-  PageHeader,
-  Timeline,
-} from '../../../components';
+import { Badge, Card, Columns, FormWithReason, LinkButton, Meter, Notice, Timeline } from '../../../components';
 import type { Page } from '../../../page';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { isCoordinator, roundsTable } from '../list';
 import { joinWithDots } from '../../../texts/join';
 import { agreementDocument, versionWith, type Agreement } from './agreement.query';
-import { changesOf, changesTable, ChangeSummary } from './changes';
+import { loadChanges, changesTable, ChangeSummary } from './changes';
 import { Interests, type AgreementProps } from './interests';
 import { openPage } from './open';
 import { articlesTable } from './price-list';
 import { TermsFacts } from './terms';
+import { withHeader } from '../../../parts/page-content';
+import type { ResultField } from '../../../api/graphql';
 
 type Answer = ResultOf<typeof agreementDocument>;
 
@@ -40,14 +32,14 @@ export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
 /** The version that waits, with every price that it changes, or with all articles of a first list. */
 async function proposedVersion(
   visit: MemberVisit,
-  agreement: NonNullable<ResultOf<typeof agreementDocument>['supplyAgreement']>,
+  agreement: ResultField<typeof agreementDocument, 'supplyAgreement'>,
   proposals: Answer['proposals'],
 ) {
   const { t, format } = visit;
   const priceListId = versionWith(agreement, 'PROPOSED')?.priceList?.id;
   if (!priceListId) return null;
   const proposal = proposals?.find(({ subject }) => subject?.id === agreement.id);
-  const changes = await changesOf(visit, priceListId);
+  const changes = await loadChanges(visit, priceListId);
   const title = t('round.agreement.proposed', { supplier: format.name(agreement.supplier) });
   return (
     <>
@@ -129,7 +121,6 @@ export const agreementPage: Page = async (visit, id = '', part) => {
   const agreement = answer.supplyAgreement;
   if (!agreement) return undefined;
   if (part) return part === 'open' ? openPage(visit, agreement) : undefined;
-  const title = format.name(agreement.supplier);
   const actions = isCoordinator(visit) && (
     <>
       <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>
@@ -142,15 +133,15 @@ export const agreementPage: Page = async (visit, id = '', part) => {
       )}
     </>
   );
-  const body = (
+  return withHeader(
+    {
+      title: format.name(agreement.supplier),
+      note: joinWithDots(t('round.agreement.title'), agreement.code),
+      badge: <StatusBadge agreement={agreement} />,
+      back: [linkTo('rounds', 'prices'), t('round.prices.title')],
+      actions,
+    },
     <>
-      <PageHeader
-        title={title}
-        note={joinWithDots(t('round.agreement.title'), agreement.code)}
-        badge={<StatusBadge agreement={agreement} />}
-        back={[linkTo('rounds', 'prices'), t('round.prices.title')]}
-        actions={actions}
-      />
       {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
       {await proposedVersion(visit, agreement, unlessWithheld(() => answer.proposals) ?? null)}
       <Columns>
@@ -159,7 +150,6 @@ export const agreementPage: Page = async (visit, id = '', part) => {
       </Columns>
       <Interests agreement={agreement} />
       {agreement.nextRound.number > 1 && (await roundsTable(visit, id))}
-    </>
+    </>,
   );
-  return { title, body };
 };

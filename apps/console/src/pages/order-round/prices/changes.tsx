@@ -1,11 +1,10 @@
 // What a price list changes against the approved one.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
-import { Badge, BeforeAndAfter, pageOf, Table } from '../../../components';
+import { graphql, type ResultField } from '../../../api/graphql';
+import { Badge, BeforeAndAfter, loadPage, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
 import { joinWithDots } from '../../../texts/join';
-import { listPriceOf, packOf } from '../words';
+import { getListPrice, describePack } from '../words';
 import { priced } from '../../../parts/money/amounts';
 
 const summaryDocument = graphql(`
@@ -40,7 +39,7 @@ const summaryDocument = graphql(`
     }
   }
 `);
-type Summary = NonNullable<ResultOf<typeof summaryDocument>['priceList']>['changes'];
+type Summary = ResultField<typeof summaryDocument, 'priceList'>['changes'];
 
 const document = graphql(
   `
@@ -69,7 +68,7 @@ const document = graphql(
 );
 
 /** Undefined for a supplier's first list. */
-export async function changesOf({ query }: MemberVisit, id: string): Promise<Summary | undefined> {
+export async function loadChanges({ query }: MemberVisit, id: string): Promise<Summary | undefined> {
   const changes = (await query(summaryDocument, { id })).priceList?.changes;
   return changes?.priceList ? changes : undefined;
 }
@@ -95,7 +94,7 @@ export function ChangeSummary({ of: changes }: { readonly of: Summary }) {
 }
 
 /** "from 8: 90.00" for each lower price. */
-export const tiersOf = ({ t, format }: Visit, { tiers }: Article): string =>
+export const describeTiers = ({ t, format }: Visit, { tiers }: Article): string =>
   joinWithDots(
     ...tiers
       .slice(1)
@@ -105,14 +104,14 @@ export const tiersOf = ({ t, format }: Visit, { tiers }: Article): string =>
   );
 
 /** All that can differ beside the list price. */
-function detailsOf(visit: Visit, article: Article | null): string | undefined {
+function describeDetails(visit: Visit, article: Article | null): string | undefined {
   const { t, format } = visit;
   if (!article) return undefined;
   const alone = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
   return joinWithDots(
-    packOf(visit, article),
+    describePack(visit, article),
     `${t('round.sum.tax')} ${format.percent(article.taxRate)}`,
-    tiersOf(visit, article),
+    describeTiers(visit, article),
     alone,
   );
 }
@@ -122,7 +121,7 @@ const kinds = Object.keys(tones) as (keyof typeof tones)[];
 
 export async function changesTable(visit: MemberVisit, id: string) {
   const { t, query } = visit;
-  const rows = await pageOf(
+  const rows = await loadPage(
     visit,
     async ({ first, after }, { show }) =>
       (await query(document, { id, first, after, kind: kinds.find((kind) => kind === show) ?? null })).priceList
@@ -131,17 +130,16 @@ export async function changesTable(visit: MemberVisit, id: string) {
   );
   const side = (label: string, name: 'before' | 'after') => ({
     label,
-    value: (one: (typeof rows.nodes)[number]) => one[name] && listPriceOf(one[name]),
-    note: (one: (typeof rows.nodes)[number]) => detailsOf(visit, one[name]),
+    value: (one: (typeof rows.nodes)[number]) => one[name] && getListPrice(one[name]),
+    note: (one: (typeof rows.nodes)[number]) => describeDetails(visit, one[name]),
   });
-  const filters = Object.fromEntries(kinds.map((kind) => [kind, { label: t(`round.change.${kind}`) }]));
+  const filters = t.labels('round.change', kinds);
   return (
     <Table
       id="changes"
-      name={t('round.changes.title')}
       title={t('round.changes.title')}
       rows={rows}
-      filters={{ all: { label: t('round.changes.all') }, ...filters }}
+      filters={{ all: t('round.changes.all'), ...filters }}
       hasDownload
       columns={{
         article: { label: t('round.article'), value: (one) => (one.after ?? one.before)!.name },

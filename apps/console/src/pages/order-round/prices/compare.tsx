@@ -1,10 +1,11 @@
 // What the same goods cost by several price lists.
 import { graphql } from '../../../api/graphql';
-import { Badge, Card, Checkbox, Field, Notice, PageHeader, Row, Table } from '../../../components';
+import { Badge, Card, Checkbox, Field, Notice, Row, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { joinWithDots } from '../../../texts/join';
 import { allPriceLists } from './list';
+import { withHeader } from '../../../parts/page-content';
 
 const roundsDocument = graphql(`
   query RoundsToCompare {
@@ -99,7 +100,7 @@ export const comparisonPage: Page = async (visit) => {
   const lists = (await allPriceLists(visit))
     .sort((a, b) => b.importedAt.localeCompare(a.importedAt))
     .slice(0, mostOffered);
-  const rounds = (await visit.query(roundsDocument, {})).orderRounds?.nodes ?? [];
+  const rounds = (await visit.query(roundsDocument)).orderRounds?.nodes ?? [];
   const isChosen = address.searchParams.has('round');
   const ids = lists
     .map(({ id }) => id)
@@ -110,10 +111,9 @@ export const comparisonPage: Page = async (visit) => {
     ...Object.fromEntries(rounds.map(({ id, reference }) => [id, reference])),
     '': t('round.compare.oneOfEach'),
   };
-  const title = t('round.compare.title');
-  const body = (
+  return withHeader(
+    { title: t('round.compare.title'), back: [linkTo('rounds', 'prices'), t('round.prices.title')] },
     <>
-      <PageHeader title={title} back={[linkTo('rounds', 'prices'), t('round.prices.title')]} />
       {await comparison(visit, ids, roundId)}
       <Card>
         <form class="form">
@@ -131,7 +131,6 @@ export const comparisonPage: Page = async (visit) => {
           </Row>
         </form>
       </Card>
-    </>
+    </>,
   );
-  return { title, body };
 };

@@ -1,36 +1,20 @@
 // Imports a supplier's price list from a file or from pasted cells.
 import { priceListMeanings } from '@jointly/tables';
-import { allOf } from '../../../api/all';
-import { graphql } from '../../../api/graphql';
-import { Card, EmptyState, Field, Form, Hidden, Input, LinkButton, Notice, PageHeader, Row } from '../../../components';
-import { textIn } from '../../../forms/form-text';
-import { fieldsOf } from '../../../parts/lists/choices';
+import { Card, EmptyState, Field, Form, Hidden, Input, LinkButton, Row, Alert } from '../../../components';
+import { readText } from '../../../forms/form-text';
+import { toFields } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../parts/lists/preview';
 import type { Page } from '../../../page';
-import { inputOf, previewOf, type Preview } from './preview';
+import { toInputFields, loadPreview, type Preview } from './preview';
 import { useVisit, useMemberVisit } from '../../../visit';
-
-const document = graphql(`
-  query SuppliersOfPrices($after: String) {
-    suppliers(first: 100, after: $after) {
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
-      nodes {
-        id
-        name
-        status
-      }
-    }
-  }
-`);
+import { loadActiveSuppliers } from '../../../parts/pickers/parties';
+import { withHeader } from '../../../parts/page-content';
 
 /** What the list does not show is asked once the import needs it. Answers stay in the form. */
 function Questions() {
   const { t, refused } = useVisit();
   const isAsked = (name: string) =>
-    refused && (refused.reasons.some(({ path }) => path === name) || textIn(refused.form, name));
+    refused && (refused.reasons.some(({ path }) => path === name) || readText(refused.form, name));
   return (
     <>
       <Input name="taxRate" hint={t('round.import.taxRateHint')} />
@@ -57,45 +41,38 @@ function Questions() {
 }
 
 export const importPage: Page = async (visit) => {
-  const { t, linkTo, query } = visit;
-  const all = await allOf(async (after) => (await query(document, { after })).suppliers);
-  const suppliers = all.filter(({ status }) => status === 'ACTIVE');
-  const [title, preview] = [t('round.import.title'), await previewOf(visit)];
+  const { t, linkTo } = visit;
+  const suppliers = await loadActiveSuppliers(visit);
+  const [title, preview] = [t('round.import.title'), await loadPreview(visit)];
   const addSupplier = (
     <LinkButton href={linkTo('people', 'suppliers')} look="primary">
       {t('common.addSupplier')}
     </LinkButton>
   );
-  const body = (
-    <>
-      <PageHeader
-        title={title}
-        back={[linkTo('rounds', 'prices'), t('round.prices.title')]}
-        note={t('round.import.about')}
-      />
-      {suppliers.length === 0 ? (
-        <Card>
-          <EmptyState icon="truck" title={t('round.import.noSupplier')} action={addSupplier} />
-        </Card>
-      ) : typeof preview === 'object' ? (
-        <ImportForm suppliers={suppliers} {...preview} />
-      ) : (
-        <ListForm fault={preview} />
-      )}
-    </>
+  return withHeader(
+    {
+      title,
+      back: [linkTo('rounds', 'prices'), t('round.prices.title')],
+      note: t('round.import.about'),
+      isNarrow: true,
+    },
+    suppliers.length === 0 ? (
+      <Card>
+        <EmptyState icon="truck" title={t('round.import.noSupplier')} action={addSupplier} />
+      </Card>
+    ) : typeof preview === 'object' ? (
+      <ImportForm suppliers={suppliers} {...preview} />
+    ) : (
+      <ListForm fault={preview} />
+    ),
   );
-  return { title, body, isNarrow: true };
 };
 
 function ListForm({ fault }: { readonly fault: string | undefined }) {
   const { t } = useVisit();
   return (
     <Card>
-      {fault && (
-        <Notice tone="bad" role="alert">
-          {t.optional(`list.unreadable.${fault}`)}
-        </Notice>
-      )}
+      {fault && <Alert>{t.optional(`list.unreadable.${fault}`)}</Alert>}
       <PreviewForm>
         <Field
           type="file"
@@ -133,7 +110,7 @@ function ImportForm({ suppliers, content, chosen, hidden }: ImportProps) {
           then={linkTo('rounds', '{id}')}
           cancel={linkTo('rounds', 'prices')}
         >
-          <Hidden values={{ ...content, ...fieldsOf(chosen), ...inputOf(chosen) }} />
+          <Hidden values={{ ...content, ...toFields(chosen), ...toInputFields(chosen) }} />
           <Input name="supplierId" options={suppliers} value={address.searchParams.get('supplier')} />
           <Questions />
         </Form>

@@ -1,12 +1,12 @@
 // The officers who take no part in agreeing terms with this supplier.
-import type { ResultOf } from 'gql.tada';
 import { maySend } from '../../../api/mutations';
 import { Card, FormWithReason } from '../../../components';
 import type { agreementDocument } from './agreement.query';
 import { useMemberVisit } from '../../../visit';
+import type { ResultField } from '../../../api/graphql';
 
 export interface AgreementProps {
-  readonly agreement: NonNullable<ResultOf<typeof agreementDocument>['supplyAgreement']>;
+  readonly agreement: ResultField<typeof agreementDocument, 'supplyAgreement'>;
 }
 
 export function Interests({ agreement }: AgreementProps) {

@@ -1,6 +1,6 @@
 // The supply agreements, and all price lists that were imported.
 import { graphql } from '../../../api/graphql';
-import { allOf } from '../../../api/all';
+import { loadAll } from '../../../api/all';
 import { Badge, EmptyState, LinkButton, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
@@ -29,7 +29,7 @@ const document = graphql(`
 `);
 
 export const allPriceLists = async ({ query }: MemberVisit) =>
-  (await allOf(async (after) => (await query(document, { after })).priceLists)).filter((one) => one.isComplete);
+  (await loadAll(async (after) => (await query(document, { after })).priceLists)).filter((one) => one.isComplete);
 
 export const pricesPage: Page = async (visit) => {
   const { t, format, linkTo } = visit;
@@ -42,7 +42,6 @@ export const pricesPage: Page = async (visit) => {
       {agreements.length > 0 && (
         <Table
           id="agreements"
-          name={t('round.agreement.list')}
           title={t('round.agreement.list')}
           rows={agreements}
           columns={{
@@ -62,7 +61,6 @@ export const pricesPage: Page = async (visit) => {
         />
       )}
       <Table
-        name={t('round.prices.lists')}
         title={t('round.prices.lists')}
         action={
           lists.length > 1 && <LinkButton href={linkTo('rounds', 'compare')}>{t('round.compare.title')}</LinkButton>

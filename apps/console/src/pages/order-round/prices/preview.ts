@@ -1,7 +1,7 @@
 // Finds out how the price list in a form is understood.
 import { priceListMeanings, type Hidden } from '@jointly/tables';
 import { graphql } from '../../../api/graphql';
-import { textIn } from '../../../forms/form-text';
+import { readText } from '../../../forms/form-text';
 import { understood, type Understood } from '../../../parts/lists/choices';
 import { QueryFailed, type MemberVisit } from '../../../visit';
 
@@ -29,16 +29,16 @@ export interface Preview {
   readonly hidden: Hidden;
 }
 
-async function contentIn(form: FormData): Promise<Preview['content'] | undefined> {
+async function readContent(form: FormData): Promise<Preview['content'] | undefined> {
   const sent = form.get('file') ?? '';
   const file = typeof sent === 'string' ? sent : Buffer.from(await sent.arrayBuffer()).toString('base64');
-  const text = textIn(form, 'text');
+  const text = readText(form, 'text');
   return file ? { file } : text ? { text } : undefined;
 }
 
 /** Undefined if no list was sent. For a file that can't be read, the reason. */
-export async function previewOf(visit: MemberVisit): Promise<Preview | string | undefined> {
-  const content = visit.form && (await contentIn(visit.form));
+export async function loadPreview(visit: MemberVisit): Promise<Preview | string | undefined> {
+  const content = visit.form && (await readContent(visit.form));
   if (!content) return undefined;
   let hidden: Hidden = [];
   try {
@@ -56,7 +56,7 @@ export async function previewOf(visit: MemberVisit): Promise<Preview | string | 
 }
 
 /** The choices as fields of the mutation's input. */
-export const inputOf = ({ choices }: Understood): Record<string, string> =>
+export const toInputFields = ({ choices }: Understood): Record<string, string> =>
   Object.fromEntries(
     Object.entries(choices).flatMap(([list, rows]: [string, readonly object[]]) =>
       rows.flatMap((row, index) =>

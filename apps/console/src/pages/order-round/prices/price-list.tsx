@@ -1,16 +1,17 @@
 // One price list: what it changes, and its articles.
 import { graphql } from '../../../api/graphql';
-import { Card, LinkButton, PageHeader, pageOf, Table } from '../../../components';
+import { Card, LinkButton, loadPage, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
 import { isCoordinator } from '../list';
 import { joinWithDots } from '../../../texts/join';
-import { listPriceOf } from '../words';
+import { getListPrice } from '../words';
 import { priced } from '../../../parts/money/amounts';
 import { allAgreements } from './agreement.query';
-import { changesOf, changesTable, ChangeSummary, tiersOf } from './changes';
+import { loadChanges, changesTable, ChangeSummary, describeTiers } from './changes';
 import { proposePage } from './terms';
+import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(`
   query PriceList($id: ID!) {
@@ -48,7 +49,7 @@ const articlesDocument = graphql(
 
 export async function articlesTable(visit: MemberVisit, id: string) {
   const { t, format, query } = visit;
-  const rows = await pageOf(
+  const rows = await loadPage(
     visit,
     async (asked) => (await query(articlesDocument, { id, ...asked })).priceList?.articles,
     'articles',
@@ -56,7 +57,6 @@ export async function articlesTable(visit: MemberVisit, id: string) {
   return (
     <Table
       id="articles"
-      name={t('round.articles')}
       title={t('round.articles')}
       note={t('round.withoutTax')}
       rows={rows}
@@ -73,7 +73,12 @@ export async function articlesTable(visit: MemberVisit, id: string) {
           value: (one) => one.priceAlone && priced(one.priceAlone),
           place: 'brief',
         },
-        price: { label: t('common.price'), value: listPriceOf, note: (one) => tiersOf(visit, one), place: 'key' },
+        price: {
+          label: t('common.price'),
+          value: getListPrice,
+          note: (one) => describeTiers(visit, one),
+          place: 'key',
+        },
       }}
     />
   );
@@ -86,8 +91,7 @@ export const priceListPage: Page = async (visit, id = '', part) => {
   const { supplier, articleCount, importedAt } = priceList;
   const agreement = (await allAgreements(visit)).find((one) => one.supplier?.id === supplier.id);
   if (part) return part === 'propose' ? proposePage(visit, id, supplier, agreement) : undefined;
-  const changes = await changesOf(visit, id);
-  const title = t('round.prices.of', { supplier: format.name(supplier) });
+  const changes = await loadChanges(visit, id);
   const actions = (
     <>
       {agreement && <LinkButton href={linkTo('rounds', agreement.id)}>{t('round.agreement.title')}</LinkButton>}
@@ -102,14 +106,14 @@ export const priceListPage: Page = async (visit, id = '', part) => {
     t('round.articleCount', { count: articleCount }),
     `${t('round.prices.imported')} ${format.shortDayAndTime(importedAt)}`,
   );
-  const body = (
+  return withHeader(
+    {
+      title: t('round.prices.of', { supplier: format.name(supplier) }),
+      note,
+      back: [linkTo('rounds', 'prices'), t('round.prices.title')],
+      actions,
+    },
     <>
-      <PageHeader
-        title={title}
-        note={note}
-        back={[linkTo('rounds', 'prices'), t('round.prices.title')]}
-        actions={actions}
-      />
       {changes && (
         <Card>
           <ChangeSummary of={changes} />
@@ -117,7 +121,6 @@ export const priceListPage: Page = async (visit, id = '', part) => {
       )}
       {changes && (await changesTable(visit, id))}
       {await articlesTable(visit, id)}
-    </>
+    </>,
   );
-  return { title, body };
 };

@@ -1,9 +1,10 @@
 // The terms of an agreement: to read, and to propose with a price list.
-import { Card, Checkbox, Facts, FieldGroup, Form, Input, PageHeader } from '../../../components';
+import { Checkbox, Facts, FieldGroup, Form, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Terms } from '../fields.query';
 import { versionWith, type Agreement } from './agreement.query';
+import { formPage } from '../../../parts/page-content';
 
 export function TermsFacts({ terms }: { readonly terms: Terms }) {
   const { t, format } = useVisit();
@@ -91,45 +92,40 @@ export function proposePage(
   const [title, back] = [t('round.propose.title'), linkTo('rounds', priceListId)];
   const version = agreement && (versionWith(agreement, 'CURRENT') ?? agreement.versions[0]);
   const values = { priceListId, supplierId: supplier.id, code: agreement?.code };
-  const body = (
-    <>
-      <PageHeader
-        title={title}
-        note={t('round.propose.about', { currency: who.association!.currency })}
-        back={[back, t('round.prices.of', { supplier: format.name(supplier) })]}
-      />
-      <Card>
-        <Form
-          mutation="proposeSupplyTerms"
-          values={values}
-          submit={t('round.propose.submit')}
-          then={linkTo('rounds', '{id}')}
-          cancel={back}
-        >
-          {!agreement && (
-            <Input
-              name="code"
-              label={t('round.propose.code')}
-              hint={t('round.propose.codeHint')}
-              value={codeFor(supplier.name ?? '')}
-              size={12}
-              autocapitalize="characters"
-            />
-          )}
-          <TermsFields terms={version?.terms} />
-          <Input name="evidence" label={t('round.propose.offer')} />
-          <Input name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
-          <FieldGroup label={t('round.propose.shopPrices')}>
-            <Input
-              name="pricesAlone.evidence"
-              label={t('round.propose.shopProof')}
-              hint={t('round.propose.shopProofHint')}
-            />
-            <Input name="pricesAlone.quotedAt" day="start" label={t('round.propose.shopDay')} />
-          </FieldGroup>
-        </Form>
-      </Card>
-    </>
+  return formPage(
+    {
+      title,
+      note: t('round.propose.about', { currency: who.association!.currency }),
+      back: [back, t('round.prices.of', { supplier: format.name(supplier) })],
+    },
+    <Form
+      mutation="proposeSupplyTerms"
+      values={values}
+      submit={t('round.propose.submit')}
+      then={linkTo('rounds', '{id}')}
+      cancel={back}
+    >
+      {!agreement && (
+        <Input
+          name="code"
+          label={t('round.propose.code')}
+          hint={t('round.propose.codeHint')}
+          value={codeFor(supplier.name ?? '')}
+          size={12}
+          autocapitalize="characters"
+        />
+      )}
+      <TermsFields terms={version?.terms} />
+      <Input name="evidence" label={t('round.propose.offer')} />
+      <Input name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
+      <FieldGroup label={t('round.propose.shopPrices')}>
+        <Input
+          name="pricesAlone.evidence"
+          label={t('round.propose.shopProof')}
+          hint={t('round.propose.shopProofHint')}
+        />
+        <Input name="pricesAlone.quotedAt" day="start" label={t('round.propose.shopDay')} />
+      </FieldGroup>
+    </Form>,
   );
-  return { title, body, isNarrow: true };
 }

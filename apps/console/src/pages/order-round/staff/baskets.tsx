@@ -4,12 +4,12 @@ import { unlessWithheld } from '../../../api/withheld';
 import { Badge, Card, EmptyState, Table, type Column } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { Send } from '../../../parts/members/send';
-import { partOf, tabOf } from './head';
+import { subpage, tabPage } from './head';
 import { PlaceOrder } from './place-order';
-import { answersIn, roundFor, type StaffRound } from './query';
+import { loadAnswers, roundFor, type StaffRound } from './query';
 import type { MemberVisit } from '../../../visit';
 
-type Answer = Awaited<ReturnType<typeof answersIn>>[number];
+type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
 
 function memberColumns(
   { t, format, linkTo }: MemberVisit,
@@ -47,7 +47,7 @@ async function withoutTicked(visit: MemberVisit, round: StaffRound, ticked: read
     round.id,
     leftOut.map(({ id }) => id),
   ))!;
-  const page = partOf(
+  const page = subpage(
     visit,
     round,
     { title: visit.t('round.place.leaveOut') },
@@ -58,7 +58,7 @@ async function withoutTicked(visit: MemberVisit, round: StaffRound, ticked: read
 
 export async function basketsPage(visit: MemberVisit, round: StaffRound): Promise<PageContent> {
   const { t, form } = visit;
-  const rows = await answersIn(visit, round.id);
+  const rows = await loadAnswers(visit, round.id);
   const mayLeaveOut = round.phase === 'CLOSED' && maySend(round, 'changeRoundDeadline');
   const ticked = rows.filter(
     ({ enterprise, status }) => status === 'FILLED' && form?.getAll('without').includes(enterprise!.id),
@@ -66,10 +66,10 @@ export async function basketsPage(visit: MemberVisit, round: StaffRound): Promis
   if (mayLeaveOut && ticked.length > 0) return withoutTicked(visit, round, ticked);
   const seesBills = unlessWithheld(() => rows.some(({ bill }) => bill));
   const filters = {
-    all: { label: t('round.answer.all') },
+    all: t('round.answer.all'),
     unpaid: { label: t('round.answer.unpaid'), keeps: (one: Answer) => one.isPaidAhead === false },
   };
-  return tabOf(
+  return tabPage(
     visit,
     round,
     <Table
@@ -100,10 +100,10 @@ export async function basketsPage(visit: MemberVisit, round: StaffRound): Promis
 
 export async function silentPage(visit: MemberVisit, round: StaffRound): Promise<PageContent> {
   const { t, format, linkAs, address } = visit;
-  const rows = await answersIn(visit, round.id, 'NO_ANSWER');
+  const rows = await loadAnswers(visit, round.id, 'NO_ANSWER');
   const link = new URL(linkAs(undefined, 'rounds', round.id), address).href;
   const text = t('round.remind.text', { title: round.title, time: format.shortDayAndTime(round.closesAt), link });
-  return tabOf(
+  return tabPage(
     visit,
     round,
     <>

@@ -3,9 +3,10 @@ import { maySend } from '../../../api/mutations';
 import { Badge, Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
-import { isViewersStep, tabOf } from './head';
-import { invoiceOf } from './invoice';
+import { isViewersStep, tabPage } from './head';
+import { findInvoice } from './invoice';
 import type { StaffProps, StaffRound } from './query';
+import { withoutSign } from '../../../parts/money/amounts';
 
 export function BillingCard({ round }: StaffProps) {
   const visit = useMemberVisit();
@@ -28,7 +29,7 @@ export function BillingCard({ round }: StaffProps) {
       {borne !== 0 && (
         <Notice>
           {t(borne > 0 ? 'round.bill.borne' : 'round.bill.gain', {
-            amount: format.money({ ...billing.borne, amount: billing.borne.amount.replace('-', '') }),
+            amount: format.money(withoutSign(billing.borne)),
           })}
         </Notice>
       )}
@@ -64,7 +65,7 @@ function SupplierInvoices({ round }: StaffProps) {
       action={
         record && (
           <LinkButton href={linkTo('rounds', id, 'invoice')}>
-            {t(invoiceOf(round) ? 'round.credit.title' : 'round.invoice.submit')}
+            {t(findInvoice(round) ? 'round.credit.title' : 'round.invoice.submit')}
           </LinkButton>
         )
       }
@@ -100,7 +101,7 @@ function SupplierInvoices({ round }: StaffProps) {
 }
 
 export const billingPage = (visit: MemberVisit, round: StaffRound): PageContent =>
-  tabOf(
+  tabPage(
     visit,
     round,
     <>

@@ -8,6 +8,7 @@ import { joinWithDots } from '../../../texts/join';
 import { isPositive } from '../words';
 import type { StaffProps, StaffRound } from './query';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
+import { withHeader } from '../../../parts/page-content';
 
 function Figures({ round: { order, billing, orderedAt, terms, billedAt } }: StaffProps) {
   const { t, format } = useVisit();
@@ -79,7 +80,11 @@ function Actions({ round }: StaffProps) {
   );
 }
 
-export function tabOf({ t, format, linkTo }: MemberVisit, round: StaffRound, content: ComponentChildren): PageContent {
+export function tabPage(
+  { t, format, linkTo }: MemberVisit,
+  round: StaffRound,
+  content: ComponentChildren,
+): PageContent {
   const { id, title, reference, phase, order, billing } = round;
   const tabs = [
     { href: linkTo('rounds', id), label: t('common.overview') },
@@ -87,25 +92,24 @@ export function tabOf({ t, format, linkTo }: MemberVisit, round: StaffRound, con
     phase === 'OPEN' && { href: linkTo('rounds', id, 'no-answer'), label: t('round.answer.NO_ANSWER') },
     billing && { href: linkTo('rounds', id, 'billing'), label: t('round.billing') },
   ];
-  const body = (
+  return withHeader(
+    {
+      title,
+      note: joinWithDots(title !== reference && reference, format.name(round.supplier), round.pickUp),
+      back: [linkTo('rounds'), t('navigation.to.rounds')],
+      actions: <Actions round={round} />,
+    },
     <>
-      <PageHeader
-        title={title}
-        note={joinWithDots(title !== reference && reference, format.name(round.supplier), round.pickUp)}
-        back={[linkTo('rounds'), t('navigation.to.rounds')]}
-        actions={<Actions round={round} />}
-      />
       <Progress round={round} />
       {!isCalledOff(round) && <Figures round={round} />}
       <Tabs label={title} tabs={tabs} />
       {content}
-    </>
+    </>,
   );
-  return { title, body };
 }
 
 /** A page below the round, with the way back to it. A printed sheet has a heading of its own. */
-export function partOf(
+export function subpage(
   visit: MemberVisit,
   round: StaffRound,
   header: Omit<Parameters<typeof PageHeader>[0], 'title'> & { title: string },

@@ -3,18 +3,18 @@ import { Card, Form, Hidden, Input, MutationForm, Row, Stack, Table } from '../.
 import type { PageContent } from '../../../frame';
 import { isPositive } from '../words';
 import { priced } from '../../../parts/money/amounts';
-import { partOf } from './head';
+import { subpage } from './head';
 import type { OrderLine, StaffProps, StaffRound } from './query';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 
 /** The invoice that stands. A credit note names it. */
-export const invoiceOf = ({ invoices }: StaffRound) =>
+export const findInvoice = ({ invoices }: StaffRound) =>
   invoices?.find(({ status, isCreditNote }) => status !== 'VOIDED' && !isCreditNote);
 
 /** The total is typed from the paper, so that a difference from the order is noticed. */
 function DocumentFields({ round }: StaffProps) {
   const { t, format } = useVisit();
-  const isCredit = Boolean(invoiceOf(round));
+  const isCredit = Boolean(findInvoice(round));
   return (
     <>
       <Input name="number" label={t(isCredit ? 'round.credit.number' : 'common.invoiceNumber')} size={16} />
@@ -54,7 +54,7 @@ export function InvoiceForm({ round }: StaffProps) {
 
 function Lines({ round }: StaffProps) {
   const { t, format } = useVisit();
-  const isCredit = Boolean(invoiceOf(round));
+  const isCredit = Boolean(findInvoice(round));
   const lines = (round.order?.lines ?? []).filter((one) =>
     isCredit ? one.invoiced : isPositive(one.quantity) || isPositive(one.received),
   );
@@ -75,7 +75,6 @@ function Lines({ round }: StaffProps) {
     });
   return (
     <Table
-      name={t('round.articles')}
       title={t('round.articles')}
       note={t(isCredit ? 'round.credit.lines' : 'round.invoice.lines')}
       rows={lines}
@@ -115,8 +114,8 @@ export function invoicePage(visit: MemberVisit, round: StaffRound): PageContent 
   const { t, linkTo } = visit;
   const { id, billing, currency } = round;
   if (!billing) return undefined;
-  const credits = invoiceOf(round)?.id;
-  return partOf(
+  const credits = findInvoice(round)?.id;
+  return subpage(
     visit,
     round,
     { title: t(credits ? 'round.credit.title' : 'step.recordRoundInvoice.title') },

@@ -6,7 +6,7 @@ import {
   Hidden,
   Input,
   LinkButton,
-  pageOf,
+  loadPage,
   PrintSheet,
   rowsPerForm,
   Table,
@@ -15,9 +15,9 @@ import {
 import type { PageContent } from '../../../frame';
 import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
-import { listPriceOf, packOf } from '../words';
-import { partOf } from './head';
-import { answersIn, type StaffProps, type StaffRound } from './query';
+import { getListPrice, describePack } from '../words';
+import { subpage } from './head';
+import { loadAnswers, type StaffProps, type StaffRound } from './query';
 
 const document = graphql(
   `
@@ -53,7 +53,7 @@ const linkWith = (visit: MemberVisit, codes: readonly string[]) => withParameter
 
 async function chooser(visit: MemberVisit, { id }: StaffRound, codes: readonly string[]) {
   const { t, query } = visit;
-  const rows = await pageOf(
+  const rows = await loadPage(
     visit,
     async (asked) => (await query(document, { id, chosen: [], ...asked })).orderRound?.articles,
     'articles',
@@ -83,8 +83,8 @@ async function chooser(visit: MemberVisit, { id }: StaffRound, codes: readonly s
       rows={rows}
       hasSearch
       columns={{
-        article: { label: t('round.article'), value: (one) => one.name, note: (one) => packOf(visit, one) },
-        price: { label: t('common.price'), value: listPriceOf, place: 'key' },
+        article: { label: t('round.article'), value: (one) => one.name, note: (one) => describePack(visit, one) },
+        price: { label: t('common.price'), value: getListPrice, place: 'key' },
         choose: { label: t('round.meeting.add'), cell: button, place: 'end' },
       }}
     />
@@ -145,7 +145,7 @@ function Grid({ round: { id }, members, articles }: GridProps) {
 function ListToSign({ round, members, articles }: GridProps) {
   const { t, format, who } = useMemberVisit();
   const headings = [
-    ...articles.map((one) => `${one.name}, ${format.exact(listPriceOf(one))} / ${one.unit}`),
+    ...articles.map((one) => `${one.name}, ${format.exact(getListPrice(one))} / ${one.unit}`),
     t('round.signature'),
   ];
   const blanks = Object.fromEntries(headings.map((label, place) => [`blank${place}`, { label }]));
@@ -178,19 +178,19 @@ export async function meetingPage(visit: MemberVisit, round: StaffRound): Promis
   const articles = (await query(document, { id: round.id, first: 1, chosen })).orderRound!.basketQuote.lines.map(
     ({ article }) => article,
   );
-  const silent = (await answersIn(visit, round.id, 'NO_ANSWER')).filter(({ paperWaits }) => !paperWaits);
+  const silent = (await loadAnswers(visit, round.id, 'NO_ANSWER')).filter(({ paperWaits }) => !paperWaits);
   const listed = silent.map(({ enterprise }) => ({ id: enterprise!.id, name: format.name(enterprise) }));
   const members = listed
     .sort((a, b) => a.name.localeCompare(b.name, visit.format.language, { numeric: true }))
     .map((one, row) => ({ ...one, row }));
   const [grid, title] = [{ round, members, articles }, t('round.meeting.title')];
-  if (address.searchParams.has('paper')) return partOf(visit, round, { title }, <ListToSign {...grid} />);
+  if (address.searchParams.has('paper')) return subpage(visit, round, { title }, <ListToSign {...grid} />);
   const actions = articles.length > 0 && (
     <LinkButton href={withParameter(visit, 'paper', '1')} icon="print">
       {t('common.listToSign')}
     </LinkButton>
   );
-  return partOf(
+  return subpage(
     visit,
     round,
     { title, note: t('round.meeting.about'), actions },

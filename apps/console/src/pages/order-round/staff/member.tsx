@@ -2,14 +2,14 @@
 import { maySend } from '../../../api/mutations';
 import { Card, EmptyState, Form, Hidden, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { draftOf } from '../basket/draft';
+import { toDraft } from '../basket/draft';
 import { BasketEditor } from '../basket/editor';
-import { editingOf } from '../basket/editor.query';
+import { loadEditing } from '../basket/editor.query';
 import { BasketLines } from '../basket/lines';
 import type { Basket } from '../fields.query';
 import { isCoordinator } from '../list';
 import { isPositive } from '../words';
-import { partOf } from './head';
+import { subpage } from './head';
 import { OtherArticles } from './other-articles';
 import { basketDocument, type StaffProps, type StaffRound } from './query';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -49,7 +49,7 @@ export async function memberPage(
   const basket = (await visit.query(basketDocument, { id: round.id, enterpriseId })).orderRound?.basket;
   if (!basket?.enterprise) return undefined;
   const isFromPaper = round.phase === 'OPEN' && isCoordinator(visit);
-  const editing = isFromPaper && (await editingOf(visit, round.id, draftOf(basket.lines, format)));
+  const editing = isFromPaper && (await loadEditing(visit, round.id, toDraft(basket.lines, format)));
   const note = isFromPaper ? t('round.paper.about') : t(`round.answer.${basket.status}`);
   const content = editing ? (
     <BasketEditor editing={editing} roundId={round.id} enterpriseId={enterpriseId} isFromPaper />
@@ -66,5 +66,5 @@ export async function memberPage(
     </>
   );
   const back = [linkTo('rounds', round.id, 'baskets'), round.title] as const;
-  return { ...partOf(visit, round, { title: format.name(basket.enterprise), note, back }, content), isNarrow: true };
+  return { ...subpage(visit, round, { title: format.name(basket.enterprise), note, back }, content), isNarrow: true };
 }

@@ -15,10 +15,10 @@ import {
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { RoundDecisions } from '../decisions';
-import { comesInCases, isPositive, packOf, quantityOf } from '../words';
+import { comesInCases, isPositive, describePack, toQuantity } from '../words';
 import { priced } from '../../../parts/money/amounts';
 import { BillingCard } from './billing';
-import { isViewersStep, tabOf } from './head';
+import { isViewersStep, tabPage } from './head';
 import { InvoiceForm } from './invoice';
 import { PlaceOrder } from './place-order';
 import type { OrderLine, StaffProps, StaffRound } from './query';
@@ -45,7 +45,7 @@ function Articles({ round: { order, receivedAt, orderedAt, reference } }: StaffP
   const { t } = visit;
   if (!order) return null;
   const quantity = (label: string, name: 'wanted' | 'quantity' | 'received' | 'taken') =>
-    ({ label, value: (one: OrderLine) => quantityOf(one[name], one.article), place: 'brief' }) as const;
+    ({ label, value: (one: OrderLine) => toQuantity(one[name], one.article), place: 'brief' }) as const;
   return (
     <Table
       name={reference}
@@ -58,7 +58,7 @@ function Articles({ round: { order, receivedAt, orderedAt, reference } }: StaffP
         article: {
           label: t('round.article'),
           value: (one) => one.article.name,
-          note: (one) => packOf(visit, one.article),
+          note: (one) => describePack(visit, one.article),
         },
         price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'wide-only' },
         wanted: quantity(t('round.wanted'), 'wanted'),
@@ -134,7 +134,7 @@ export function overviewPage(visit: MemberVisit, round: StaffRound): PageContent
     note: reason,
     at: proposedAt,
   }));
-  return tabOf(
+  return tabPage(
     visit,
     round,
     <>

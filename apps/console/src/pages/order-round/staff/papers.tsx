@@ -3,17 +3,18 @@ import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { Facts, LinkButton, PrintSheet, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
 import type { Basket } from '../fields.query';
 import { isCalledOff } from '../progress';
-import { comesInCases, isPositive, quantityOf } from '../words';
+import { comesInCases, isPositive, toQuantity } from '../words';
 import { joinWithDots } from '../../../texts/join';
 import { priced } from '../../../parts/money/amounts';
-import { partOf } from './head';
+import { subpage } from './head';
 import { OrderSums } from './place-order';
 import { slipsDocument, type OrderLine, type StaffProps, type StaffRound } from './query';
+import { linkToNextPage } from '../../../api/all';
 
 const sellerDocument = graphql(`
   query BuyerOfOrder {
@@ -47,7 +48,7 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
   const { t, format, who } = visit;
   const { order, orderedAt, deliveryAt, reference, supplier, terms } = round;
   if (!order || !orderedAt || isCalledOff(round)) return undefined;
-  const answer = await visit.query(sellerDocument, {});
+  const answer = await visit.query(sellerDocument);
   const buyer = unlessWithheld(() => answer.sellerDetails) ?? {
     name: who.association!.name,
     address: null,
@@ -60,7 +61,7 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
     [t('round.delivery'), deliveryAt && format.dayAndYear(deliveryAt)],
     [t('common.paymentTerms'), t(`round.terms.pay.${terms.payment}`)],
   ] as const;
-  return partOf(
+  return subpage(
     visit,
     round,
     {
@@ -86,7 +87,7 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
           code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief' },
           quantity: {
             label: t('common.quantity'),
-            value: (one) => quantityOf(one.quantity, one.article),
+            value: (one) => toQuantity(one.quantity, one.article),
             place: 'brief',
           },
           cases: {
@@ -127,8 +128,8 @@ function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
         isBare
         columns={{
           article: { label: t('round.article'), value: (one) => one.article.name, note: (one) => one.article.code },
-          wanted: { label: t('round.wanted'), value: (one) => quantityOf(one.quantity, one.article), place: 'brief' },
-          planned: { label: t('round.toCollect'), value: (one) => quantityOf(one.taken, one.article), place: 'key' },
+          wanted: { label: t('round.wanted'), value: (one) => toQuantity(one.quantity, one.article), place: 'brief' },
+          planned: { label: t('round.toCollect'), value: (one) => toQuantity(one.taken, one.article), place: 'key' },
           taken: { label: t('round.slips.taken') },
         }}
       />
@@ -141,13 +142,13 @@ export async function slipsPage(visit: MemberVisit, round: StaffRound): Promise<
   if (!round.orderedAt || isCalledOff(round)) return undefined;
   const page = (await visit.query(slipsDocument, { id: round.id, after: address.searchParams.get('after') }))
     .orderRound!.baskets;
-  const { hasNextPage, endCursor } = page.pageInfo;
+  const next = linkToNextPage(visit, page);
   const actions = (
     <>
       {round.receivedAt && (
         <LinkButton href={linkTo('rounds', round.id, 'baskets')}>{t('round.slips.differences')}</LinkButton>
       )}
-      {hasNextPage && <LinkButton href={withParameter(visit, 'after', endCursor!)}>{t('round.slips.next')}</LinkButton>}
+      {next && <LinkButton href={next}>{t('round.slips.next')}</LinkButton>}
     </>
   );
   const header = {
@@ -155,7 +156,7 @@ export async function slipsPage(visit: MemberVisit, round: StaffRound): Promise<
     note: t(round.receivedAt ? 'round.slips.about' : 'round.slips.early'),
     actions,
   };
-  return partOf(
+  return subpage(
     visit,
     round,
     header,

@@ -1,6 +1,5 @@
-import type { ResultOf } from 'gql.tada';
-import { allOf } from '../../../api/all';
-import { graphql } from '../../../api/graphql';
+import { loadAll } from '../../../api/all';
+import { graphql, type ResultField } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import type { MemberVisit } from '../../../visit';
 import { waitingFields } from '../decisions';
@@ -178,7 +177,7 @@ const document = graphql(
   [roundFields, waitingFields],
 );
 
-type Answer = NonNullable<ResultOf<typeof document>['orderRound']>;
+type Answer = ResultField<typeof document, 'orderRound'>;
 export type OrderLine = NonNullable<Answer['order']>['lines'][number];
 export type StaffRound = NonNullable<Awaited<ReturnType<typeof roundFor>>>;
 
@@ -236,8 +235,8 @@ const answersDocument = graphql(`
 `);
 
 /** The members that have answered, or those that have not. */
-export const answersIn = ({ query }: MemberVisit, id: string, status: 'NO_ANSWER' | null = null) =>
-  allOf(async (after) => (await query(answersDocument, { id, after, status })).orderRound?.baskets);
+export const loadAnswers = ({ query }: MemberVisit, id: string, status: 'NO_ANSWER' | null = null) =>
+  loadAll(async (after) => (await query(answersDocument, { id, after, status })).orderRound?.baskets);
 
 export const slipsDocument = graphql(
   `

@@ -1,8 +1,8 @@
 // Counts what arrived, or corrects the count.
 import { Card, Hidden, Input, MutationForm, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { isPositive, packOf, quantityOf } from '../words';
-import { partOf } from './head';
+import { isPositive, describePack, toQuantity } from '../words';
+import { subpage } from './head';
 import { OtherArticles } from './other-articles';
 import type { OrderLine, StaffProps, StaffRound } from './query';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -52,11 +52,11 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
             article: {
               label: t('round.article'),
               value: (one) => one.article.name,
-              note: (one) => packOf(visit, one.article),
+              note: (one) => describePack(visit, one.article),
             },
             ordered: {
               label: t('round.ordered'),
-              value: (one) => quantityOf(one.quantity, one.article),
+              value: (one) => toQuantity(one.quantity, one.article),
               place: 'brief',
             },
             received: { label: t('round.received'), cell: (one) => field(one), place: 'key' },
@@ -69,5 +69,5 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
 
 export const receiptPage = (visit: MemberVisit, round: StaffRound): PageContent | undefined =>
   round.orderedAt
-    ? partOf(visit, round, { title: visit.t('round.receipt.correct') }, <ReceiptForm round={round} />)
+    ? subpage(visit, round, { title: visit.t('round.receipt.correct') }, <ReceiptForm round={round} />)
     : undefined;

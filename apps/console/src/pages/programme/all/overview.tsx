@@ -4,9 +4,9 @@ import { graphql } from '../../../api/graphql';
 import { Card, Checkbox, Facts, FoldedForm, Input, showsNextRow, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { isPlannerIn, type Named } from '../header';
+import { mayPlan, type Named } from '../header';
 import { computed } from '../target-fields';
-import { figureOf, nameOf } from '../targets';
+import { formatFigure, getTargetName } from '../targets';
 import { withEmptyRows } from '../text-rows';
 import { ProgrammeHeader } from './header';
 
@@ -63,7 +63,7 @@ type Strategy = ResultOf<typeof document>['programmeStrategy'];
 type Target = NonNullable<Strategy>['targets'][number];
 
 const progress = (visit: MemberVisit, target: Target): string =>
-  `${target.reached === null ? '–' : figureOf(visit, target, target.reached)} / ${figureOf(visit, target, target.value)}`;
+  `${target.reached === null ? '–' : formatFigure(visit, target, target.reached)} / ${formatFigure(visit, target, target.value)}`;
 
 function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; readonly clusters: readonly Named[] }) {
   const visit = useMemberVisit();
@@ -111,7 +111,7 @@ function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; rea
 
 export async function overviewPage(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, format, linkTo, query } = visit;
-  const { clusterSelection, programmeStrategy: strategy, clusters } = await query(document, {});
+  const { clusterSelection, programmeStrategy: strategy, clusters } = await query(document);
   if (!clusterSelection) return undefined;
   const all = clusters?.nodes ?? [];
   const targets = new Map<string, readonly Target[] | null | undefined>();
@@ -119,19 +119,19 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
     targets.set(id, (await query(targetsDocument, { id })).cluster?.targets);
   const linesOf = (id: string): string[] =>
     targets.has(id)
-      ? (targets.get(id) ?? []).map((one) => `${nameOf(visit, one)}: ${progress(visit, one)}`)
+      ? (targets.get(id) ?? []).map((one) => `${getTargetName(visit, one)}: ${progress(visit, one)}`)
       : [t('programme.all.onItsPage')];
   const title = t('programme.all.title');
   const body = (
     <>
       <ProgrammeHeader />
-      {(strategy ?? isPlannerIn(visit)) && (
+      {(strategy ?? mayPlan(visit)) && (
         <Card
           title={strategy?.title ?? t('programme.all.strategy')}
           note={strategy ? t('programme.deadline', { day: format.lastDay(strategy.endsAt) }) : t('programme.all.about')}
         >
           {strategy && <Facts of={strategy.targets.map((one) => [one.name, progress(visit, one)])} />}
-          {isPlannerIn(visit) && <StrategyForm strategy={strategy} clusters={all} />}
+          {mayPlan(visit) && <StrategyForm strategy={strategy} clusters={all} />}
         </Card>
       )}
       <Table

@@ -1,6 +1,5 @@
 // The steering committee chooses clusters: criteria, marks, the ranking and the decision.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 import {
   Badge,
   Card,
@@ -17,7 +16,7 @@ import {
 } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
-import { isPlannerIn, type Named } from '../header';
+import { mayPlan, type Named } from '../header';
 import { PaperLink } from '../paper-link';
 import { withEmptyRows } from '../text-rows';
 import { ProgrammeHeader } from './header';
@@ -55,10 +54,10 @@ const document = graphql(`
     }
   }
 `);
-type Selection = NonNullable<ResultOf<typeof document>['clusterSelection']>;
+type Selection = ResultField<typeof document, 'clusterSelection'>;
 type Candidate = Selection['candidates'][number];
 
-const markOf = (candidate: Candidate | undefined, name: string) =>
+const findMark = (candidate: Candidate | undefined, name: string) =>
   candidate?.marks.find(({ criterion }) => criterion === name);
 const isChosen = ({ decision }: Selection, { cluster }: Candidate): boolean =>
   decision?.clusters.some(({ id }) => id === cluster?.id) ?? false;
@@ -68,8 +67,8 @@ function Ranking(selection: Selection) {
   const byCriterion = selection.criteria.map(({ name, weight }, place) => {
     const column = {
       label: `${name} (× ${weight})`,
-      value: (one: Candidate) => markOf(one, name)?.mark,
-      note: (one: Candidate) => markOf(one, name)?.source,
+      value: (one: Candidate) => findMark(one, name)?.mark,
+      note: (one: Candidate) => findMark(one, name)?.source,
     };
     return [`mark${place}`, column] as const;
   });
@@ -142,10 +141,10 @@ function Marks({ cluster: { id: clusterId, name }, criteria, candidates }: Selec
             <Input
               name={`marks.${row}.mark`}
               label={t('programme.selection.markFrom')}
-              value={markOf(candidate, criterion)?.mark}
+              value={findMark(candidate, criterion)?.mark}
               required
             />
-            <Input name={`marks.${row}.source`} value={markOf(candidate, criterion)?.source} required />
+            <Input name={`marks.${row}.source`} value={findMark(candidate, criterion)?.source} required />
           </FieldGroup>
         ))}
       </FoldedForm>
@@ -196,9 +195,9 @@ function Decision({ isPlanner, ...selection }: Selection & { readonly isPlanner:
 }
 
 export async function selectionPage(visit: MemberVisit, clusters: readonly Named[]): Promise<PageContent | undefined> {
-  const { clusterSelection: selection } = await visit.query(document, {});
+  const { clusterSelection: selection } = await visit.query(document);
   if (!selection) return undefined;
-  const [isPlanner, title] = [isPlannerIn(visit), visit.t('programme.selection.title')];
+  const [isPlanner, title] = [mayPlan(visit), visit.t('programme.selection.title')];
   const body = (
     <>
       <ProgrammeHeader />

@@ -1,13 +1,14 @@
 import type { Server } from '@jointly/console-contract';
 import { graphql } from '../../../api/graphql';
-import { Card, PageHeader, Task, Tasks } from '../../../components';
+import { Card, Task, Tasks } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { memberOf } from '../../../member';
+import { loadMember } from '../../../member';
 import { takesPart, type Visit } from '../../../visit';
-import { dayIn, Totals } from './totals';
+import { readDay, Totals } from './totals';
 import { listToDos } from '../../../parts/tasks/to-do';
 import { toDoFields } from '../../../parts/tasks/to-do.query';
-import { othersTaskFields, OthersTasks, othersTasksIn } from '../of-others';
+import { othersTaskFields, OthersTasks, listOthersTasks } from '../of-others';
+import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(
   `
@@ -40,9 +41,9 @@ const document = graphql(
 export async function myDay(visit: Visit, server: Server): Promise<PageContent> {
   const { t } = visit;
   // Any moment in the quarter selects it.
-  const quarter = visit.format.noonOf(dayIn(visit));
+  const quarter = visit.format.noonOf(readDay(visit));
   const members = await Promise.all(
-    (await server.everywhere()).map(({ association, ask }) => memberOf({ ...server, ask }, visit, association)),
+    (await server.everywhere()).map(({ association, ask }) => loadMember({ ...server, ask }, visit, association)),
   );
   const groups = await Promise.all(
     members.filter(takesPart).map(async (member) => {
@@ -50,11 +51,11 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
     }),
   );
   const ofOthers = groups.flatMap(({ member, name: association, stuck }) =>
-    othersTasksIn(member, stuck).map((task) => ({ ...task, association })),
+    listOthersTasks(member, stuck).map((task) => ({ ...task, association })),
   );
-  const body = (
+  return withHeader(
+    { title: t('myDay.title') },
     <>
-      <PageHeader title={t('myDay.title')} />
       <Card title={t('myDay.associations')} action={<a href="/enter">{t('myDay.signInElsewhere')}</a>} isFlush>
         <Tasks>
           {groups.map(({ member, name, me }) => (
@@ -68,7 +69,6 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
       </Card>
       <OthersTasks title={t('tasks.ofOthers')} all={ofOthers} />
       <Totals groups={groups} />
-    </>
+    </>,
   );
-  return { title: t('myDay.title'), body };
 }

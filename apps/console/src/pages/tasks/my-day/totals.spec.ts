@@ -1,6 +1,6 @@
 import { formatterFor } from '../../../texts/formatter.fixture';
 import type { Visit } from '../../../visit';
-import { dayIn } from './totals';
+import { readDay } from './totals';
 
 const visitOf = (day: string, timeZone: string) =>
   ({
@@ -10,10 +10,10 @@ const visitOf = (day: string, timeZone: string) =>
 
 describe('The day that chooses the quarter of the totals', () => {
   it.each(['America/Managua', 'Pacific/Fiji'])('is the day that was picked, in %s too', (timeZone) => {
-    expect(dayIn(visitOf('2026-04-01', timeZone))).toBe('2026-04-01');
+    expect(readDay(visitOf('2026-04-01', timeZone))).toBe('2026-04-01');
   });
 
   it('lies in the last quarter if the address names no day', () => {
-    expect(dayIn(visitOf('soon', 'UTC'))).toBe('2026-05-15');
+    expect(readDay(visitOf('soon', 'UTC'))).toBe('2026-05-15');
   });
 });

@@ -12,7 +12,7 @@ interface Group {
 }
 
 /** A day in the quarter that the address names, or in the last one that is over. */
-export function dayIn({ address, format }: Visit): string {
+export function readDay({ address, format }: Visit): string {
   const named = address.searchParams.get('day');
   // Read in UTC, the first day of a quarter would be the day before in the Americas.
   const start = named && format.moment(named.slice(0, 10), 'start');
@@ -23,7 +23,7 @@ export function dayIn({ address, format }: Visit): string {
   return format.field(last.toISOString());
 }
 
-const sumOf = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0);
+const addUp = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0);
 
 /** The totals of several associations side by side, and added up in one currency at rates that the person states. */
 export function Totals({ groups }: { readonly groups: readonly Group[] }) {
@@ -37,10 +37,10 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
   const typedRate = (currency: string) => address.searchParams.get(`rate-${currency}`) ?? '';
   const rateOf = (currency: string) =>
     currency === commonCurrency ? 1 : Number(format.read(typedRate(currency), {}) || NaN);
-  const all = sumOf(groupsWithTotals.map(({ saved }) => (saved ? Number(saved.amount) * rateOf(saved.currency) : 0)));
+  const all = addUp(groupsWithTotals.map(({ saved }) => (saved ? Number(saved.amount) * rateOf(saved.currency) : 0)));
   const form = (
     <form class="inline">
-      <Field type="date" name="day" label={t('totals.dayInQuarter')} value={dayIn(visit)} />
+      <Field type="date" name="day" label={t('totals.dayInQuarter')} value={readDay(visit)} />
       {others.map((currency) => (
         <Field
           name={`rate-${currency}`}
