@@ -5,7 +5,7 @@ import { lexicographicSortSchema, printSchema } from 'graphql';
 import { AppModule } from '../app.module';
 import { completeObjectTypes } from '../core/graphql/types/output';
 import { queryInPayloads } from '../core/graphql/execution/query-in-payloads';
-import { derivedFields } from '../core/fields/define-field';
+import { listDerivedFields } from '../core/graphql/derived-fields';
 
 /** The classes that a module lists. Modules and providers that are made at a start have no resolvers. */
 const classesIn = (module: Type, list: 'imports' | 'providers'): Type[] =>
@@ -14,9 +14,10 @@ const classesIn = (module: Type, list: 'imports' | 'providers'): Type[] =>
 /** The schema as text, in an order that does not depend on the order of the code. */
 export async function schemaText(): Promise<string> {
   const providers = classesIn(AppModule, 'imports').flatMap((module) => classesIn(module, 'providers'));
+  providers.push(...listDerivedFields());
   const builder = await NestFactory.createApplicationContext(GraphQLSchemaBuilderModule, { logger: ['error'] });
   completeObjectTypes();
-  const schema = await builder.get(GraphQLSchemaFactory).create([...providers, ...derivedFields]);
+  const schema = await builder.get(GraphQLSchemaFactory).create([...providers]);
   await builder.close();
   return `${printSchema(lexicographicSortSchema(queryInPayloads(schema)))}\n`;
 }

@@ -61,6 +61,7 @@ export function splitApproval<State, Data, Approve extends FieldsAndRules, Rejec
   const withShared = <Own extends FieldsAndRules>(own: Own, check: Check<State, Data>): Own => ({
     ...shared,
     ...own,
+    isStep: true,
     fields: { ...shared.fields, ...own.fields },
     rules: [...(shared.rules ?? []), asRule(check), ...(own.rules ?? [])],
   });

@@ -79,6 +79,7 @@ interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> 
   readonly allowed?: readonly Policy<Data, unknown, Lookups>[];
   readonly rules?: readonly ActionRule<Action, Data, Lookups>[];
   readonly mayBeRecordedLater?: true;
+  readonly isStep?: true;
   /** For commands that are still possible after the joint action has ended, such as bills and payments. */
   readonly allowedWhenClosed?: true;
   readonly decide: (command: Command<Decided>, action: Action, known: Lookups) => Decision<E | PaperEvent>;
@@ -143,13 +144,22 @@ export function commandsOn<Action extends { readonly status: string }, E extends
       state.status === 'ABSENT' ? kind.notFound : rule(state as Action, command, known);
 
   const define = <Data extends ItsId, Lookups extends Record<string, StreamState>>(
-    { type, description, mayBeRecordedLater, lookups, allowed = [], ...options }: Options<Action, E, Lookups, Data>,
+    {
+      type,
+      description,
+      mayBeRecordedLater,
+      isStep,
+      lookups,
+      allowed = [],
+      ...options
+    }: Options<Action, E, Lookups, Data>,
     fields: TProperties | undefined,
   ): CommandDefinition<Data, State, Lookups, E | PaperEvent> =>
     defineCommand({
       type,
       description,
       mayBeRecordedLater,
+      isStep,
       stream: ({ association, data }) => kind.stream(association, data[kind.id]),
       lookups: lookups ?? (withAssociation as NonNullable<typeof lookups>),
       lookupsOf:

@@ -96,6 +96,8 @@ export interface CommandDefinition<
   readonly input: TObject;
   /** Whether the command may name an earlier time at which it happened. */
   readonly mayBeRecordedLater?: true | undefined;
+  /** Set if people send it only as a step of something else, such as deciding on a proposal. It has no mutation. */
+  readonly isStep?: true | undefined;
   /** The stream that the command decides on. */
   stream(command: Command<Data>): StreamId;
   /** The party that the actor acts for, such as the enterprise of a delegate. Every event of the command records it. */

@@ -28,10 +28,10 @@ interface MutationOptions extends Pick<RunOptions, 'founds'> {
 /** The id of a created thing that has a stream of its own. */
 export const idOfStream: NonNullable<RunOptions['created']> = (_command, stream) => parseStreamId(stream).id;
 
-const offeredCommands = new Set<string>();
+const commandsWithMutation = new Set<string>();
 
-/** Whether a command has a mutation of its own. Commands that decide on proposals have none. */
-export const isOffered = (command: string): boolean => offeredCommands.has(command);
+/** Whether `mutation()` has made a mutation for this command. */
+export const hasMutation = (command: string): boolean => commandsWithMutation.has(command);
 
 /**
  * Makes the mutation for one command: `RegisterDemand` becomes `registerDemand(input: RegisterDemandInput)` and returns
@@ -42,7 +42,7 @@ export function mutation(
   { returns, creates, part: about, handle, founds, normalize }: MutationOptions = {},
 ): Type<object> {
   const { type, input: schema } = command;
-  offeredCommands.add(type);
+  commandsWithMutation.add(type);
   const part = about && partNamedIn(schema, about);
   const handleComplete: MutationHandler = handle
     ? checkedFirst(schema, handle, normalize)

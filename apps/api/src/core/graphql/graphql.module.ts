@@ -4,8 +4,8 @@ import type { AllReadModels } from '@jointly/installation';
 import { GraphiqlController } from '../http/graphiql.controller';
 import { READ_MODELS } from '../installation/tokens';
 import { EntityLoader } from '../entities/entity-loader.service';
-import { derivedFields } from '../fields/define-field';
 import type { Settings } from '../settings/settings';
+import { listDerivedFields } from './derived-fields';
 import { SchemaDriver } from './execution/driver';
 import { graphqlOptions } from './execution/options';
 import { WorkBudget } from './limits/work-budget';
@@ -28,7 +28,7 @@ export class GraphqlModule {
     return {
       module: GraphqlModule,
       controllers: graphiql === 'on' ? [GraphiqlController] : [],
-      providers: [{ provide: WorkBudget, useValue: new WorkBudget(workPerPerson) }, ...derivedFields],
+      providers: [{ provide: WorkBudget, useValue: new WorkBudget(workPerPerson) }, ...listDerivedFields()],
       exports: [WorkBudget],
     };
   }

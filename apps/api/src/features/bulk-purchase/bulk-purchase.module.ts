@@ -1,5 +1,7 @@
 import { Module } from '@nestjs/common';
+import { bulkPurchase } from '@jointly/domain';
 import { bulkPurchases, bulkPurchaseShape } from '@jointly/read-models';
+import { RegisterCommands } from '../../core/commands/register-commands';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { entityQuery } from '../../core/entities/entity-registry';
 import { collectFields } from '../../core/fields/define-field';
@@ -7,7 +9,7 @@ import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
 import * as cacheIdsFields from './cache-ids.fields';
 import { purchaseKind } from './kind';
-import { purchaseMutations } from './purchase.mutations';
+import { purchaseMutations, returns } from './purchase.mutations';
 import * as purchaseFields from './purchase.fields';
 import { purchasesShownTo } from './purchase.fields';
 import * as quoteFields from './quote.fields';
@@ -17,6 +19,7 @@ import * as quoteFields from './quote.fields';
  * for officers, `mandate` for members. purchase.fields.ts says who sees what.
  */
 @Module({ providers: [...purchaseMutations, ...collectFields(cacheIdsFields, purchaseFields, quoteFields)] })
+@RegisterCommands(bulkPurchase, returns)
 @RegisterKind(purchaseKind)
 @RegisterEntities({
   shape: bulkPurchaseShape,

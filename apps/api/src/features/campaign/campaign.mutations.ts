@@ -1,28 +1,16 @@
-import {
-  EndCampaign,
-  newCampaignCostId,
-  newCampaignId,
-  OpenCampaign,
-  ProposeCampaignBudget,
-  RecordCampaignCost,
-  ReportCampaignSales,
-  VoidCampaignCost,
-} from '@jointly/domain';
+import { newCampaignCostId, newCampaignId, OpenCampaign, RecordCampaignCost, VoidCampaignCost } from '@jointly/domain';
 import { campaignShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
 
-const returns = [changedEntity(campaignShape)];
+export const returns = [changedEntity(campaignShape)];
 
 const cost: Part = { field: 'costId', follows: ['campaignId'] };
 
 /** Mutations about the money for a campaign belong to its funding. */
 export const campaignMutations = [
   mutation(OpenCampaign, { returns, creates: ['campaignId', newCampaignId] }),
-  mutation(ProposeCampaignBudget, { returns }),
   mutation(RecordCampaignCost, { returns, creates: ['costId', newCampaignCostId] }),
   mutation(VoidCampaignCost, { returns, part: cost }),
-  mutation(ReportCampaignSales, { returns }),
-  mutation(EndCampaign, { returns }),
 ];

@@ -1,17 +1,20 @@
 import { Module } from '@nestjs/common';
+import { consortium } from '@jointly/domain';
 import { consortia, consortiumShape, directory, meetingShape } from '@jointly/read-models';
+import { RegisterCommands } from '../../core/commands/register-commands';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { entityQuery } from '../../core/entities/entity-registry';
 import { collectFields } from '../../core/fields/define-field';
 import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
-import { consortiumMutations } from './consortium.mutations';
+import { consortiumMutations, returns } from './consortium.mutations';
 import * as consortiumFields from './consortium.fields';
 import { consortiaShownTo, meetingsShownTo } from './consortium.fields';
 import { consortiumKind } from './kind';
 
 /** Members found a company together, and govern it in meetings. */
 @Module({ providers: [...consortiumMutations, ...collectFields(consortiumFields)] })
+@RegisterCommands(consortium, returns)
 @RegisterKind(consortiumKind)
 @RegisterEntities(
   {

@@ -1,7 +1,5 @@
 import {
   BridgeGrant,
-  CancelFunding,
-  CloseFunding,
   newFundingId,
   newGrantId,
   newPledgeId,
@@ -9,7 +7,6 @@ import {
   Pledge,
   RecordGrant,
   WithdrawGrant,
-  WithdrawPledge,
 } from '@jointly/domain';
 import { fundingShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
@@ -23,7 +20,7 @@ const funding: PayloadField = {
   read: ({ id }, ask) => ask(latestFunding, { id }),
 };
 
-const returns = [funding];
+export const returns = [funding];
 
 const grant: Part = { field: 'grantId', follows: ['actionId'] };
 
@@ -31,10 +28,7 @@ const grant: Part = { field: 'grantId', follows: ['actionId'] };
 export const fundingMutations = [
   mutation(OpenFunding, { returns, creates: ['fundingId', newFundingId] }),
   mutation(Pledge, { returns, creates: ['pledgeId', newPledgeId] }),
-  mutation(WithdrawPledge, { returns }),
   mutation(RecordGrant, { returns, creates: ['grantId', newGrantId] }),
   mutation(BridgeGrant, { returns, part: grant }),
   mutation(WithdrawGrant, { returns, part: grant }),
-  mutation(CloseFunding, { returns }),
-  mutation(CancelFunding, { returns }),
 ];

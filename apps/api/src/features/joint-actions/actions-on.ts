@@ -2,7 +2,7 @@
 import { systemOnly } from '@jointly/domain';
 import { futureStates, type AnyCommandDefinition, type FutureState, type Instant, type Refusal } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import { isOffered } from '../../core/commands/mutation';
+import { isOffered } from '../../core/commands/register-commands';
 import { fieldName } from '../../core/graphql/types/field-name';
 import { userError, type UserError } from '../../core/graphql/types/mutation-payload';
 import { commandOf, refusalOn } from '../../core/queries/refusal';

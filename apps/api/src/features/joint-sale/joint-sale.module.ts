@@ -1,17 +1,20 @@
 import { Module } from '@nestjs/common';
+import { jointSale } from '@jointly/domain';
 import { jointSales, jointSaleShape } from '@jointly/read-models';
+import { RegisterCommands } from '../../core/commands/register-commands';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { entityQuery } from '../../core/entities/entity-registry';
 import { collectFields } from '../../core/fields/define-field';
 import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
 import { saleKind } from './kind';
-import { saleMutations } from './sale.mutations';
+import { returns, saleMutations } from './sale.mutations';
 import * as saleFields from './sale.fields';
 import { salesShownTo } from './sale.fields';
 
 /** Members sell together. */
 @Module({ providers: [...saleMutations, ...collectFields(saleFields)] })
+@RegisterCommands(jointSale, returns)
 @RegisterKind(saleKind)
 @RegisterEntities({
   shape: jointSaleShape,

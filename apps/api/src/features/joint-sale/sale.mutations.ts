@@ -1,19 +1,11 @@
 import {
-  CancelJointSale,
-  ExcuseSalePromise,
   newLotId,
   newSaleCostId,
   newSaleId,
-  NoteGatePrices,
   OpenJointSale,
-  PromiseToSell,
-  ProposeSaleContract,
   RecordSaleCost,
-  RecordSaleDelivery,
   RecordSaleLotResult,
-  RecordSaleOffer,
   SendSaleLot,
-  ShareSaleProceeds,
 } from '@jointly/domain';
 import { jointSaleShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
@@ -21,7 +13,7 @@ import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster'
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
 
-const returns = [changedEntity(jointSaleShape)];
+export const returns = [changedEntity(jointSaleShape)];
 
 const lot: Part = { field: 'lotId', follows: ['saleId'] };
 
@@ -33,15 +25,7 @@ export const saleMutations = [
     creates: ['saleId', newSaleId],
     handle: withFirstCluster(OpenJointSale),
   }),
-  mutation(PromiseToSell, { returns }),
-  mutation(RecordSaleOffer, { returns }),
-  mutation(NoteGatePrices, { returns }),
-  mutation(ProposeSaleContract, { returns }),
-  mutation(RecordSaleDelivery, { returns }),
-  mutation(ExcuseSalePromise, { returns }),
   mutation(SendSaleLot, { returns, creates: ['lotId', newLotId] }),
   mutation(RecordSaleLotResult, { returns, part: lot }),
   mutation(RecordSaleCost, { returns, creates: ['costId', newSaleCostId] }),
-  mutation(ShareSaleProceeds, { returns }),
-  mutation(CancelJointSale, { returns }),
 ];

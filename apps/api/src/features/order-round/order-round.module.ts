@@ -1,5 +1,7 @@
 import { Module } from '@nestjs/common';
+import { orderRound, supplyAgreement } from '@jointly/domain';
 import { directory, orderRounds, orderRoundShape, priceListShape, supplyAgreementShape } from '@jointly/read-models';
+import { RegisterCommands } from '../../core/commands/register-commands';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { entityQuery } from '../../core/entities/entity-registry';
 import { collectFields } from '../../core/fields/define-field';
@@ -12,7 +14,7 @@ import * as comparisonFields from './comparison.fields';
 import { roundKind } from './kind';
 import * as nextStepFields from './next-step.fields';
 import * as orderFields from './order.fields';
-import { roundMutations } from './round.mutations';
+import { agreementReturns, returns, roundMutations } from './round.mutations';
 import * as roundFields from './round.fields';
 import { roundsShownTo } from './round.fields';
 import * as priceListColumnsFields from './price-list-columns.fields';
@@ -32,6 +34,8 @@ import * as priceListColumnsFields from './price-list-columns.fields';
     ),
   ],
 })
+@RegisterCommands(supplyAgreement, agreementReturns)
+@RegisterCommands(orderRound, returns)
 @RegisterKind(roundKind)
 @RegisterEntities(
   {

@@ -1,25 +1,12 @@
-import {
-  AnswerMarkNotice,
-  ApplyForMark,
-  ChangeMarkCriteria,
-  newMarkId,
-  RecordMarkAudit,
-  SetUpQualityMark,
-} from '@jointly/domain';
+import { newMarkId, SetUpQualityMark } from '@jointly/domain';
 import { qualityMarkShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
 
-const returns = [changedEntity(qualityMarkShape)];
+export const returns = [changedEntity(qualityMarkShape)];
 
 /**
  * An audit proposes to give, suspend, restore or revoke a licence. Another person decides on this by the mutation
  * `decide`, as on all proposals.
  */
-export const markMutations = [
-  mutation(SetUpQualityMark, { returns, creates: ['markId', newMarkId] }),
-  mutation(ChangeMarkCriteria, { returns }),
-  mutation(ApplyForMark, { returns }),
-  mutation(RecordMarkAudit, { returns }),
-  mutation(AnswerMarkNotice, { returns }),
-];
+export const markMutations = [mutation(SetUpQualityMark, { returns, creates: ['markId', newMarkId] })];

@@ -2,22 +2,16 @@ import {
   BillBooking,
   CancelMaintenance,
   CancelRun,
-  ChangeAccessRules,
   ChangeBooking,
-  CommissionAsset,
-  CompleteMaintenance,
   CompleteRun,
   ConfirmBooking,
   CorrectMeterReading,
   CorrectRunCost,
   CorrectUse,
   DeclareHireBaseline,
-  EndDowntime,
   ExcuseBooking,
-  IssueShare,
   JoinRun,
   LeaveRun,
-  NameCustodians,
   newBookingId,
   newCostId,
   newDamageId,
@@ -28,7 +22,6 @@ import {
   newSeriesId,
   newTariffId,
   nextFreeSlots,
-  RecordAcquisition,
   RecordAssetCost,
   RecordHandOver,
   RecordMeterReading,
@@ -39,12 +32,9 @@ import {
   ReportDowntime,
   RequestBooking,
   RequestRecurringBooking,
-  RetireAsset,
   ScheduleMaintenance,
   ScheduleRun,
-  SetMaintenancePlan,
   SetTariff,
-  TransferShare,
   VoidAssetCost,
   type SharedAssetState,
   slotSchema,
@@ -81,7 +71,7 @@ const slots: PayloadField = {
   },
 };
 
-const returns = [asset];
+export const returns = [asset];
 const bookingPart: Part = { field: 'bookingId', follows: ['assetId', 'enterpriseId'], entity: bookingShape };
 const bookingOptions = { returns: [asset, booking], part: bookingPart };
 const requestOptions = {
@@ -95,7 +85,6 @@ const cost: Part = { field: 'costId', follows: ['assetId'] };
 const maintenance: Part = { field: 'maintenanceId', follows: ['assetId'] };
 const run: Part = { field: 'runId', follows: ['assetId'] };
 
-/** All mutations of a shared asset, from the first proposal to its retirement. */
 export const assetMutations = [
   // If the input names no cluster, the asset is for the association's first one.
   mutation(withOptionalCluster(RegisterAsset), {
@@ -103,16 +92,9 @@ export const assetMutations = [
     creates: ['assetId', idOfStream],
     handle: withFirstCluster(RegisterAsset),
   }),
-  mutation(ChangeAccessRules, { returns }),
-  mutation(NameCustodians, { returns }),
-  mutation(RecordAcquisition, { returns }),
-  mutation(CommissionAsset, { returns }),
-  mutation(RetireAsset, { returns }),
   mutation(SetTariff, { returns, creates: ['tariffId', newTariffId] }),
   mutation(DeclareHireBaseline, { returns, creates: ['baselineId', newBaselineId] }),
 
-  mutation(IssueShare, { returns }),
-  mutation(TransferShare, { returns }),
   mutation(RecordAssetCost, { returns, creates: ['costId', newCostId] }),
   mutation(VoidAssetCost, { returns, part: cost }),
 
@@ -133,11 +115,8 @@ export const assetMutations = [
   mutation(ReportDamage, { returns, creates: ['damageId', newDamageId] }),
 
   mutation(ReportDowntime, { returns: [asset, displaced] }),
-  mutation(EndDowntime, { returns }),
-  mutation(SetMaintenancePlan, { returns }),
   mutation(ScheduleMaintenance, { returns: [asset, displaced], creates: ['maintenanceId', newMaintenanceId] }),
   mutation(CancelMaintenance, { returns, part: maintenance }),
-  mutation(CompleteMaintenance, { returns }),
 
   mutation(ScheduleRun, { returns, creates: ['runId', newRunId] }),
   mutation(JoinRun, { returns, part: run }),

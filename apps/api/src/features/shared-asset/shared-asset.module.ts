@@ -1,11 +1,13 @@
 import { Module } from '@nestjs/common';
+import { sharedAsset } from '@jointly/domain';
 import { assetShape, bookingShape, directory, readingShape, seriesShape, sharedAssets } from '@jointly/read-models';
+import { RegisterCommands } from '../../core/commands/register-commands';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { entityQuery } from '../../core/entities/entity-registry';
 import { collectFields } from '../../core/fields/define-field';
 import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
-import { assetMutations } from './asset.mutations';
+import { assetMutations, returns } from './asset.mutations';
 import * as assetFields from './asset.fields';
 import { assetsShownTo, readingsShownTo } from './asset.fields';
 import * as bookingFields from './booking.fields';
@@ -22,6 +24,7 @@ import * as quoteFields from './quote.fields';
     ...collectFields(assetFields, bookingFields, calendarFields, correctedUseFields, quoteFields),
   ],
 })
+@RegisterCommands(sharedAsset, returns)
 @RegisterKind(assetKind)
 @RegisterEntities(
   {

@@ -1,4 +1,4 @@
-import { AgreeOnSharing, newDistributionId, ProposeDistribution } from '@jointly/domain';
+import { newDistributionId, ProposeDistribution } from '@jointly/domain';
 import { distributionShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import type { PayloadField } from '../../core/commands/payload';
@@ -11,10 +11,9 @@ const distribution: PayloadField = {
   read: ({ id }, ask) => ask(latestDistribution, { id }),
 };
 
-const returns = [distribution];
+export const returns = [distribution];
 
 /** Mutations on how the surplus of a joint action is shared. */
 export const sharingOutMutations = [
-  mutation(AgreeOnSharing, { returns }),
   mutation(ProposeDistribution, { returns, creates: ['distributionId', newDistributionId] }),
 ];

@@ -1,12 +1,9 @@
 import {
-  AnswerBidder,
   isOpeningAgreed,
   InviteSuppliers,
   areBidsSealed,
   OpenBids,
   RecordBids,
-  RecordLinksSent,
-  RemindSuppliers,
   WithdrawInvitation,
   type Purchase,
 } from '@jointly/domain';
@@ -52,8 +49,5 @@ const open: MutationHandler = async (work, data) => {
 export const tenderMutations = [
   mutation(InviteSuppliers, { returns, handle: invite }),
   mutation(WithdrawInvitation, { returns, handle: withdraw }),
-  mutation(AnswerBidder, { returns }),
-  mutation(RecordLinksSent, { returns }),
-  mutation(RemindSuppliers, { returns }),
   mutation(OpenBids, { returns, handle: open }),
 ];

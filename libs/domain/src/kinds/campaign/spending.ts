@@ -48,6 +48,7 @@ export const RecordCampaignCost = campaignCommand({
 export const ApproveCampaignCost = campaignCommand({
   type: 'ApproveCampaignCost',
   description: 'Another person approves a cost that exceeds its line. From then on it counts.',
+  isStep: true,
   fields: costIdField,
   allowed: mayKeepBooks,
   rules: [isProposedByAnother],
@@ -99,6 +100,7 @@ const isReported: CampaignRule<{ readonly enterpriseId: EnterpriseId; readonly a
 export const VerifyCampaignSales = campaignCommand({
   type: 'VerifyCampaignSales',
   description: 'A verifier who does not act for the member confirms its report, by its orders or invoices.',
+  isStep: true,
   fields: {
     enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
     amount: described(amountSchema, 'The reported amount.'),

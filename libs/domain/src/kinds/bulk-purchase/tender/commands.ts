@@ -91,6 +91,7 @@ export const ApproveInvitation = purchaseCommand({
   type: 'ApproveInvitation',
   description:
     'Another person approves the invitation of suppliers, and sends each of them the other half of its link.',
+  isStep: true,
   allowed: [officers],
   rules: [hasNoConflict, isProposedByAnother, closesLater],
   decide: ({ data }, purchase) => accept({ type: 'InvitationApproved', data: { ...data, ...tenderIdOf(purchase) } }),
@@ -232,6 +233,7 @@ export type SentBid = Omit<OpenedBid, 'supplierId'>;
 export const RecordBids = purchaseCommand({
   type: 'RecordBids',
   description: 'The bids are recorded, after two people agreed to open them.',
+  isStep: true,
   fields: { bids: Type.Array(openedBid, { maxItems: mostSuppliers }) },
   allowed: [officers],
   rules: [bidsAreSealed, ({ tender }) => (isOpeningAgreed(tender) ? undefined : refusal('SAME_PERSON'))],

@@ -165,6 +165,7 @@ export const VerifySaleGain = saleCommand({
   type: 'VerifySaleGain',
   description:
     'A verifier who sells nothing in this sale confirms what members gained over selling alone, by the documents of the buyer and of the traders’ prices.',
+  isStep: true,
   fields: { shareId: described(idSchema, 'The distribution.') },
   allowed: [requiresRole('VERIFIER')],
   rules: [isNoDelegate, isUpToDate, isProposedByAnother],

@@ -149,6 +149,7 @@ export const ApproveRoundInvoice = roundCommand<RoundLookups, typeof approval>({
   type: 'ApproveRoundInvoice',
   description:
     'Another person approves the supplier’s invoice for a round. It is then owed, and members can be billed.',
+  isStep: true,
   fields: approval,
   lookups: withRound,
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],

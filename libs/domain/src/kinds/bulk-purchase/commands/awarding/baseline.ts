@@ -105,6 +105,7 @@ export const VerifyBaseline = purchaseCommand({
   type: 'VerifyBaseline',
   description:
     'A verifier who did not declare the baseline confirms that the evidence supports it. This fixes the baseline, and offers can be recorded.',
+  isStep: true,
   fields: oneBaseline,
   allowed: [requiresRole('VERIFIER')],
   rules: [noOfferYet, isDeclaredByAnother(({ status }: Baseline) => status === 'VERIFIED'), isTheOnlyOneOfItsBasis],
@@ -119,6 +120,7 @@ export const RejectBaseline = purchaseCommand({
   type: 'RejectBaseline',
   description:
     'A verifier rejects a baseline that the evidence does not support, or withdraws its verification, before the first offer is recorded. Another one can then be declared.',
+  isStep: true,
   fields: { ...oneBaseline, reason: described(reasonSchema, 'What is wrong with it.') },
   allowed: [requiresRole('VERIFIER')],
   rules: [noOfferYet, canBeRejected],

@@ -239,6 +239,7 @@ export const ApproveInvoice = purchaseCommand({
   type: 'ApproveInvoice',
   description:
     'Another person approves an invoice that does not match the agreement. It is then owed and shared among the members.',
+  isStep: true,
   fields: { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.') },
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
   rules: [isProposedByAnother, isApprovedByOwner],

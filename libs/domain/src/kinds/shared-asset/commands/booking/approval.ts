@@ -26,6 +26,7 @@ const waitsForApproval = onBooking(({ status }, { rules }) =>
 export const ApproveBooking = assetCommand({
   type: 'ApproveBooking',
   description: 'A custodian or coordinator who does not act for the enterprise approves its booking.',
+  isStep: true,
   fields: bookingIdFields,
   lookups: withEnterprise,
   rules: [...decidesForOthers, waitsForApproval, mayBook],
@@ -36,6 +37,7 @@ export const DeclineBooking = assetCommand({
   type: 'DeclineBooking',
   description:
     'A custodian or coordinator who does not act for the enterprise declines its booking. The slot is free again.',
+  isStep: true,
   fields: { ...bookingIdFields, reason: described(reasonSchema, 'Why it is declined.') },
   lookups: withEnterprise,
   rules: [...decidesForOthers, waitsForApproval],

@@ -197,6 +197,7 @@ const isApprovedByOwner: AssetRule<{ readonly runId: string }, AssociationLookup
 export const ApproveRunCost = assetCommand({
   type: 'ApproveRunCost',
   description: 'Another person approves the cost of a run that is far above the estimate. The members then share it.',
+  isStep: true,
   fields: runIdField,
   allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
   rules: [runExists, isProposedByAnother, isApprovedByOwner],

@@ -105,6 +105,7 @@ export const ApproveAssetPrice = assetCommand({
   type: 'ApproveAssetPrice',
   description:
     'Another person approves an asset’s price that is above the association’s limit. The asset then counts as acquired.',
+  isStep: true,
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
   rules: [isProposedByAnother, isStillApprovedByOwner],
   decide: ({ now }, asset) => {

@@ -88,6 +88,7 @@ export const VerifyHireBaseline = assetCommand({
   type: 'VerifyHireBaseline',
   description:
     'A verifier who did not declare a rate of comparison confirms that the evidence supports it. It applies to uses handed over from now on.',
+  isStep: true,
   fields: { baselineId: described(idSchema, 'The rate of comparison.') },
   allowed: [requiresRole('VERIFIER')],
   rules: [isNoDelegate, isDeclaredByAnother(({ verifiedAt }: HireBaseline) => verifiedAt !== undefined)],

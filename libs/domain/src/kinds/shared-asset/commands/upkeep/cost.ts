@@ -62,6 +62,7 @@ const isApprovedByOwner: AssetRule<{ readonly costId: string }, AssociationLooku
 export const ApproveAssetCost = assetCommand({
   type: 'ApproveAssetCost',
   description: 'Another person approves a cost that is above the association’s limit. From then on it counts.',
+  isStep: true,
   fields: costIdField,
   allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
   rules: [isProposedByAnother, isApprovedByOwner],
