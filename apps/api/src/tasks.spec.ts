@@ -21,7 +21,7 @@ import type { ReadModels } from '@jointly/installation';
 import { consortiumKind } from './features/consortium/kind';
 import { unanswered } from './features/dispute/dispute.fields';
 import { collectTasks } from './features/joint-actions/to-do.queries';
-import { proposalsOf } from './features/proposals/proposal.fields';
+import { proposalsByCommands } from './features/proposals/proposal.fields';
 import { findMarkTasks } from './features/quality-mark/tasks';
 import { Viewer } from './core/rights/viewer';
 import { assetKind } from './features/shared-asset/kind';
@@ -58,7 +58,7 @@ it('A booking from the waitlist that needs approval waits for a custodian, and n
   expect(await collectTasks(assetKind.tasks, { viewer, own: [other], models })).toEqual([]);
   // Whoever frees the time does not learn who gets it, unless they keep the asset.
   const seenBy = async (person: PersonId) =>
-    (await proposalsOf.answer((await viewing(story, person, files)).viewer, [], models)).length;
+    (await proposalsByCommands.answer((await viewing(story, person, files)).viewer, [], models)).length;
   expect([await seenBy(delegateOf(own)), await seenBy(delegateOf(other)), await seenBy(custodian)]).toEqual([0, 1, 1]);
 });
 

@@ -36,7 +36,7 @@ export function requireBearer(
     const { url, config } = request.routeOptions;
     // Before a cross-origin request, a browser asks for permission without its token.
     if (request.method === 'OPTIONS' || !(url === graphqlPath || config.needsToken)) return done();
-    const token = bearerIn(request.headers.authorization);
+    const token = readBearerToken(request.headers.authorization);
     // A token that was verified before needs no asynchronous check.
     const known = token === undefined ? undefined : verifier.known(token);
     if (known) {
@@ -68,7 +68,7 @@ function refuse(request: FastifyRequest, reply: FastifyReply, error: unknown): v
 }
 
 /** The token in the value of an `Authorization` header. */
-export function bearerIn(authorization = ''): string | undefined {
+export function readBearerToken(authorization = ''): string | undefined {
   const match = /^Bearer +([\w.~+/-]+=*) *$/i.exec(authorization);
   return match?.[1];
 }

@@ -3,7 +3,7 @@ import { GqlExecutionContext } from '@nestjs/graphql';
 import type { FastifyRequest } from 'fastify';
 import { platform } from '@jointly/kernel';
 import type { RequestContext } from '../graphql/context';
-import { Fault } from '../http/fault';
+import { Fault, forbidden } from '../http/fault';
 import { Viewers } from './viewers.service';
 
 /**
@@ -24,6 +24,6 @@ export class OperatorsGuard implements CanActivate {
     if (holder && (await this.viewers.personOf(holder, platform))) return true;
     throw isHttp
       ? new Fault('FORBIDDEN', 'Only an operator of the installation can do this.', 403)
-      : new Fault('FORBIDDEN', 'Only operators of the installation can see this.');
+      : forbidden('Only operators of the installation can see this.');
   }
 }

@@ -20,18 +20,18 @@ export const keyIssuer = 'urn:jointly:program-key';
 export const isKeySecret = (token: string): boolean => token.startsWith(prefix);
 
 /** The secret names its association, so that a program needs no other setting. */
-export const secretOf = (association: AssociationId, random: string): string => `${prefix}${association}.${random}`;
+export const formatSecret = (association: AssociationId, random: string): string => `${prefix}${association}.${random}`;
 
 /** A secret has 256 bits that nobody can guess, so a fast hash is enough. */
-export const hashOf = (secret: string): string => createHash('sha256').update(secret).digest('base64url');
+export const hashSecret = (secret: string): string => createHash('sha256').update(secret).digest('base64url');
 
 export const keysOnlyRead = (): Fault =>
   new Fault('FORBIDDEN', 'A program’s key can only read `eventFeed`. Everything else needs a person’s token.', 403);
 
-export type KeyNow = ProgramKey & { readonly association: AssociationId; readonly status: KeyStatus };
+export type KeyWithStatus = ProgramKey & { readonly association: AssociationId; readonly status: KeyStatus };
 
 /** All keys of an association, as the log has them now. */
-export async function keysIn({ association, load, head, clock }: ReadModels): Promise<KeyNow[]> {
+export async function loadKeys({ association, load, head, clock }: ReadModels): Promise<KeyWithStatus[]> {
   const asOf = await head();
   const { keys } = (await load<KeysState>(programKeysStream(association), asOf)).state;
   if (keys.length === 0) return [];
@@ -53,9 +53,9 @@ const whyNot: Readonly<Record<Exclude<KeyStatus, 'ACTIVE'>, string>> = {
 const unknownKey = (): BadToken => new BadToken('This key is not valid here. Check that you copied all of it.');
 
 /** @throws BadToken unless the holder's key works now */
-export async function activeKeyOf({ subject }: TokenHolder, models: AllReadModels): Promise<KeyNow> {
+export async function requireActiveKey({ subject }: TokenHolder, models: AllReadModels): Promise<KeyWithStatus> {
   const [association, hash] = subject.split(' ');
-  const key = (await keysIn(models.of(association as AssociationId))).find(({ secretHash }) => secretHash === hash);
+  const key = (await loadKeys(models.of(association as AssociationId))).find(({ secretHash }) => secretHash === hash);
   if (!key) throw unknownKey();
   if (key.status !== 'ACTIVE') throw new BadToken(whyNot[key.status]);
   return key;
@@ -63,12 +63,12 @@ export async function activeKeyOf({ subject }: TokenHolder, models: AllReadModel
 
 /** @throws BadToken unless this is the secret of a key that works now */
 export async function verifyKey(secret: string, models: AllReadModels): Promise<TokenHolder> {
-  const holder = { issuer: keyIssuer, subject: `${associationIn(secret)} ${hashOf(secret)}` };
-  await activeKeyOf(holder, models);
+  const holder = { issuer: keyIssuer, subject: `${readAssociation(secret)} ${hashSecret(secret)}` };
+  await requireActiveKey(holder, models);
   return holder;
 }
 
-function associationIn(secret: string): AssociationId {
+function readAssociation(secret: string): AssociationId {
   try {
     return associationId(secret.slice(prefix.length, secret.lastIndexOf('.')));
   } catch {

@@ -70,7 +70,9 @@ export class Viewers {
   async identify({ holder: sender, association: named, written }: Sender): Promise<AssociationPerson> {
     const holder = written === undefined ? sender : withoutTime(sender);
     const association =
-      named === undefined ? (sender.session?.association ?? (await this.onlyOneOf(holder))) : readAssociation(named);
+      named === undefined
+        ? (sender.session?.association ?? (await this.findOnlyAssociation(holder)))
+        : readAssociation(named);
     const signedIn = association && (await this.signedIn(holder, association));
     if (signedIn) return { association, ...signedIn, sessionId: sender.session?.id };
     if (await this.wasSignedOut(holder, association)) throw signedOut(holder);
@@ -82,7 +84,7 @@ export class Viewers {
     return (await this.associationsOf(withoutTime(holder))).length > (await this.associationsOf(holder)).length;
   }
 
-  private async onlyOneOf(holder: TokenHolder): Promise<AssociationId | undefined> {
+  private async findOnlyAssociation(holder: TokenHolder): Promise<AssociationId | undefined> {
     const [first, ...more] = await this.associationsOf(holder);
     if (more.length === 0) return first;
     const all = [first, ...more].join(', ');
@@ -104,19 +106,14 @@ export class Viewers {
   private async signedIn(holder: TokenHolder, association: AssociationId): Promise<SignedIn | undefined> {
     // A key is never a person, even if somebody has registered it as a login.
     if (holder.issuer === keyIssuer) throw keysOnlyRead();
-    const stream = this.identityStreamOf(holder, association);
-    const asOf = await this.installation.executor.head();
+    const stream = this.getIdentityStream(holder, association);
+    const { executor } = this.installation;
+    const asOf = await executor.head();
     // Both states are read as of `asOf`, so no revision of the stream is required (`undefined`).
     // `codeFrom` is the person who handed out the code, if this login came from a sign-in code.
-    const { personId: person, codeFrom } = (
-      await this.installation.executor.load<IdentityState>(stream, undefined, asOf)
-    ).state;
+    const { personId: person, codeFrom } = (await executor.load<IdentityState>(stream, undefined, asOf)).state;
     if (!person) return undefined;
-    const { state } = await this.installation.executor.load<PersonState>(
-      personStream(association, person),
-      undefined,
-      asOf,
-    );
+    const { state } = await executor.load<PersonState>(personStream(association, person), undefined, asOf);
     const { status, login, tokensEndedAt } = state;
     if (holder.session && hasSessionEnded(state, holder.session)) return undefined;
     if (tokensEndedAt && holder.issuedAt !== undefined && holder.issuedAt <= Date.parse(tokensEndedAt))
@@ -126,7 +123,7 @@ export class Viewers {
     return status === 'REGISTERED' && signInBy ? { person, signInBy, asOf } : undefined;
   }
 
-  private identityStreamOf({ issuer, subject }: TokenHolder, association: AssociationId): StreamId {
+  private getIdentityStream({ issuer, subject }: TokenHolder, association: AssociationId): StreamId {
     const key = JSON.stringify([association, issuer, subject]);
     const known = this.streams.get(key);
     if (known) return known;

@@ -1,5 +1,6 @@
 // Carries out the entries of a list one by one.
 import { createHash } from 'node:crypto';
+import { maxBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { Envelope } from '../graphql/types/mutation-payload';
 import type { Answer } from './mutations.service';
@@ -37,22 +38,16 @@ export async function carryOutEach<Item>(
       answers[index] = await take(item, itemEnvelope, `${field}.${index}`);
     }
   });
+  const latestAnswer = maxBy(answers, ({ position }) => Number(position ?? -1));
   return {
     answer: {
-      consistencyToken: lastOf(answers)?.consistencyToken ?? null,
+      consistencyToken: latestAnswer?.consistencyToken ?? null,
       userErrors: answers.flatMap(({ userErrors }) => userErrors),
       createdId: null,
     },
     created: answers.flatMap(({ createdId }) => createdId ?? []),
   };
 }
-
-/** The answer with the latest position in the log. */
-const lastOf = (answers: readonly Answer[]): Answer | undefined =>
-  answers.reduce<Answer | undefined>(
-    (last, one) => ((one.position ?? -1n) > (last?.position ?? -1n) ? one : last),
-    undefined,
-  );
 
 const itemsAtOnce = 24;
 

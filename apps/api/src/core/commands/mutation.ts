@@ -1,24 +1,29 @@
 // Makes a mutation of the API from a command.
 import type { Type } from '@nestjs/common';
-import { Type as Schema, type TObject } from '@sinclair/typebox';
+import { Type as Schema, type TObject, type TProperties } from '@sinclair/typebox';
+import { omit } from 'es-toolkit';
 import { MalformedCommand } from '@jointly/event-store';
 import { inputRefusals, parseStreamId, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 import { domainData } from '../graphql/types/input';
 import { occurredAtField, type Envelope } from '../graphql/types/mutation-payload';
 import { payloadType, type PayloadField } from './payload';
 import type { Ask } from '../queries/query';
-import { followingFrom, partNamedIn, reportedForPart, type NamedPart, type Part } from './parts';
+import { findFollowingFields, reportedForPart, resolvePart, type NamedPart, type Part } from './parts';
 import { defineMutation } from './define-mutation';
 import type { Answer, MutationHandler, RunOptions } from './mutations.service';
 
 /** `founds` is the input field with the id of the association that the mutation founds. */
-interface MutationOptions extends Pick<RunOptions, 'founds'> {
+export interface MutationOptions extends Pick<RunOptions, 'founds'> {
   /** The things that clients can ask for in the payload. */
   readonly returns?: readonly PayloadField[];
   /** The payload's field with the id of the created thing, and how that id is derived from the command's. */
   readonly creates?: readonly [field: string, id: NonNullable<RunOptions['created']>];
   /** The part that the input names, such as a delivery. It does not ask for what follows, such as the purchase. */
   readonly part?: Part;
+  /** Fields of the command that the input leaves out, since `handle` finds their values. */
+  readonly omit?: readonly string[];
+  /** Fields that the input has besides the command's, or in another form. */
+  readonly add?: TProperties;
   /** For mutations that do more than send their data as one command. */
   readonly handle?: MutationHandler;
   /** Changes values that people write in many ways, such as telephone numbers, to one form before they are checked. */
@@ -39,14 +44,15 @@ export const hasMutation = (command: string): boolean => commandsWithMutation.ha
  */
 export function mutation(
   command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input' | 'mayBeRecordedLater'>,
-  { returns, creates, part: about, handle, founds, normalize }: MutationOptions = {},
+  { returns, creates, part: about, omit: omitted, add, handle, founds, normalize }: MutationOptions = {},
 ): Type<object> {
-  const { type, input: schema } = command;
+  const { type } = command;
+  const schema =
+    omitted || add ? Schema.Object({ ...omit(command.input.properties, omitted ?? []), ...add }) : command.input;
   commandsWithMutation.add(type);
-  const part = about && partNamedIn(schema, about);
-  const handleComplete: MutationHandler = handle
-    ? checkedFirst(schema, handle, normalize)
-    : ({ send }, data) => send(command, data);
+  const part = about && resolvePart(schema, about);
+  const sendCommand: MutationHandler = ({ send }, data) => send(command, data);
+  const handleComplete = handle || normalize ? checkedFirst(schema, handle ?? sendCommand, normalize) : sendCommand;
   const handleInput = part ? addingIds(part, handleComplete) : handleComplete;
   const { properties } = part?.asked ?? schema;
   const input = Schema.Object({ ...(command.mayBeRecordedLater && occurredAtField), ...properties });
@@ -67,7 +73,7 @@ export function mutation(
 /** Adds the ids that the command needs and the input leaves out, since they follow from the part that it names. */
 const addingIds = (part: NamedPart, steps: MutationHandler): MutationHandler =>
   checkedFirst(part.asked, async (work, data) =>
-    steps(work, { ...data, ...(await followingFrom(part, data[part.field] as string, work.ask)) }),
+    steps(work, { ...data, ...(await findFollowingFields(part, data[part.field] as string, work.ask)) }),
   );
 
 /** Checks the whole input before the first command is sent, since each command only checks its own data. */

@@ -126,31 +126,31 @@ export class Mutations {
     const association = founds ? (data[founds] as AssociationId) : sender.association;
     const commands: CommandId[] = [];
     try {
-      const outcome = await handle(this.workOf(context, input, { ...sender, association }, commands), data);
+      const outcome = await handle(this.createContext(context, input, { ...sender, association }, commands), data);
       // Without an outcome there was nothing to do. The answer is then empty, and has no errors.
-      const answer = outcome ? this.done(context, association, outcome, data, created) : refused([]);
+      const answer = outcome ? this.toAnswer(context, association, outcome, data, created) : refused([]);
       // The operator who founds an association can't see its proposals, and there are none yet.
       return { ...answer, commands: founds ? [] : commands };
     } catch (error) {
       if (error instanceof CommandRefused)
-        return this.done(context, association, error.outcome, data, undefined, within);
+        return this.toAnswer(context, association, error.outcome, data, undefined, within);
       if (error instanceof MalformedCommand) return refused(error.refusals, within);
       throw error;
     }
   }
 
   /** What the steps can use. The ids of the commands that they send are added to `commands`. */
-  private workOf(
+  private createContext(
     context: RequestContext,
     input: Envelope,
     sender: AssociationPerson,
     commands: CommandId[],
   ): MutationContext {
-    const stepBy =
+    const sendWith =
       (execute: Execute): SendCommand =>
       async ({ type }, data, part) => {
         const idempotencyKey = part === undefined ? input.idempotencyKey : `${input.idempotencyKey} ${part}`;
-        const outcome = await execute(requestOf(context, { ...input, idempotencyKey }, sender, type, data));
+        const outcome = await execute(toCommandRequest(context, { ...input, idempotencyKey }, sender, type, data));
         if (outcome.refusal) throw new CommandRefused(outcome);
         return outcome;
       };
@@ -161,7 +161,7 @@ export class Mutations {
       holder: context.holder,
       idempotencyKey: input.idempotencyKey,
       keys: this.installation.keys,
-      send: stepBy(async (request) => {
+      send: sendWith(async (request) => {
         const outcome = await this.carryOut(request);
         commands.push(outcome.commandId);
         noteWrite(context, outcome);
@@ -169,7 +169,7 @@ export class Mutations {
           context.tokenOfRecorded ??= () => this.installation.tokens.encode(sender.association, context.written!);
         return outcome;
       }),
-      rehearsed: () => ({ ...work, send: stepBy(this.installation.executor.rehearsal().execute) }),
+      rehearsed: () => ({ ...work, send: sendWith(this.installation.executor.rehearsal().execute) }),
     };
     return work;
   }
@@ -180,12 +180,12 @@ export class Mutations {
     return outcome;
   }
 
-  private done(
+  private toAnswer(
     context: RequestContext,
     association: AssociationId,
     outcome: Outcome,
     data: JsonObject,
-    idOf?: IdOf,
+    toCreatedId?: IdOf,
     within?: string,
   ): Answer {
     const { commandId: command, stream, refusal, state } = outcome;
@@ -194,7 +194,7 @@ export class Mutations {
     // Answers that this request has read before may be outdated.
     this.queries.renew(context);
     // A command that waits for another person's confirmation has created nothing yet.
-    const created = refusal || !idOf || isOnlyUnconfirmed(state, command) ? null : idOf(command, stream);
+    const created = refusal || !toCreatedId || isOnlyUnconfirmed(state, command) ? null : toCreatedId(command, stream);
     return {
       createdId: created,
       position,
@@ -213,7 +213,7 @@ function noteWrite(context: RequestContext, { position }: Outcome): Position {
 
 type Execute = (request: CommandRequest) => Promise<Outcome>;
 
-const requestOf = (
+const toCommandRequest = (
   { correlationId, written = 0n }: RequestContext,
   { idempotencyKey, occurredAt }: Envelope,
   { association, person: actor, signInBy, asOf }: AssociationPerson,

@@ -34,7 +34,7 @@ export interface NamedPart extends Part {
 }
 
 /** @throws TypeError if the command does not require the part, or has no field that follows from it */
-export function partNamedIn(schema: TObject, part: Part): NamedPart {
+export function resolvePart(schema: TObject, part: Part): NamedPart {
   const follows = part.follows.filter((key) => key in schema.properties);
   if (!schema.required?.includes(part.field) || follows.length === 0)
     throw new TypeError(`A command about this part needs ${part.field} and one of ${part.follows.join(', ')}.`);
@@ -43,7 +43,7 @@ export function partNamedIn(schema: TObject, part: Part): NamedPart {
 }
 
 /** The fields that follow from a part. @throws MalformedCommand if the person sees no such part */
-export async function followingFrom({ asked: _, ...part }: NamedPart, id: string, ask: Ask): Promise<JsonObject> {
+export async function findFollowingFields({ asked: _, ...part }: NamedPart, id: string, ask: Ask): Promise<JsonObject> {
   const { field, ifUnknown } = part;
   const entity = part.entity?.title;
   const request = { ...part, entity, id };
@@ -65,7 +65,7 @@ interface PartRequest extends Omit<Part, 'entity'> {
 /** Does not wait until the read models are up to date, since most parts were created long ago. */
 const fieldsOfPart = defineQuery({
   waitsFor: [],
-  answer: async (viewer, request: PartRequest, models): Promise<JsonObject | null> => {
+  async answer(viewer, request: PartRequest, models): Promise<JsonObject | null> {
     const { follows, entity, fieldsFromEvent, id } = request;
     const [visible] = entity ? await getEntityQuery(entity).answer(viewer, [id], models) : [];
     if (entity && !visible) return null;

@@ -1,6 +1,7 @@
 // The types that have ids of their own. Each module registers its own with `@RegisterEntities`.
 import type { TObject } from '@sinclair/typebox';
 import type { ReadModels } from '@jointly/installation';
+import { indexBy } from '@jointly/kernel';
 import type { Interface } from '../graphql/types/interfaces';
 import type { QueryDefinition, WaitsFor } from '../queries/query';
 import type { Viewer } from '../rights/viewer';
@@ -78,7 +79,7 @@ export const entityQuery = (
 ): EntityQuery => ({
   waitsFor,
   async answer(viewer, ids, models) {
-    const byId = new Map((await findVisible(viewer, ids, models)).map((found) => [found.id, found]));
+    const byId = indexBy(await findVisible(viewer, ids, models), 'id');
     return ids.map((id) => byId.get(id) ?? null);
   },
 });

@@ -1,4 +1,5 @@
 // Finds things of any type by their ids, for viewers who may see them.
+import { flatMapAsync } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { readModels } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -16,7 +17,7 @@ export async function nodesShownTo(viewer: Viewer, ids: readonly string[], model
     return loaded.flatMap((entity) => (entity ? [{ __typename, ...entity }] : []));
   };
   const idsByType = [...groupBy(ids, typeOfId)];
-  const found = (await Promise.all(idsByType.map(([type, idsOfType]) => load(type, idsOfType)))).flat();
+  const found = await flatMapAsync(idsByType, ([type, idsOfType]) => load(type, idsOfType));
   // The id of an account item can begin with that of its cause, as in `consortium_…_held`.
   const foundIds = new Set(found.map(({ id }) => id));
   const itemIds = ids.filter((id) => !foundIds.has(id) && typeOfId(id) !== 'AccountItem' && /_.*_/.test(id));

@@ -2,7 +2,7 @@ import type { Type } from '@nestjs/common';
 import { plainToInstance } from 'class-transformer';
 import { validateSync } from 'class-validator';
 import { LRUCache } from 'lru-cache';
-import { Fault } from '../http/fault';
+import { badInput } from '../http/fault';
 
 const validArguments = new LRUCache<string, true>({ max: 10_000 });
 
@@ -18,8 +18,7 @@ export function checkArguments<Args extends object>(type: Type<Args>, args: Args
   const [wrong] = validateSync(plainToInstance(type, args), checks);
   if (wrong) {
     const { property: field, constraints = {} } = wrong;
-    // The HTTP status is 200, since GraphQL reports errors in the body.
-    throw new Fault('BAD_USER_INPUT', `${field} ${Object.values(constraints)[0]}.`, 200, { field });
+    throw badInput(`${field} ${Object.values(constraints)[0]}.`, { field });
   }
   // A whole file is not kept.
   if (key.length < 2_000) validArguments.set(key, true);

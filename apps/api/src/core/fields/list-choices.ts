@@ -4,9 +4,9 @@ import { Value } from '@sinclair/typebox/value';
 import { described, named, optional } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { cellPattern, type ListChoices } from '@jointly/tables';
-import { Fault } from '../http/fault';
+import { badInput } from '../http/fault';
 import { OptionalArg } from './arg-decorators';
-import { domainData, inputPartOf } from '../graphql/types/input';
+import { domainData, nestedInputType } from '../graphql/types/input';
 
 const column = described(
   Type.String({ pattern: '^[A-Z]{1,2}$', must: 'be the letters of a column, such as "C"' }),
@@ -50,7 +50,7 @@ export const listChoicesSchema = named(
 );
 
 export const ChoicesArg = (): PropertyDecorator =>
-  OptionalArg(inputPartOf(listChoicesSchema, 'choices'), 'What the person says about the list.');
+  OptionalArg(nestedInputType(listChoicesSchema, 'choices'), 'What the person says about the list.');
 
 /** The choices in the arguments of a query. @throws Fault BAD_USER_INPUT */
 export function checkedChoices(given: object | null | undefined, meanings: readonly string[]): ListChoices {
@@ -62,7 +62,7 @@ export function checkedChoices(given: object | null | undefined, meanings: reado
   )
     return choices;
   const message = `choices must name columns as "C" and cells as "C6", 500 at most. A meaning is one of: ${words.join(', ')}.`;
-  throw new Fault('BAD_USER_INPUT', message, 200, { field: 'choices' });
+  throw badInput(message, { field: 'choices' });
 }
 
 export const listColumnShape = defineDocument('ListColumn', 'A column of a list, with what it is taken for.', {

@@ -43,6 +43,12 @@ export class Fault extends IntrinsicException {
 export const notFound = (what: string): Fault =>
   new Fault('NOT_FOUND', `This ${what} does not exist, or you may not see it. Check the id.`);
 
+export const forbidden = (message: string): Fault => new Fault('FORBIDDEN', message);
+
+/** `field` is the argument that the client has to correct. The status is 200, since GraphQL reports errors in the body. */
+export const badInput = (message: string, extensions?: Fault['extensions']): Fault =>
+  new Fault('BAD_USER_INPUT', message, 200, extensions);
+
 /** Converts an error of another library to a fault; undefined if it does not know the error. */
 export type FaultReader = (error: Error) => Fault | undefined;
 

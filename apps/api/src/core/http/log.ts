@@ -28,13 +28,13 @@ const requestLine = ({ method, url }: FastifyRequest): object => ({
 });
 
 /** With 503, the server asks to come again. Its health says whether anything is wrong. */
-const levelOf = (status: number) =>
+const levelForStatus = (status: number) =>
   status === 503 ? 'warn' : status >= 500 ? 'error' : status >= 400 ? 'info' : 'debug';
 
 /** Writes one line per answered request. Failures have a higher level. */
 export function logResponses(server: FastifyInstance): void {
   server.addHook('onResponse', (request, reply, done) => {
-    request.log[levelOf(reply.statusCode)](
+    request.log[levelForStatus(reply.statusCode)](
       { req: request, correlationId: request.id, status: reply.statusCode, ms: Math.round(reply.elapsedTime) },
       'answered',
     );

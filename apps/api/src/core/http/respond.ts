@@ -42,7 +42,7 @@ export interface ErrorBody {
 export const unforeseen = new Fault('INTERNAL', 'The server failed. Report the correlationId to its operator.', 500);
 
 /** Converts any error to a fault. An unexpected one is logged with its stack trace and correlation id. */
-export function faultOf(error: unknown, request: FastifyRequest): Fault {
+export function toFault(error: unknown, request: FastifyRequest): Fault {
   const fault = error instanceof Error ? (readKnown(error) ?? readTransport(error)) : undefined;
   if (fault) return fault;
   request.log.error({ err: error, correlationId: request.id }, 'unforeseen fault');
@@ -61,7 +61,7 @@ export function faultHeaders({ extensions }: Fault, reply: FastifyReply): void {
 
 /** Answers with an error only, in the form of GraphQL over HTTP. */
 export function sendFault(request: FastifyRequest, reply: FastifyReply, error: unknown): void {
-  const fault = faultOf(error, request);
+  const fault = toFault(error, request);
   faultHeaders(fault, reply);
   // The status 200 is for errors in a part of an answer. Here the whole request failed.
   void reply

@@ -1,6 +1,6 @@
 import { firstPage, type Page, type PageRequest } from '@jointly/read-models';
 import { connection, decodeCursor, encodeCursor, type Connection } from '../graphql/types/connection';
-import { Fault } from '../http/fault';
+import { badInput } from '../http/fault';
 import type { PageArgs } from '../fields/general.args';
 
 /**
@@ -11,7 +11,7 @@ export function readCursor({ after, backward }: PageArgs): [since: number, key: 
   const [since, key = since] = decodeCursor(after!) ?? [];
   if (typeof since === 'number') return [since, key === '' ? null : key!];
   const field = backward ? 'before' : 'after';
-  throw new Fault('BAD_USER_INPUT', `${field} must be a cursor of this list.`, 200, { field });
+  throw badInput(`${field} must be a cursor of this list.`, { field });
 }
 
 /**

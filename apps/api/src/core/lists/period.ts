@@ -2,18 +2,13 @@
 import type { Period } from '@jointly/indicators';
 import { localTime, type Slot } from '@jointly/domain';
 import { days, earliest, instant, type Instant } from '@jointly/kernel';
-import { Fault } from '../http/fault';
+import { badInput } from '../http/fault';
 
 /** The period from `start` until before `end`, with a maximum number of days. @throws Fault BAD_USER_INPUT */
 export function periodIn({ start: from, end: until }: Slot, maxDays: number): Period {
-  if (from >= until) throw new Fault('BAD_USER_INPUT', 'end must be after start.', 200, { field: 'end' });
+  if (from >= until) throw badInput('end must be after start.', { field: 'end' });
   if (Date.parse(until) - Date.parse(from) > days(maxDays))
-    throw new Fault(
-      'BAD_USER_INPUT',
-      `start and end may be ${maxDays} days apart at most. Ask for less at once.`,
-      200,
-      { field: 'end' },
-    );
+    throw badInput(`start and end may be ${maxDays} days apart at most. Ask for less at once.`, { field: 'end' });
   return { from, until };
 }
 
@@ -24,10 +19,8 @@ export function periodIn({ start: from, end: until }: Slot, maxDays: number): Pe
 export function wholeMonths(period: Period, timeZone: string, now: Instant): Period {
   const { from, until } = period;
   if (until <= now && [from, until].every((at) => isMonthsBegin(at, timeZone))) return period;
-  throw new Fault(
-    'BAD_USER_INPUT',
+  throw badInput(
     `You may ask for whole months that are over, by the clock of ${timeZone}: start and end are the first moments of months.`,
-    200,
     { field: 'start' },
   );
 }

@@ -1,6 +1,6 @@
 // Gives every list the four arguments of Relay's connections. Queries only have to read forward or backward.
 import type { Connection } from '../graphql/types/connection';
-import { Fault } from '../http/fault';
+import { badInput } from '../http/fault';
 import type { PageArgs } from '../fields/general.args';
 
 type Page = Connection<unknown>;
@@ -19,7 +19,7 @@ export async function relayPage<Args extends PageArgs>(
     const page = found && between(found, after, before);
     return page && last && page.edges.length > last ? lastOf(page, last) : page;
   }
-  if (!last) throw new Fault('BAD_USER_INPUT', 'Give first or last, from 1 to 100.', 200, { field: 'first' });
+  if (!last) throw badInput('Give first or last, from 1 to 100.', { field: 'first' });
   const found = await read({ ...args, first: last, after: before, backward: true } as Args);
   return found && reversed(between(found, before, after));
 }

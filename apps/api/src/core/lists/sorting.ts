@@ -3,7 +3,7 @@ import { countryOf } from '@jointly/contacts';
 import type { ReadModels } from '@jointly/installation';
 import { firstPage, mapPage, type Page } from '@jointly/read-models';
 import { connection, encodeCursor, type Connection } from '../graphql/types/connection';
-import { Fault } from '../http/fault';
+import { badInput } from '../http/fault';
 import type { SortedPageArgs } from '../fields/general.args';
 import { readCursor } from './paging';
 
@@ -29,7 +29,7 @@ export async function readToSort<Entry>(
   const { entries, hasNextPage } = await read({ first: maxSorted });
   if (!hasNextPage) return entries;
   const message = `Only ${maxSorted} entries can be sorted. Add a filter, or leave out orderBy.`;
-  throw new Fault('BAD_USER_INPUT', message, 200, { field: 'orderBy' });
+  throw badInput(message, { field: 'orderBy' });
 }
 
 /** Entries are compared by their values, and then by when they appeared. */

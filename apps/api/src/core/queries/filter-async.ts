@@ -1,8 +1,10 @@
+import { mapAsync } from 'es-toolkit';
+
 /** Filters a list by an asynchronous condition, which is checked for all items at once. */
 export async function filterAsync<Item>(
   items: readonly Item[],
   isIncluded: (item: Item) => Promise<unknown>,
 ): Promise<Item[]> {
-  const included = await Promise.all(items.map(isIncluded));
+  const included = await mapAsync(items, isIncluded);
   return items.filter((_, index) => included[index]);
 }

@@ -7,11 +7,11 @@ import { directory } from '@jointly/read-models';
 import type { Installation, AllReadModels } from '@jointly/installation';
 import { associationUnknown, Viewers, type AssociationPerson } from '../auth/viewers.service';
 import type { RequestContext } from '../graphql/context';
-import { Fault } from '../http/fault';
+import { badInput } from '../http/fault';
 import { INSTALLATION, READ_MODELS } from '../installation/tokens';
 import { limitedToPermit } from '../rights/permit';
 import { readModelNames, type QueryDefinition } from './query';
-import { readerOf, type Reader } from '../rights/taking-part';
+import { loadReader, type Reader } from '../rights/taking-part';
 import type { Viewer } from '../rights/viewer';
 
 /** A query on Nest's query bus, with the viewer and the position that the answer must include. */
@@ -95,7 +95,7 @@ export class Queries {
     definition: QueryDefinition<NoInfer<Args>, Answer>,
     args: Args,
   ): Promise<Answer> {
-    const asking = this.asking.get(context) ?? this.askingIn(context);
+    const asking = this.asking.get(context) ?? this.identifyReader(context);
     this.asking.set(context, asking);
     const { viewer, takesPart, isOnlyAuditor, atLeast, recorded } = await asking;
     if (!takesPart && !definition.isAboutViewer?.(viewer, args)) throw associationUnknown();
@@ -111,7 +111,7 @@ export class Queries {
    * who may have left since then.
    */
   async takesPart(who: Pick<AssociationPerson, 'association' | 'person'>): Promise<boolean> {
-    return (await readerOf(who, this.models.of(who.association))).takesPart;
+    return (await loadReader(who, this.models.of(who.association))).takesPart;
   }
 
   /** After a mutation: earlier answers in the same request may be outdated. */
@@ -119,11 +119,11 @@ export class Queries {
     this.asking.delete(context);
   }
 
-  private async askingIn(context: RequestContext): Promise<Asking> {
+  private async identifyReader(context: RequestContext): Promise<Asking> {
     // `reader` is the receiver of a message that the server is writing. Everybody else is known by their token.
     const sender = context.reader ?? (await this.viewers.identify(context));
     const who = context.live ? { ...sender, ignoresPermit: true } : sender;
-    const atLeast = this.positionOf(who.association, context.atLeast);
+    const atLeast = this.decodePosition(who.association, context.atLeast);
     const recorded =
       context.isPage && who.asOf ? { position: who.asOf, until: Date.now() + maxWaitForOthersMs } : undefined;
     // The directory says for which enterprises the person acts.
@@ -131,15 +131,15 @@ export class Queries {
     await this.models.status.waitFor([directory.name], atLeast ?? 0n, maxWaitMs);
     // Another server may have written after this one found the person. Their rights must include that too.
     const isBehind = atLeast !== undefined && who.asOf !== undefined && who.asOf < atLeast;
-    const reader = await readerOf(isBehind ? { ...who, asOf: atLeast } : who, this.models.of(who.association));
+    const reader = await loadReader(isBehind ? { ...who, asOf: atLeast } : who, this.models.of(who.association));
     return { ...reader, atLeast, recorded };
   }
 
-  private positionOf(association: AssociationId, token: string | undefined): Position | undefined {
+  private decodePosition(association: AssociationId, token: string | undefined): Position | undefined {
     if (!token) return undefined;
     const read = this.installation.tokens.decode(association, token);
     if ('position' in read) return read.position;
     const { code, message } = read.refusal;
-    throw new Fault('BAD_USER_INPUT', `Jointly-At-Least: ${message}`, 200, { reason: code });
+    throw badInput(`Jointly-At-Least: ${message}`, { reason: code });
   }
 }

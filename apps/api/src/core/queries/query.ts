@@ -1,4 +1,5 @@
 // What a query is: the read models that it waits for, and its answer.
+import { uniq } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import type { Viewer } from '../rights/viewer';
 
@@ -11,9 +12,8 @@ export interface ReadModel {
 /** Read models. A function stands for those that depend on what features register. */
 export type WaitsFor = readonly (ReadModel | (() => WaitsFor))[];
 
-export const readModelNames = (waitsFor: WaitsFor): string[] => [
-  ...new Set(waitsFor.flatMap((one) => (typeof one === 'function' ? readModelNames(one()) : one.name))),
-];
+export const readModelNames = (waitsFor: WaitsFor): string[] =>
+  uniq(waitsFor.flatMap((one) => (typeof one === 'function' ? readModelNames(one()) : one.name)));
 
 /** A query: the read models that it needs, and how it is answered for a viewer. */
 export interface QueryDefinition<Args, Answer> {

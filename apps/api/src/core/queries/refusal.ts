@@ -13,7 +13,7 @@ import type { Viewer } from '../rights/viewer';
 type Who = Pick<Viewer, 'association' | 'person'>;
 
 /** The command that a person would send at a point in time. */
-export const commandOf = (
+export const draftCommand = (
   { type }: AnyCommandDefinition,
   data: object,
   { association, person: actor }: Who,
@@ -21,13 +21,13 @@ export const commandOf = (
 ): Command => ({ type, association, actor, now, occurredAt: now, data }) as Command;
 
 /** The refusal that the person would get in a future state; undefined if the command is possible. */
-export const refusalOn = (
+export const refusalInState = (
   definition: AnyCommandDefinition,
   data: object,
   who: Who,
   { load }: ReadModels,
   { due, state }: FutureState,
-): Promise<Refusal | undefined> => foreseenRefusal(definition, commandOf(definition, data, who, due), state, load);
+): Promise<Refusal | undefined> => foreseenRefusal(definition, draftCommand(definition, data, who, due), state, load);
 
 /** The refusal that the person would get now. */
 export async function refusalNow(
@@ -37,6 +37,6 @@ export async function refusalNow(
   models: ReadModels,
 ): Promise<Refusal | undefined> {
   const now = models.clock.now();
-  const { state } = await models.load(definition.stream(commandOf(definition, data, who, now)));
-  return refusalOn(definition, data, who, models, { due: now, state });
+  const { state } = await models.load(definition.stream(draftCommand(definition, data, who, now)));
+  return refusalInState(definition, data, who, models, { due: now, state });
 }

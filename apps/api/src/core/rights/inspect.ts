@@ -4,7 +4,7 @@ import type { VisibleScope } from '@jointly/audit';
 import { InspectLog, type auditViewSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { Static } from '@sinclair/typebox';
-import { Fault } from '../http/fault';
+import { forbidden } from '../http/fault';
 import type { Viewer } from './viewer';
 
 /** What somebody looks at, in the words in which the association will read it. */
@@ -18,8 +18,8 @@ export interface Look {
 export const isFull = ({ actions, start, end }: VisibleScope): boolean => !actions && !start && !end;
 
 /** What the viewer may read of the log. Nothing is recorded. Undefined if they may read nothing. */
-export const scopeOf = (viewer: Viewer): VisibleScope | undefined =>
-  viewer.holds('COORDINATOR', 'TREASURER') ? {} : viewer.permit?.scope;
+export const findVisibleScope = (viewer: Viewer): VisibleScope | undefined =>
+  viewer.isCoordinatorOrTreasurer ? {} : viewer.permit?.scope;
 
 /**
  * Coordinators and people who keep the accounts may read the log. An auditor needs a permit, and the access is recorded
@@ -33,7 +33,7 @@ export const inspect = (viewer: Viewer, look: Look, models: ReadModels): Promise
  * @throws Fault FORBIDDEN
  */
 export function inspectOnce(viewer: Viewer, look: Look, models: ReadModels): Promise<VisibleScope> {
-  const { actions } = scopeOf(viewer) ?? { actions: [] };
+  const { actions } = findVisibleScope(viewer) ?? { actions: [] };
   // The answer to a repeated command would outlast a permit that was revoked or narrowed within the minute.
   if (actions && !actions.includes(look.about ?? '')) return inspect(viewer, look, models);
   const key = [look.at, look.view, look.about, models.clock.now().slice(0, 16)].join(' ');
@@ -42,13 +42,13 @@ export function inspectOnce(viewer: Viewer, look: Look, models: ReadModels): Pro
 
 /** Like `inspectOnce`, for what follows from all joint actions at all times. @throws Fault FORBIDDEN */
 export async function inspectAll(viewer: Viewer, look: Look, models: ReadModels): Promise<void> {
-  if (!isFull(scopeOf(viewer) ?? {}))
-    throw new Fault('FORBIDDEN', 'This needs an audit permit for all joint actions and all times.');
+  if (!isFull(findVisibleScope(viewer) ?? {}))
+    throw forbidden('This needs an audit permit for all joint actions and all times.');
   await inspectOnce(viewer, look, models);
 }
 
 async function recordLook(viewer: Viewer, { at, about, view }: Look, idempotencyKey: string, { execute }: ReadModels) {
-  if (viewer.holds('COORDINATOR', 'TREASURER')) return {};
+  if (viewer.isCoordinatorOrTreasurer) return {};
   const { association, person: actor, signInBy } = viewer;
   const { refusal } = await execute({
     type: InspectLog.type,
@@ -58,6 +58,6 @@ async function recordLook(viewer: Viewer, { at, about, view }: Look, idempotency
     idempotencyKey,
     data: { at, ...(about && { about }), ...(view && { view }) },
   });
-  if (refusal) throw new Fault('FORBIDDEN', refusal.message);
+  if (refusal) throw forbidden(refusal.message);
   return viewer.permit?.scope ?? {};
 }

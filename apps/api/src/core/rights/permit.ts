@@ -1,9 +1,10 @@
 // What an auditor's permit opens, and what it keeps closed.
+import { mapAsync } from 'es-toolkit';
 import { associationBook, bookOf, InspectLog, isWithin, qualityMarkStream, titledStream } from '@jointly/domain';
 import { parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../graphql/types/connection';
-import { Fault } from '../http/fault';
+import { forbidden } from '../http/fault';
 import { filterAsync } from '../queries/filter-async';
 import type { OpensUnderPermit, Viewer } from './viewer';
 
@@ -53,7 +54,7 @@ async function open(viewer: Viewer, id: string, models: ReadModels): Promise<boo
 }
 
 /** The joint action that a document is, or belongs to. */
-function actionOf({ association }: Viewer, document: unknown): string | undefined {
+function findActionId({ association }: Viewer, document: unknown): string | undefined {
   if (typeof document !== 'object' || document === null || !('id' in document)) return undefined;
   return Object.entries(document)
     .flatMap(([field, id]) => (/^id$|Id$/.test(field) && typeof id === 'string' ? [id] : []))
@@ -68,12 +69,12 @@ function actionOf({ association }: Viewer, document: unknown): string | undefine
  */
 export async function limitedToPermit(viewer: Viewer, answer: unknown, isByIds: boolean): Promise<unknown> {
   const isOpen = async (document: unknown): Promise<boolean> => {
-    const id = actionOf(viewer, document);
+    const id = findActionId(viewer, document);
     return id === undefined || (await viewer.within(id)).isAuditing;
   };
   if (Array.isArray(answer))
     return isByIds
-      ? Promise.all(answer.map(async (one: unknown) => ((await isOpen(one)) ? one : null)))
+      ? mapAsync(answer, async (one: unknown) => ((await isOpen(one)) ? one : null))
       : filterAsync(answer, isOpen);
   if (isConnection(answer)) {
     const edges = await filterAsync(answer.edges, ({ node }) => isOpen(node));
@@ -81,10 +82,7 @@ export async function limitedToPermit(viewer: Viewer, answer: unknown, isByIds: 
     return isWhole ? answer : { edges, nodes: edges.map(({ node }) => node), pageInfo: answer.pageInfo };
   }
   if (await isOpen(answer)) return answer;
-  throw new Fault(
-    'FORBIDDEN',
-    'Your audit permit does not cover all of this. `history` shows the part that it covers.',
-  );
+  throw forbidden('Your audit permit does not cover all of this. `history` shows the part that it covers.');
 }
 
 const isConnection = (answer: unknown): answer is Connection<unknown> =>

@@ -33,16 +33,16 @@ const maxWaitMs = 2_000;
  * The person with their rights in the association.
  * @throws Fault ASSOCIATION_UNKNOWN for the installation itself, whose operators belong to no association
  */
-export async function readerOf(who: Who, models: ReadModels): Promise<Reader> {
-  const known = await readerNow(who, models);
+export async function loadReader(who: Who, models: ReadModels): Promise<Reader> {
+  const known = await loadReaderNow(who, models);
   if (known.takesPart) return known;
   // A new mandate, office or custody may not be in the read models yet.
   const searched = [directory, consortia, sharedAssets].map(({ name }) => name);
   await models.status.waitFor(searched, await models.head(), maxWaitMs);
-  return readerNow(who, models);
+  return loadReaderNow(who, models);
 }
 
-async function readerNow(who: Who, models: ReadModels): Promise<Reader> {
+async function loadReaderNow(who: Who, models: ReadModels): Promise<Reader> {
   const { association, person, signInBy, sessionId, asOf, ignoresPermit } = who;
   const load: Load = (stream) => models.load(stream, asOf);
   const viewer = await Viewer.of(association, person, load, models.clock, {

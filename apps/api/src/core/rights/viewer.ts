@@ -1,3 +1,4 @@
+import { uniq } from 'es-toolkit';
 import type { AssociationId, Clock, EnterpriseId, Instant, StreamState, PersonId } from '@jointly/kernel';
 import {
   actsFor,
@@ -116,7 +117,7 @@ export class Viewer {
   /** The same person with the roles and the permit that reach a cluster, a joint action or a book. */
   async within(id: string): Promise<Viewer> {
     const viewer = await this.withRolesIn(id);
-    if (!this.permit || viewer.holds('COORDINATOR', 'TREASURER')) return viewer;
+    if (!this.permit || viewer.isCoordinatorOrTreasurer) return viewer;
     return viewer.with(viewer.owner, viewer.place, await this.access.opens?.(this, id));
   }
 
@@ -173,6 +174,10 @@ export class Viewer {
     return isOfficer || doesWorkOf(state.grants, actor, roles, now, place);
   }
 
+  get isCoordinatorOrTreasurer(): boolean {
+    return this.holds('COORDINATOR', 'TREASURER');
+  }
+
   /** What an auditor may see now. */
   get permit(): Permit | undefined {
     return this.access.ignoresPermit ? undefined : permitOf(this.state.grants, this.person, this.now);
@@ -183,7 +188,7 @@ export class Viewer {
    * accounts, and auditors within what their permit opens.
    */
   get seesMembers(): boolean {
-    return this.isAuditing || this.holds('COORDINATOR', 'TREASURER');
+    return this.isAuditing || this.isCoordinatorOrTreasurer;
   }
 
   /** Whether they may see totals over all members. */
@@ -215,7 +220,7 @@ export class Viewer {
 
   private async findOwn(directory: DirectoryQueries): Promise<EnterpriseId[]> {
     const mandates = await directory.mandatesOfPerson(this.person);
-    const candidates = [...new Set(mandates.map(({ enterpriseId }) => enterpriseId))];
+    const candidates = uniq(mandates.map(({ enterpriseId }) => enterpriseId));
     return filterAsync(candidates, (enterprise) => this.actsFor(enterprise));
   }
 

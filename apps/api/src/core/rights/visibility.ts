@@ -21,17 +21,17 @@ interface Part {
  * kinds of joint action use this one rule.
  */
 export const visiblePart = <Document>(visibility: Visibility, shape: TSchema, document: Document): Document =>
-  visibility.all ? document : (limited(visibility, shape, document) as Document);
+  visibility.all ? document : (hideRestricted(visibility, shape, document) as Document);
 
-function limited(visibility: Visibility, shape: TSchema, value: unknown): unknown {
-  if (Array.isArray(value)) return value.map((each) => limited(visibility, shape.items as TSchema, each));
+function hideRestricted(visibility: Visibility, shape: TSchema, value: unknown): unknown {
+  if (Array.isArray(value)) return value.map((each) => hideRestricted(visibility, shape.items as TSchema, each));
   if (typeof value !== 'object' || value === null) return value;
   const whole = value as Readonly<Record<string, unknown>>;
   const visible = { ...whole };
-  for (const [field, schema] of guardedIn(shape)) {
+  for (const [field, schema] of listGuardedFields(shape)) {
     if (!(field in whole)) continue;
     const shown = schema.perEnterprise ? visibleParts(whole[field] as Part[], visibility) : whole[field];
-    visible[field] = isVisible(schema, visibility, whole) ? limited(visibility, schema, shown) : null;
+    visible[field] = isVisible(schema, visibility, whole) ? hideRestricted(visibility, schema, shown) : null;
   }
   return visible;
 }
@@ -47,13 +47,13 @@ function isVisible(
 ): boolean {
   if (managersOnly || (memberTotal && !visibility.totals)) return false;
   if (sumOf === undefined || visibility.totals) return true;
-  return whole[sumOf.once] !== null && seesTotalOf(whole[sumOf.parts] as Part[], visibility);
+  return whole[sumOf.once] !== null && maySeeSum(whole[sumOf.parts] as Part[], visibility);
 }
 
 const guarded = new Map<TProperties, readonly [string, TSchema][]>();
 
 /** The restricted fields of a shape, and fields that contain one. Other fields need no check. */
-function guardedIn({ properties }: TSchema): readonly [string, TSchema][] {
+function listGuardedFields({ properties }: TSchema): readonly [string, TSchema][] {
   const known = guarded.get(properties as TProperties);
   const fields = known ?? Object.entries(properties as TProperties).filter(([, schema]) => isGuarded(schema));
   guarded.set(properties as TProperties, fields);
@@ -64,7 +64,7 @@ const isGuarded = (schema: TSchema): boolean =>
   Boolean(schema.memberTotal ?? schema.managersOnly ?? schema.perEnterprise ?? schema.sumOf) ||
   (schema.type === 'array'
     ? isGuarded(schema.items as TSchema)
-    : schema.type === 'object' && guardedIn(schema).length > 0);
+    : schema.type === 'object' && listGuardedFields(schema).length > 0);
 
 /** The parts that the viewer may see: their own, or all. */
 export const visibleParts = <Its extends Part>(parts: readonly Its[], { all = false, own = [] }: Visibility): Its[] =>
@@ -77,7 +77,7 @@ const fewest = 3;
  * Whether the viewer may see the sum of these parts: they may see totals, or there are enough parts, and at least two
  * that are not their own.
  */
-export function seesTotalOf(parts: readonly Part[], { totals = false, own = [] }: Visibility): boolean {
+export function maySeeSum(parts: readonly Part[], { totals = false, own = [] }: Visibility): boolean {
   const validParts = parts.filter(({ status }) => status !== 'WITHDRAWN');
   const others = validParts.filter(({ enterpriseId }) => !own.includes(enterpriseId));
   return totals || (validParts.length >= fewest && others.length > 1);

@@ -252,7 +252,7 @@ export function readSettings(environment: Readonly<Record<string, string | undef
   for (const { name, property } of settingsTable) {
     const text = environment[name];
     if (text === undefined || text === '') continue;
-    const value = typeof settings[property] === 'number' ? numberIn(text) : text;
+    const value = typeof settings[property] === 'number' ? parseNumber(text) : text;
     Object.assign(settings, { [property]: value });
   }
   const problems = validateSync(settings, { stopAtFirstError: true }).map(({ property, constraints }) =>
@@ -263,15 +263,15 @@ export function readSettings(environment: Readonly<Record<string, string | undef
       'JOINTLY_AUTH_JWKS_URL and JOINTLY_AUTH_ISSUER go together: set both, such as https://id.example.org/.well-known/jwks.json and https://id.example.org, or neither.',
     );
   if (problems.length > 0) throw new InvalidSettings(problems);
-  if (settings.publicUrl) settings.publicUrl = originOf(settings.publicUrl);
-  settings.corsOrigins = settings.corsOrigins.split(',').map(originOf).join(',');
+  if (settings.publicUrl) settings.publicUrl = parseOrigin(settings.publicUrl);
+  settings.corsOrigins = settings.corsOrigins.split(',').map(parseOrigin).join(',');
   return settings;
 }
 
 /** An origin as browsers send it: in lower case, without the default port. */
-const originOf = (address: string): string => (URL.canParse(address) ? new URL(address).origin : address);
+const parseOrigin = (address: string): string => (URL.canParse(address) ? new URL(address).origin : address);
 
-const numberIn = (text: string): number => (/^\d+$/.test(text) ? Number(text) : NaN);
+const parseNumber = (text: string): number => (/^\d+$/.test(text) ? Number(text) : NaN);
 
 function problem(property: string, why: string, environment: Readonly<Record<string, string | undefined>>): string {
   const row = settingsTable.find((candidate) => candidate.property === property)!;

@@ -60,7 +60,7 @@ export const memberStatement = defineField('Query', 'memberStatement', {
   type: connectionType(statementLineShape),
   args: StatementArgs,
   waitsFor: [accounts],
-  answer: async (viewer, args, models): Promise<Connection<StatementLine>> => {
+  async answer(viewer, args, models): Promise<Connection<StatementLine>> {
     if (!(await seesAccount(viewer, args.partyId, args.book))) throw notFound('account');
     const request = { ...inBook(args), latestFirst: args.latestFirst === true, byDate: args.byDate === true };
     return connectionOf(await models.accounts.statement(args.partyId, pageRequest(args), request));
@@ -71,7 +71,7 @@ export const memberStatement = defineField('Query', 'memberStatement', {
 const booksQuery = <Args extends BookPeriod, Answer>(answer: (accounts: LedgerDocument[]) => Answer) =>
   defineQuery({
     waitsFor: [accounts],
-    answer: async (viewer, args: Args, models): Promise<Answer> => {
+    async answer(viewer, args: Args, models): Promise<Answer> {
       await requireBookkeeper(viewer, args.book);
       return answer(await models.accounts.balances(inBook(args)));
     },
@@ -89,7 +89,6 @@ class BalanceArgs {
   periodEndsAt?: Instant | null;
 }
 
-/** The balances of all accounts, which add up to zero. */
 export const trialBalance = defineField('Query', 'trialBalance', {
   description: 'The balance of every account of a book, at any date. Together they add up to zero.',
   type: [ledgerShape],
@@ -97,7 +96,6 @@ export const trialBalance = defineField('Query', 'trialBalance', {
   ...booksQuery((accounts) => accounts),
 });
 
-/** Null while the books are empty. */
 export const balanceSheet = defineField('Query', 'balanceSheet', {
   description: 'The balance sheet of a book, at any date. Null while the book is empty.',
   type: balanceSheetShape,

@@ -8,9 +8,8 @@ import { compare, referenceOf, withoutPairs, type BankList } from '@jointly/bank
 import { sumBy } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DecimalText } from '../../core/graphql/types/scalars';
-import { Fault } from '../../core/http/fault';
+import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-
 import { readBookedMovements } from './booked-movements';
 import { requireBookCurrency, readBankList } from './read-bank-list';
 import { BankRowsArgs } from './bank-list.args';
@@ -80,7 +79,7 @@ function parseBalance(text: string | undefined, currency: string): number | unde
     return text === undefined ? undefined : parseMoney(text, currency).minor;
   } catch (error) {
     if (!(error instanceof InvalidMoney)) throw error;
-    throw new Fault('BAD_USER_INPUT', error.message, 200, { field: 'closingBalance' });
+    throw badInput(error.message, { field: 'closingBalance' });
   }
 }
 
@@ -102,7 +101,7 @@ export const bankComparison = defineField('Query', 'bankComparison', {
   args: ComparisonArgs,
   cost: 2_000,
   waitsFor: [accounts, directory],
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     const currency = await requireBookCurrency(viewer, args.book, models);
     const list = await readBankList(args, currency);
     if (list.rows.length === 0 || list.rows.some((row) => row.currency)) return null;

@@ -7,7 +7,7 @@ import { UnreadableTable } from '@jointly/tables';
 import { bankColumns, bankMeanings, matchBankRows, referenceOf } from '@jointly/bank-statements';
 import { readKnownForRows } from './known-for-rows';
 import { checkedChoices, listColumnShape } from '../../core/fields/list-choices';
-import { Fault } from '../../core/http/fault';
+import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { requireBookCurrency, readBankList } from './read-bank-list';
 import { BankListArgs, BankRowsArgs } from './bank-list.args';
@@ -65,14 +65,12 @@ export const readBankRows = defineField('Query', 'bankRows', {
   args: BankRowsArgs,
   cost: 1_000,
   waitsFor: [accounts, directory],
-  answer: async (viewer, args, models): Promise<object[]> => {
+  async answer(viewer, args, models): Promise<object[]> {
     const currency = await requireBookCurrency(viewer, args.book, models);
     const { rows, unread, isOfMessages: isMessage = false } = await readBankList(args, currency);
     if (rows.length === 0 && unread.length > 0)
-      throw new Fault(
-        'BAD_USER_INPUT',
+      throw badInput(
         `No row of the list can be read. The first one says: ${unread[0]!.text.slice(0, 200)}`,
-        200,
         unread[0]!.reason === 'UNKNOWN_STATUS' ? { reason: 'UNKNOWN_STATUS' } : {},
       );
 
@@ -103,7 +101,7 @@ export const readBankColumns = defineField('Query', 'bankColumns', {
   args: BankListArgs,
   cost: 1_000,
   waitsFor: [directory],
-  answer: async (viewer, { text, choices, book }, models) => {
+  async answer(viewer, { text, choices, book }, models) {
     const currency = await requireBookCurrency(viewer, book, models);
     const books = { currency, decimals: currencyDigits(currency) };
     // `bankRows` says why a list can't be read.

@@ -1,5 +1,5 @@
 import { associationBook } from '@jointly/domain';
-import { Fault } from '../../core/http/fault';
+import { forbidden } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
 
 /** The viewer with the rights that they have in this book; without one, in the association's own. */
@@ -10,7 +10,7 @@ export const keepsBook = async (viewer: Viewer, book?: string | null): Promise<b
 
 /** @throws Fault FORBIDDEN */
 export async function requireBookkeeper(viewer: Viewer, book?: string | null): Promise<void> {
-  if (!(await keepsBook(viewer, book))) throw new Fault('FORBIDDEN', 'Only people who keep the books can see this.');
+  if (!(await keepsBook(viewer, book))) throw forbidden('Only people who keep the books can see this.');
 }
 
 export const seesAccount = async (viewer: Viewer, partyId: string, book?: string | null): Promise<boolean> =>

@@ -4,7 +4,7 @@ import { instant } from '@jointly/kernel';
 import type { ItemDocument, MoneyAccount } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { dayAfter, daysApart } from '@jointly/bank-statements';
-import { Fault } from '../../core/http/fault';
+import { badInput } from '../../core/http/fault';
 
 interface Asked {
   readonly book?: string;
@@ -28,10 +28,7 @@ export async function readBookedMovements(models: ReadModels, asked: Asked) {
   const datedUntil = startOfDay(dayAfter(lastDay, 1));
   const page = await accounts.cashBook({ first: mostLines }, { ...where, datedFrom, datedUntil });
   if (page.hasNextPage)
-    throw new Fault(
-      'BAD_USER_INPUT',
-      `The cash book has more than ${mostLines} lines for these days. Use a shorter statement.`,
-    );
+    throw badInput(`The cash book has more than ${mostLines} lines for these days. Use a shorter statement.`);
   const last = await accounts.cashBook({ first: 1, backward: true }, { ...where, datedUntil });
   const items = await accounts.itemsById(page.entries.map(({ itemId }) => itemId));
   const references = new Map(items.map(({ id, reference }) => [id, models.name(reference) ?? '']));

@@ -12,12 +12,11 @@ import {
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { Fault } from '../../core/http/fault';
+import { badInput } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { pageAmong } from '../../core/lists/sorting';
-
 import { BookArg, toStoredBook, inBook } from './book.args';
 import { requireBookkeeper } from './book-rights';
 
@@ -46,7 +45,7 @@ export const cashBook = defineField('Query', 'cashBook', {
   args: CashBookArgs,
   cost: 200,
   waitsFor: [accounts],
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
     const request = { ...inBook(args), ...ifSet({ account: args.account }) };
     return connectionOf(await models.accounts.cashBook(pageRequest(args), request));
@@ -62,11 +61,11 @@ export const debtsByAge = defineField('Query', 'debtsByAge', {
   args: BookPageArgs,
   cost: 500,
   waitsFor: [accounts],
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
     const only = { book: toStoredBook(args.book), open: true, inFavourOf: 'ASSOCIATION' } as const;
     const { entries, hasNextPage } = await models.accounts.items({ first: mostAged }, only);
-    if (hasNextPage) throw new Fault('BAD_USER_INPUT', `More than ${mostAged} bills are open. Use accountItems.`);
+    if (hasNextPage) throw badInput(`More than ${mostAged} bills are open. Use accountItems.`);
     const all = agedDebts(entries, models.clock.now());
     return connectionOf({ ...pageAmong(all, args), total: all.length });
   },

@@ -19,7 +19,7 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { Fault, notFound } from '../../core/http/fault';
+import { forbidden, notFound } from '../../core/http/fault';
 import { SortedPageArgs, type PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
@@ -82,7 +82,7 @@ export const accountItems = defineField('Query', 'accountItems', {
   type: connectionType(itemShape),
   args: ItemsArgs,
   waitsFor: [accounts],
-  answer: async (viewer, args, models): Promise<Connection<Item>> => {
+  async answer(viewer, args, models): Promise<Connection<Item>> {
     await requireAccess(viewer, args);
     const { orderBy, descending, partyId } = args;
     const now = models.clock.now();
@@ -100,10 +100,7 @@ export const accountItems = defineField('Query', 'accountItems', {
 async function requireAccess(viewer: Viewer, { partyId, book }: ItemsArgs): Promise<void> {
   if (partyId && !(await seesAccount(viewer, partyId, book))) throw notFound('account');
   if (!partyId && !(await keepsBook(viewer, book)))
-    throw new Fault(
-      'FORBIDDEN',
-      'Only people who keep the books can see all accounts. Name an enterprise that you act for.',
-    );
+    throw forbidden('Only people who keep the books can see all accounts. Name an enterprise that you act for.');
 }
 
 const toFilter = (args: ItemsArgs, now: Instant): ItemFilter => ({

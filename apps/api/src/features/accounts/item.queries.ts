@@ -44,7 +44,7 @@ const maxChangedItems = 1000;
 /** Everything that a mutation changed on its account. A person who may change an account may see it. */
 export const changedItems = defineQuery({
   waitsFor: [accounts],
-  answer: async (_viewer, { changedBy }: { readonly changedBy: CommandId }, models): Promise<Item[]> => {
+  async answer(_viewer, { changedBy }: { readonly changedBy: CommandId }, models): Promise<Item[]> {
     const { entries } = await models.accounts.items({ first: maxChangedItems }, { changedBy });
     return entries.map(itemAt(models.clock.now()));
   },

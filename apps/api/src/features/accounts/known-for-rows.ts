@@ -1,10 +1,10 @@
 // Collects what an association knows about the payments on a bank statement.
 import { paymentReferenceOf } from '@jointly/domain';
-import { formatMoney, days, instant } from '@jointly/kernel';
+import { days, formatMoney, indexBy, instant } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { referencesIn, type BankRow, type Bill, type Known } from '@jointly/bank-statements';
-import { delegatesIn } from '../parties/delegates';
+import { loadDelegateNames } from '../parties/delegates';
 
 const allEntries = { first: 20_000 };
 
@@ -29,7 +29,7 @@ export async function readKnownForRows(models: ReadModels, rows: readonly BankRo
     ...(await directory.enterprises(allEntries)).entries,
     ...(await directory.suppliers(allEntries)).entries,
   ];
-  const delegates = await delegatesIn(models);
+  const delegates = await loadDelegateNames(models);
   const { timeZone } = (await directory.association())!;
   // Swedish dates have the form "2027-01-18".
   const dayFormat = new Intl.DateTimeFormat('sv-SE', { timeZone });
@@ -55,7 +55,7 @@ export async function readKnownForRows(models: ReadModels, rows: readonly BankRo
     })),
     bills: await billsNamedBy(rows, models, book),
   };
-  return { known, items: new Map(owedItems.map((item) => [item.id, item])) };
+  return { known, items: indexBy(owedItems, 'id') };
 }
 
 /** The bills whose payment references appear in the rows. */

@@ -2,10 +2,10 @@
 import { ArgsType } from '@nestjs/graphql';
 import { described, money, moneySchema, type Instant } from '@jointly/kernel';
 import { accounts, directory, itemShape, defineDocument, enterpriseShape } from '@jointly/read-models';
-import { sortBy } from 'es-toolkit';
+import { mapAsync, sortBy } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { Fault } from '../../core/http/fault';
+import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { BookArg, inBook, periodTexts } from './book.args';
 import { requireBookkeeper } from './book-rights';
@@ -31,9 +31,9 @@ export const openItems = defineField('Query', 'openItems', {
   type: [itemShape],
   args: OpenItemsArgs,
   waitsFor: [accounts],
-  answer: async (viewer, { asOf, periodEndsAt, ...args }, models): Promise<Item[]> => {
+  async answer(viewer, { asOf, periodEndsAt, ...args }, models): Promise<Item[]> {
     await requireBookkeeper(viewer, args.book);
-    if (asOf && periodEndsAt) throw new Fault('BAD_USER_INPUT', 'Give either asOf or periodEndsAt, not both.');
+    if (asOf && periodEndsAt) throw badInput('Give either asOf or periodEndsAt, not both.');
     const at = periodEndsAt ?? asOf ?? models.clock.now();
     const query = periodEndsAt ? 'openItemsByDate' : 'openItems';
     return (await models.accounts[query](at, maxOpenItems, inBook(args).book)).map(itemAt(at));
@@ -42,15 +42,14 @@ export const openItems = defineField('Query', 'openItems', {
 
 const maxItemsPerEnterprise = 100;
 
-/** What the viewer's enterprises owe, the earliest due date first. */
 export const myObligations = defineField('Query', 'myObligations', {
   description: 'What the viewer’s enterprises owe, the earliest due date first, 100 of each enterprise at most.',
   type: [itemShape],
   waitsFor: [accounts, directory],
-  answer: async (viewer, _args, models): Promise<Item[]> => {
+  async answer(viewer, _args, models): Promise<Item[]> {
     const own = await viewer.ownEnterprises(models.directory);
-    const pages = await Promise.all(
-      own.map((party) => models.accounts.items({ first: maxItemsPerEnterprise }, { party, open: true })),
+    const pages = await mapAsync(own, (party) =>
+      models.accounts.items({ first: maxItemsPerEnterprise }, { party, open: true }),
     );
     const owed = pages.flatMap(({ entries }) => entries).filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
     return sortBy(owed, [({ dueAt }) => dueAt ?? '']).map(itemAt(models.clock.now()));
@@ -68,7 +67,7 @@ export const owedBy = defineField(enterpriseShape, 'owed', {
   type: owedShape,
   nullable: true,
   waitsFor: [accounts, directory],
-  answer: async (viewer, { id }, models) => {
+  async answer(viewer, { id }, models) {
     if (!(await viewer.sees(id))) return null;
     const [{ open = 0, overdue = 0 } = {}] = await models.accounts.owed(models.clock.now(), id);
     const { currency } = (await models.directory.association())!;

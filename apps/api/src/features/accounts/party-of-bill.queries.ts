@@ -12,7 +12,7 @@ export interface PaymentOfBill {
 /** The party whose account has the bill. It is the named one, unless the bill is on the other of those two accounts. */
 export const partyOfBill = defineQuery({
   waitsFor: [],
-  answer: async ({ association }, { party, book = associationBook, obligationId }: PaymentOfBill, models) => {
+  async answer({ association }, { party, book = associationBook, obligationId }: PaymentOfBill, models) {
     const unnamed = [book, associationBook];
     if (party.kind !== 'BOOK' || obligationId === undefined || !unnamed.includes(party.id)) return party;
     for (const id of new Set([party.id, ...unnamed])) {

@@ -4,10 +4,10 @@ import type { ReadModels } from '@jointly/installation';
 import { UnreadableTable } from '@jointly/tables';
 import { AmbiguousList, bankMeanings, readList, type BankList } from '@jointly/bank-statements';
 import { checkedChoices } from '../../core/fields/list-choices';
-import { Fault } from '../../core/http/fault';
+import { badInput, forbidden } from '../../core/http/fault';
 import { association } from '../parties/association.fields';
 import type { Viewer } from '../../core/rights/viewer';
-import { type BankRowsArgs } from './bank-list.args';
+import type { BankRowsArgs } from './bank-list.args';
 import { keepsBook } from './book-rights';
 
 /** What to answer if a list can be read in several ways. */
@@ -31,11 +31,10 @@ export async function readBankList(
   try {
     return await readList({ text, books: { currency, decimals: currencyDigits(currency) }, answers });
   } catch (error) {
-    if (error instanceof UnreadableTable)
-      throw new Fault('BAD_USER_INPUT', error.message, 200, { reason: error.reason });
+    if (error instanceof UnreadableTable) throw badInput(error.message, { reason: error.reason });
     if (!(error instanceof AmbiguousList)) throw error;
     const { question, example } = error;
-    throw new Fault('BAD_USER_INPUT', `${questions[question]} The list says: ${example}`, 200, { question, example });
+    throw badInput(`${questions[question]} The list says: ${example}`, { question, example });
   }
 }
 
@@ -45,7 +44,6 @@ export async function requireBookCurrency(
   book: string | null | undefined,
   models: ReadModels,
 ): Promise<string> {
-  if (!(await keepsBook(viewer, book)))
-    throw new Fault('FORBIDDEN', 'Only people who keep the books can use bank statements.');
+  if (!(await keepsBook(viewer, book))) throw forbidden('Only people who keep the books can use bank statements.');
   return (await association.answer(viewer, {}, models)).currency;
 }

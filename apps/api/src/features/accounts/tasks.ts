@@ -9,7 +9,7 @@ export const findBillsToPay: FindTasks = async ({ viewer, models }) =>
 
 /** The payments that members have reported. Nobody checks that of an enterprise for which they act. */
 export const findPaymentsToCheck: FindTasks = async ({ viewer, own, models }) => {
-  if (!viewer.holds('COORDINATOR', 'TREASURER')) return [];
+  if (!viewer.isCoordinatorOrTreasurer) return [];
   const filter = { book: null, open: true, isReportedPaid: true } as const;
   return (await models.accounts.items({ first: 500 }, filter)).entries
     .filter(({ partyId }) => !own.some((id) => id === partyId))

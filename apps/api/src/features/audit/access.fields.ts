@@ -4,7 +4,7 @@ import { instantSchema } from '@jointly/domain';
 import { described, nullable } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { isFull, scopeOf } from '../../core/rights/inspect';
+import { findVisibleScope, isFull } from '../../core/rights/inspect';
 
 const accessShape = defineDocument('AuditAccess', 'How much of the log the viewer may read.', {
   isFull: described(Type.Boolean(), 'Whether it covers all joint actions and all times, and so the books too.'),
@@ -20,10 +20,10 @@ export const access = defineField('Query', 'auditAccess', {
     'How much of the log the viewer may read. Null unless they are a coordinator, a treasurer or an auditor.',
   type: accessShape,
   waitsFor: [],
-  answer: (viewer) => {
-    const scope = scopeOf(viewer);
+  answer(viewer) {
+    const scope = findVisibleScope(viewer);
     if (!scope) return Promise.resolve(null);
-    const isRecorded = !viewer.holds('COORDINATOR', 'TREASURER');
+    const isRecorded = !viewer.isCoordinatorOrTreasurer;
     const { start, end, actions } = scope;
     const expiresAt = isRecorded ? viewer.permit?.end : null;
     return Promise.resolve({ isFull: isFull(scope), isRecorded, start, end, actionCount: actions?.length, expiresAt });

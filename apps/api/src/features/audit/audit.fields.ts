@@ -23,13 +23,13 @@ class HistoryArgs extends PageArgs {
 const History = connectionType(historyEntryShape);
 
 /** What happened to a thing or a person, the oldest first. @throws Fault FORBIDDEN */
-export const historyOf = defineField('Query', 'history', {
+export const historyEntries = defineField('Query', 'history', {
   description: `What happened to something or somebody, event by event, the oldest first. ${underPermit}`,
   type: History,
   args: HistoryArgs,
   cost: 600,
   waitsFor: [history],
-  answer: async (viewer, args, models): Promise<Connection<HistoryEntry>> => {
+  async answer(viewer, args, models): Promise<Connection<HistoryEntry>> {
     // `inspect` records what an auditor looks at, and returns what the auditor's permit allows to see.
     const visibleScope = await inspect(viewer, { at: 'HISTORY', about: args.id }, models);
     const page = await models.history.about(args.id, pageRequest(args));
@@ -57,14 +57,14 @@ class FigureArgs extends PageArgs {
   actionId?: string | null;
 }
 
-/** The events behind a figure, the oldest first. @throws Fault FORBIDDEN */
+/** @throws Fault FORBIDDEN */
 export const eventsOfFigure = defineField('Query', 'explanation', {
   description: `The events that a figure follows from, the oldest first. ${underPermit}`,
   type: History,
   args: FigureArgs,
   cost: 600,
   waitsFor: [facts, history],
-  answer: async (viewer, args, models): Promise<Connection<HistoryEntry>> => {
+  async answer(viewer, args, models): Promise<Connection<HistoryEntry>> {
     const { figure, enterpriseId, actionId } = args;
     const visibleScope = await inspect(viewer, { at: 'FIGURES', about: actionId ?? enterpriseId }, models);
     const only = {
@@ -92,7 +92,7 @@ export const checkpoint = defineField('Query', 'checkpoint', {
   type: checkpointShape,
   cost: 500,
   waitsFor: [],
-  answer: async (viewer, _args, models) => {
+  async answer(viewer, _args, models) {
     await inspect(viewer, { at: 'CHECKPOINT' }, models);
     const { log, signingKey } = models;
     // The events of each association are hashed in a Merkle tree of their own.

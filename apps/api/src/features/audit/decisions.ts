@@ -1,9 +1,10 @@
 // Finds who proposed, approved or rejected what an event is about.
+import { mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
-import type { RecordedEvent } from '@jointly/kernel';
+import { indexBy, type RecordedEvent } from '@jointly/kernel';
 import { decisionStepsOf, type DecisionStep } from '@jointly/read-models';
 
-export interface FoundStep {
+interface FoundStep {
   readonly as: DecisionStep;
   readonly sequence: number;
 }
@@ -17,14 +18,12 @@ export async function decisionsAround(
   { history }: ReadModels,
 ): Promise<FoundStep[]> {
   const own = decisionStepsOf(event).filter(({ as }) => as !== 'ENDS');
-  const found = await Promise.all(
-    own.slice(0, mostProposals).map(async ({ id, as }) => {
-      const next = (backward: boolean) => history.events.decisionSteps(id, { after: sequence, backward });
-      const earlier = as === 'OPENS' ? [] : backToProposal(await next(true));
-      return earlier ? [...earlier, { as, sequence }, ...untilEnd(await next(false))] : [];
-    }),
-  );
-  const bySequence = new Map(found.flat().map((step) => [step.sequence, step]));
+  const found = await mapAsync(own.slice(0, mostProposals), async ({ id, as }) => {
+    const next = (backward: boolean) => history.events.decisionSteps(id, { after: sequence, backward });
+    const earlier = as === 'OPENS' ? [] : backToProposal(await next(true));
+    return earlier ? [...earlier, { as, sequence }, ...untilEnd(await next(false))] : [];
+  });
+  const bySequence = indexBy(found.flat(), 'sequence');
   return [...bySequence.values()].sort((one, other) => one.sequence - other.sequence);
 }
 

@@ -14,7 +14,7 @@ import {
 } from '@jointly/domain';
 import { formatFigure, systemActor, type Instant, type Money, type RecordedEvent } from '@jointly/kernel';
 import { classifyItem, topicOf } from '@jointly/read-models';
-import { labelOf } from '../proposals/change-shapes';
+import { fieldLabel } from '../proposals/change-shapes';
 import type { Names } from './names';
 
 const schemas = new Map(allEvents.map(({ type, schema }) => [type, (schema as TObject).properties]));
@@ -26,7 +26,7 @@ const aboutRecording = /^(consent|evidence|paper|standing|matches|takings|observ
 const isPrivate = ({ type, stream }: RecordedEvent, field: string): boolean =>
   topicOf(stream) === 'ACCESS' || /identity|legalId/i.test(field) || (type === 'BallotCast' && field === 'choice');
 
-export function fieldsOf(event: RecordedEvent): FieldChange[] {
+export function listEventFields(event: RecordedEvent): FieldChange[] {
   const shown = Object.entries(event.data).filter(([field]) => !aboutRecording.test(field) && !isPrivate(event, field));
   return listChanges({}, Object.fromEntries(shown), schemas.get(event.type) ?? {}).filter(
     ({ field }) => !/\.evidence\./.test(field),
@@ -40,7 +40,7 @@ export const happenedAt = ({ data, occurredAt }: RecordedEvent): Instant =>
   (dateFields.map((field) => data[field]).find((at) => typeof at === 'string') as Instant | undefined) ?? occurredAt;
 
 /** The sign of an account item says in which direction it goes, which its sentence has in words. */
-export function amountOf({ stream, data }: RecordedEvent): Money | null {
+export function findAmount({ stream, data }: RecordedEvent): Money | null {
   const found = ['amount', 'total', 'cost', 'estimatedValue']
     .map((field) => data[field] as Partial<Money> | undefined)
     .find((one) => one?.minor !== undefined) as Money | undefined;
@@ -57,7 +57,7 @@ interface Context {
 const erased = 'somebody whose name was erased';
 
 /** What happened, in a sentence with its parties and figures, and without the person who recorded it. */
-export function summaryOf(event: RecordedEvent, { names, association, next }: Context): string {
+export function summarize(event: RecordedEvent, { names, association, next }: Context): string {
   const nameOf = (id: string): string => (names.has(id) ? (names.get(id) ?? erased) : id);
   if (event.type === 'ItemEntered' || event.type === 'ItemPosted') return itemSummary(event, nameOf);
   if (event.type === 'LogInspected') return lookSummary(event, nameOf);
@@ -70,8 +70,8 @@ export function summaryOf(event: RecordedEvent, { names, association, next }: Co
   const member = names.get(event.data['enterpriseId'] as string);
   const sentence = member ? described.replace(/^(A member|An enterprise)(?=[ ’])/, () => member) : described;
   if (isAboutRules(event))
-    return `${sentence} ${describeRules(event, association).replace(/\b[a-z]+[A-Z]\w+/g, (rule) => labelOf(rule).toLowerCase())}`;
-  const figures = fieldsOf(event)
+    return `${sentence} ${describeRules(event, association).replace(/\b[a-z]+[A-Z]\w+/g, (rule) => fieldLabel(rule).toLowerCase())}`;
+  const figures = listEventFields(event)
     // Without their name, the prices that a member would pay alone would read as those of its commitment.
     .filter(({ field }) => !field.startsWith('baselines'))
     .flatMap(({ field, after }) =>
@@ -89,7 +89,7 @@ function inWords({ field, type, value }: TypedValue, names: Names, sentence: str
   const isFigure = (type === 'MONEY' && (value as Money).minor !== 0) || type === 'UNIT_PRICE' || type === 'QUANTITY';
   const words = isParty ? names.get(value as string) : isFigure && formatFigure(value as never);
   if (!words || sentence.includes(words)) return undefined;
-  return isParty ? words : `${labelOf(field).toLowerCase()} ${words}`;
+  return isParty ? words : `${fieldLabel(field).toLowerCase()} ${words}`;
 }
 
 const itemNames: Readonly<Record<string, string>> = {

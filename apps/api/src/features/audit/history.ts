@@ -1,3 +1,4 @@
+import { uniq } from 'es-toolkit';
 import { isOfNamedActions, type VisibleScope } from '@jointly/audit';
 import {
   associationStream,
@@ -35,7 +36,7 @@ export async function entriesAt(
     events.map(({ event }) => event.eventId),
     models,
   );
-  const nameOf = await namesIn([...events, ...causes.values(), ...effects.values()].flat(), models);
+  const nameOf = await loadPartyNames([...events, ...causes.values(), ...effects.values()].flat(), models);
   const rules =
     events.some(({ event }) => isAboutRules(event)) &&
     (await models.load<ActiveAssociation>(associationStream(association)));
@@ -95,11 +96,11 @@ async function linked(
 }
 
 /** Names for a history. An erased person or enterprise is shown by its id. */
-async function namesIn(events: readonly NumberedEvent[], models: ReadModels): Promise<NameOf> {
+async function loadPartyNames(events: readonly NumberedEvent[], models: ReadModels): Promise<NameOf> {
   const { directory } = models;
-  const ids = [
-    ...new Set(events.flatMap(({ event }) => JSON.stringify(event).match(/\b(enterprise|person|supplier)_\w+/g) ?? [])),
-  ];
+  const ids = uniq(
+    events.flatMap(({ event }) => JSON.stringify(event).match(/\b(enterprise|person|supplier)_\w+/g) ?? []),
+  );
   const known = await Promise.all([
     directory.enterprisesById(ids),
     directory.personsById(ids),

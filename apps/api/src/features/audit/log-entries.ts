@@ -1,9 +1,11 @@
 // Turns events into entries of a history, as far as a permit covers them.
+import { mapAsync } from 'es-toolkit';
 import { actionsOf, isOfNamedActions, type VisibleScope } from '@jointly/audit';
 import { allEvents, associationStream, isWithin, type ActiveAssociation } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import {
   EventRegistry,
+  indexBy,
   readLeafBody,
   sealedAt,
   systemActor,
@@ -12,9 +14,9 @@ import {
 } from '@jointly/kernel';
 import { papersIn, topicOf } from '@jointly/read-models';
 import { decisionsAround } from './decisions';
-import { amountOf, fieldsOf, happenedAt, summaryOf } from './event-content';
+import { findAmount, happenedAt, listEventFields, summarize } from './event-content';
 import type { LogEntry } from './log-entry-shapes';
-import { namesIn, type Names } from './names';
+import { loadNames, type Names } from './names';
 import { shownFields } from './recorded-fields';
 
 const registry = new EventRegistry(allEvents);
@@ -45,32 +47,29 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
   const named = events.map(({ event }) => [event.data, actionsOf(event)]);
   const causeIds = events.map(({ event }) => event.metadata.causationId);
   const [names, causes, { state }] = await Promise.all([
-    namesIn(named, scope, models),
+    loadNames(named, scope, models),
     models.history.mentions('EVENT', causeIds),
     models.load<ActiveAssociation>(associationStream(association)),
   ]);
-  return Promise.all(
-    events.map(async ({ sequence, event }) => ({
-      ...contentOf(event, names, log),
-      ...(await decisionsAndPapersOf(sequence, event, log)),
-      sequence,
-      since: sequence,
-      summary: summaryOf(event, { names, association: state, next: () => eventNumbered(sequence + 1, log) }),
-      // An event that follows from a deadline names itself as its cause.
-      causedBy:
-        causes.find((one) => one.id === event.metadata.causationId && one.sequence < sequence)?.sequence ?? null,
-    })),
-  );
+  return mapAsync(events, async ({ sequence, event }) => ({
+    ...describeContent(event, names, log),
+    ...(await findDecisionsAndPapers(sequence, event, log)),
+    sequence,
+    since: sequence,
+    summary: summarize(event, { names, association: state, next: () => eventNumbered(sequence + 1, log) }),
+    // An event that follows from a deadline names itself as its cause.
+    causedBy: causes.find((one) => one.id === event.metadata.causationId && one.sequence < sequence)?.sequence ?? null,
+  }));
 }
 
-const actorOf = ({ metadata: { actor } }: RecordedEvent) => (actor === systemActor ? null : actor);
+const personWhoActed = ({ metadata: { actor } }: RecordedEvent) => (actor === systemActor ? null : actor);
 
 /** What people tell a mediator, and what the register knows of a person, is not for an audit. */
 const isConfidential = ({ stream }: RecordedEvent): boolean => ['DISPUTES', 'ACCESS'].includes(topicOf(stream));
 
-function contentOf(event: RecordedEvent, names: Names, { models }: VisibleLog) {
+function describeContent(event: RecordedEvent, names: Names, { models }: VisibleLog) {
   const id = actionsOf(event).findLast((one) => names.has(one) && !/^(enterprise|person|supplier)_/.test(one));
-  const fields = fieldsOf(event);
+  const fields = listEventFields(event);
   const details = shownFields(fields.slice(0, mostDetails), names, (field, sealed) =>
     /^(reason|reference|purpose)$/.test(field) && !isConfidential(event)
       ? models.name(sealedAt(sealed, event))
@@ -79,11 +78,11 @@ function contentOf(event: RecordedEvent, names: Names, { models }: VisibleLog) {
   return {
     type: event.type,
     topic: topicOf(event.stream),
-    amount: amountOf(event),
+    amount: findAmount(event),
     within: id === undefined ? null : { id, name: names.get(id)! },
     recordedAt: event.recordedAt,
     happenedAt: happenedAt(event),
-    recordedById: actorOf(event),
+    recordedById: personWhoActed(event),
     details,
     detailCount: details.length + Math.max(0, fields.length - mostDetails),
   };
@@ -97,7 +96,7 @@ const stepNames = {
   ENDS: 'REJECTED',
 } as const;
 
-async function decisionsAndPapersOf(sequence: number, event: RecordedEvent, log: VisibleLog) {
+async function findDecisionsAndPapers(sequence: number, event: RecordedEvent, log: VisibleLog) {
   const steps = (await decisionsAround({ sequence, event }, log.models))
     .map((step) => ({ ...step, event: eventNumbered(step.sequence, log)! }))
     .filter((step) => isCovered(step.event, log.scope));
@@ -107,8 +106,8 @@ async function decisionsAndPapersOf(sequence: number, event: RecordedEvent, log:
     .flatMap((one) => papersIn(one.data).map(({ uri, sha256 }) => ({ uri: sealedAt(uri, one), sha256 })));
   return {
     decisions: steps.map(({ as, sequence, event }) => {
-      return { step: stepNames[as], sequence, personId: actorOf(event), recordedAt: event.recordedAt };
+      return { step: stepNames[as], sequence, personId: personWhoActed(event), recordedAt: event.recordedAt };
     }),
-    papers: [...new Map(papers.map((paper) => [paper.sha256, paper])).values()],
+    papers: [...indexBy(papers, 'sha256').values()],
   };
 }

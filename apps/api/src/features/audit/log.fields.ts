@@ -1,6 +1,7 @@
 // The history of the association, of a joint action or of a member, inside the viewer's permit.
 import { ArgsType, ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
+import { mapAsync, uniq } from 'es-toolkit';
 import { actionsOf, type VisibleScope } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
 import { described, earliest, latest, type Instant } from '@jointly/kernel';
@@ -16,21 +17,21 @@ import {
 import { IntArg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { Fault, notFound } from '../../core/http/fault';
+import { forbidden, notFound } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { matchesSearch } from '../../core/lists/search';
 import type { Viewer } from '../../core/rights/viewer';
-import { inspectOnce, scopeOf } from '../../core/rights/inspect';
+import { findVisibleScope, inspectOnce } from '../../core/rights/inspect';
 import { eventNumbered, isCovered, logEntriesAt } from './log-entries';
 import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
-import { isJointAction, isNamedBy, namesIn } from './names';
+import { isJointAction, isNamedBy, loadNames } from './names';
 
 export const waitsFor = [history, directory];
 
 @ArgsType()
-class EntriesArgs extends PageArgs implements EntriesArgs {
+class EntriesArgs extends PageArgs {
   @OptionalArg(ID, 'A joint action, a member or anything else that events name. Absent for the whole association.')
   aboutId?: string | null;
 
@@ -54,7 +55,7 @@ class EntriesArgs extends PageArgs implements EntriesArgs {
 }
 
 /** The period is cut to that of the permit, so that no filter tells anything about events outside it. */
-function filterOf({ aboutId, personId, topics, type, start, end }: EntriesArgs, scope: VisibleScope): EventFilter {
+function toEventFilter({ aboutId, personId, topics, type, start, end }: EntriesArgs, scope: VisibleScope): EventFilter {
   return {
     about: aboutId ?? undefined,
     actor: personId ?? undefined,
@@ -72,10 +73,10 @@ export const logEntries = defineField('Query', 'logEntries', {
   args: EntriesArgs,
   cost: 3_000,
   waitsFor,
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     const { association } = viewer;
     const scope = await inspectOnce(viewer, { at: 'HISTORY', about: args.aboutId }, models);
-    const filter = filterOf(args, scope);
+    const filter = toEventFilter(args, scope);
     const request = { ...pageRequest(args), backward: Boolean(args.latestFirst) !== Boolean(args.backward) };
     const { entries: sequences, hasNextPage } = await models.history.events.find(filter, request);
     const entries = await logEntriesAt(sequences, { association, scope, models });
@@ -97,7 +98,7 @@ export const logEntry = defineField('Query', 'logEntry', {
   args: EntryArgs,
   cost: 600,
   waitsFor,
-  answer: async (viewer, { sequence }, models) => {
+  async answer(viewer, { sequence }, models) {
     const log = { association: viewer.association, scope: permittedScope(viewer), models };
     const event = eventNumbered(sequence, log);
     if (!event || !isCovered(event, log.scope)) throw notFound('event');
@@ -110,8 +111,8 @@ export const logEntry = defineField('Query', 'logEntry', {
 
 /** @throws Fault FORBIDDEN */
 export function permittedScope(viewer: Viewer): VisibleScope {
-  const scope = scopeOf(viewer);
-  if (!scope) throw new Fault('FORBIDDEN', 'Only coordinators, treasurers and auditors with a permit read the log.');
+  const scope = findVisibleScope(viewer);
+  if (!scope) throw forbidden('Only coordinators, treasurers and auditors with a permit read the log.');
   return scope;
 }
 
@@ -146,27 +147,27 @@ export const auditSubjects = defineField('Query', 'auditSubjects', {
   args: SubjectsArgs,
   cost: 3_000,
   waitsFor,
-  answer: async (viewer, { search, chosenId }, models) => {
-    const lists = await subjectsOf(permittedScope(viewer), models);
+  async answer(viewer, { search, chosenId }, models) {
+    const lists = await listSubjects(permittedScope(viewer), models);
     const found = lists.map((all) => all.filter(({ name }) => matchesSearch(search, name)));
-    const [actions, members, people] = lists.map((all, place) => [
-      ...new Set([...all.filter(({ id }) => id === chosenId), ...found[place]!.slice(0, mostSubjects)]),
-    ]);
+    const [actions, members, people] = lists.map((all, place) =>
+      uniq([...all.filter(({ id }) => id === chosenId), ...found[place]!.slice(0, mostSubjects)]),
+    );
     return { actions, members, people, isComplete: found.every(({ length }) => length <= mostSubjects) };
   },
 });
 
-async function subjectsOf(scope: VisibleScope, models: ReadModels) {
+async function listSubjects(scope: VisibleScope, models: ReadModels) {
   const { events } = models.history;
   const actions = (await events.titled()).filter((one) => isJointAction(one) && isNamedBy(scope, one));
   const members = scope.actions ? [] : (await models.directory.enterprises(wholeList)).entries;
   const { start, end } = scope;
-  const actors = await Promise.all((scope.actions ?? [undefined]).map((about) => events.actors({ about, start, end })));
+  const actors = await mapAsync(scope.actions ?? [undefined], (about) => events.actors({ about, start, end }));
   const byName = (all: { id: string; name: string | null }[]) =>
     all.sort((one, other) => (one.name ?? '').localeCompare(other.name ?? ''));
   return [
     actions.map(({ id, title }) => ({ id, name: title })),
     byName(members.map(({ id, name }) => ({ id, name: models.name(name) }))),
-    byName([...(await namesIn(actors, scope, models))].map(([id, name]) => ({ id, name }))),
+    byName([...(await loadNames(actors, scope, models))].map(([id, name]) => ({ id, name }))),
   ];
 }

@@ -14,7 +14,7 @@ export const isNamedBy = ({ actions, end }: VisibleScope, one: TitledDocument): 
   !isJointAction(one) || (actions?.includes(one.id) !== false && (end === undefined || one.openedAt < end));
 
 /** The names of all ids that occur anywhere in `data`. */
-export async function namesIn(data: unknown, scope: VisibleScope, models: ReadModels) {
+export async function loadNames(data: unknown, scope: VisibleScope, models: ReadModels) {
   const { directory, history } = models;
   const ids = [...new Set(JSON.stringify(data).match(/\b[a-z]+_[\w-]+/g))];
   const startingWith = (prefix: string) => ids.filter((id) => id.startsWith(prefix));

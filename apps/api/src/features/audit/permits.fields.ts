@@ -1,9 +1,10 @@
 // The permits of auditors, for the officers who give them and the people who confirm them.
 import { Type } from '@sinclair/typebox';
+import { mapAsync } from 'es-toolkit';
 import { associationStream, idSchema, instantSchema, type ActiveAssociation, type Permit } from '@jointly/domain';
 import { described, nullable, sealedAt, type SealedField } from '@jointly/kernel';
 import { defineDocument, sealedText } from '@jointly/read-models';
-import { Fault } from '../../core/http/fault';
+import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { eventNumbered, type VisibleLog } from './log-entries';
 import { waitsFor } from './log.fields';
@@ -19,7 +20,7 @@ const permitShape = defineDocument('AuditPermit', 'What an auditor may read, and
 });
 
 /** A sealed text opens only with the event that contains it, which the state does not name. */
-async function purposeOf({ personId, scope: { purpose } }: Permit, log: Omit<VisibleLog, 'scope'>) {
+async function findSealedPurpose({ personId, scope: { purpose } }: Permit, log: Omit<VisibleLog, 'scope'>) {
   const filter = { about: personId, type: ['RoleGranted'] };
   const { entries } = await log.models.history.events.find(filter, { first: 100, backward: true });
   const granted = entries
@@ -33,19 +34,17 @@ export const permits = defineField('Query', 'auditPermits', {
   type: [permitShape],
   cost: 500,
   waitsFor,
-  answer: async (viewer, _args, models) => {
-    if (!viewer.holds('COORDINATOR', 'TREASURER'))
-      throw new Fault('FORBIDDEN', 'Only coordinators and treasurers see the permits of auditors.');
+  async answer(viewer, _args, models) {
+    if (!viewer.isCoordinatorOrTreasurer)
+      throw forbidden('Only coordinators and treasurers see the permits of auditors.');
     const { association } = viewer;
     const { state } = await models.load<ActiveAssociation>(associationStream(association));
     const all = state.grants.filter((grant): grant is Permit => grant.scope !== undefined);
-    return Promise.all(
-      all.toReversed().map(async (permit) => {
-        const { personId, scope, end: expiresAt, awaits } = permit;
-        const limits = { start: scope.start, end: scope.end, actionIds: scope.actions ?? [] };
-        const purpose = await purposeOf(permit, { association, models });
-        return { personId, purpose, ...limits, expiresAt, awaitsConfirmation: awaits !== undefined };
-      }),
-    );
+    return mapAsync(all.toReversed(), async (permit) => {
+      const { personId, scope, end: expiresAt, awaits } = permit;
+      const limits = { start: scope.start, end: scope.end, actionIds: scope.actions ?? [] };
+      const purpose = await findSealedPurpose(permit, { association, models });
+      return { personId, purpose, ...limits, expiresAt, awaitsConfirmation: awaits !== undefined };
+    });
   },
 });

@@ -3,7 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import type { FieldChange, TypedValue } from '@jointly/domain';
 import { described, isSealed, type SealedField } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
-import { labelOf as inWords, valueShape, type ChangeValue } from '../proposals/change-shapes';
+import { fieldLabel as inWords, showChanges, valueShape } from '../proposals/change-shapes';
 import type { Names } from './names';
 
 export const recordedFieldShape = defineDocument('RecordedField', 'A field of an event, or of what events led to.', {
@@ -12,26 +12,18 @@ export const recordedFieldShape = defineDocument('RecordedField', 'A field of an
   before: described(Type.Array(valueShape), 'The value that was replaced. Empty if there was none.'),
   after: described(Type.Array(valueShape), 'The value. Several for a list or a row. Empty if it was removed.'),
 });
-export type RecordedField = Static<typeof recordedFieldShape>;
+type RecordedField = Static<typeof recordedFieldShape>;
 
 /** The plain text of a sealed value: null if it was erased, and undefined if it is not shown. */
 type Opens = (field: string, sealed: SealedField) => string | null | undefined;
 
-const fieldOfType: Readonly<Record<string, string>> = {
-  TIME: 'at',
-  MONEY: 'money',
-  UNIT_PRICE: 'unitPrice',
-  QUANTITY: 'quantity',
-};
-
 /** Some fields are named by a code, such as "allocation.FREIGHT". */
-const labelOf = (field: string): string => inWords(field.replace(/\b[A-Z_]{2,}\b/g, (code) => code.toLowerCase()));
+const toLabel = (field: string): string => inWords(field.replace(/\b[A-Z_]{2,}\b/g, (code) => code.toLowerCase()));
 
 /** Ids of events and hashes say nothing to people. */
 const isTechnical = (text: string): boolean => /^[0-9a-f-]{32,64}$|^[\w-]{43}$/.test(text);
 
-function contentOf({ field, type, value }: TypedValue, names: Names, opens?: Opens): object | undefined {
-  if (type in fieldOfType) return { [fieldOfType[type]!]: value };
+function toContent({ field, type, value }: TypedValue, names: Names, opens?: Opens): object | undefined {
   if (type === 'REFERENCE')
     return names.has(value as string) ? { subjectId: value, text: names.get(value as string) } : undefined;
   // A state has no schema that tells a currency from a code.
@@ -42,13 +34,5 @@ function contentOf({ field, type, value }: TypedValue, names: Names, opens?: Ope
 }
 
 /** Leaves out things without a name, and fields of which nothing remains then. */
-export function shownFields(changes: readonly FieldChange[], names: Names, opens?: Opens): RecordedField[] {
-  const shown = (values: readonly TypedValue[]): ChangeValue[] =>
-    values.flatMap((one) => {
-      const content = contentOf(one, names, opens);
-      return content ? [{ field: one.field, label: labelOf(one.field), type: one.type, ...content }] : [];
-    });
-  return changes
-    .map(({ field, before, after }) => ({ field, label: labelOf(field), before: shown(before), after: shown(after) }))
-    .filter(({ before, after }) => before.length + after.length > 0);
-}
+export const shownFields = (changes: readonly FieldChange[], names: Names, opens?: Opens): RecordedField[] =>
+  showChanges(changes, (value) => toContent(value, names, opens), toLabel);

@@ -8,7 +8,7 @@ import { described, earliest, instant, nullable, type Instant } from '@jointly/k
 import { accounts, defineDocument, facts } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { Fault, notFound } from '../../core/http/fault';
+import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery, type ReadModel } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
@@ -16,7 +16,7 @@ import { inspectAll, inspectOnce } from '../../core/rights/inspect';
 import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
 import { logEntryShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
-import { isJointAction, namesIn } from './names';
+import { isJointAction, loadNames } from './names';
 import { books, indicators, jointAction, mostFolded, type Replayed } from './past-states';
 import { recordedFieldShape, shownFields } from './recorded-fields';
 import { compareStates, listState, mostRows } from './state-rows';
@@ -61,7 +61,7 @@ class IndicatorArgs extends MomentArgs {
 const shifted = (at: Instant, milliseconds: number): Instant => instant(Date.parse(at) + milliseconds);
 
 /** The moment as a time and as the number of the last event until then, both inside the permit. */
-async function momentOf({ asOf, sequence }: MomentArgs, log: VisibleLog) {
+async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
   const { scope, models } = log;
   const asked = (sequence ? eventNumbered(sequence, log)?.recordedAt : asOf) ?? models.clock.now();
   const at = [models.clock.now(), scope.end && shifted(scope.end, -1)].reduce<Instant>(
@@ -74,12 +74,12 @@ async function momentOf({ asOf, sequence }: MomentArgs, log: VisibleLog) {
 }
 
 async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
-  const { asOf, last } = await momentOf(args, log);
+  const { asOf, last } = await findMoment(args, log);
   const [sequence, previous] = (await subject.events({ first: 2, after: last + 1, backward: true })).entries;
   const [next] = (await subject.events({ first: 1, after: last })).entries;
   const [before, after] = sequence ? await subject.around(sequence, asOf) : [{}, {}];
   const [{ fields, cut }, changes] = [listState(after), compareStates(before, after)];
-  const names = await namesIn([fields, changes], log.scope, log.models);
+  const names = await loadNames([fields, changes], log.scope, log.models);
   return {
     asOf,
     state: shownFields(fields, names),
@@ -98,13 +98,13 @@ export const replayAction = defineField('Query', 'replayAction', {
   args: ActionArgs,
   cost: 5_000,
   waitsFor,
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     const { association } = viewer;
     const scope = await inspectOnce(viewer, { at: 'RECORDS', view: 'REPLAY', about: args.actionId }, models);
     const [action] = (await models.history.events.titledById([args.actionId])).filter(isJointAction);
     if (!action) throw notFound('joint action');
     if (!isWithin(scope, action.openedAt))
-      throw new Fault('FORBIDDEN', 'This joint action began outside the period of your permit. Read its history.');
+      throw forbidden('This joint action began outside the period of your permit. Read its history.');
     const log = { association, scope, models };
     return replay(jointAction(action.stream, log), args, log);
   },
@@ -117,7 +117,7 @@ const replayOfAll = (
 ) =>
   defineQuery({
     waitsFor: [...waitsFor, readModel],
-    answer: async (viewer: Viewer, args: IndicatorArgs, models: ReadModels) => {
+    async answer(viewer: Viewer, args: IndicatorArgs, models: ReadModels) {
       await inspectAll(viewer, { at, view: 'REPLAY', about: args.enterpriseId }, models);
       const log = { association: viewer.association, scope: {}, models };
       return replay(subjectOf(log, args.enterpriseId), args, log);

@@ -1,4 +1,5 @@
 // Lists the state of any aggregate as rows, and compares two states.
+import { uniq } from 'es-toolkit';
 import { isCollection, isKeyed } from 'immutable';
 import { listChanges, type FieldChange, type TypedValue } from '@jointly/domain';
 import { groupBy, isSealed } from '@jointly/kernel';
@@ -28,22 +29,22 @@ const isFigure = (value: object): boolean =>
 const isComposed = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isSealed(value) && (isCollection(value) || !isFigure(value));
 
-const entriesOf = (value: object): [string, unknown][] | undefined =>
+const asEntries = (value: object): [string, unknown][] | undefined =>
   isKeyed(value) || value instanceof Map ? ([...(value as Iterable<unknown>)] as [string, unknown][]) : undefined;
 
-const itemsOf = (value: object): unknown[] | undefined =>
+const asItems = (value: object): unknown[] | undefined =>
   Array.isArray(value) || isCollection(value) || value instanceof Set ? [...(value as Iterable<unknown>)] : undefined;
 
-const fieldsOf = (value: object) => Object.entries(value).filter(([name]) => !leftOut.has(name));
+const shownEntries = (value: object) => Object.entries(value).filter(([name]) => !leftOut.has(name));
 
-function rowsOf(state: object, path = ''): Row[] {
-  return fieldsOf(state).flatMap(([name, value]: [string, unknown]): Row[] => {
+function toRows(state: object, path = ''): Row[] {
+  return shownEntries(state).flatMap(([name, value]: [string, unknown]): Row[] => {
     const field = `${path}${name}`;
     if (!isComposed(value)) return [{ field, value }];
-    const entries = entriesOf(value);
+    const entries = asEntries(value);
     if (entries) return entries.map(([key, value]) => ({ field, key, value }));
-    const items = itemsOf(value);
-    if (!items) return rowsOf(value, `${field}.`);
+    const items = asItems(value);
+    if (!items) return toRows(value, `${field}.`);
     return items.map((value, place) => ({ field, key: typeof value === 'string' ? value : `#${place}`, value }));
   });
 }
@@ -53,16 +54,16 @@ const mostValues = 40;
 /** Objects and arrays only. The keys of a map become values. */
 function plain(value: unknown): unknown {
   if (!isComposed(value)) return value;
-  const entries = entriesOf(value)?.map(([name, value]) => ({ name, value }));
-  const items = (entries ?? itemsOf(value))?.slice(0, mostValues).map(plain);
-  return items ?? Object.fromEntries(fieldsOf(value).map(([name, one]) => [name, plain(one)]));
+  const entries = asEntries(value)?.map(([name, value]) => ({ name, value }));
+  const items = (entries ?? asItems(value))?.slice(0, mostValues).map(plain);
+  return items ?? Object.fromEntries(shownEntries(value).map(([name, one]) => [name, plain(one)]));
 }
 
 const typed = (field: string, value: unknown): TypedValue[] =>
   listChanges({}, { [field]: [plain(value)] }, {}).flatMap(({ after }) => after);
 
 /** A row begins with the party that it is listed under. */
-function valuesOf({ field, key, value }: Row): TypedValue[] {
+function toValues({ field, key, value }: Row): TypedValue[] {
   const [, party] = /^(enterprise|person|supplier)_/.exec(key ?? '') ?? [];
   const name = party && key !== value ? typed(`${party}Id`, key) : [];
   const own = typed(key === undefined || isComposed(value) ? field : 'value', value).filter(
@@ -75,10 +76,10 @@ export const mostRows = 200;
 
 /** The fields of a state. `cut` has the lists that were too long, with their whole lengths. */
 export function listState(state: object) {
-  const fields = [...groupBy(rowsOf(state), ({ field }) => field)];
+  const fields = [...groupBy(toRows(state), ({ field }) => field)];
   return {
     fields: fields.flatMap(([field, rows]) =>
-      rows.slice(-mostRows).map((row): FieldChange => ({ field, before: [], after: valuesOf(row) })),
+      rows.slice(-mostRows).map((row): FieldChange => ({ field, before: [], after: toValues(row) })),
     ),
     cut: fields.flatMap(([field, { length }]) => (length > mostRows ? [{ field, count: length }] : [])),
   };
@@ -89,14 +90,14 @@ const isSame = (one: unknown, other: unknown): boolean =>
 
 /** The rows that differ. Of a row that changed, only its name and the values that differ are listed. */
 export function compareStates(earlier: object, later: object): FieldChange[] {
-  const byKey = (state: object) => new Map(rowsOf(state).map((row) => [`${row.field} ${row.key}`, row]));
+  const byKey = (state: object) => new Map(toRows(state).map((row) => [`${row.field} ${row.key}`, row]));
   const [old, present] = [byKey(earlier), byKey(later)];
-  return [...new Set([...present.keys(), ...old.keys()])]
+  return uniq([...present.keys(), ...old.keys()])
     .map((key) => [old.get(key), present.get(key)])
     .filter(([was, is]) => !isSame(was?.value, is?.value))
     .slice(0, mostRows)
     .flatMap(([was, is]) => {
-      const [before = [], after = []] = [was, is].map((row) => row && valuesOf(row));
+      const [before = [], after = []] = [was, is].map((row) => row && toValues(row));
       if (isSame(before, after)) return [];
       const differs = (others: TypedValue[]) => (value: TypedValue, place: number) =>
         (place === 0 && ['REFERENCE', 'TEXT', 'CODE'].includes(value.type)) ||

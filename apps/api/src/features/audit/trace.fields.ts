@@ -1,39 +1,40 @@
 // Leads from the association's saving to joint actions, to members, and to the events and papers behind it.
 import { ArgsType, ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
+import { mapAsync, uniq } from 'es-toolkit';
 import { allEvents, isWithin } from '@jointly/domain';
 import { savingOf, type SavingLine } from '@jointly/indicators';
 import { addMoney, described, enumSchema, groupBy, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, facts, type EventFilter, type TitledDocument } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
-import { Fault, notFound } from '../../core/http/fault';
+import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { inspectAll, inspectOnce } from '../../core/rights/inspect';
 import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
 import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
-import { isJointAction, namesIn } from './names';
+import { isJointAction, loadNames } from './names';
 
 /** Savings on different bases, of different classes or in different currencies are never added up. */
-const comparisonOf = ({ basis, class: proof, baselineCost }: SavingLine) =>
+const comparisonKey = ({ basis, class: proof, baselineCost }: SavingLine) =>
   `${proof} ${basis} ${baselineCost.currency}`;
 
-const sumsOf = (lines: readonly SavingLine[]) => ({
+const sumLines = (lines: readonly SavingLine[]) => ({
   baselineCost: lines.map((line) => line.baselineCost).reduce(addMoney),
   jointCost: lines.map((line) => line.jointCost).reduce(addMoney),
   saving: lines.map(savingOf).reduce(addMoney),
 });
 
 /** One total for each comparison, with the joint actions or members that it consists of, the largest first. */
-async function totalsOf(lines: readonly SavingLine[], idOf: (line: SavingLine) => string, log: VisibleLog) {
-  const names = await namesIn([...new Set(lines.map(idOf))], log.scope, log.models);
-  const comparisons = [...groupBy(lines, comparisonOf)].sort(([one], [other]) => one.localeCompare(other));
+async function sumByComparison(lines: readonly SavingLine[], idOf: (line: SavingLine) => string, log: VisibleLog) {
+  const names = await loadNames(uniq(lines.map(idOf)), log.scope, log.models);
+  const comparisons = [...groupBy(lines, comparisonKey)].sort(([one], [other]) => one.localeCompare(other));
   return comparisons.map(([, own]) => ({
     basis: own[0]!.basis,
     isHard: own[0]!.class === 'HARD',
-    ...sumsOf(own),
+    ...sumLines(own),
     parts: [...groupBy(own, idOf)]
-      .map(([id, part]) => ({ of: { id, name: names.get(id) ?? null }, ...sumsOf(part) }))
+      .map(([id, part]) => ({ of: { id, name: names.get(id) ?? null }, ...sumLines(part) }))
       .sort((one, other) => other.saving.minor - one.saving.minor),
   }));
 }
@@ -100,7 +101,7 @@ export const savingTrace = defineField('Query', 'savingTrace', {
   args: TraceArgs,
   cost: 8_000,
   waitsFor: [...waitsFor, facts],
-  answer: async (viewer, { actionId, enterpriseId }, models) => {
+  async answer(viewer, { actionId, enterpriseId }, models) {
     const { association } = viewer;
     const look = { at: 'FIGURES', view: 'TRACE', about: actionId } as const;
     const scope = actionId
@@ -114,8 +115,8 @@ export const savingTrace = defineField('Query', 'savingTrace', {
     );
     return {
       within: action && { id: action.id, name: action.title },
-      totals: await totalsOf(lines, (line) => (action ? line.enterprise : line.action.id), log),
-      sources: action ? await sourcesOf(action, enterpriseId ?? null, log) : [],
+      totals: await sumByComparison(lines, (line) => (action ? line.enterprise : line.action.id), log),
+      sources: action ? await findSources(action, enterpriseId ?? null, log) : [],
     };
   },
 });
@@ -127,7 +128,7 @@ async function coveredAction(id: string, log: VisibleLog): Promise<TitledDocumen
   if (!action) throw notFound('joint action');
   const [last] = (await events.find({ owner: id }, { first: 1, backward: true })).entries;
   if ([action.openedAt, eventNumbered(last!, log)!.recordedAt].every((at) => isWithin(log.scope, at))) return action;
-  throw new Fault('FORBIDDEN', 'A part of this joint action is outside the period of your permit. Read its history.');
+  throw forbidden('A part of this joint action is outside the period of your permit. Read its history.');
 }
 
 const typesLike = (pattern: RegExp): string[] => allEvents.map(({ type }) => type).filter((type) => pattern.test(type));
@@ -141,7 +142,7 @@ const typesOfStep = {
   SHARE: typesLike(/Member\w*(Allocated|Shared|Billed)$|UsageBilled|SalesReported/),
 };
 
-async function sourcesOf(action: TitledDocument, forMember: string | null, log: VisibleLog) {
+async function findSources(action: TitledDocument, forMember: string | null, log: VisibleLog) {
   const { events } = log.models.history;
   const terms = await termsOfRound(action, log);
   const find = (filter: EventFilter) =>
@@ -152,14 +153,12 @@ async function sourcesOf(action: TitledDocument, forMember: string | null, log: 
     ...Object.fromEntries(Object.entries(typesOfStep).map(([step, type]) => [step, { type }])),
     OTHER: others,
   };
-  const sources = await Promise.all(
-    Object.entries<EventFilter>(filters).map(async ([step, filter]) => {
-      const { entries, hasNextPage: hasMore } = await find(filter);
-      // The approved terms of a round have both the prices alone and the supplier's prices.
-      const agreed = step === 'BASELINE' || step === 'OFFER' ? terms : [];
-      return { step, hasMore, entries: await logEntriesAt([...agreed, ...entries.toReversed()], log) };
-    }),
-  );
+  const sources = await mapAsync(Object.entries<EventFilter>(filters), async ([step, filter]) => {
+    const { entries, hasNextPage: hasMore } = await find(filter);
+    // The approved terms of a round have both the prices alone and the supplier's prices.
+    const agreed = step === 'BASELINE' || step === 'OFFER' ? terms : [];
+    return { step, hasMore, entries: await logEntriesAt([...agreed, ...entries.toReversed()], log) };
+  });
   return sources.filter(({ entries }) => entries.length > 0);
 }
 

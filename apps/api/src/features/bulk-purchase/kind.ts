@@ -1,7 +1,8 @@
 // How bulk purchases appear in the list of joint actions, and what members are told of them.
+import { mapAsync } from 'es-toolkit';
 import type { BulkPurchasePhase } from '@jointly/domain';
 import type { ActionDocument } from '@jointly/read-models';
-import type { EnterpriseId, Instant } from '@jointly/kernel';
+import { indexBy, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { isRecent, type Outcome } from '../joint-actions/outcomes';
@@ -57,9 +58,12 @@ const became: Readonly<Partial<Record<BulkPurchasePhase, Outcome['became']>>> = 
 async function outcomes(own: readonly EnterpriseId[], models: ReadModels) {
   const phases = Object.keys(became) as BulkPurchasePhase[];
   const { entries } = await models.bulkPurchases.actions({ first: searchLimit }, { phases });
-  const recent = new Map(entries.filter((one) => isRecent(one.phaseSince, models)).map((one) => [one.id, one]));
-  const parts = await Promise.all(
-    own.map((enterpriseId) => models.bulkPurchases.memberParts(enterpriseId, [...recent.keys()])),
+  const recent = indexBy(
+    entries.filter((one) => isRecent(one.phaseSince, models)),
+    'id',
+  );
+  const parts = await mapAsync(own, (enterpriseId) =>
+    models.bulkPurchases.memberParts(enterpriseId, [...recent.keys()]),
   );
   return parts.flat().flatMap(({ purchaseId: subjectId, enterpriseId, commitment, demand }): Outcome[] => {
     const { title, phase } = recent.get(subjectId)!;

@@ -1,4 +1,5 @@
 // Opens a purchase like an earlier one, and invites last time's members.
+import { chunk } from 'es-toolkit';
 import {
   bulkPurchaseStream,
   enterpriseStream,
@@ -15,9 +16,9 @@ import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 
 /** The enterprises that were invited to a purchase and are still members. */
-const membersOf = defineQuery({
+const invitedMembers = defineQuery({
   waitsFor: [],
-  answer: async ({ association }, { id }: { readonly id: string }, { load }): Promise<string[]> => {
+  async answer({ association }, { id }: { readonly id: string }, { load }): Promise<string[]> {
     const { state } = await load<BulkPurchaseState>(bulkPurchaseStream(association, id));
     const invited = state.status === 'ABSENT' ? [] : [...state.invitations.keys()].sort();
     return filterAsync(invited, async (one) =>
@@ -30,11 +31,9 @@ const membersOf = defineQuery({
 export const openAndInvite: MutationHandler = async ({ send, ask }, data) => {
   let outcome = await send(OpenBulkPurchaseAgain, data);
   const purchaseId = parseStreamId(outcome.stream).id;
-  const members = await ask(membersOf, { id: data['previousPurchaseId'] as string });
-  for (let from = 0; from < members.length; from += mostInvitedAtOnce) {
-    const enterpriseIds = members.slice(from, from + mostInvitedAtOnce);
-    // A request that is repeated later may find other members. Those that are invited already are skipped.
+  const members = await ask(invitedMembers, { id: data['previousPurchaseId'] as string });
+  // A request that is repeated later may find other members. Those that are invited already are skipped.
+  for (const enterpriseIds of chunk(members, mostInvitedAtOnce))
     outcome = await send(InviteEnterprises, { purchaseId, enterpriseIds }, enterpriseIds.join());
-  }
   return outcome;
 };

@@ -1,5 +1,6 @@
 import { ArgsType, ID } from '@nestjs/graphql';
-import type { EnterpriseId } from '@jointly/kernel';
+import { mapAsync } from 'es-toolkit';
+import { indexBy, type EnterpriseId } from '@jointly/kernel';
 import {
   bulkPurchasePhase,
   bulkPurchaseStream,
@@ -72,7 +73,7 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
   type: connectionType(bulkPurchaseShape),
   args: BulkPurchasesArgs,
   waitsFor,
-  answer: async (viewer, args, models): Promise<Connection<ActionDocument>> => {
+  async answer(viewer, args, models): Promise<Connection<ActionDocument>> {
     const cacheKey = `view  ${viewer.seesTotals} ${args.first} ${args.backward} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
     const page = await models.cache.answer(bulkPurchases.name, cacheKey, async () => {
       const { clusterId, phases } = args;
@@ -86,7 +87,7 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
       .filter((action) => viewer.isLimited || viewer.permit !== undefined || belongsToConsortium(action))
       .map(({ id }) => id);
     if (toCheck.length === 0) return page;
-    const checked = new Map((await purchasesShownTo(viewer, toCheck, models)).map((action) => [action.id, action]));
+    const checked = indexBy(await purchasesShownTo(viewer, toCheck, models), 'id');
     const asVisible = (action: ActionDocument): ActionDocument => checked.get(action.id) ?? action;
     const edges = page.edges.map((edge) => ({ ...edge, node: asVisible(edge.node) }));
     return { ...page, edges, nodes: page.nodes.map(asVisible) };
@@ -96,13 +97,13 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
 /** Returns the purchases with these ids, without those that do not exist. */
 export async function purchasesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
   const found = await models.bulkPurchases.actionsById(ids);
-  return Promise.all(found.map(async (action) => visibleTo(await viewer.withRightsIn(action.id), action)));
+  return mapAsync(found, async (action) => visibleTo(await viewer.withRightsIn(action.id), action));
 }
 
 /** The details of a purchase without the members' parts. @throws Fault NOT_FOUND */
 export const purchaseDetails = defineFields(bulkPurchaseShape, purchaseDetailsShape, {
   waitsFor,
-  answer: async (viewer, { id }, models): Promise<PurchaseDocument> => {
+  async answer(viewer, { id }, models): Promise<PurchaseDocument> {
     const purchase = await models.bulkPurchases.purchase(id);
     if (!purchase) throw notFound('bulk purchase');
     return visiblePart({ totals: seesTotals(await viewer.withRightsIn(id), purchase) }, purchaseDetailsShape, purchase);
@@ -116,7 +117,7 @@ export const participants = defineField(bulkPurchaseShape, 'participants', {
   type: connectionType(participantShape),
   args: PageArgs,
   waitsFor: [bulkPurchases, directory],
-  answer: async (person, args, models): Promise<Connection<ParticipantDocument>> => {
+  async answer(person, args, models): Promise<Connection<ParticipantDocument>> {
     // A purchase may belong to a consortium, whose officers have rights there.
     const viewer = await person.withRightsIn(args.id);
     const isOpenToMembers = await isDisclosed(viewer, args.id, models);
@@ -136,14 +137,13 @@ class PartArgs {
   enterpriseId?: string | null;
 }
 
-/** The part of one member, or the viewer's own if none is named. Null if there is none or the viewer may not see it. */
 export const participant = defineField(bulkPurchaseShape, 'part', {
   description: 'One member’s part; by default the viewer’s own. Null if it has none, or the viewer may not see it.',
   type: participantShape,
   nullable: true,
   args: PartArgs,
   waitsFor: [bulkPurchases, directory],
-  answer: async (person, { id, enterpriseId }, models): Promise<ParticipantDocument | null> => {
+  async answer(person, { id, enterpriseId }, models): Promise<ParticipantDocument | null> {
     const viewer = await person.withRightsIn(id);
     const isOpenToMembers = await isDisclosed(viewer, id, models);
     if (enterpriseId && !isOpenToMembers && !(await viewer.sees(enterpriseId))) return null;
@@ -156,7 +156,7 @@ export const participant = defineField(bulkPurchaseShape, 'part', {
 
 async function ownParts(viewer: Viewer, purchase: string, models: ReadModels): Promise<ParticipantDocument[]> {
   const own = await viewer.ownEnterprises(models.directory);
-  const parts = await Promise.all(own.map((enterprise) => models.bulkPurchases.participant(purchase, enterprise)));
+  const parts = await mapAsync(own, (enterprise) => models.bulkPurchases.participant(purchase, enterprise));
   return parts.filter((part) => part !== undefined);
 }
 
@@ -168,7 +168,7 @@ export const offerComparison = defineField(bulkPurchaseShape, 'offerComparison',
   nullable: true,
   cost: 300,
   waitsFor,
-  answer: async (viewer, { id }, models): Promise<OfferComparison | null> => {
+  async answer(viewer, { id }, models): Promise<OfferComparison | null> {
     const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, id));
     if (state.status === 'ABSENT' || !seesTotals(await viewer.withRightsIn(id), state)) return null;
     return compareOffers(state) ?? null;
@@ -183,7 +183,7 @@ export const orderPrices = defineField(bulkPurchaseShape, 'orderPrices', {
   nullable: true,
   cost: 300,
   waitsFor,
-  answer: async (viewer, { id }, models): Promise<OrderPrice[] | null> => {
+  async answer(viewer, { id }, models): Promise<OrderPrice[] | null> {
     const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, id));
     if (state.status === 'ABSENT') return null;
     const { seesMembers } = await viewer.withRightsIn(id);

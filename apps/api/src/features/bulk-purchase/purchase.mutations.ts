@@ -18,7 +18,7 @@ import {
 } from '@jointly/domain';
 import { bulkPurchaseShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
-import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
+import { mutationInCluster } from '../parties/first-cluster';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
 import { openAndInvite } from './open-again';
@@ -31,13 +31,7 @@ const invoice: Part = { field: 'invoiceId', follows: ['purchaseId'] };
 
 /** The mutations that need options. The other commands of a purchase get theirs from `@RegisterCommands`. */
 export const purchaseMutations = [
-  // The input need not name a cluster (`withOptionalCluster`). The purchase is then for the association's first one
-  // (`withFirstCluster`).
-  mutation(withOptionalCluster(OpenBulkPurchase), {
-    returns,
-    creates: ['purchaseId', idOfStream],
-    handle: withFirstCluster(OpenBulkPurchase),
-  }),
+  mutationInCluster(OpenBulkPurchase, { returns, creates: ['purchaseId', idOfStream] }),
   mutation(OpenBulkPurchaseAgain, { returns, creates: ['purchaseId', idOfStream], handle: openAndInvite }),
 
   mutation(DeclareBaseline, { returns, creates: ['baselineId', newBaselineId] }),

@@ -21,7 +21,7 @@ import { money, type EnterpriseId, type Money, type Quantity } from '@jointly/ke
 import { bulkPurchases, commitmentShape } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DecimalText } from '../../core/graphql/types/scalars';
-import { Fault, notFound } from '../../core/http/fault';
+import { badInput, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
@@ -52,7 +52,7 @@ export const whatWillIPay = defineField('Query', 'whatWillIPay', {
   args: QuoteArgs,
   cost: 1_000,
   waitsFor: [bulkPurchases],
-  answer: async (viewer, { purchaseId, enterpriseId, quantity }, models) => {
+  async answer(viewer, { purchaseId, enterpriseId, quantity }, models) {
     if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
     const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, purchaseId));
     if (state.status === 'ABSENT') throw notFound('bulk purchase');
@@ -65,12 +65,14 @@ export const whatWillIPay = defineField('Query', 'whatWillIPay', {
     const maySeeTotals = seesTotals(await viewer.withRightsIn(purchaseId), state);
     const compute = () => visibleQuote(state, member, wanted, maySeeTotals);
     const found = quantity ? compute() : keptQuote(state, `${member} ${maySeeTotals}`, compute);
-    return found && { ...found, prepayment: await prepaymentOf(state, member, found.present.total, viewer, models) };
+    return (
+      found && { ...found, prepayment: await expectedPrepayment(state, member, found.present.total, viewer, models) }
+    );
   },
 });
 
 /** What the member would be asked to pay ahead if it committed now, by the functions that decide on it then. */
-async function prepaymentOf(
+async function expectedPrepayment(
   purchase: Purchase,
   member: EnterpriseId,
   estimatedCost: Money,
@@ -92,9 +94,9 @@ async function prepaymentOf(
 }
 
 /** Whether a commitment counts, at the price that the viewer would be told. */
-export const isCounted = defineQuery({
+const isCounted = defineQuery({
   waitsFor: [bulkPurchases],
-  answer: async (viewer, { purchaseId, enterpriseId }: QuoteArgs, models): Promise<boolean> => {
+  async answer(viewer, { purchaseId, enterpriseId }: QuoteArgs, models): Promise<boolean> {
     const { state } = await models.load<Purchase>(bulkPurchaseStream(viewer.association, purchaseId));
     const banded = !seesTotals(await viewer.withRightsIn(purchaseId), state);
     return commitmentCounts(state, enterpriseId as EnterpriseId, { banded });
@@ -104,7 +106,7 @@ export const isCounted = defineQuery({
 /** @throws Fault BAD_USER_INPUT for a quantity that is not possible */
 function visibleQuote(purchase: Purchase, member: EnterpriseId, wanted: Quantity, maySeeTotals: boolean): Quote | null {
   const refusal = quoteRefusal(purchase, wanted, member);
-  if (refusal) throw new Fault('BAD_USER_INPUT', refusal.message, 200, { field: refusal.field, reason: refusal.code });
+  if (refusal) throw badInput(refusal.message, { field: refusal.field, reason: refusal.code });
   // `banded` computes the price from a coarse step of the total, so that it does not reveal others' quantities.
   const found = quote(purchase, member, wanted, { banded: !maySeeTotals });
   return found ? visiblePart({ totals: maySeeTotals }, quoteShape, found) : null;

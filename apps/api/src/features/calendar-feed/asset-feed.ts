@@ -5,7 +5,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { blockEntry, bookingEntry, takenEntry } from './entries';
 import type { Feed, FeedEvent } from './ics';
 import { windowAround } from './window';
-import { translatorOf } from './language';
+import { loadTranslator } from './language';
 
 /**
  * The feed of an asset's bookings. It shows only whether a booking belongs to the reader's own enterprises. Of others'
@@ -23,7 +23,7 @@ export async function assetFeed(
   const now = models.clock.now();
   const takenTimes = await models.sharedAssets.calendar(id, windowAround(now), now);
   const own = await viewer.ownEnterprises(models.directory);
-  const t = await translatorOf(models);
+  const t = await loadTranslator(models);
   const eventOf = (entry: CalendarEntry): FeedEvent => {
     // An entry without an enterprise is not a booking, but a downtime, for example.
     if (!entry.enterpriseId) return blockEntry(entry, now, t);

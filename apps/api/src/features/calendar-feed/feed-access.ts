@@ -4,10 +4,9 @@ import {
   isMandateInForce,
   personStream,
   type EnterpriseState,
-  type Mandate,
   type PersonState,
 } from '@jointly/domain';
-import { days, later, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import { days, later, type EnterpriseId } from '@jointly/kernel';
 import type { FeedGrant } from '@jointly/privacy';
 import type { ReadModels } from '@jointly/installation';
 import { Viewer } from '../../core/rights/viewer';
@@ -22,7 +21,7 @@ type Under = NonNullable<FeedGrant['under']>;
  * A feed works as long as the right that it was created under: the same mandate, a role in the association, or the
  * custody of the asset. A new mandate does not reactivate the address, since it may have become known to others.
  */
-export async function viewerOf(grant: FeedGrant, models: ReadModels): Promise<Viewer | undefined> {
+export async function loadFeedViewer(grant: FeedGrant, models: ReadModels): Promise<Viewer | undefined> {
   const { association, person, under, expiresAt } = grant;
   const { load, clock } = models;
   if (clock.now() >= expiresAt) return undefined;
@@ -31,7 +30,6 @@ export async function viewerOf(grant: FeedGrant, models: ReadModels): Promise<Vi
   // A lost phone has the addresses that were made before the person was signed out.
   if (state.signedOutAt && state.signedOutAt > later(expiresAt, -lifetime)) return undefined;
   const viewer = await Viewer.of(association, person, load, clock);
-  if (!viewer) return undefined;
   const isRightInForce = under ? await mandateLasts(under, models) : await officeLasts(viewer, grant, models);
   return isRightInForce ? viewer : undefined;
 }
@@ -51,7 +49,7 @@ async function officeLasts(viewer: Viewer, { of: shown }: FeedGrant, models: Rea
 }
 
 /** The first valid mandate of the person for one of these enterprises. */
-export async function mandateOf(
+export async function findMandate(
   { association, person }: Viewer,
   enterprises: readonly EnterpriseId[],
   { load, clock }: ReadModels,
@@ -59,12 +57,8 @@ export async function mandateOf(
   for (const enterpriseId of enterprises) {
     const { state } = await load<EnterpriseState>(enterpriseStream(association, enterpriseId));
     if (state.status !== 'REGISTERED') continue;
-    const mandate = state.mandates.find(
-      (one: Mandate) => isMandateOf(one, person) && isMandateInForce(one, clock.now()),
-    );
+    const mandate = state.mandates.find((one) => one.personId === person && isMandateInForce(one, clock.now()));
     if (mandate) return { enterpriseId, mandateId: mandate.mandateId };
   }
   return undefined;
 }
-
-const isMandateOf = ({ personId }: Mandate, person: PersonId): boolean => personId === person;

@@ -4,8 +4,8 @@ import type { Installation } from '@jointly/installation';
 import { INSTALLATION } from '../../core/installation/tokens';
 import { assetFeed } from './asset-feed';
 import { enterpriseFeed } from './enterprise-feed';
-import { viewerOf } from './feed-access';
-import { icsOf } from './ics';
+import { loadFeedViewer } from './feed-access';
+import { writeCalendar } from './ics';
 
 export const feedPath = '/calendar';
 
@@ -27,13 +27,13 @@ export class CalendarFeeds {
     const grant = this.tokens.decode(token);
     if (!grant) return undefined;
     const models = this.installation.models.of(grant.association);
-    const viewer = await viewerOf(grant, models);
+    const viewer = await loadFeedViewer(grant, models);
     if (!viewer) return undefined;
     const { secrets } = this.installation.keys;
     const { kind, id } = grant.of;
     // An asset's feed also shows others' bookings, whose ids a secret hides. An enterprise's feed has only its own.
     const feed =
       kind === 'ASSET' ? await assetFeed(viewer, id, models, secrets) : await enterpriseFeed(viewer, id, models);
-    return feed && icsOf(feed);
+    return feed && writeCalendar(feed);
   }
 }

@@ -1,7 +1,7 @@
 import ICAL from 'ical.js';
 import { parseICS } from 'node-ical';
 import { associationId, type Instant } from '@jointly/kernel';
-import { icsOf, type FeedEvent } from './ics';
+import { writeCalendar, type FeedEvent } from './ics';
 
 const at = (time: string) => `2026-11-25T${time}:00.000Z` as Instant;
 
@@ -15,7 +15,8 @@ const event = (over: Partial<FeedEvent> = {}): FeedEvent => ({
   ...over,
 });
 
-const text = (...events: FeedEvent[]) => icsOf({ association: associationId('reop'), name: 'Oil press', events });
+const text = (...events: FeedEvent[]) =>
+  writeCalendar({ association: associationId('reop'), name: 'Oil press', events });
 
 /** Content lines as RFC 5545, 3.1 has them, unfolded. */
 const linesOf = (ics: string): string[] => ics.replaceAll('\r\n ', '').split('\r\n').slice(0, -1);
@@ -30,7 +31,7 @@ describe('an iCalendar feed', () => {
 
   it('has names without control characters and line breaks', () => {
     const name = 'Abay\r\nOil\u0007\u2028Press\0';
-    const ics = icsOf({ association: associationId('reop'), name, events: [event({ summary: name })] });
+    const ics = writeCalendar({ association: associationId('reop'), name, events: [event({ summary: name })] });
     expect(linesOf(ics)).toEqual(expect.arrayContaining(['X-WR-CALNAME:Abay Oil Press', 'SUMMARY:Abay Oil Press']));
   });
 
@@ -75,7 +76,7 @@ describe('an iCalendar feed', () => {
     ['an empty one', []],
     ['one with an entry', [event({ summary: 'Fine; really, yes' })]],
   ])('is read alike by two programs: %s', (_, events) => {
-    const ics = icsOf({ association: associationId('reop'), name: 'Press; old, and\nslow', events });
+    const ics = writeCalendar({ association: associationId('reop'), name: 'Press; old, and\nslow', events });
     const read = new ICAL.Component(ICAL.parse(ics) as unknown[]);
     const components = read.getAllSubcomponents('vevent').map((one) => new ICAL.Event(one));
     const shown = components.map(({ summary, endDate, sequence }) => [summary, endDate.toJSDate(), sequence]);

@@ -33,7 +33,7 @@ const anyComponent = [
 ].join('\r\n');
 
 /** Writes the calendar by RFC 5545, in UTC. The same entries give the same bytes. */
-export function icsOf({ association, name, events }: Feed): string {
+export function writeCalendar({ association, name, events }: Feed): string {
   const calendar = new ICalCalendar({
     prodId: { company: 'Jointly', product: 'Jointly', language: 'EN' },
     name: escape(oneLine(name), false),

@@ -1,3 +1,4 @@
+import { mapAsync } from 'es-toolkit';
 import { campaigns, campaignShape, directory, fundingShape, type CampaignDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
@@ -6,7 +7,7 @@ import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { visiblePart, type Visibility } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
-import { fundingsOf } from '../funding/funding.queries';
+import { actionFundings } from '../funding/funding.queries';
 
 /** Contributions and sales of each member are visible to people who keep the accounts, and to the member itself. */
 export async function campaignVisibility(person: Viewer, id: string, models: ReadModels): Promise<Visibility> {
@@ -22,21 +23,18 @@ const visibleTo = (
   found: readonly CampaignDocument[],
   models: ReadModels,
 ): Promise<CampaignDocument[]> =>
-  Promise.all(
-    found.map(async (one) => visiblePart(await campaignVisibility(viewer, one.id, models), campaignShape, one)),
-  );
+  mapAsync(found, async (one) => visiblePart(await campaignVisibility(viewer, one.id, models), campaignShape, one));
 
 /** Returns the campaigns with these ids, without those that do not exist. */
 export const campaignsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
   visibleTo(viewer, await models.campaigns.campaignsById(ids), models);
 
-/** Returns the newest first. */
 export const campaignList = defineField('Query', 'campaigns', {
   description: 'The campaigns of an association, the newest first.',
   type: connectionType(campaignShape),
   args: PageArgs,
   waitsFor: [campaigns, directory],
-  answer: async (viewer, args, models): Promise<Connection<CampaignDocument>> => {
+  async answer(viewer, args, models): Promise<Connection<CampaignDocument>> {
     const page = await models.campaigns.campaigns(pageRequest(args));
     return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries, models) });
   },
@@ -45,5 +43,5 @@ export const campaignList = defineField('Query', 'campaigns', {
 export const campaignFundings = defineField(campaignShape, 'fundings', {
   description: 'Attempts to raise money for it, the latest last.',
   type: [fundingShape],
-  ...fundingsOf,
+  ...actionFundings,
 });

@@ -1,4 +1,5 @@
 import { ArgsType } from '@nestjs/graphql';
+import { mapAsync, uniq } from 'es-toolkit';
 import {
   consortia,
   consortiumShape,
@@ -27,17 +28,16 @@ import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { defineQuery } from '../../core/queries/query';
 import { visibleParts, visiblePart, type Visibility } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
-import { fundingsOf } from '../funding/funding.queries';
+import { actionFundings } from '../funding/funding.queries';
 import { hasEnded } from '../parties/has-ended';
 
-/** Queries wait until these read models include what the client wrote before. */
 const waitsFor = [consortia, directory];
 
 /**
  * Owners, officers and people who keep the association's accounts see everything about a consortium. Others see its
  * description.
  */
-async function visibilityOf(
+async function findVisibility(
   viewer: Viewer,
   { id, officers }: ConsortiumDocument,
   models: ReadModels,
@@ -53,20 +53,20 @@ async function visibilityOf(
 /** Returns the consortia with these ids, without those that do not exist. */
 export const consortiaShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) => {
   const found = await models.consortia.consortiaById(ids);
-  return Promise.all(found.map((one) => visibleTo(viewer, one, models)));
+  return mapAsync(found, (one) => visibleTo(viewer, one, models));
 };
 
 /** A consortium without the fields that the viewer may not see. */
 const visibleTo = async (viewer: Viewer, one: ConsortiumDocument, models: ReadModels): Promise<ConsortiumDocument> =>
-  visiblePart(await visibilityOf(viewer, one, models), consortiumShape, one);
+  visiblePart(await findVisibility(viewer, one, models), consortiumShape, one);
 
 /** `consortia` returns the oldest first. */
 const listInOrder = (order: 'consortia' | 'newest') =>
   defineQuery({
     waitsFor,
-    answer: async (viewer, args: PageArgs, models): Promise<Connection<ConsortiumDocument>> => {
+    async answer(viewer, args: PageArgs, models): Promise<Connection<ConsortiumDocument>> {
       const page = await models.consortia[order](pageRequest(args));
-      const entries = await Promise.all(page.entries.map((one) => visibleTo(viewer, one, models)));
+      const entries = await mapAsync(page.entries, (one) => visibleTo(viewer, one, models));
       return connectionOf({ ...page, entries });
     },
   });
@@ -84,7 +84,7 @@ export const consortiumVisibility = (viewer: Viewer, id: string, models: ReadMod
   viewer.once(consortiumVisibility, id, async () => {
     const [found] = await models.consortia.consortiaById([id]);
     if (!found) throw notFound('consortium');
-    return visibilityOf(viewer, found, models);
+    return findVisibility(viewer, found, models);
   });
 
 /**
@@ -105,12 +105,12 @@ function withoutOpenVotes({ own = [] }: Visibility, item: MeetingDocument['items
   return { ...item, ballots };
 }
 
-export const meetingsOf = defineField(consortiumShape, 'meetings', {
+export const consortiumMeetings = defineField(consortiumShape, 'meetings', {
   description: 'Its meetings, those called last first.',
   type: connectionType(meetingShape),
   args: PageArgs,
   waitsFor,
-  answer: async (viewer, { id, ...args }, models): Promise<Connection<MeetingDocument>> => {
+  async answer(viewer, { id, ...args }, models): Promise<Connection<MeetingDocument>> {
     const visibility = await consortiumVisibility(viewer, id, models);
     const page = await models.consortia.meetings(id, pageRequest(args));
     return connectionOf(page, (meeting) => meetingFor(visibility, meeting));
@@ -120,9 +120,7 @@ export const meetingsOf = defineField(consortiumShape, 'meetings', {
 /** Returns the meetings with these ids, without those that do not exist. */
 export async function meetingsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
   const found = await models.consortia.meetingsById(ids);
-  return Promise.all(
-    found.map(async (one) => meetingFor(await consortiumVisibility(viewer, one.consortiumId, models), one)),
-  );
+  return mapAsync(found, async (one) => meetingFor(await consortiumVisibility(viewer, one.consortiumId, models), one));
 }
 
 /** The meetings and agenda items that commands can name. They are used to find out what the viewer can do now. */
@@ -150,30 +148,29 @@ class CapTableArgs {
   at?: Instant | null;
 }
 
-export const capTableOf = defineField(consortiumShape, 'capTable', {
+export const capTable = defineField(consortiumShape, 'capTable', {
   description:
     'The shareholders at any time. Owners, officers and people who keep the books see all; others see their own.',
   type: [holdingShape],
   args: CapTableArgs,
   waitsFor,
-  answer: async (viewer, { id, at }, models): Promise<HoldingDocument[]> => {
+  async answer(viewer, { id, at }, models): Promise<HoldingDocument[]> {
     const visibility = await consortiumVisibility(viewer, id, models);
     return visibleParts(await models.consortia.capTable(id, at ?? undefined), visibility);
   },
 });
 
-/** The delegates of its members, for viewers who may see the members. */
-export const delegatesOf = defineField(consortiumShape, 'delegates', {
+export const delegates = defineField(consortiumShape, 'delegates', {
   description: 'The members’ delegates, who can be elected. Only for viewers who may see the shareholders.',
   type: [personShape],
   waitsFor,
-  answer: async (viewer, { id }, models) => {
-    const holdings = await capTableOf.answer(viewer, { id }, models);
-    const mandates = await Promise.all(
-      holdings.map(({ enterpriseId }) => models.directory.mandatesOfEnterprise(enterpriseId)),
+  async answer(viewer, { id }, models) {
+    const holdings = await capTable.answer(viewer, { id }, models);
+    const mandates = await mapAsync(holdings, ({ enterpriseId }) =>
+      models.directory.mandatesOfEnterprise(enterpriseId),
     );
     const people = mandates.flat().flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : one.personId));
-    return peopleShownTo(viewer, [...new Set(people)], models);
+    return peopleShownTo(viewer, uniq(people), models);
   },
 });
 
@@ -187,5 +184,5 @@ export const rulePackList = defineField('Query', 'rulePacks', {
 export const consortiumFundings = defineField(consortiumShape, 'fundings', {
   description: 'The attempts to raise more capital, the latest last.',
   type: [fundingShape],
-  ...fundingsOf,
+  ...actionFundings,
 });

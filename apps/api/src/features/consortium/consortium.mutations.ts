@@ -15,7 +15,7 @@ import {
 } from '@jointly/domain';
 import { consortiumShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
-import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
+import { mutationInCluster } from '../parties/first-cluster';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
 import { registerConsortium } from './register.mutations';
@@ -28,12 +28,7 @@ const agendaItem: Part = { field: 'itemId', follows: ['consortiumId'] };
 
 export const consortiumMutations = [
   mutation(WriteRulePack, { creates: ['rulePackId', newRulePackId] }),
-  // If the input names no cluster, the consortium is proposed in the association's first one.
-  mutation(withOptionalCluster(ProposeConsortium), {
-    returns,
-    creates: ['consortiumId', newConsortiumId],
-    handle: withFirstCluster(ProposeConsortium),
-  }),
+  mutationInCluster(ProposeConsortium, { returns, creates: ['consortiumId', newConsortiumId] }),
   // `RegisterConsortium`, which can also enter the consortium as an enterprise.
   registerConsortium(returns),
 

@@ -6,12 +6,12 @@ import { mutation } from '../../core/commands/mutation';
 import { allOrNothing, type MutationHandler, type MutationContext } from '../../core/commands/mutations.service';
 import type { PayloadField } from '../../core/commands/payload';
 import { defineQuery } from '../../core/queries/query';
-import { enterEnterprise } from '../parties/registration.mutations';
+import { enterEnterprise } from '../parties/enter-enterprise';
 
 const nameAndCluster = defineQuery({
   waitsFor: [consortia],
   latest: true,
-  answer: async (_viewer, { id }: { readonly id: string }, models) => {
+  async answer(_viewer, { id }: { readonly id: string }, models) {
     const [{ title: name, clusterId } = {}] = await models.consortia.consortiaById([id]);
     return name !== undefined && clusterId !== undefined ? { name, clusterId } : null;
   },

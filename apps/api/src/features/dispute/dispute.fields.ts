@@ -1,16 +1,20 @@
+import { uniq } from 'es-toolkit';
 import {
   AddDisputeStatement,
   ApproveDisputeOutcome,
+  disputeIdOf,
   enterpriseStream,
   everMandated,
   ProposeDisputeOutcome,
   type EnterpriseState,
 } from '@jointly/domain';
 import {
+  accounts,
   directory,
   disputes,
   disputeShape,
   history,
+  itemShape,
   personShape,
   type DisputeDocument,
   type PersonDocument,
@@ -30,7 +34,7 @@ type Who = Pick<Viewer, 'association' | 'person'>;
  * Why somebody can't decide in a dispute: a member for which they act or acted, or something that they recorded about
  * the disputed item.
  */
-export async function involvementIn(disputeId: string, { person }: Who, models: ReadModels) {
+export async function findInvolvement(disputeId: string, { person }: Who, models: ReadModels) {
   const [mandate] = await models.directory.mandatesOfPerson(person);
   if (mandate) return { memberId: mandate.enterpriseId };
   const [one] = await models.disputes.byIds([disputeId]);
@@ -40,13 +44,13 @@ export async function involvementIn(disputeId: string, { person }: Who, models: 
 }
 
 /** The fields that a command on the dispute needs. */
-export const commandFieldsOf = async (
+export const toCommandFields = async (
   { id: disputeId, enterpriseId, action }: DisputeDocument,
   who: Who,
   models: ReadModels,
-) => ({ disputeId, enterpriseId, action, ...(await involvementIn(disputeId, who, models)) });
+) => ({ disputeId, enterpriseId, action, ...(await findInvolvement(disputeId, who, models)) });
 
-/** The read models from which `involvementIn` finds out who is involved. */
+/** The read models from which `findInvolvement` finds out who is involved. */
 export const involvementModels = [directory, disputes, history];
 const waitsFor = involvementModels;
 
@@ -54,14 +58,14 @@ const waitsFor = involvementModels;
 export const viewersInvolvement = defineQuery({
   waitsFor,
   latest: true,
-  answer: (viewer, disputeId: string, models) => involvementIn(disputeId, viewer, models),
+  answer: (viewer, disputeId: string, models) => findInvolvement(disputeId, viewer, models),
 });
 
 /** Both sides see a dispute, and so do people who could decide on it. A mediator who acts for a competitor does not. */
 async function maySee(viewer: Viewer, one: DisputeDocument, models: ReadModels): Promise<boolean> {
   // The joint action may belong to a consortium, whose officers have rights there.
   if (await (await viewer.withRightsIn(one.actionId)).sees(one.enterpriseId)) return true;
-  const refusal = await refusalNow(ApproveDisputeOutcome, await commandFieldsOf(one, viewer, models), viewer, models);
+  const refusal = await refusalNow(ApproveDisputeOutcome, await toCommandFields(one, viewer, models), viewer, models);
   return refusal?.code !== 'NOT_PERMITTED' && refusal?.code !== 'TAKES_PART';
 }
 
@@ -73,7 +77,7 @@ export const disputesShownTo = async (viewer: Viewer, ids: readonly string[], mo
   seenBy(viewer, await models.disputes.byIds(ids), models);
 
 /** The disputes about a joint action, the oldest first. */
-export const disputesOf = defineField(JointAction, 'disputes', {
+export const actionDisputes = defineField(JointAction, 'disputes', {
   description: 'The disputes that the viewer may see.',
   type: [disputeShape],
   cost: 100,
@@ -93,21 +97,19 @@ export const disputesOfBatches = defineField('Query', 'batchDisputes', {
 });
 
 const mayMediate = async (who: Who, one: DisputeDocument, models: ReadModels) =>
-  !(await refusalNow(ProposeDisputeOutcome, await commandFieldsOf(one, who, models), who, models));
+  !(await refusalNow(ProposeDisputeOutcome, await toCommandFields(one, who, models), who, models));
 
 /** Everybody who could propose an outcome. */
-export const mediatorsOf = defineField(disputeShape, 'mediators', {
+export const mediators = defineField(disputeShape, 'mediators', {
   description:
     'The mediators who can propose an outcome now, which are those without a part in the matter. Empty while an outcome is proposed. If there is nobody otherwise, a coordinator can give the role to somebody from outside.',
   type: [personShape],
   cost: 100,
   waitsFor,
-  answer: async (viewer, { id }, models): Promise<PersonDocument[]> => {
+  async answer(viewer, { id }, models): Promise<PersonDocument[]> {
     const { association, officers } = viewer;
     const [one] = await models.disputes.byIds([id]);
-    const able = await filterAsync([...new Set(officers)], (person) =>
-      mayMediate({ association, person }, one!, models),
-    );
+    const able = await filterAsync(uniq(officers), (person) => mayMediate({ association, person }, one!, models));
     return peopleShownTo(viewer, able, models);
   },
 });
@@ -127,7 +129,7 @@ async function isAnswered(
 /** Disputes in which only one side has made a statement, and the viewer could do so for the other. */
 export const unanswered = defineQuery({
   waitsFor: [disputes, directory],
-  answer: async (viewer, _args: object, models): Promise<DisputeDocument[]> => {
+  async answer(viewer, _args: object, models): Promise<DisputeDocument[]> {
     const openDisputes = await models.disputes.disputes({ status: 'OPENED' });
     const isMine = async (one: DisputeDocument) => {
       const { id: disputeId, side, enterpriseId } = one;
@@ -143,9 +145,22 @@ export const unanswered = defineQuery({
 /** Disputes that wait for a mediator, where the viewer could be the mediator. */
 export const toMediate = defineQuery({
   waitsFor,
-  answer: async (viewer, _args: object, models): Promise<DisputeDocument[]> => {
+  async answer(viewer, _args: object, models): Promise<DisputeDocument[]> {
     if (!viewer.holds('MEDIATOR')) return [];
     const openDisputes = await models.disputes.disputes({ status: 'OPENED' });
     return filterAsync(openDisputes, (one) => mayMediate(viewer, one, models));
+  },
+});
+
+export const disputeOfItem = defineField(itemShape, 'lastDispute', {
+  description: 'The dispute about it, also after it has ended. Null if there never was one.',
+  type: disputeShape,
+  nullable: true,
+  cost: 100,
+  waitsFor: [accounts, ...involvementModels],
+  async answer(viewer, { id }, models) {
+    const [item] = await models.accounts.itemsById([id]);
+    const ids = item?.actionId ? [disputeIdOf(item.partyId, id, item.actionId)] : [];
+    return (await disputesShownTo(viewer, ids, models))[0] ?? null;
   },
 });

@@ -17,10 +17,10 @@ interface Line {
  * What the log says about something that a member could dispute; null if there is no such thing that the viewer may
  * see.
  */
-export const lineOf = defineQuery({
+export const disputableLine = defineQuery({
   waitsFor: [accounts, facts, history],
   latest: true,
-  answer: async (viewer, { enterpriseId, lineId }: Line, models) => {
+  async answer(viewer, { enterpriseId, lineId }: Line, models) {
     const [item] = await models.accounts.itemsById([lineId]);
     const charge = item?.partyId === enterpriseId && item.actionId !== null ? item : undefined;
     const obligation = await models.indicators.obligation(enterpriseId, lineId);
@@ -30,7 +30,7 @@ export const lineOf = defineQuery({
         ? latest(charge.recordedAt, charge.dueAt ?? charge.recordedAt)
         : (charge?.dueAt ?? obligation?.dueAt);
     if (!dueAt) return null;
-    const action = obligation?.action ?? { kind: categoryOf(charge!), id: charge!.actionId! };
+    const action = obligation?.action ?? { kind: actionCategory(charge!), id: charge!.actionId! };
     // The joint action may belong to a consortium, whose officers have rights there.
     if (!(await (await viewer.withRightsIn(action.id)).sees(enterpriseId))) return null;
     return {
@@ -42,7 +42,7 @@ export const lineOf = defineQuery({
 });
 
 /** The kind of a joint action as events name it, such as "bulkPurchase". */
-function categoryOf({ actionId, batchId, kind }: ItemDocument): string {
+function actionCategory({ actionId, batchId, kind }: ItemDocument): string {
   if (batchId) return kind === 'OPENING' ? openingKind : duesKind;
   return kindOf(actionId!).targets[0]!.aggregate.category;
 }

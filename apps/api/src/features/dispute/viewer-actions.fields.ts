@@ -1,26 +1,26 @@
-// The API’s queries and fields of disputes.
+// What the viewer can do in a dispute, and whether they can open one.
 import { ArgsType, ID } from '@nestjs/graphql';
-import { dispute, disputeIdOf } from '@jointly/domain';
+import { dispute } from '@jointly/domain';
 import type { EnterpriseId } from '@jointly/kernel';
-import { accounts, disputeShape, itemShape } from '@jointly/read-models';
+import { disputeShape } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
 import { actionsOn } from '../joint-actions/actions-on';
 import { IdArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
-import { disputesShownTo, commandFieldsOf, involvementModels } from './dispute.fields';
-import { lineOf } from './line.queries';
+import { involvementModels, toCommandFields } from './dispute.fields';
+import { disputableLine } from './line.queries';
 
 export const disputeActions = defineField(disputeShape, 'viewerActions', {
   description: 'What the viewer can do in it now and until when, and why other actions are refused.',
   type: [viewerActionShape],
   cost: 100,
   waitsFor: involvementModels,
-  answer: async (viewer, { id }, models) => {
+  async answer(viewer, { id }, models) {
     const [one] = await models.disputes.byIds([id]);
     return actionsOn(
       { aggregate: dispute, id: 'disputeId' },
-      await commandFieldsOf(one!, viewer, models),
+      await toCommandFields(one!, viewer, models),
       viewer,
       models,
     );
@@ -42,23 +42,10 @@ export const lineActions = defineField('Query', 'lineActions', {
   type: [viewerActionShape],
   args: LineArgs,
   cost: 100,
-  waitsFor: lineOf.waitsFor,
-  answer: async (viewer, { id: lineId, enterpriseId }, models) => {
-    const line = await lineOf.answer(viewer, { enterpriseId, lineId }, models);
+  waitsFor: disputableLine.waitsFor,
+  async answer(viewer, { id: lineId, enterpriseId }, models) {
+    const line = await disputableLine.answer(viewer, { enterpriseId, lineId }, models);
     if (!line) return [];
     return actionsOn({ aggregate: dispute, id: 'lineId' }, { enterpriseId, lineId, line }, viewer, models);
-  },
-});
-
-export const disputeOfItem = defineField(itemShape, 'lastDispute', {
-  description: 'The dispute about it, also after it has ended. Null if there never was one.',
-  type: disputeShape,
-  nullable: true,
-  cost: 100,
-  waitsFor: [accounts, ...involvementModels],
-  answer: async (viewer, { id }, models) => {
-    const [item] = await models.accounts.itemsById([id]);
-    const ids = item?.actionId ? [disputeIdOf(item.partyId, id, item.actionId)] : [];
-    return (await disputesShownTo(viewer, ids, models))[0] ?? null;
   },
 });

@@ -16,7 +16,7 @@ export const batchesShownTo = async (viewer: Viewer, ids: readonly string[], mod
 const batchesOfKind = (kind: BatchDocument['kind']) =>
   defineQuery({
     waitsFor: [batches],
-    answer: async (viewer, { book }: BookArgs, models): Promise<BatchDocument[]> => {
+    async answer(viewer, { book }: BookArgs, models): Promise<BatchDocument[]> {
       await requireBookkeeper(viewer, book);
       return models.batches.inBook(toStoredBook(book), kind);
     },
@@ -43,7 +43,7 @@ export const openOfBatch = defineField(batchShape, 'open', {
   description: 'What members and suppliers still owe of its lines.',
   type: MoneyObject,
   waitsFor: [batches, accounts],
-  answer: async (viewer, { id }, models) => {
+  async answer(viewer, { id }, models) {
     const [batch] = await models.batches.byIds([id]);
     const { bookId, total } = batch!;
     const owed = await viewer.once(batches, `${bookId}`, () => owedByBatch(bookId, models));

@@ -37,7 +37,7 @@ interface List {
 const lineOfUnknownParty = defineQuery({
   waitsFor: [directory],
   latest: true,
-  answer: async (viewer, { book, lines }: List, models) => {
+  async answer(viewer, { book, lines }: List, models) {
     if (!(await keepsBook(viewer, book))) return { place: -1 };
     const ids = lines.flatMap(({ party }) => party?.id ?? []);
     const known = {

@@ -25,8 +25,8 @@ import { consortia, defineDocument, directory, wholeList } from '@jointly/read-m
 import type { ReadModels } from '@jointly/installation';
 import { sortBy, sumBy } from 'es-toolkit';
 import { Arg } from '../../core/fields/arg-decorators';
-import { domainData, inputPartOf } from '../../core/graphql/types/input';
-import { Fault } from '../../core/http/fault';
+import { domainData, nestedInputType } from '../../core/graphql/types/input';
+import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
 import { BookArgs, toStoredBook } from '../accounts/book.args';
@@ -66,7 +66,7 @@ async function findPayers(book: string | null, models: ReadModels): Promise<Dues
 export const duesOfMembers = defineQuery({
   waitsFor: [directory, consortia],
   latest: true,
-  answer: async (viewer, { book, ...terms }: DuesTerms & { readonly book?: string | undefined }, models) => {
+  async answer(viewer, { book, ...terms }: DuesTerms & { readonly book?: string | undefined }, models) {
     if (!(await keepsBook(viewer, book))) return [];
     const { state } = await models.load<Batches>(batchStream(viewer.association, book));
     return duesFor(terms, await findPayers(book ?? null, models), state);
@@ -87,7 +87,7 @@ function toPreview(found: ReturnType<typeof duesFor>, currency: string) {
 
 const termsSchema = named('DuesTerms', 'The period and the amounts of a run of dues.', duesTermsSchema);
 
-const TermsInput = inputPartOf(termsSchema, 'terms');
+const TermsInput = nestedInputType(termsSchema, 'terms');
 
 @ArgsType()
 class PreviewArgs extends BookArgs {
@@ -102,7 +102,7 @@ export const duesPreview = defineField('Query', 'duesPreview', {
   args: PreviewArgs,
   cost: 1_000,
   waitsFor: duesOfMembers.waitsFor,
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
     const book = toStoredBook(args.book) ?? undefined;
     const terms = domainData(termsSchema, args.terms) as unknown as DuesTerms;
@@ -110,7 +110,7 @@ export const duesPreview = defineField('Query', 'duesPreview', {
     const amounts = [...terms.rates.map(({ amount }) => amount), terms.joiningFee];
     const [malformed] = inputRefusals(termsSchema, terms);
     if (malformed || amounts.some((amount) => amount && amount.currency !== currency))
-      throw new Fault('BAD_USER_INPUT', malformed?.message ?? `All amounts must be in ${currency}.`);
+      throw badInput(malformed?.message ?? `All amounts must be in ${currency}.`);
     return toPreview(await duesOfMembers.answer(viewer, { ...terms, book }, models), currency);
   },
 });

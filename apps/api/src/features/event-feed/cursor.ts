@@ -2,7 +2,7 @@
 import type { LogRows } from '@jointly/event-store';
 import { logStream, readLeafBody, type AssociationId } from '@jointly/kernel';
 import { decodeCursor, encodeCursor } from '../../core/graphql/types/connection';
-import { Fault } from '../../core/http/fault';
+import { badInput, Fault } from '../../core/http/fault';
 
 export type FeedLog = Pick<LogRows, 'rows' | 'sizeOf' | 'inStream'>;
 
@@ -17,12 +17,11 @@ interface Place {
   readonly restores: readonly Restore[];
 }
 
-const markOf = (leaf: Buffer | undefined): string => leaf?.toString('base64url', 0, 9) ?? '';
+const shortenLeaf = (leaf: Buffer | undefined): string => leaf?.toString('base64url', 0, 9) ?? '';
 
-const epochOf = (restores: readonly Restore[]): number => restores.at(-1)?.[1] ?? 0;
+const latestEpoch = (restores: readonly Restore[]): number => restores.at(-1)?.[1] ?? 0;
 
-const badCursor = (): Fault =>
-  new Fault('BAD_USER_INPUT', 'after must be a cursor of this association’s feed.', 200, { field: 'after' });
+const badCursor = (): Fault => badInput('after must be a cursor of this association’s feed.', { field: 'after' });
 
 export class Cursors {
   private readonly restores: readonly Restore[];
@@ -41,7 +40,7 @@ export class Cursors {
     return encodeCursor([
       this.association,
       sequence,
-      markOf(leaf),
+      shortenLeaf(leaf),
       ...this.restores.filter(([at]) => at <= sequence).flat(),
     ]);
   }
@@ -49,7 +48,7 @@ export class Cursors {
   /** The sequence of the cursor's event; undefined if this log lacks it. @throws Fault BAD_USER_INPUT */
   find(cursor: string): number | undefined {
     const { sequence, mark } = this.read(cursor);
-    return markOf(this.leafAt(sequence)) === mark ? sequence : undefined;
+    return shortenLeaf(this.leafAt(sequence)) === mark ? sequence : undefined;
   }
 
   /** The error for a cursor that `find` does not find, once this server has caught up. */
@@ -57,7 +56,7 @@ export class Cursors {
     const place = this.read(cursor);
     const parting = this.partingFrom(place);
     // Each restore has an epoch above all earlier ones.
-    const isAhead = epochOf(place.restores) > epochOf(this.restores);
+    const isAhead = latestEpoch(place.restores) > latestEpoch(this.restores);
     if (isAhead || (parting === undefined && place.sequence > this.log.sizeOf(this.association)))
       return new Fault('UNAVAILABLE', 'This server’s log has not reached the cursor yet. Try again in a moment.', 503, {
         retryAfter: 1,

@@ -17,10 +17,10 @@ import {
 import type { AllReadModels } from '@jointly/installation';
 import { systemActor, type AssociationId, type PersonId, type StoredEvent } from '@jointly/kernel';
 import { topicOf, type EventTopic } from '@jointly/read-models';
-import { activeKeyOf, keyIssuer } from '../../core/auth/program-keys';
+import { keyIssuer, requireActiveKey } from '../../core/auth/program-keys';
 import { associationUnknown, Viewers } from '../../core/auth/viewers.service';
 import type { RequestContext } from '../../core/graphql/context';
-import { Fault } from '../../core/http/fault';
+import { forbidden } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
 
 export interface FeedReader {
@@ -65,7 +65,7 @@ export class FeedReaders {
   }
 
   private async program({ holder, association: named }: RequestContext): Promise<FeedReader> {
-    const { association, programKeyId: readerId, scopes } = await activeKeyOf(holder, this.models);
+    const { association, programKeyId: readerId, scopes } = await requireActiveKey(holder, this.models);
     if (named !== undefined && named !== association) throw associationUnknown();
     return { association, readerId, recordedAs: { actor: systemActor }, mayRead: (event) => isInScopes(scopes, event) };
   }
@@ -76,12 +76,9 @@ export class FeedReaders {
     const { state } = await this.models.load<Partial<ActiveAssociation>>(associationStream(association), asOf);
     const [grants, now] = [state.grants ?? [], this.models.clock.now()];
     const scope = permitOf(grants, person, now)?.scope;
-    if (!scope) throw new Fault('FORBIDDEN', 'Only auditors, and programs with an approved key, can read the feed.');
+    if (!scope) throw forbidden('Only auditors, and programs with an approved key, can read the feed.');
     if (holdsRole(grants, person, ['COORDINATOR', 'TREASURER'], now))
-      throw new Fault(
-        'FORBIDDEN',
-        'The feed shows how each member voted, so coordinators and treasurers don’t get it. Use a key.',
-      );
+      throw forbidden('The feed shows how each member voted, so coordinators and treasurers don’t get it. Use a key.');
     const mayRead = (event: StoredEvent): boolean =>
       isOfParties(event.stream) || (isOfNamedActions(event, scope) && isWithin(scope, event.recordedAt));
     return { association, readerId: person, recordedAs: { actor: person, signInBy }, mayRead };
@@ -94,6 +91,6 @@ export class FeedReaders {
     if (hasLookedToday(state, clock.now(), timeZone)) return;
     const look = { type: ReadFeed.type, association, idempotencyKey: randomUUID(), data: { readerId } };
     const { refusal } = await execute({ ...look, ...recordedAs });
-    if (refusal) throw new Fault('FORBIDDEN', refusal.message);
+    if (refusal) throw forbidden(refusal.message);
   }
 }

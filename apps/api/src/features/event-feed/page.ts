@@ -20,7 +20,7 @@ export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: Rea
   const { first, types } = args;
   // The end of a copy that is still being filled is not the end of the feed.
   if (!models.status.hasWholeLog) await models.status.waitFor([directory.name], 0n, maxWaitMs);
-  const start = args.after ? await sequenceOf(args.after, models) : 0;
+  const start = args.after ? await resolveCursor(args.after, models) : 0;
   // The size is read first, so that the cursors know of every restore up to it.
   const size = models.log.sizeOf(association);
   const cursors = new Cursors(models.log, association);
@@ -38,7 +38,7 @@ export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: Rea
 }
 
 /** The cursor may come from a server that is ahead of this one, so this one catches up before it refuses it. */
-async function sequenceOf(cursor: string, models: ReadModels): Promise<number> {
+async function resolveCursor(cursor: string, models: ReadModels): Promise<number> {
   const known = new Cursors(models.log, models.association).find(cursor);
   if (known !== undefined) return known;
   // Read models are folded from the local copy. Once one of them has the log's end, the copy has it too.

@@ -98,7 +98,7 @@ export const annualStatement = defineField('Query', 'annualStatement', {
   args: AnnualStatementArgs,
   cost: 2_000,
   waitsFor: [...waitsFor, facts],
-  answer: async (viewer, args, models): Promise<AnnualStatement> => {
+  async answer(viewer, args, models): Promise<AnnualStatement> {
     const book = await requireBook(viewer, args, models);
     const asked = yearEndingAt(book, args.yearEndsAt);
     const closing = findClosing(book, asked, args.number);

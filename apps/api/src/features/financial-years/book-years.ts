@@ -20,7 +20,7 @@ import {
   type AccountAmount,
   type FinancialYearDocument,
 } from '@jointly/read-models';
-import { Fault } from '../../core/http/fault';
+import { badInput } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
 import { type BookArgs, toStoredBook } from '../accounts/book.args';
 import { requireBookkeeper } from '../accounts/book-rights';
@@ -54,7 +54,7 @@ export function yearEndingAt({ yearAt, now, years }: Book, endsAt?: Instant | nu
   const former = years.closings.findLast((closing) => closing.endsAt === endsAt);
   if (former) return { startsAt: former.startsAt, endsAt };
   const message = `No financial year ends then. The next one ends at ${year.endsAt}.`;
-  throw new Fault('BAD_USER_INPUT', message, 200, { field: 'yearEndsAt' });
+  throw badInput(message, { field: 'yearEndsAt' });
 }
 
 export function describeYear({ years, closed, now }: Book, { startsAt, endsAt }: FinancialYear): FinancialYearDocument {

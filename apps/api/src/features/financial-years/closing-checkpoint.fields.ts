@@ -38,14 +38,14 @@ const roots = new LRUCache<string, Uint8Array, () => Promise<Uint8Array>>({
   fetchMethod: (_key, _stale, { context: compute }) => compute(),
 });
 
-/** Null if the year has no closing of its own. @throws Fault FORBIDDEN, BAD_USER_INPUT, NOT_FOUND */
+/** @throws Fault FORBIDDEN, BAD_USER_INPUT, NOT_FOUND */
 export const closingCheckpoint = defineField('Query', 'closingCheckpoint', {
   description: 'The checkpoint to print on the statement of a closed year. Null if the year has no closing of its own.',
   type: closingCheckpointShape,
   args: AnnualStatementArgs,
   cost: 500,
   waitsFor,
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     const book = await requireBook(viewer, args, models);
     const closing = findClosing(book, yearEndingAt(book, args.yearEndsAt), args.number);
     if (!closing) return null;

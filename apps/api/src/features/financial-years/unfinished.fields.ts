@@ -41,7 +41,7 @@ export const unfinishedWork = defineField('Query', 'unfinishedWork', {
   args: FinancialYearArgs,
   cost: 500,
   waitsFor: [...waitsFor, bulkPurchases, orderRounds],
-  answer: async (viewer, args, models): Promise<UnfinishedWork[]> => {
+  async answer(viewer, args, models): Promise<UnfinishedWork[]> {
     const book = await requireBook(viewer, args, models);
     const year = yearEndingAt(book, args.yearEndsAt);
     const toWork = (kind: UnfinishedWork['kind'], count: number, minor: number): UnfinishedWork => ({

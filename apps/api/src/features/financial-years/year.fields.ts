@@ -30,7 +30,7 @@ export const financialYears = defineField('Query', 'financialYears', {
   args: BookArgs,
   cost: 100,
   waitsFor,
-  answer: async (viewer, args, models): Promise<FinancialYearDocument[]> => {
+  async answer(viewer, args, models): Promise<FinancialYearDocument[]> {
     const book = await requireBook(viewer, args, models);
     const { closings, waiting } = book.years;
     const proposed = [...closings, ...(waiting ? [waiting] : [])].map(({ endsAt }) => momentBefore(endsAt));
@@ -61,7 +61,7 @@ export const journal = defineField('Query', 'journal', {
   args: JournalArgs,
   cost: 200,
   waitsFor,
-  answer: async (viewer, { periodStartsAt = null, periodEndsAt = null, ...args }, models) => {
+  async answer(viewer, { periodStartsAt = null, periodEndsAt = null, ...args }, models) {
     const book = await requireBook(viewer, args, models);
     const page = await book.queries.journal(periodStartsAt, periodEndsAt, pageRequest(args));
     // Counting reads the whole period, so only the first page does it.
@@ -81,7 +81,7 @@ class OpeningBalancesArgs extends BookArgs {
   periodStartsAt?: Instant | null;
 }
 
-/** The balances with which the journal of a period begins. @throws Fault FORBIDDEN */
+/** @throws Fault FORBIDDEN */
 export const openingBalances = defineField('Query', 'openingBalances', {
   description:
     'The balances with which the journal of a period begins. Income and expenses begin each financial year at zero.',
@@ -89,7 +89,7 @@ export const openingBalances = defineField('Query', 'openingBalances', {
   args: OpeningBalancesArgs,
   cost: 500,
   waitsFor,
-  answer: async (viewer, args, models): Promise<AccountAmount[]> => {
+  async answer(viewer, args, models): Promise<AccountAmount[]> {
     const book = await requireBook(viewer, args, models);
     const until = args.periodStartsAt ?? book.yearAt(book.now).startsAt;
     const beforeYear = await book.queries.balancesCounting(book.yearAt(until).startsAt);
@@ -104,7 +104,7 @@ export const accountNumbers = defineField('Query', 'accountNumbers', {
   type: [accountNumberShape],
   args: BookArgs,
   waitsFor,
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     const book = await requireBook(viewer, args, models);
     return accountGroups.map((group) => ({ group, number: accountNumber(book, group) }));
   },

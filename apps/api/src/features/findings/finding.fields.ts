@@ -64,7 +64,7 @@ export const findingsByRule = defineField('Query', 'findings', {
   type: findingsShape,
   cost: 5_000,
   waitsFor: [findings],
-  answer: async (viewer, _args, models) => {
+  async answer(viewer, _args, models) {
     const { all, isAcrossActions } = await visibleTo(viewer, models);
     const groups = [...groupBy(all, ({ rule }) => rule).values()].map((found) => {
       const { rule } = found[0]!;
@@ -95,7 +95,7 @@ export const isUnknownFinding = defineQuery({
   waitsFor: [findings],
   latest: true,
   answer: async (viewer, id: string, models) =>
-    viewer.holds('COORDINATOR', 'TREASURER') && !(await models.findings.all()).some((one) => one.id === id),
+    viewer.isCoordinatorOrTreasurer && !(await models.findings.all()).some((one) => one.id === id),
 });
 
 /** The look was recorded when the finding was read. */
@@ -105,7 +105,7 @@ const eventsOfFinding = defineQuery({
     logEntriesAt(sequences, { association: viewer.association, scope: permittedScope(viewer), models }),
 });
 
-export type Waiting = Pick<ProposalDocument, 'kind' | 'since'> & { readonly purchaseId: string };
+type Waiting = Pick<ProposalDocument, 'kind' | 'since'> & { readonly purchaseId: string };
 
 function isAbout({ kind, since, purchaseId }: Waiting, { rule, parts, sequences }: Finding): boolean {
   if (rule === 'SPLIT_PURCHASES') return sequences.includes(since);
@@ -116,7 +116,7 @@ function isAbout({ kind, since, purchaseId }: Waiting, { rule, parts, sequences 
 /** A warning names other purchases, so it is only for people who see the totals of them all. */
 const warningsOn = defineQuery({
   waitsFor: [findings],
-  answer: async (viewer, proposal: Waiting, models) => {
+  async answer(viewer, proposal: Waiting, models) {
     if (viewer.permit && !viewer.hasOfficeAnywhere) return [];
     const seesTotals = async (id: string) => (await viewer.withRightsIn(id)).seesTotals;
     if (!(await seesTotals(proposal.purchaseId))) return [];

@@ -68,7 +68,6 @@ export async function invoicesShownTo(viewer: Viewer, ids: readonly string[], mo
   );
 }
 
-/** Null if the viewer neither keeps the books nor acts for the enterprise. */
 export const buyerDetails = defineField(enterpriseShape, 'buyerDetails', {
   description: 'What its next invoice states about it. Null if the viewer neither acts for it nor keeps the books.',
   type: billingDetailsShape,
@@ -84,7 +83,7 @@ export const sellerDetails = defineField('Query', 'sellerDetails', {
   type: billingDetailsShape,
   args: BookArgs,
   waitsFor: [memberInvoices],
-  answer: async (viewer, { book }, models): Promise<BillingDetails | null> => {
+  async answer(viewer, { book }, models): Promise<BillingDetails | null> {
     await requireBookkeeper(viewer, book);
     return (await models.memberInvoices.details(book ?? associationBook)) ?? null;
   },

@@ -1,11 +1,12 @@
 // Finds out which commands a person may send now.
+import { mapAsync } from 'es-toolkit';
 import { systemOnly } from '@jointly/domain';
 import { futureStates, type AnyCommandDefinition, type FutureState, type Instant, type Refusal } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { isOffered } from '../../core/commands/register-commands';
 import { fieldName } from '../../core/graphql/types/field-name';
 import { userError, type UserError } from '../../core/graphql/types/mutation-payload';
-import { commandOf, refusalOn } from '../../core/queries/refusal';
+import { draftCommand, refusalInState } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 import type { CommandTarget } from './kind';
 
@@ -43,20 +44,20 @@ export async function actionsOn(
   const candidates = aggregate.commands
     .filter(({ type, policies }) => isOffered(type) && !policies.includes(systemOnly))
     .filter(({ type }) => !only || only.includes(fieldName(type)))
-    .map((definition) => ({ definition, inputs: inputsOf(definition, ids, partIds) }))
+    .map((definition) => ({ definition, inputs: listInputs(definition, ids, partIds) }))
     .filter(({ inputs }) => inputs.length > 0);
   if (candidates.length === 0) return [];
   // All commands of an aggregate are decided on the same stream, so the first one is enough to find it.
   const { definition } = candidates[0]!;
   const now = models.clock.now();
-  const { stream, state } = await models.load(definition.stream(commandOf(definition, ids, viewer, now)));
+  const { stream, state } = await models.load(definition.stream(draftCommand(definition, ids, viewer, now)));
   const later = [...futureStates(aggregate, stream, state, deadlinesChecked)];
-  const actions = candidates.map((one) => actionOf(one, { due: now, state }, later, viewer, models));
+  const actions = candidates.map((one) => checkCandidate(one, { due: now, state }, later, viewer, models));
   return (await Promise.all(actions)).filter((action) => action !== undefined);
 }
 
 /** A command that needs ids of two different parts is left out, since there could be too many combinations. */
-function inputsOf({ input }: AnyCommandDefinition, ids: Ids, partIds: Readonly<Record<string, Iterable<string>>>) {
+function listInputs({ input }: AnyCommandDefinition, ids: Ids, partIds: Readonly<Record<string, Iterable<string>>>) {
   const { properties, required = [] } = input;
   // Required ids that are not given, such as that of a delivery.
   const [part, ...more] = required.filter((field) => properties[field]!.title === 'ID' && !(field in ids));
@@ -67,7 +68,7 @@ function inputsOf({ input }: AnyCommandDefinition, ids: Ids, partIds: Readonly<R
 }
 
 /** Undefined if the command is only for others, since the viewer could never send it. */
-async function actionOf(
+async function checkCandidate(
   { definition, inputs }: Candidate,
   now: FutureState,
   later: readonly FutureState[],
@@ -76,7 +77,7 @@ async function actionOf(
 ): Promise<ViewerAction | undefined> {
   /** The command is possible if it is possible with one of the inputs. */
   const refusalIn = async (state: FutureState): Promise<Refusal | undefined> => {
-    const all = await Promise.all(inputs.map((input) => refusalOn(definition, input, viewer, models, state)));
+    const all = await mapAsync(inputs, (input) => refusalInState(definition, input, viewer, models, state));
     return all.includes(undefined) ? undefined : all[0];
   };
   const command = fieldName(definition.type);

@@ -1,4 +1,5 @@
 import { ArgsType, ID } from '@nestjs/graphql';
+import { mapAsync } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { reversed } from '@jointly/read-models';
@@ -7,7 +8,7 @@ import { connectionType, type Connection } from '../../core/graphql/types/connec
 import { enumType } from '../../core/graphql/types/enums';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { Fault } from '../../core/http/fault';
+import { forbidden } from '../../core/http/fault';
 import { type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
 import { eventAt } from '../../core/queries/event-at';
 import { defineField } from '../../core/fields/define-field';
@@ -61,7 +62,7 @@ export const jointActions = defineField('Query', 'jointActions', {
   args: JointActionsArgs,
   cost: 100,
   waitsFor: [readModelsOfKinds()],
-  answer: async (viewer, args, models): Promise<Connection<Listed>> => {
+  async answer(viewer, args, models): Promise<Connection<Listed>> {
     const { orderBy, descending } = args;
     const read = (page: PageArgs) => newestFirst(viewer, args, page, models);
     if (!orderBy) return connectionOf(await read(args));
@@ -89,13 +90,11 @@ async function withinPermit(viewer: Viewer, actions: readonly Listed[], models: 
 type Supplied = Listed & { readonly suppliedBy?: string | undefined };
 
 async function withSuppliers(page: Connection<Listed>, kind: Kind, viewer: Viewer, models: ReadModels) {
-  if (!viewer.seesTotals || viewer.permit) throw new Fault('FORBIDDEN', 'Only officers can filter by supplier.');
-  const edges = await Promise.all(
-    page.edges.map(async ({ node, ...edge }) => {
-      const suppliedBy = await kind.supplierOf!(node as never, models);
-      return { ...edge, node: { ...node, suppliedBy } };
-    }),
-  );
+  if (!viewer.seesTotals || viewer.permit) throw forbidden('Only officers can filter by supplier.');
+  const edges = await mapAsync(page.edges, async ({ node, ...edge }) => {
+    const suppliedBy = await kind.supplierOf!(node as never, models);
+    return { ...edge, node: { ...node, suppliedBy } };
+  });
   return { ...page, edges, nodes: edges.map(({ node }) => node) };
 }
 
@@ -112,21 +111,19 @@ async function newestFirst(viewer: Viewer, only: JointActionsArgs, page: PageArg
   const wanted = kinds().filter(
     ({ type, supplierOf }) => (!types?.length || types.includes(type)) && (!supplierId || supplierOf),
   );
-  const lists = await Promise.all(
-    wanted.map(async (kind) => {
-      const list = async (pageArgs: PageArgs) => {
-        const listed = await kind.list.answer(viewer, pageArgs, models);
-        return supplierId ? withSuppliers(listed, kind, viewer, models) : listed;
-      };
-      // `Infinity` removes the limit on entries read, so that each list fills the page if it can. The next page
-      // begins after the last entry shown, whichever list it is from, and would skip entries that were not read.
-      const { nodes, pageInfo } = await matchingPage(list, page, fits, Infinity);
-      return {
-        entries: nodes.map((action) => ({ __typename: kind.type, ...action })),
-        hasNextPage: pageInfo.hasNextPage,
-      };
-    }),
-  );
+  const lists = await mapAsync(wanted, async (kind) => {
+    const list = async (pageArgs: PageArgs) => {
+      const listed = await kind.list.answer(viewer, pageArgs, models);
+      return supplierId ? withSuppliers(listed, kind, viewer, models) : listed;
+    };
+    // `Infinity` removes the limit on entries read, so that each list fills the page if it can. The next page
+    // begins after the last entry shown, whichever list it is from, and would skip entries that were not read.
+    const { nodes, pageInfo } = await matchingPage(list, page, fits, Infinity);
+    return {
+      entries: nodes.map((action) => ({ __typename: kind.type, ...action })),
+      hasNextPage: pageInfo.hasNextPage,
+    };
+  });
   return mergePages<Listed>(lists, page, (one, other) => other.since - one.since);
 }
 

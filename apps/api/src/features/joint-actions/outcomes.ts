@@ -1,3 +1,4 @@
+import { mapAsync } from 'es-toolkit';
 import { days, later, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { FundingDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -38,14 +39,12 @@ export async function outcomesOfFunding(
   own: readonly EnterpriseId[],
   models: ReadModels,
 ): Promise<Outcome[]> {
-  const found = await Promise.all(
-    actions.map(async ({ id: subjectId, title }) => {
-      const funding = (await models.fundings.ofAction(subjectId)).at(-1);
-      const outcome = funding?.outcome && isRecent(funding.closedAt, models) && became[funding.outcome];
-      if (!outcome) return [];
-      const pledged = funding.pledges.filter((one) => one.status !== 'WITHDRAWN' && own.includes(one.enterpriseId));
-      return pledged.map(({ enterpriseId }) => ({ subjectId, enterpriseId, title, became: outcome }));
-    }),
-  );
+  const found = await mapAsync(actions, async ({ id: subjectId, title }) => {
+    const funding = (await models.fundings.ofAction(subjectId)).at(-1);
+    const outcome = funding?.outcome && isRecent(funding.closedAt, models) && became[funding.outcome];
+    if (!outcome) return [];
+    const pledged = funding.pledges.filter((one) => one.status !== 'WITHDRAWN' && own.includes(one.enterpriseId));
+    return pledged.map(({ enterpriseId }) => ({ subjectId, enterpriseId, title, became: outcome }));
+  });
   return found.flat();
 }

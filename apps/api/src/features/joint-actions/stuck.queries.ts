@@ -1,4 +1,5 @@
 // What waits for other people with a role.
+import { mapAsync, uniq } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -23,16 +24,16 @@ const maxPeople = 50;
  */
 export const stuck = defineQuery({
   waitsFor: [...toDo.waitsFor, history],
-  answer: async (viewer, _args: object, models): Promise<Stuck[]> => {
+  async answer(viewer, _args: object, models): Promise<Stuck[]> {
     if (!viewer.seesTotals && !viewer.isLimited) return [];
-    const others = [...new Set(viewer.officers)].filter((person) => person !== viewer.person);
+    const others = uniq(viewer.officers).filter((person) => person !== viewer.person);
     // Roles are in the order in which they took effect.
-    const tasks = await Promise.all(others.slice(0, maxPeople).map((person) => waitingFor(person, models)));
+    const tasks = await mapAsync(others.slice(0, maxPeople), (person) => waitingFor(person, models));
     const visibleTasks = await filterAsync(tasks.flat(), ({ subjectId }) => isSeen(viewer, subjectId, models));
     const shared = groupBy(visibleTasks, ({ subjectId, command }) => `${subjectId} ${command}`);
     const found = [...shared.values()].map(async (all) => ({
       ...all[0]!,
-      beganAt: all[0]!.dueAt ?? (await lastChangeOf(all[0]!.subjectId, models)),
+      beganAt: all[0]!.dueAt ?? (await findLastChange(all[0]!.subjectId, models)),
       personIds: all.map(({ personId }) => personId),
     }));
     return (await Promise.all(found)).sort((one, other) => (one.beganAt < other.beganAt ? -1 : 1));
@@ -54,7 +55,7 @@ async function waitingFor(personId: string, models: ReadModels) {
     .map((task) => ({ ...task, personId }));
 }
 
-async function lastChangeOf(subject: string, models: ReadModels): Promise<string> {
+async function findLastChange(subject: string, models: ReadModels): Promise<string> {
   const [proposal] = await models.proposals.byIds([subject]);
   const last = await models.history.lastAbout(subject);
   return proposal?.proposedAt ?? (last ? eventAt(last, models).event.recordedAt : models.clock.now());

@@ -51,7 +51,7 @@ export const toDo = defineQuery({
   waitsFor: [directory, fundings, readModelsOfKinds(), () => registered.flatMap(({ waitsFor }) => waitsFor)],
   // People can ask this even if they have no part in the association, since it is only about themselves.
   isAboutViewer: () => true,
-  answer: async (viewer, _args: object, models): Promise<ToDo[]> => {
+  async answer(viewer, _args: object, models): Promise<ToDo[]> {
     const own = await viewer.ownEnterprises(models.directory);
     const finders = [...registered.flatMap((one) => one.finders), ...kinds().flatMap(({ tasks }) => tasks)];
     return sortBy(await collectTasks(finders, { viewer, own, models }), [({ dueAt }) => dueAt ?? afterEveryDate]);

@@ -1,10 +1,12 @@
 import { ArgsType, ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
+import { flatMapAsync } from 'es-toolkit';
 import { described, instantSchema, nullable } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { defineField } from '../../core/fields/define-field';
+import { userErrorShape } from '../../core/graphql/types/mutation-payload';
 import { actionsOn, type ViewerAction } from './actions-on';
 import { kindOf } from './kinds';
 
@@ -14,7 +16,7 @@ export const viewerActionShape = defineDocument('ViewerAction', 'An action, and 
     instantSchema,
     'Until when the viewer can do it. Null if there is no deadline or the action is refused.',
   ),
-  refusal: nullable(Type.Object({}, { title: 'UserError' }), 'Why it would be refused now. Null if it is allowed.'),
+  refusal: nullable(userErrorShape, 'Why it would be refused now. Null if it is allowed.'),
 });
 
 @ArgsType()
@@ -36,11 +38,7 @@ export const viewerActions = defineField(JointAction, 'viewerActions', {
   // Some actions name a supplier, which is looked up in the directory.
   waitsFor: [directory],
   answer: async (viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> =>
-    (
-      await Promise.all(
-        kindOf(id).targets.map((target) =>
-          actionsOn(target, { [target.id]: id, ...(enterpriseId && { enterpriseId }) }, viewer, models),
-        ),
-      )
-    ).flat(),
+    await flatMapAsync(kindOf(id).targets, (target) =>
+      actionsOn(target, { [target.id]: id, ...(enterpriseId && { enterpriseId }) }, viewer, models),
+    ),
 });

@@ -1,4 +1,5 @@
 // How joint sales appear in the list of joint actions, and what members are told of them.
+import { mapAsync } from 'es-toolkit';
 import type { JointSalePhase } from '@jointly/domain';
 import type { JointSaleDocument } from '@jointly/read-models';
 import type { EnterpriseId } from '@jointly/kernel';
@@ -38,14 +39,12 @@ const became: Readonly<Partial<Record<JointSalePhase, Outcome['became']>>> = {
 /** What recently became of sales, for those of a person's `own` enterprises that promised a quantity. */
 async function outcomes(own: readonly EnterpriseId[], models: ReadModels) {
   const { entries } = await models.jointSales.sales({ first: searchLimit });
-  const found = await Promise.all(
-    entries.map(async ({ id: subjectId, title, phase, phaseSince }): Promise<Outcome[]> => {
-      const outcome = isRecent(phaseSince, models) && became[phase];
-      if (!outcome) return [];
-      const parts = await models.jointSales.memberParts(subjectId, own);
-      const promised = parts.filter((part) => part.promised.length > 0);
-      return promised.map(({ enterpriseId }) => ({ subjectId, enterpriseId, title, became: outcome }));
-    }),
-  );
+  const found = await mapAsync(entries, async ({ id: subjectId, title, phase, phaseSince }): Promise<Outcome[]> => {
+    const outcome = isRecent(phaseSince, models) && became[phase];
+    if (!outcome) return [];
+    const parts = await models.jointSales.memberParts(subjectId, own);
+    const promised = parts.filter((part) => part.promised.length > 0);
+    return promised.map(({ enterpriseId }) => ({ subjectId, enterpriseId, title, became: outcome }));
+  });
   return found.flat();
 }

@@ -1,4 +1,5 @@
 import { ArgsType, ID } from '@nestjs/graphql';
+import { mapAsync } from 'es-toolkit';
 import { jointSaleStream, type JointSaleState } from '@jointly/domain';
 import {
   directory,
@@ -22,7 +23,6 @@ import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
 
-/** Queries wait until these read models include what the client wrote before. */
 const waitsFor = [jointSales, directory];
 
 /**
@@ -30,21 +30,20 @@ const waitsFor = [jointSales, directory];
  * count.
  */
 const visibleTo = (viewer: Viewer, sales: readonly JointSaleDocument[]): Promise<JointSaleDocument[]> =>
-  Promise.all(
-    sales.map(async (sale) => visiblePart({ totals: (await viewer.within(sale.id)).seesTotals }, jointSaleShape, sale)),
+  mapAsync(sales, async (sale) =>
+    visiblePart({ totals: (await viewer.within(sale.id)).seesTotals }, jointSaleShape, sale),
   );
 
 /** Returns the sales with these ids, without those that do not exist. */
 export const salesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
   visibleTo(viewer, await models.jointSales.salesById(ids));
 
-/** Returns the newest first. */
 export const saleList = defineField('Query', 'jointSales', {
   description: 'The joint sales of an association, the newest first.',
   type: connectionType(jointSaleShape),
   args: PageArgs,
   waitsFor,
-  answer: async (viewer, args, models): Promise<Connection<JointSaleDocument>> => {
+  async answer(viewer, args, models): Promise<Connection<JointSaleDocument>> {
     const page = await models.jointSales.sales(pageRequest(args));
     return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries) });
   },
@@ -53,7 +52,7 @@ export const saleList = defineField('Query', 'jointSales', {
 /** @throws Fault NOT_FOUND */
 export const saleDetails = defineFields(jointSaleShape, saleDetailsShape, {
   waitsFor,
-  answer: async (viewer, { id }, models): Promise<SaleDetails> => {
+  async answer(viewer, { id }, models): Promise<SaleDetails> {
     const details = await models.jointSales.details(id);
     if (!details) throw notFound('joint sale');
     const own = await viewer.ownEnterprises(models.directory);
@@ -68,7 +67,7 @@ export const saleParts = defineField(jointSaleShape, 'parts', {
   type: connectionType(salePartShape),
   args: PageArgs,
   waitsFor,
-  answer: async (viewer, { id, ...args }, models): Promise<Connection<SalePartDocument>> => {
+  async answer(viewer, { id, ...args }, models): Promise<Connection<SalePartDocument>> {
     if (viewer.seesMembers) return connectionOf(await models.jointSales.parts(id, pageRequest(args)));
     const own = await viewer.ownEnterprises(models.directory);
     return connectionOf(pageAmong(await models.jointSales.memberParts(id, own), args));
@@ -81,14 +80,13 @@ class SalePartArgs {
   enterpriseId?: string | null;
 }
 
-/** The part of one member, or the viewer's own if none is named. Null if there is none or the viewer may not see it. */
 export const salePart = defineField(jointSaleShape, 'part', {
   description: 'One member’s part; by default the viewer’s own. Null if it has none, or the viewer may not see it.',
   type: salePartShape,
   nullable: true,
   args: SalePartArgs,
   waitsFor,
-  answer: async (viewer, { id, enterpriseId }, models): Promise<SalePartDocument | null> => {
+  async answer(viewer, { id, enterpriseId }, models): Promise<SalePartDocument | null> {
     if (enterpriseId && !(await viewer.sees(enterpriseId))) return null;
     const enterpriseIds = enterpriseId ? [enterpriseId] : await viewer.ownEnterprises(models.directory);
     return (await models.jointSales.memberParts(id, enterpriseIds))[0] ?? null;

@@ -9,7 +9,7 @@ import {
 } from '@jointly/domain';
 import { jointSaleShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
-import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
+import { mutationInCluster } from '../parties/first-cluster';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
 
@@ -19,12 +19,7 @@ const lot: Part = { field: 'lotId', follows: ['saleId'] };
 
 /** The mutations of a joint sale. Proposals that result from them are approved or rejected with `decide`. */
 export const saleMutations = [
-  // If the input names no cluster, the sale is for the association's first one.
-  mutation(withOptionalCluster(OpenJointSale), {
-    returns,
-    creates: ['saleId', newSaleId],
-    handle: withFirstCluster(OpenJointSale),
-  }),
+  mutationInCluster(OpenJointSale, { returns, creates: ['saleId', newSaleId] }),
   mutation(SendSaleLot, { returns, creates: ['lotId', newLotId] }),
   mutation(RecordSaleLotResult, { returns, part: lot }),
   mutation(RecordSaleCost, { returns, creates: ['costId', newSaleCostId] }),

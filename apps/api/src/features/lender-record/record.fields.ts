@@ -39,7 +39,7 @@ async function belongsTo(viewer: Viewer, consortiumId: string, models: ReadModel
   return state.officers.has(viewer.person) || own.some((enterprise) => state.shares.has(enterprise));
 }
 
-async function latestOf(viewer: Viewer, enterpriseId: string, models: ReadModels) {
+async function loadLatestRecord(viewer: Viewer, enterpriseId: string, models: ReadModels) {
   const { state } = await models.load<LenderRecordState>(lenderRecordStream(viewer.association, enterpriseId));
   if (state.status === 'ABSENT') return undefined;
   const maySee =
@@ -86,8 +86,8 @@ export const paymentRecord = defineField('Query', 'paymentRecord', {
   args: RecordArgs,
   cost: 300,
   waitsFor: [directory],
-  answer: async (viewer, { enterpriseId }, models) => {
-    const record = await latestOf(viewer, enterpriseId, models);
+  async answer(viewer, { enterpriseId }, models) {
+    const record = await loadLatestRecord(viewer, enterpriseId, models);
     if (!record) return null;
     const { identity, issued, shownTo } = record;
     const sequence = models.log.sequenceOf(issued);
@@ -96,7 +96,7 @@ export const paymentRecord = defineField('Query', 'paymentRecord', {
 });
 
 /** It reads every leaf of the association's tree. Other requests are answered meanwhile. */
-async function proofOf(issued: IssuedRecord, { log, signingKey }: ReadModels): Promise<string> {
+async function proveRecord(issued: IssuedRecord, { log, signingKey }: ReadModels): Promise<string> {
   const tree = log.trees().find(({ association }) => association === issued.association)!;
   const { logId, restoreEpoch: epoch } = log.identity;
   const sequence = log.sequenceOf(issued)!;
@@ -119,12 +119,12 @@ export const paymentRecordFile = defineField('Query', 'paymentRecordFile', {
   cost: 10_000,
   waitsFor: [directory],
   latest: true,
-  answer: async (viewer, { enterpriseId }, models) => {
-    const record = await latestOf(viewer, enterpriseId, models);
+  async answer(viewer, { enterpriseId }, models) {
+    const record = await loadLatestRecord(viewer, enterpriseId, models);
     if (!record) return null;
     const { identity, issued } = record;
     // The keys are in the order in which they were hashed.
     const signed = JSON.parse(canonicalJson({ identity, figures: issued.data.figures })) as object;
-    return { text: JSON.stringify({ ...signed, proof: await proofOf(issued, models) }, null, 2) };
+    return { text: JSON.stringify({ ...signed, proof: await proveRecord(issued, models) }, null, 2) };
   },
 });

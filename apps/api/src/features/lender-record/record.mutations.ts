@@ -19,7 +19,7 @@ const input = objectSchema({
 /** The command refuses people who don't act for the enterprise, so nothing of this reaches them. */
 const registerEntry = defineQuery({
   waitsFor: [directory],
-  answer: async (viewer, enterpriseId: string, models) => {
+  async answer(viewer, enterpriseId: string, models) {
     const [entry] = await models.directory.enterprisesById([enterpriseId]);
     return {
       association: (await association.answer(viewer, {}, models)).name,

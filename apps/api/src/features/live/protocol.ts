@@ -5,10 +5,10 @@ import { GraphQLError, type ExecutionArgs, type GraphQLSchema } from 'graphql';
 import { makeServer, type Server, type SubscribePayload } from 'graphql-ws';
 import type { Logger } from 'pino';
 import { BadToken, type Installation, type TokenHolder } from '@jointly/installation';
-import { bearerIn } from '../../core/auth/bearer';
-import { activeKeyOf, isKeySecret, verifyKey } from '../../core/auth/program-keys';
+import { readBearerToken } from '../../core/auth/bearer';
+import { isKeySecret, requireActiveKey, verifyKey } from '../../core/auth/program-keys';
 import type { Viewers } from '../../core/auth/viewers.service';
-import { costOf } from '../../core/graphql/limits/cost';
+import { costOfDocument } from '../../core/graphql/limits/cost';
 import type { WorkBudget } from '../../core/graphql/limits/work-budget';
 import type { Fault } from '../../core/http/fault';
 import { unforeseen } from '../../core/http/respond';
@@ -81,13 +81,13 @@ export class Protocol {
       const value = Object.entries(params).find(([key]) => key.toLowerCase() === name)?.[1] ?? headers[name];
       return typeof value === 'string' ? value : undefined;
     };
-    const token = bearerIn(header('authorization'));
+    const token = readBearerToken(header('authorization'));
     if (!token)
       throw new BadToken('This needs a token: send { "authorization": "Bearer <token>" } as connectionParams.');
     const holder = await this.holderOf(token);
     this.parts.budget.spend(holder, costOfConnecting);
     const sender = isKeySecret(token)
-      ? await activeKeyOf(holder, this.parts.installation.models)
+      ? await requireActiveKey(holder, this.parts.installation.models)
       : await this.parts.viewers.identify({ holder, association: header('jointly-association') });
     const [association, id] = [sender.association, 'person' in sender ? sender.person : sender.programKeyId];
     if (!socket.isOpen) return false;
@@ -108,7 +108,7 @@ export class Protocol {
     try {
       const document = this.documents.read(query, () => budget.spend(subscriber.holder, query.length));
       // Later answers are not charged. Otherwise the budget would show how much others write.
-      budget.spend(subscriber.holder, costOf(document));
+      budget.spend(subscriber.holder, costOfDocument(document));
       return { schema, document, variableValues, operationName, contextValue: subscriber };
     } catch (error) {
       return [new GraphQLError('refused', { originalError: error as Error })];
@@ -116,7 +116,7 @@ export class Protocol {
   }
 
   private watch(subscriber: Subscriber, args: ExecutionArgs): AsyncIterable<never> | Watch {
-    const cost = costOf(args.document);
+    const cost = costOfDocument(args.document);
     try {
       this.subscribers.requireRoom(subscriber, cost);
     } catch (error) {

@@ -34,7 +34,7 @@ export async function continueCheck(log: Pick<LogRows, 'rows'>, stored: LogTree,
   return { ...from, tree, ...(hasOtherRoot && { faultAt: size }) };
 }
 
-const progressIn = new WeakMap<LogRows, Map<AssociationId, Progress>>();
+const progressByLog = new WeakMap<LogRows, Map<AssociationId, Progress>>();
 
 const shape = defineDocument('LogCheck', 'How far the server has checked its own log. An export proves more.', {
   size: described(Type.Integer(), 'The number of events in the association’s log.'),
@@ -52,12 +52,12 @@ export const logCheck = defineField('Query', 'logCheck', {
   type: shape,
   cost: 5_000,
   waitsFor: [],
-  answer: async (viewer, _args, models) => {
+  async answer(viewer, _args, models) {
     await inspectOnce(viewer, { at: 'CHECKPOINT', view: 'REPORT' }, models);
     const { association } = viewer;
     const { log, clock } = models;
-    const all = progressIn.get(log) ?? new Map<AssociationId, Progress>();
-    progressIn.set(log, all);
+    const all = progressByLog.get(log) ?? new Map<AssociationId, Progress>();
+    progressByLog.set(log, all);
     const [known, now] = [all.get(association), clock.now()];
     const from = known && now < later(known.startedAt, days(1)) ? known : { startedAt: now, tree: emptyFrontier };
     const stored = log.trees().find((tree) => tree.association === association)!;

@@ -17,7 +17,7 @@ import type { AllReadModels } from '@jointly/installation';
 import { accounts, facts } from '@jointly/read-models';
 import type { RequestContext } from '../../core/graphql/context';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
-import { Fault } from '../../core/http/fault';
+import { Fault, forbidden } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
 import { Queries } from '../../core/queries/queries.service';
 import { defineQuery } from '../../core/queries/query';
@@ -27,7 +27,7 @@ import { inspect, isFull } from '../../core/rights/inspect';
 const stepLength = 200_000;
 
 /** An event takes some 30 µs. The longest log costs half of the budget that a person can save up. */
-const costOf = (events: number): number => Math.min(2_000 + 3 * events, 250_000);
+const exportCost = (events: number): number => Math.min(2_000 + 3 * events, 250_000);
 
 interface Contents {
   readonly trees: readonly LogTree[];
@@ -38,11 +38,10 @@ interface Contents {
 /** Records the look, and fixes what the export has. @throws Fault FORBIDDEN */
 const contentsOfExport = defineQuery({
   waitsFor: [facts, accounts],
-  answer: async (viewer, _args: object, models): Promise<Contents> => {
+  async answer(viewer, _args: object, models): Promise<Contents> {
     const { association } = viewer;
-    if (viewer.holds('COORDINATOR', 'TREASURER'))
-      throw new Fault(
-        'FORBIDDEN',
+    if (viewer.isCoordinatorOrTreasurer)
+      throw forbidden(
         'An export shows how each member voted, so coordinators and treasurers don’t get it. Invite an auditor.',
       );
     const scope = await inspect(viewer, { at: 'HISTORY', view: 'EXPORT' }, models);
@@ -69,10 +68,10 @@ export class LogExports {
 
   /** The header `jointly-events` has the number of events, for a progress bar. @throws Fault FORBIDDEN, RATE_LIMITED */
   async send(context: RequestContext, reply: FastifyReply): Promise<FastifyReply> {
-    this.budget.spend(context.holder, costOf(0));
+    this.budget.spend(context.holder, exportCost(0));
     const contents = await this.queries.ask(context, contentsOfExport, {}).catch(withStatus);
     const events = eventsIn(contents.trees);
-    this.budget.spend(context.holder, costOf(events));
+    this.budget.spend(context.holder, exportCost(events));
     const { association, size } = contents.trees.at(-1)!;
     return reply
       .headers({

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { uniq } from 'es-toolkit';
 import {
   bulkPurchaseStream,
   ClaimMessage,
@@ -19,8 +20,8 @@ import type { Installation, ReadModels } from '@jointly/installation';
 import { AddressRefused, type Letter } from '@jointly/messages';
 import { restoredDuring } from '../tender/restored';
 import type { Letters } from './letters.service';
-import { messagesOf, contactsFor } from './people';
-import { hourIn } from './tasks';
+import { contactsFor, loadMessages } from './people';
+import { localHour } from './tasks';
 
 type Parts = Pick<Installation, 'channels' | 'models' | 'executor'> & {
   readonly log: Logger;
@@ -87,14 +88,14 @@ async function tell(supplier: SupplierDocument, notice: Notice, place: Associati
   const now = models.clock.now();
   // Messages to suppliers are recorded like those to people, with the supplier's id as `personId`.
   const { id: personId } = supplier;
-  const messages = await messagesOf(personId, models);
-  if (reach?.contact !== parts.channel || !isTimeForMessage(messages, now, hourIn(timeZone, now))) return;
+  const messages = await loadMessages(personId, models);
+  if (reach?.contact !== parts.channel || !isTimeForMessage(messages, now, localHour(timeZone, now))) return;
   // Only the last message is known, so it also names the notices that were sent before it.
   const { last } = messages;
   if (last?.isRefused && last.about.includes(notice.key)) return;
   const reminded = last && isOpen(last, now) ? last.about.slice(1) : (last?.about ?? []);
   if (!notice.onSent && reminded.includes(notice.key)) return;
-  const about = [...new Set([notice.key, ...reminded])].slice(0, mostInMessage);
+  const about = uniq([notice.key, ...reminded]).slice(0, mostInMessage);
   const { events } = await record(parts, association, ClaimMessage.type, randomUUID(), { personId, about });
   if (events.length === 0) return;
   const messageId = events[0]!.data['messageId'] as string;

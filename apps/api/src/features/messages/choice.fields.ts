@@ -4,7 +4,7 @@ import { contactSchema } from '@jointly/domain';
 import { described, nullable } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { messagesOf, refusedContacts } from './people';
+import { loadMessages, refusedContacts } from './people';
 
 const contacts = Type.Array(contactSchema);
 
@@ -21,8 +21,8 @@ export const myMessages = defineField('Query', 'myMessages', {
   type: choiceShape,
   waitsFor: [],
   isAboutViewer: () => true,
-  answer: async ({ person }, _args, models): Promise<Static<typeof choiceShape>> => {
-    const state = await messagesOf(person, models);
+  async answer({ person }, _args, models): Promise<Static<typeof choiceShape>> {
+    const state = await loadMessages(person, models);
     const { stopped, hour = 8, language = null } = state.choice;
     const refused = await refusedContacts(person, state, models);
     return { offered: [...models.contacts], stopped, refused, hour, language };

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
+import { mapAsync } from 'es-toolkit';
 import {
   ChooseMessages,
   isContactConfirmed,
@@ -20,7 +21,7 @@ import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budg
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
 import { withContacts } from '../parties/contacts';
 import { personInLink, shortId, Letters } from './letters.service';
-import { messagesOf, contactsFor, peopleOf } from './people';
+import { contactsFor, listPeople, loadMessages } from './people';
 
 /** Everybody's contacts are opened to find whom a request names. */
 const costOfCode = 20 * costOfMillisecond;
@@ -62,7 +63,7 @@ export class MessagePages implements MessageServer {
     const people = (await models.directory.people()).filter((one) => one.id.slice(-personInLink) === end);
     for (const { id: person } of people) {
       const hash = this.letters.linkHash(association, person, code);
-      const link = (await messagesOf(person, models)).links?.find((one) => one.code === hash);
+      const link = (await loadMessages(person, models)).links?.find((one) => one.code === hash);
       if (link) return { path: link.path, choicePage: this.letters.choicePage(association, person) };
     }
     return undefined;
@@ -88,8 +89,8 @@ export class MessagePages implements MessageServer {
     // `models.name` opens any sealed text, here a number or an address.
     const isNamed = ({ id, phone, email }: PersonDocument): boolean =>
       to === shortId(id) || models.name(phone) === typed['phone'] || models.name(email) === typed['email'];
-    const named = (await peopleOf(models)).filter(isNamed);
-    await Promise.all(named.map((person) => this.sendCode(associationDocument, person, then, Object.values(typed))));
+    const named = (await listPeople(models)).filter(isNamed);
+    await mapAsync(named, (person) => this.sendCode(associationDocument, person, then, Object.values(typed)));
   }
 
   /**
@@ -102,7 +103,7 @@ export class MessagePages implements MessageServer {
     const [association, person = '' as PersonId, proof] = pageId.split('.') as [AssociationId, PersonId?, string?];
     if (proof !== this.installation.keys.secrets.messagesPage(association, person)) return undefined;
     if (change) await this.execute(ChooseMessages.type, association, person, { ...change });
-    return (await messagesOf(person, this.installation.models.of(association))).choice;
+    return (await loadMessages(person, this.installation.models.of(association))).choice;
   }
 
   private execute(type: string, association: AssociationId, actor: PersonId, data: JsonObject) {
@@ -132,7 +133,7 @@ export class MessagePages implements MessageServer {
     // Each code belongs to a sheet, even if it is the only one and is not printed.
     const sheetId = codeEvent.data['sheetId'] as string;
     const code = keys.secrets.signInCode(association, sheetId, personId).join('');
-    const { language = locale ?? 'en' } = (await messagesOf(personId, models)).choice;
+    const { language = locale ?? 'en' } = (await loadMessages(personId, models)).choice;
     const parts = { person: models.name(person.name) ?? '', association: name, code };
     const letter = this.letters.code(language, then, parts);
     // The codes of other associations do not wait for this one.

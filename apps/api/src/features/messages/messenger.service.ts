@@ -1,6 +1,7 @@
 // Looks for messages to send, in one loop for each channel, so that a silent mail server holds up no text message.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
+import { mapAsync } from 'es-toolkit';
 import type { Logger } from 'pino';
 import { BeginMessages, messagesStream, type MessagesState } from '@jointly/domain';
 import { platform, systemActor } from '@jointly/kernel';
@@ -46,7 +47,7 @@ export class Messenger implements OnModuleDestroy {
     installation.health.others.push(this);
     const parts = { installation, log, letters, signal: stopping.signal };
     this.outboxes = installation.models.contacts.map((channel) => new Outbox(channel, parts));
-    this.running = Promise.all(this.outboxes.map((outbox) => this.run(outbox)));
+    this.running = mapAsync(this.outboxes, (outbox) => this.run(outbox));
   }
 
   async onModuleDestroy(): Promise<void> {

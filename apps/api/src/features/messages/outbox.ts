@@ -1,6 +1,7 @@
 // Sends the messages of one channel.
 import { randomUUID } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
+import { mapAsync } from 'es-toolkit';
 import type { Logger } from 'pino';
 import {
   ClaimMessage,
@@ -21,8 +22,8 @@ import { AddressRefused, type Letter } from '@jointly/messages';
 import { inParallel } from '../../core/commands/each';
 import { remindSuppliers } from './bid-reminders';
 import type { Letters } from './letters.service';
-import { peopleOf, recipientOf, sharedAddresses, type Recipient } from './people';
-import { hourIn, topicsFor } from './tasks';
+import { listPeople, loadRecipient, sharedAddresses, type Recipient } from './people';
+import { localHour, topicsFor } from './tasks';
 
 /** Later than every time. */
 export const never = '~';
@@ -80,23 +81,23 @@ export class Outbox {
   private async associations(): Promise<AssociationDocument[]> {
     const { models } = this.parts.installation;
     const ids = await models.acrossAssociations.associationIds();
-    return Promise.all(ids.map(async (id) => (await models.of(id).directory.association())!));
+    return mapAsync(ids, async (id) => (await models.of(id).directory.association())!);
   }
 
   /** Everybody for whom this channel is the first choice. */
   private async forEveryone(association: AssociationDocument, take: (place: Place, to: Recipient) => Promise<void>) {
     const models = this.parts.installation.models.of(association.id);
-    const people = await peopleOf(models);
-    const hour = hourIn(association.timeZone, models.clock.now());
+    const people = await listPeople(models);
+    const hour = localHour(association.timeZone, models.clock.now());
     const place = { ...association, hour, isShared: sharedAddresses(people, models) };
     const takeOne = async (person: PersonDocument): Promise<void> => {
-      const recipient = await recipientOf(association, person, models);
+      const recipient = await loadRecipient(association, person, models);
       if (recipient.contacts[0]?.contact === this.channel) await take(place, recipient);
     };
     await inParallel(people, async (person) => {
       if (this.parts.signal.aborted) return;
       await takeOne(person).catch((error: unknown) => {
-        this.fault = `A message to ${person.id} is not delivered yet: ${reasonOf(error as Error)}`;
+        this.fault = `A message to ${person.id} is not delivered yet: ${describeFailure(error as Error)}`;
       });
     });
   }
@@ -140,7 +141,7 @@ export class Outbox {
     const { channels } = this.parts.installation;
     const models = this.parts.installation.models.of(place.id);
     const [person] = await models.directory.personsById([personId]);
-    const { contacts, isWarned } = await recipientOf(place, person!, models);
+    const { contacts, isWarned } = await loadRecipient(place, person!, models);
     const [first, ...others] = contacts;
     if (!first) return;
     for (const { contact, address } of isWarned ? others : [])
@@ -176,7 +177,7 @@ export class Outbox {
 }
 
 /** Why sending failed. `fetch` has the code in its cause. A mail server may repeat the address, which is left out. */
-function reasonOf({ message, cause }: Error): string {
+function describeFailure({ message, cause }: Error): string {
   const { code } = (cause ?? {}) as { readonly code?: string };
   const why = code ? `${message}: ${code}` : message;
   return why.replace(/\S+@\S+/g, '…');

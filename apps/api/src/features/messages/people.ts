@@ -25,11 +25,11 @@ export function contactsFor(
 }
 
 /** Everybody who can get messages and codes. A duplicate that was joined to another entry gets none. */
-export const peopleOf = async ({ directory }: ReadModels): Promise<PersonDocument[]> =>
+export const listPeople = async ({ directory }: ReadModels): Promise<PersonDocument[]> =>
   (await directory.people()).filter(({ originalId }) => !originalId);
 
 /** The newest message to a person or a supplier, and how they want to be reached. */
-export const messagesOf = async (person: string, { association, load }: ReadModels) =>
+export const loadMessages = async (person: string, { association, load }: ReadModels) =>
   (await load<MessagesState>(messagesStream(association, person))).state;
 
 /** Whether two people say that the person has lost their phone, and the person can still object. */
@@ -49,18 +49,18 @@ export async function refusedContacts(
   return (Object.keys(refusedAt) as Contact[]).filter((one) => refusedAt[one]! >= (contacts?.known[one]?.since ?? ''));
 }
 
-export type Recipient = Awaited<ReturnType<typeof recipientOf>>;
+export type Recipient = Awaited<ReturnType<typeof loadRecipient>>;
 
 /**
  * A person with the contacts to which their next message can go. A person who `isWarned` that their phone is reported
  * lost gets it at all contacts, even at those on which they stopped messages.
  */
-export async function recipientOf(
+export async function loadRecipient(
   { lostPhoneIds = [] }: AssociationDocument,
   person: PersonDocument,
   models: ReadModels,
 ) {
-  const state = await messagesOf(person.id, models);
+  const state = await loadMessages(person.id, models);
   const isWarned = lostPhoneIds.includes(person.id) && (await isPhoneReportedLost(person.id, models));
   const unusable = [...(isWarned ? [] : state.choice.stopped), ...(await refusedContacts(person.id, state, models))];
   return { personId: person.id, state, isWarned, contacts: contactsFor(person, unusable, models) };

@@ -1,12 +1,13 @@
 // The API’s query for the newest message to each person, and why messages do not reach somebody.
 import { Type, type Static } from '@sinclair/typebox';
+import { mapAsync, uniq } from 'es-toolkit';
 import { idSchema, instantSchema, personIdSchema, type Contact, type Message } from '@jointly/domain';
 import { nullable, described, enumSchema } from '@jointly/kernel';
 import { directory, defineDocument, type PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { Fault } from '../../core/http/fault';
+import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { messagesOf, contactsFor, refusedContacts, peopleOf } from './people';
+import { contactsFor, listPeople, loadMessages, refusedContacts } from './people';
 
 const obstacles = enumSchema('MessageObstacle', 'Why messages do not reach a person.', {
   NO_SERVICE: 'This installation sends no messages.',
@@ -52,34 +53,32 @@ function obstacleTo(
   return (Object.keys(found) as Obstacle[]).find((obstacle) => found[obstacle]) ?? null;
 }
 
-/** For coordinators. @throws Fault FORBIDDEN */
+/** @throws Fault FORBIDDEN */
 export const messages = defineField('Query', 'messages', {
   description: 'The newest message to each person. Those whom messages do not reach come first. Only for coordinators.',
   type: [sentShape],
   // About 50 ms of work, since the newest message of every person is read.
   cost: 5_000,
   waitsFor: [directory],
-  answer: async (viewer, _args, models): Promise<Static<typeof sentShape>[]> => {
-    if (!viewer.holds('COORDINATOR')) throw new Fault('FORBIDDEN', 'Only coordinators can see whom messages reach.');
-    const people = (await peopleOf(models)).filter(({ erasedAt }) => !erasedAt);
-    const found = await Promise.all(
-      people.map(async (person) => {
-        const state = await messagesOf(person.id, models);
-        const { last, choice } = state;
-        const refused = await refusedContacts(person.id, state, models);
-        // A message that `isOld` was only noted and never sent.
-        const written = last?.isOld ? undefined : last;
-        const obstacle = obstacleTo(person, { stopped: choice.stopped, refused }, written, models);
-        return {
-          personId: person.id,
-          isReached: obstacle === null,
-          obstacle,
-          writtenAt: written?.since ?? null,
-          // The key of a task begins with the id of what it is about.
-          subjectIds: [...new Set(written?.about.map((task) => task.split(' ')[0]!))],
-        };
-      }),
-    );
+  async answer(viewer, _args, models): Promise<Static<typeof sentShape>[]> {
+    if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can see whom messages reach.');
+    const people = (await listPeople(models)).filter(({ erasedAt }) => !erasedAt);
+    const found = await mapAsync(people, async (person) => {
+      const state = await loadMessages(person.id, models);
+      const { last, choice } = state;
+      const refused = await refusedContacts(person.id, state, models);
+      // A message that `isOld` was only noted and never sent.
+      const written = last?.isOld ? undefined : last;
+      const obstacle = obstacleTo(person, { stopped: choice.stopped, refused }, written, models);
+      return {
+        personId: person.id,
+        isReached: obstacle === null,
+        obstacle,
+        writtenAt: written?.since ?? null,
+        // The key of a task begins with the id of what it is about.
+        subjectIds: uniq(written?.about.map((task) => task.split(' ')[0]!) ?? []),
+      };
+    });
     return found.sort((one, other) => Number(one.isReached) - Number(other.isReached));
   },
 });

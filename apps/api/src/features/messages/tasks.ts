@@ -1,4 +1,5 @@
 // What messages tell a person: their tasks, and what has happened to the members for which they act.
+import { mapAsync } from 'es-toolkit';
 import type { MessageInput } from '@jointly/console-contract';
 import { mostInMessage, type Task } from '@jointly/domain';
 import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
@@ -9,7 +10,7 @@ import { kinds } from '../joint-actions/kinds';
 import { toDo } from '../joint-actions/to-do.queries';
 import type { ToDo } from '../joint-actions/tasks';
 import { officersWhoMayDecide } from '../proposals/who-may-decide.fields';
-import { reportsIn } from '../sign-in/lost-phone.fields';
+import { loadReports } from '../sign-in/lost-phone.fields';
 import { isReminderHeldBack } from './held-back';
 import { newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from './news/news';
@@ -29,20 +30,20 @@ export async function topicsFor(person: PersonId, models: ReadModels): Promise<T
   const viewer = await Viewer.of(association, person, models.load, models.clock);
   const own = await viewer.ownEnterprises(models.directory);
   // Everybody is told of a lost phone while they can object.
-  const reports = own.length > 0 || viewer.hasOfficeAnywhere ? await reportsIn(models) : [];
+  const reports = own.length > 0 || viewer.hasOfficeAnywhere ? await loadReports(models) : [];
   const lostPhones = reports.flatMap(({ reportId: key, status }) =>
     status === 'CONFIRMED' ? [{ key, dueAt: null, lostPhone: key }] : [],
   );
   const news = (await newsFor(own, models)).map(({ version, ...one }) => ({
-    key: keyOf(one.subjectId, one.became, one.enterpriseId, version),
+    key: joinKey(one.subjectId, one.became, one.enterpriseId, version),
     dueAt: null,
     news: one,
   }));
-  const tasks = await Promise.all((await toDo.answer(viewer, {}, models)).map((one) => topicOf(one, viewer, models)));
+  const tasks = await mapAsync(await toDo.answer(viewer, {}, models), (one) => toTopics(one, viewer, models));
   return [...lostPhones, ...news, ...tasks.flat()].slice(0, mostInMessage);
 }
 
-const keyOf = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
+const joinKey = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
 
 async function newsFor(own: readonly EnterpriseId[], models: ReadModels): Promise<FoundNews[]> {
   if (own.length === 0) return [];
@@ -56,20 +57,25 @@ async function newsFor(own: readonly EnterpriseId[], models: ReadModels): Promis
 }
 
 /** Empty for a task of which no message tells. */
-async function topicOf(waiting: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {
+async function toTopics(waiting: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {
   const { subjectId, command, enterpriseId, dueAt } = waiting;
   const [bill] = command === null ? await models.accounts.itemsById([subjectId]) : [];
   if (bill && (await isReminderHeldBack(bill, models))) return [];
-  const role = command === 'decide' && !viewer.hasOfficeAnywhere ? await partIn(subjectId, viewer, models) : 'OWN';
+  const role =
+    command === 'decide' && !viewer.hasOfficeAnywhere ? await findPartInDecision(subjectId, viewer, models) : 'OWN';
   if (role === 'NONE') return [];
   // A bill is named once more when it has become overdue.
   const isOverdue = bill !== undefined && dueAt !== null && dueAt <= models.clock.now();
-  const key = keyOf(subjectId, command, enterpriseId, dueAt, isOverdue && 'overdue');
+  const key = joinKey(subjectId, command, enterpriseId, dueAt, isOverdue && 'overdue');
   return [{ key, dueAt, task: { subjectId, command, enterpriseId, standsIn: role === 'STANDS_IN' } }];
 }
 
 /** A person without an office is asked for a decision if no officer can make it, or if they look after the asset. */
-async function partIn(proposalId: string, viewer: Viewer, models: ReadModels): Promise<'OWN' | 'STANDS_IN' | 'NONE'> {
+async function findPartInDecision(
+  proposalId: string,
+  viewer: Viewer,
+  models: ReadModels,
+): Promise<'OWN' | 'STANDS_IN' | 'NONE'> {
   const [proposal] = await models.proposals.byIds([proposalId]);
   const officers = proposal ? await officersWhoMayDecide(proposal, viewer, models) : [];
   if (officers.includes(viewer.person)) return 'OWN';
@@ -77,5 +83,5 @@ async function partIn(proposalId: string, viewer: Viewer, models: ReadModels): P
 }
 
 /** The hour of the day in a time zone. In Swedish, it is written as a number from 00 to 23 and nothing else. */
-export const hourIn = (timeZone: string, now: Instant): number =>
+export const localHour = (timeZone: string, now: Instant): number =>
   Number(new Date(now).toLocaleString('sv-SE', { timeZone, hour: '2-digit' }));

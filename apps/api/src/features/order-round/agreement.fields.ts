@@ -22,7 +22,7 @@ import {
   type SupplyAgreementDocument,
 } from '@jointly/read-models';
 import { connectionType } from '../../core/graphql/types/connection';
-import { userError } from '../../core/graphql/types/mutation-payload';
+import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
@@ -31,8 +31,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
 import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
 import { PriceListsArgs } from './round.args';
-import { userErrorShape } from './basket-shapes';
-import { articlePage, articlesIn, sectionsIn, seesAgreements } from './reading';
+import { articlePage, countSections, loadArticles, seesAgreements } from './reading';
 import { articlesField, sectionsField } from './article-list';
 
 const waitsFor = [orderRounds];
@@ -58,7 +57,7 @@ export const priceListList = defineField('Query', 'priceLists', {
   type: connectionType(priceListShape),
   args: PriceListsArgs,
   waitsFor,
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     if (!seesAgreements(viewer)) return nothing;
     const only = { supplier: args.supplierId ?? undefined };
     return connectionOf(await models.orderRounds.priceLists(pageRequest(args), only));
@@ -68,19 +67,19 @@ export const priceListList = defineField('Query', 'priceLists', {
 export const listedArticles = defineField(priceListShape, 'articles', {
   ...articlesField,
   waitsFor: [],
-  answer: async (_viewer, args, models) => articlePage(await articlesIn(args.id, models), args),
+  answer: async (_viewer, args, models) => articlePage(await loadArticles(args.id, models), args),
 });
 
 export const listedSections = defineField(priceListShape, 'sections', {
   ...sectionsField,
   waitsFor: [],
-  answer: async (_viewer, { id }, models) => sectionsIn(await articlesIn(id, models)),
+  answer: async (_viewer, { id }, models) => countSections(await loadArticles(id, models)),
 });
 
 const agreementState = async (id: string, { association, load }: ReadModels) =>
   requireExisting((await load<AgreementState>(supplyAgreementStream(association, id))).state);
 
-export const ceilingShape = defineDocument('SupplyCeiling', 'How much of an agreement’s ceiling is used.', {
+const ceilingShape = defineDocument('SupplyCeiling', 'How much of an agreement’s ceiling is used.', {
   ceiling: described(moneySchema, 'The ceiling of the newest approved version.'),
   ordered: described(moneySchema, 'Goods and freight of the orders of the last 365 days, without cancelled ones.'),
 });
@@ -90,7 +89,7 @@ export const ceiling = defineField(supplyAgreementShape, 'ceiling', {
   type: ceilingShape,
   nullable: true,
   waitsFor: [],
-  answer: async (viewer, { id }, models) => {
+  async answer(viewer, { id }, models) {
     const agreement = await agreementState(id, models);
     const { ceiling } = agreement.approved?.terms ?? {};
     if (!ceiling || !viewer.seesTotals) return null;
@@ -103,7 +102,7 @@ export const agreementActions = defineField(supplyAgreementShape, 'viewerActions
   type: [viewerActionShape],
   cost: 100,
   waitsFor: [],
-  answer: async (viewer, { id }, models) => {
+  async answer(viewer, { id }, models) {
     const { supplierId, conflicts } = await agreementState(id, models);
     const target = {
       aggregate: supplyAgreement,
@@ -116,7 +115,7 @@ export const agreementActions = defineField(supplyAgreementShape, 'viewerActions
   },
 });
 
-export const nextRoundShape = defineDocument('NextRound', 'The input of `openOrderRound`, filled in as last time.', {
+const nextRoundShape = defineDocument('NextRound', 'The input of `openOrderRound`, filled in as last time.', {
   number: described(Type.Integer(), 'The number that `openOrderRound` expects next.'),
   clusterId: nullable(idSchema, 'The cluster of the last round, or else the first cluster.'),
   closesAt: described(
@@ -140,7 +139,7 @@ export const nextRound = defineField(supplyAgreementShape, 'nextRound', {
   type: nextRoundShape,
   cost: 50,
   waitsFor,
-  answer: async (viewer, { id: agreementId }, models) => {
+  async answer(viewer, { id: agreementId }, models) {
     const [last] = (await models.orderRounds.rounds({ first: 1 }, { agreement: agreementId })).entries;
     const round = { number: (last?.number ?? 0) + 1, ...datesAfter(last, models.clock.now()) };
     const clusterId = last?.clusterId ?? (await models.directory.clusters({ first: 1 })).entries[0]?.id;

@@ -3,8 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { articleSchema, enterpriseIdSchema, idSchema, unitPriceSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, sealedText } from '@jointly/read-models';
-
-export const userErrorShape = Type.Object({}, { title: 'UserError' });
+import { userErrorShape } from '../../core/graphql/types/mutation-payload';
 
 /** What is billed to one member, or to all. */
 export const sumFields = {

@@ -14,9 +14,9 @@ import {
   type BasketLine,
   type Sums,
 } from '@jointly/domain';
-import { Decimal, money, type Currency } from '@jointly/kernel';
+import { Decimal, indexBy, money, type Currency } from '@jointly/kernel';
 import type { BasketStatus } from './basket-shapes';
-import type { Loaded } from './reading';
+import type { LoadedRound } from './reading';
 
 export function shownSums({ goods, freight, fee, tax, total, covered, alone, saving }: Sums, currency: Currency) {
   const amounts = Object.entries({ goods, freight, fee, tax, total, covered }).map(([name, minor]) => [
@@ -28,22 +28,22 @@ export function shownSums({ goods, freight, fee, tax, total, covered, alone, sav
   return { ...(Object.fromEntries(amounts) as object), alone: ifCovered(alone), saving: ifCovered(saving), coverage };
 }
 
-export function statusOf(basket: Basket | undefined): BasketStatus {
+export function basketStatus(basket: Basket | undefined): BasketStatus {
   if (!basket) return 'NO_ANSWER';
   return basket.leftOut ? 'LEFT_OUT' : basket.lines.length > 0 ? 'FILLED' : 'EMPTY';
 }
 
 const beforeOrder = { allotted: null, planned: null, taken: null };
 
-function wantedLines({ articles }: Loaded, lines: readonly BasketLine[]) {
+function wantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]) {
   return lines.map(({ article: code, quantity, most = quantity }) => {
     const article = articles.get(code)!;
     return { article, quantity, most, ...beforeOrder, unitPrice: listPriceOf(article) };
   });
 }
 
-function orderedLines({ round, articles }: Loaded, basket: Basket, priceOf: ReturnType<typeof membersPrices>) {
-  const wanted = new Map(basket.lines.map((line) => [line.article, line]));
+function orderedLines({ round, articles }: LoadedRound, basket: Basket, priceOf: ReturnType<typeof membersPrices>) {
+  const wanted = indexBy(basket.lines, 'article');
   return [...takenBy(round, basket)].map(([code, taken]) => {
     const { quantity, most = quantity } = wanted.get(code) ?? { quantity: '0' };
     const [article, member] = [articles.get(code)!, basket.enterpriseId];
@@ -54,14 +54,14 @@ function orderedLines({ round, articles }: Loaded, basket: Basket, priceOf: Retu
   });
 }
 
-const limitsOf = ({ round, articles }: Loaded, lines: readonly BasketLine[]) => ({
+const basketLimits = ({ round, articles }: LoadedRound, lines: readonly BasketLine[]) => ({
   limit: money(basketValue(round, articles, lines).limit, round.currency),
   limitWithTax: limitWithTax(round, articles, lines),
 });
 
 type Priced = ReturnType<typeof wantedLines | typeof orderedLines>[number];
 
-function contentWith(loaded: Loaded, wanted: readonly BasketLine[], priced: readonly Priced[]) {
+function contentWith(loaded: LoadedRound, wanted: readonly BasketLine[], priced: readonly Priced[]) {
   const { currency } = loaded.round;
   const lines = priced.map((line) => ({
     ...line,
@@ -79,20 +79,20 @@ function contentWith(loaded: Loaded, wanted: readonly BasketLine[], priced: read
   return {
     lines,
     goods,
-    ...limitsOf(loaded, wanted),
+    ...basketLimits(loaded, wanted),
     savingOnGoods: compared.length > 0 ? money(saved, currency) : null,
   };
 }
 
 /** The lines and sums of a basket before the order. */
-export const draftOf = (loaded: Loaded, lines: readonly BasketLine[]) =>
+export const draftBasket = (loaded: LoadedRound, lines: readonly BasketLine[]) =>
   contentWith(loaded, lines, wantedLines(loaded, lines));
 
 /** Makes the function that gives the lines and sums of any basket of the round. */
-export function contentsIn(loaded: Loaded) {
+export function basketContents(loaded: LoadedRound) {
   const priceOf = membersPrices(loaded.round, loaded.articles);
   return (basket: Basket | undefined) =>
     loaded.round.order && isInOrder(basket)
       ? contentWith(loaded, basket.lines, orderedLines(loaded, basket, priceOf))
-      : draftOf(loaded, basket?.lines ?? []);
+      : draftBasket(loaded, basket?.lines ?? []);
 }

@@ -23,15 +23,20 @@ import { matchingPage } from '../../core/lists/search';
 import type { Viewer } from '../../core/rights/viewer';
 import { BasketsArgs, LinesArgs, MemberArgs } from './round.args';
 import { basketDraftShape, basketShape } from './basket-shapes';
-import { contentsIn, draftOf, shownSums, statusOf } from './basket-view';
-import { loadRound, pageOfAll, seesBaskets, type Loaded } from './reading';
+import { basketContents, basketStatus, draftBasket, shownSums } from './basket-view';
+import { loadRound, pageOfAll, seesBaskets, type LoadedRound } from './reading';
 
 const waitsFor = [orderRounds, directory];
 
 const nothingAhead = { credit: null, waived: null, isPaidAhead: null };
 
 /** What the member has paid ahead, and need not pay ahead, while that matters. */
-async function paidAhead({ round }: Loaded, member: EnterpriseId, limit: Money, { association, load }: ReadModels) {
+async function paidAhead(
+  { round }: LoadedRound,
+  member: EnterpriseId,
+  limit: Money,
+  { association, load }: ReadModels,
+) {
   if (!round.terms.paidAhead || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return nothingAhead;
   const { state } = await load<AccountState>(accountStream(association, member));
   const [action, waived] = [{ kind: 'orderRound', id: round.roundId }, round.waivers?.get(member) ?? 0];
@@ -43,8 +48,8 @@ async function paidAhead({ round }: Loaded, member: EnterpriseId, limit: Money, 
 }
 
 /** Who may see what a member takes need not be allowed to see its account. */
-async function shownBaskets(loaded: Loaded, members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels) {
-  const [{ round }, contentOf] = [loaded, contentsIn(loaded)];
+async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels) {
+  const [{ round }, contentOf] = [loaded, basketContents(loaded)];
   const own = await viewer.ownEnterprises(models.directory);
   const answers = await models.orderRounds.roundAnswers(round.roundId, members);
   const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
@@ -53,7 +58,11 @@ async function shownBaskets(loaded: Loaded, members: readonly EnterpriseId[], vi
     const [content, bill] = [contentOf(basket), seesAccount && round.bills.get(enterpriseId)];
     const ahead = seesAccount ? await paidAhead(loaded, enterpriseId, content.limitWithTax, models) : nothingAhead;
     return {
-      ...{ enterpriseId, status: statusOf(basket), ...content, paperWaits: withPaper.has(enterpriseId), ...ahead },
+      enterpriseId,
+      status: basketStatus(basket),
+      ...content,
+      paperWaits: withPaper.has(enterpriseId),
+      ...ahead,
       number: (viewer.seesTotals && basket?.number) || null,
       leftOutReason: (seesAccount && answers.find((one) => one.enterpriseId === enterpriseId)?.leftOutReason) || null,
       bill: bill ? shownSums(bill.sums, round.currency) : null,
@@ -78,7 +87,7 @@ export const basket = defineField(orderRoundShape, 'basket', {
   args: MemberArgs,
   cost: 100,
   waitsFor,
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     const loaded = await loadRound(args.id, models);
     const member = await memberAsked(args, seesBaskets(viewer, loaded.round), viewer, models);
     return member ? (await shownBaskets(loaded, [member], viewer, models))[0]! : null;
@@ -86,8 +95,8 @@ export const basket = defineField(orderRoundShape, 'basket', {
 });
 
 /** The members that have answered, in the order of their baskets, or those of the cluster that have not. */
-async function membersIn(
-  { round }: Loaded,
+async function listMembers(
+  { round }: LoadedRound,
   args: BasketsArgs,
   viewer: Viewer,
   models: ReadModels,
@@ -103,7 +112,7 @@ async function membersIn(
   }
   const fits = (one: Basket): boolean =>
     isSeen(one.enterpriseId) &&
-    (!args.status || statusOf(one) === args.status) &&
+    (!args.status || basketStatus(one) === args.status) &&
     (!args.withHandOut || round.handOuts.has(one.enterpriseId));
   const sorted = round.baskets
     .filter(fits)
@@ -118,15 +127,14 @@ export const baskets = defineField(orderRoundShape, 'baskets', {
   args: BasketsArgs,
   cost: 3_000,
   waitsFor,
-  answer: async (viewer, args, models): Promise<Connection<object>> => {
+  async answer(viewer, args, models): Promise<Connection<object>> {
     const loaded = await loadRound(args.id, models);
-    const page = await membersIn(loaded, args, viewer, models);
+    const page = await listMembers(loaded, args, viewer, models);
     const nodes = await shownBaskets(loaded, page.nodes, viewer, models);
     return { ...page, nodes, edges: page.edges.map(({ cursor }, index) => ({ cursor, node: nodes[index]! })) };
   },
 });
 
-/** The member's last basket with this supplier, as far as it fits today's price list. */
 export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
   description: 'The member’s last basket with this supplier, at today’s prices. Null if it had none.',
   type: basketDraftShape,
@@ -134,7 +142,7 @@ export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
   args: MemberArgs,
   cost: 200,
   waitsFor,
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     const member = await memberAsked(args, viewer.seesMembers, viewer, models);
     const [round] = await models.orderRounds.roundsById([args.id]);
     if (!member || !round) return null;
@@ -148,14 +156,14 @@ export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
       !basketRefusal(now.round, now.articles, [line]);
     const { lines } = then.round.baskets.get(member)!;
     const missingArticles = lines.filter((line) => !fits(line)).map(({ article }) => article);
-    return { roundId: last.roundId, ...draftOf(now, lines.filter(fits)), missingArticles, refusal: null };
+    return { roundId: last.roundId, ...draftBasket(now, lines.filter(fits)), missingArticles, refusal: null };
   },
 });
 
 const linesArgument = Type.Object({ lines: basketLinesSchema });
 
 /** Lines that a query got as an argument, in the form of the domain, and why they are malformed. */
-export function linesIn(args: { readonly lines?: readonly object[] | null }) {
+export function parseLines(args: { readonly lines?: readonly object[] | null }) {
   const data = domainData(linesArgument, args);
   return { lines: data['lines'] as unknown as BasketLine[], malformed: inputRefusals(linesArgument, data)[0] };
 }
@@ -166,13 +174,13 @@ export const basketQuote = defineField(orderRoundShape, 'basketQuote', {
   args: LinesArgs,
   cost: 200,
   waitsFor: [],
-  answer: async (_viewer, args, models) => {
+  async answer(_viewer, args, models) {
     const loaded = await loadRound(args.id, models);
-    const { lines, malformed } = linesIn(args);
+    const { lines, malformed } = parseLines(args);
     const refusal = malformed ?? basketRefusal(loaded.round, loaded.articles, lines);
     return {
       roundId: null,
-      ...draftOf(loaded, refusal ? [] : lines),
+      ...draftBasket(loaded, refusal ? [] : lines),
       missingArticles: [],
       refusal: refusal ? userError(refusal) : null,
     };

@@ -68,7 +68,7 @@ export const ImportPriceListFile = {
 /** The person's rights are checked before the file is read. */
 const importing = defineQuery({
   waitsFor: [],
-  answer: async (viewer, { supplierId }: Pick<Input, 'supplierId'>, models) => {
+  async answer(viewer, { supplierId }: Pick<Input, 'supplierId'>, models) {
     const { state } = await models.load<AssociationState>(associationStream(viewer.association));
     // Without an id, the command names no stream. Any id that no list has will do.
     const draft = { ...ImportPriceList, stream: () => priceListStream(viewer.association, 'new') };
@@ -95,17 +95,20 @@ function refusalFor({ reason, row, column, text }: PriceListProblem, field: stri
   return refusals[reason]();
 }
 
-const articleOf = ({ tiers, priceAlone, ...article }: ListedArticle, currency: string): Article => ({
+const toArticle = ({ tiers, priceAlone, ...article }: ListedArticle, currency: string): Article => ({
   ...article,
   tiers: tiers.map(({ from, price: amount }) => ({ from, unitPrice: { amount, currency } })),
   ...(priceAlone && { priceAlone: { amount: priceAlone, currency } }),
 });
 
-export const contentOf = ({ text, file }: Record<'text' | 'file', string | null | undefined>): Uint8Array | string =>
+export const decodeContent = ({
+  text,
+  file,
+}: Record<'text' | 'file', string | null | undefined>): Uint8Array | string =>
   typeof file === 'string' ? Buffer.from(file, 'base64') : (text ?? '');
 
 /** @throws MalformedCommand with all that is wrong. A question about the whole list is asked once. */
-async function articlesIn(
+async function readArticles(
   { text, file, taxRate, decimalMark, pricePer, choices = {} }: Input,
   currency: string,
 ): Promise<{ articles: Article[]; hidden: Hidden }> {
@@ -116,7 +119,7 @@ async function articlesIn(
     pricePer,
     decimalMark: decimalMark && ({ DOT: '.', COMMA: ',' } as const)[decimalMark],
   };
-  const read = await readPriceListInThread({ prices: contentOf({ text, file }), options, choices }).catch(
+  const read = await readPriceListInThread({ prices: decodeContent({ text, file }), options, choices }).catch(
     (error: unknown) => {
       if (!(error instanceof UnreadableTable)) throw error;
       const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
@@ -125,7 +128,7 @@ async function articlesIn(
   );
   if (read.articles.length > articleLimits.inList) throw new MalformedCommand([tooLong(field)]);
   const [codes, asked] = [new Set<string>(), new Set<string | undefined>()];
-  const articles = read.articles.map(({ article }) => articleOf(article, currency));
+  const articles = read.articles.map(({ article }) => toArticle(article, currency));
   const wrong = read.articles.flatMap(({ row }, index) => {
     const { code } = articles[index]!;
     const refused = codes.has(code)
@@ -149,7 +152,7 @@ export const importFile: MutationHandler = async ({ ask, send }, data) => {
   const { supplierId } = data as Input;
   const { currency, refused } = await ask(importing, { supplierId });
   if (refused) throw new MalformedCommand([refused]);
-  const { articles, hidden } = await articlesIn(data as Input, currency);
+  const { articles, hidden } = await readArticles(data as Input, currency);
   const partFrom = (start: number) => {
     const end = start + articleLimits.inRequest;
     return { supplierId, articles: articles.slice(start, end), isLast: end >= articles.length };

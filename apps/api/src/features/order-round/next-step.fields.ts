@@ -4,7 +4,7 @@ import { agreedInvoice, instantSchema, isBusy, isCalledOff, orderDueAt } from '@
 import { described, nullable, type Instant } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { loadRound, type Loaded } from './reading';
+import { loadRound, type LoadedRound } from './reading';
 
 const nextStepShape = defineDocument('RoundStep', 'What has to happen next in a round, whoever does it.', {
   command: nullable(
@@ -18,7 +18,7 @@ const nextStepShape = defineDocument('RoundStep', 'What has to happen next in a 
 function commandFor({
   round,
   articles,
-}: Loaded): readonly [command: string | null, dueAt?: Instant | undefined] | undefined {
+}: LoadedRound): readonly [command: string | null, dueAt?: Instant | undefined] | undefined {
   if (isCalledOff(round)) return undefined;
   if (isBusy(round)) return [null];
   if (round.status === 'OPEN') return ['setBasket', round.closesAt];
@@ -35,7 +35,7 @@ export const nextStep = defineField(orderRoundShape, 'nextStep', {
   type: nextStepShape,
   nullable: true,
   waitsFor: [],
-  answer: async (_viewer, { id }, models) => {
+  async answer(_viewer, { id }, models) {
     const loaded = await loadRound(id, models);
     const [command, dueAt = null] = commandFor(loaded) ?? [];
     return command === undefined ? null : { command, dueAt, isCorrection: loaded.round.billing !== undefined };

@@ -12,6 +12,7 @@ import { agreementsShownTo, priceListsShownTo } from './agreement.fields';
 import * as basketFields from './basket.fields';
 import * as comparisonFields from './comparison.fields';
 import { roundKind } from './kind';
+import * as listChangesFields from './list-changes.fields';
 import * as nextStepFields from './next-step.fields';
 import * as orderFields from './order.fields';
 import { agreementReturns, returns, roundMutations } from './round.mutations';
@@ -27,6 +28,7 @@ import * as priceListColumnsFields from './price-list-columns.fields';
       agreementFields,
       basketFields,
       comparisonFields,
+      listChangesFields,
       nextStepFields,
       orderFields,
       priceListColumnsFields,

@@ -27,6 +27,7 @@ import {
 import {
   Decimal,
   described,
+  indexBy,
   money,
   moneySchema,
   nullable,
@@ -34,12 +35,12 @@ import {
   type EnterpriseId,
 } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
-import { userError } from '../../core/graphql/types/mutation-payload';
+import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
 import { defineField } from '../../core/fields/define-field';
 import { OrderArgs } from './round.args';
-import { sumFields, userErrorShape } from './basket-shapes';
+import { sumFields } from './basket-shapes';
 import { shownSums } from './basket-view';
-import { loadRound, seesOrder, type Loaded } from './reading';
+import { loadRound, seesOrder, type LoadedRound } from './reading';
 
 const invoicedShape = defineDocument('InvoicedArticle', 'A line of the supplier’s invoice, after all credit notes.', {
   quantity: described(quantityValueSchema, 'How much, in the unit of the goods.'),
@@ -81,10 +82,13 @@ const orderShape = defineDocument('RoundOrder', 'The order of a round. Until it 
 
 const noDemand: ArticleDemand = { wanted: new Decimal(0), accepted: new Decimal(0) };
 
-function linesOf({ round, articles }: Loaded, demands: ReadonlyMap<string, ArticleDemand>, order: OrderFigures) {
-  const byArticle = <Line extends { article: string }>(lines: readonly Line[] = []) =>
-    new Map(lines.map((line) => [line.article, line]));
-  const [ordered, invoiced] = [byArticle(order.lines), byArticle(round.invoices.at(-1)?.lines)];
+function listOrderLines(
+  { round, articles }: LoadedRound,
+  demands: ReadonlyMap<string, ArticleDemand>,
+  order: OrderFigures,
+) {
+  const ordered = indexBy(order.lines, 'article');
+  const invoiced = indexBy(round.invoices.at(-1)?.lines ?? [], 'article');
   const taken = round.receipt && takenInAll(round);
   const isShown = (code: string) =>
     demands.has(code) || invoiced.has(code) || taken?.has(code) || round.receipt?.differences.has(code);
@@ -102,7 +106,12 @@ function linesOf({ round, articles }: Loaded, demands: ReadonlyMap<string, Artic
         ? new Decimal(caseSize).times(round.terms.fillFrom).plus(quantity).minus(accepted)
         : 0;
       return {
-        ...{ article, quantity, rest, unitPrice, wanted: wanted.toFixed(), accepted: accepted.toFixed() },
+        article,
+        quantity,
+        rest,
+        unitPrice,
+        wanted: wanted.toFixed(),
+        accepted: accepted.toFixed(),
         cases: new Decimal(quantity).div(caseSize).toFixed(),
         toFillCase: Decimal.max(0, missing).toNearest(article.step, Decimal.ROUND_UP).toFixed(),
         amount: money(minorAt(unitPrice, quantity), round.currency),
@@ -120,7 +129,7 @@ export const order = defineField(orderRoundShape, 'order', {
   args: OrderArgs,
   cost: 3_000,
   waitsFor: [],
-  answer: async (viewer, { id, without }, models) => {
+  async answer(viewer, { id, without }, models) {
     const { round: all, articles } = await loadRound(id, models);
     if (!seesOrder(viewer, all)) return null;
     // Leaving out one basket would show its lines to a viewer who may see only totals.
@@ -131,14 +140,18 @@ export const order = defineField(orderRoundShape, 'order', {
       : orderOf(round, articles, demands);
     const { state } = await models.load<AgreementState>(supplyAgreementStream(viewer.association, round.agreementId));
     const refusal = round.order ? undefined : orderRefusal(round, figures, requireExisting(state), models.clock.now());
-    const [lines, { goods, freight, total }] = [linesOf({ round, articles }, demands, figures), figures];
+    const [lines, { goods, freight, total }] = [listOrderLines({ round, articles }, demands, figures), figures];
     const compared = lines.filter(({ article }) => article.priceAlone);
     const saved = sumOfMinor(
       compared,
       ({ article, quantity, amount }) => minorAt(article.priceAlone!, quantity) - amount.minor,
     );
     return {
-      ...{ lines, goods, freight, total, basketCount: basketsIn(round).length },
+      lines,
+      goods,
+      freight,
+      total,
+      basketCount: basketsIn(round).length,
       tax: money(total.minor - goods.minor - freight.minor, round.currency),
       savingOnGoods: compared.length > 0 ? money(saved, round.currency) : null,
       refusal: refusal ? userError(refusal) : null,
@@ -171,7 +184,7 @@ export const billing = defineField(orderRoundShape, 'billing', {
   nullable: true,
   cost: 3_000,
   waitsFor: [],
-  answer: async (viewer, { id }, models) => {
+  async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
     if (!viewer.seesTotals || !round.receipt) return null;
     const { currency, isUnbilled } = round;

@@ -7,9 +7,9 @@ import { defineDocument } from '@jointly/read-models';
 import { priceListMeanings, UnreadableTable, readPriceColumnsInThread } from '@jointly/tables';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { checkedChoices, ChoicesArg, listColumnShape } from '../../core/fields/list-choices';
-import { Fault } from '../../core/http/fault';
+import { badInput, forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { contentOf, hiddenShape, mostCharacters } from './import-file';
+import { decodeContent, hiddenShape, mostCharacters } from './import-file';
 
 const tooLong = { message: 'must have 3 million characters at most' };
 
@@ -38,13 +38,12 @@ export const columns = defineField('Query', 'priceListColumns', {
   args: PriceListColumnsArgs,
   cost: 3_000,
   waitsFor: [],
-  answer: async (viewer, { text, file, choices }) => {
-    if (!viewer.roles.includes('COORDINATOR'))
-      throw new Fault('FORBIDDEN', 'Only coordinators can import price lists.');
-    const task = { prices: contentOf({ text, file }), choices: checkedChoices(choices, priceListMeanings) };
+  async answer(viewer, { text, file, choices }) {
+    if (!viewer.roles.includes('COORDINATOR')) throw forbidden('Only coordinators can import price lists.');
+    const task = { prices: decodeContent({ text, file }), choices: checkedChoices(choices, priceListMeanings) };
     return readPriceColumnsInThread(task).catch((error: unknown) => {
       if (!(error instanceof UnreadableTable)) throw error;
-      throw new Fault('BAD_USER_INPUT', error.message, 200, { reason: error.reason });
+      throw badInput(error.message, { reason: error.reason });
     });
   },
 });

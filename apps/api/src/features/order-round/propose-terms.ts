@@ -9,7 +9,7 @@ type Proposed = { readonly code: string; readonly supplierId: string };
 
 const isTaken = defineQuery({
   waitsFor: [orderRounds],
-  answer: async (viewer, { code, supplierId }: Proposed, models) => {
+  async answer(viewer, { code, supplierId }: Proposed, models) {
     // All others hear from the command that they may not send it.
     if (!viewer.holds('COORDINATOR')) return false;
     const found = await models.orderRounds.agreementsWithCode(code);

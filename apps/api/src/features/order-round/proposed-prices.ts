@@ -3,12 +3,12 @@ import { Type } from '@sinclair/typebox';
 import { listChanges, listPriceOf, shareSchema, type Article, type FieldChange } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
-import { changesOf } from './comparison.fields';
+import { findListChanges } from './list-changes.fields';
 
 /** A list can have 5,000 articles. `PriceList.changedArticles` has all that changed. */
 const mostArticles = 20;
 
-const rowOf = (article: Article | null) =>
+const toRow = (article: Article | null) =>
   article
     ? {
         article: article.code,
@@ -27,11 +27,11 @@ const schemas = {
 /** The number of articles that differ from the approved list, and the first of them, higher prices first. */
 export async function proposedPrices({ type, data }: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   if (type !== 'SupplyTermsProposed') return [];
-  const { changes } = await changesOf(data['priceListId'] as string, models);
+  const { changes } = await findListChanges(data['priceListId'] as string, models);
   const rows = changes
     .slice(0, mostArticles)
     .flatMap(({ before, after }) =>
-      listChanges({ changedArticles: [rowOf(before)] }, { changedArticles: [rowOf(after)] }, schemas),
+      listChanges({ changedArticles: [toRow(before)] }, { changedArticles: [toRow(after)] }, schemas),
     );
   return [...listChanges({}, { changedArticleCount: changes.length }, {}), ...rows];
 }

@@ -19,18 +19,18 @@ import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
 import type { ArticlesArgs } from './round.args';
 
-export interface Loaded {
+export interface LoadedRound {
   readonly round: Round;
   readonly articles: Articles;
 }
 
-export async function articlesIn(id: string, { association, load }: ReadModels): Promise<Articles> {
+export async function loadArticles(id: string, { association, load }: ReadModels): Promise<Articles> {
   return requireExisting((await load<PriceListState>(priceListStream(association, id))).state).articles;
 }
 
-export async function loadRound(id: string, models: ReadModels): Promise<Loaded> {
+export async function loadRound(id: string, models: ReadModels): Promise<LoadedRound> {
   const round = requireExisting((await models.load<RoundState>(orderRoundStream(models.association, id))).state);
-  return { round, articles: await articlesIn(round.priceListId, models) };
+  return { round, articles: await loadArticles(round.priceListId, models) };
 }
 
 /** Agreements belong to no cluster, so an officer of any cluster sees them. They show nothing about a member. */
@@ -57,7 +57,7 @@ export function articlePage(articles: Articles, { search, section, ...page }: Ar
   return pageOfAll([...articles.values()].filter(fits), page);
 }
 
-export function sectionsIn(articles: Articles): { name: string; articleCount: number }[] {
+export function countSections(articles: Articles): { name: string; articleCount: number }[] {
   const counts = articles.valueSeq().flatMap(({ section }) => (section === undefined ? [] : [section]));
   const sections = new Map<string, number>();
   for (const name of counts) sections.set(name, (sections.get(name) ?? 0) + 1);

@@ -4,11 +4,11 @@ import { ArrayMaxSize, ArrayMinSize, Matches } from 'class-validator';
 import { basketLineSchema } from '@jointly/domain';
 import { roundPhaseSchema } from '@jointly/read-models';
 import { Arg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
-import { inputPartOf } from '../../core/graphql/types/input';
+import { nestedInputType } from '../../core/graphql/types/input';
 import { PageArgs } from '../../core/fields/general.args';
 import { basketStatusSchema, type BasketStatus } from './basket-shapes';
 
-const BasketLineInput = inputPartOf(basketLineSchema, 'lines');
+const BasketLineInput = nestedInputType(basketLineSchema, 'lines');
 const AreIds = () => Matches(/^[A-Za-z0-9_-]{1,80}$/, { each: true, message: 'must be ids as this API gave them' });
 const AtMost = (most: number) => ArrayMaxSize(most, { message: `must have ${most} entries at most` });
 

@@ -1,4 +1,5 @@
 // Finds rounds, and their articles.
+import { mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { directory, orderRounds, orderRoundShape, type OrderRoundDocument } from '@jointly/read-models';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
@@ -7,25 +8,24 @@ import { connectionOf, pageRequest } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
 import { visiblePart } from '../../core/rights/visibility';
 import { RoundsArgs } from './round.args';
-import { articlePage, loadRound, sectionsIn } from './reading';
+import { articlePage, countSections, loadRound } from './reading';
 import { articlesField, sectionsField } from './article-list';
 
 /** A role that is limited to other joint actions does not count. */
 const visibleTo = (viewer: Viewer, found: readonly OrderRoundDocument[]): Promise<OrderRoundDocument[]> =>
-  Promise.all(
-    found.map(async (one) => visiblePart({ totals: (await viewer.within(one.id)).seesTotals }, orderRoundShape, one)),
+  mapAsync(found, async (one) =>
+    visiblePart({ totals: (await viewer.within(one.id)).seesTotals }, orderRoundShape, one),
   );
 
 export const roundsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
   visibleTo(viewer, await models.orderRounds.roundsById(ids));
 
-/** Returns the newest first. */
 export const roundList = defineField('Query', 'orderRounds', {
   description: 'The order rounds of an association, the newest first.',
   type: connectionType(orderRoundShape),
   args: RoundsArgs,
   waitsFor: [orderRounds, directory],
-  answer: async (viewer, args, models): Promise<Connection<OrderRoundDocument>> => {
+  async answer(viewer, args, models): Promise<Connection<OrderRoundDocument>> {
     const only = { agreement: args.agreementId ?? undefined, phase: args.phases?.length ? args.phases : undefined };
     const page = await models.orderRounds.rounds(pageRequest(args), only);
     return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries) });
@@ -41,5 +41,5 @@ export const roundArticles = defineField(orderRoundShape, 'articles', {
 export const roundSections = defineField(orderRoundShape, 'sections', {
   ...sectionsField,
   waitsFor: [],
-  answer: async (_viewer, { id }, models) => sectionsIn((await loadRound(id, models)).articles),
+  answer: async (_viewer, { id }, models) => countSections((await loadRound(id, models)).articles),
 });

@@ -24,7 +24,7 @@ const hour = 3_600_000;
  * The cost in the work budget. It is higher than the time suggests, since papers are stored forever and could fill the
  * disk.
  */
-const costOf = ({ length }: Buffer): number => 2_000 + length / 50;
+const uploadCost = ({ length }: Buffer): number => 2_000 + length / 50;
 
 /** The reference to a document, as read models contain it. */
 export interface Claimed {
@@ -65,14 +65,14 @@ export class EvidenceFiles {
    * @throws Fault RATE_LIMITED, UnsupportedPaper
    */
   async keep(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
-    this.budget.spend(holder, costOf(bytes));
+    this.budget.spend(holder, uploadCost(bytes));
     return storeEvidence(this.files, association, bytes);
   }
 
   /** The same for the text of a bank's list. @throws Fault RATE_LIMITED */
   async keepList(holder: TokenHolder, association: AssociationId, text: string): Promise<Evidence> {
     const bytes = Buffer.from(text);
-    this.budget.spend(holder, costOf(bytes));
+    this.budget.spend(holder, uploadCost(bytes));
     return storeList(this.files, association, bytes);
   }
 

@@ -1,15 +1,16 @@
-import { Controller, Get, Param, Post, Req, Res } from '@nestjs/common';
+import { Controller, Get, Param, Post, Req, Res, UseFilters } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { requestContext } from '../../core/graphql/context';
 import { Fault } from '../../core/http/fault';
-import { sendFault } from '../../core/http/respond';
 import { Queries } from '../../core/queries/queries.service';
 import { NeedsToken } from '../../core/auth/bearer';
+import { FaultFilter } from '../../core/http/fault.filter';
 import { evidenceAccess } from './evidence.fields';
 import { evidencePath, EvidenceFiles } from './evidence-files.service';
 
 /** Receives papers that support claims, and returns them to people who got their address. */
 @Controller()
+@UseFilters(FaultFilter)
 export class EvidenceController {
   constructor(
     private readonly papers: EvidenceFiles,
@@ -19,31 +20,23 @@ export class EvidenceController {
   @Post(evidencePath)
   @NeedsToken()
   async keep(@Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
-    try {
-      const context = requestContext(request, reply);
-      const { reader: sender } = await this.queries.ask(context, evidenceAccess, {});
-      const bytes = Buffer.isBuffer(request.body) ? request.body : Buffer.alloc(0);
-      await reply.code(201).send(await this.papers.keep(context.holder, sender.association, bytes));
-    } catch (error) {
-      sendFault(request, reply, error);
-    }
+    const context = requestContext(request, reply);
+    const { reader: sender } = await this.queries.ask(context, evidenceAccess, {});
+    const bytes = Buffer.isBuffer(request.body) ? request.body : Buffer.alloc(0);
+    await reply.code(201).send(await this.papers.keep(context.holder, sender.association, bytes));
   }
 
   @Get(`${evidencePath}/:address`)
-  async read(@Param('address') address: string, @Req() request: FastifyRequest, @Res() reply: FastifyReply) {
-    try {
-      const paper = await this.papers.read(address);
-      // The address was made for one reader, who may have left the association since then.
-      if (!paper || !(await this.queries.takesPart(paper.reader)))
-        throw new Fault(
-          'NOT_FOUND',
-          'This document does not exist, or its path has expired. Ask for the path again.',
-          404,
-        );
-      const headers = { 'cache-control': 'private, max-age=3600', 'x-content-type-options': 'nosniff' };
-      await reply.headers(headers).type(paper.type).send(paper.bytes);
-    } catch (error) {
-      sendFault(request, reply, error);
-    }
+  async read(@Param('address') address: string, @Res() reply: FastifyReply) {
+    const paper = await this.papers.read(address);
+    // The address was made for one reader, who may have left the association since then.
+    if (!paper || !(await this.queries.takesPart(paper.reader)))
+      throw new Fault(
+        'NOT_FOUND',
+        'This document does not exist, or its path has expired. Ask for the path again.',
+        404,
+      );
+    const headers = { 'cache-control': 'private, max-age=3600', 'x-content-type-options': 'nosniff' };
+    await reply.headers(headers).type(paper.type).send(paper.bytes);
   }
 }

@@ -18,7 +18,7 @@ interface Citation {
 export const isOfSomebodyElse = defineQuery({
   waitsFor: [history],
   latest: true,
-  answer: async ({ association }, { sha256, eventId }: Citation, models): Promise<boolean> => {
+  async answer({ association }, { sha256, eventId }: Citation, models): Promise<boolean> {
     const [[first], [citing]] = await Promise.all([
       models.history.mentions('PAPER', [sha256], 0, 1),
       models.history.mentions('EVENT', [eventId]),

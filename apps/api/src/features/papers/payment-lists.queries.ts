@@ -11,8 +11,8 @@ export const isOnAccount = ({ stream }: SealPlace): boolean => parseStreamId(str
 export const seesListOfPayments = defineQuery({
   waitsFor: isOfSomebodyElse.waitsFor,
   latest: true,
-  answer: async (viewer, { sha256, stream, eventId }: SealPlace & { readonly sha256: string }, models) => {
-    if (viewer.holds('COORDINATOR', 'TREASURER') || (viewer.permit && isFull(viewer.permit.scope))) return true;
+  async answer(viewer, { sha256, stream, eventId }: SealPlace & { readonly sha256: string }, models) {
+    if (viewer.isCoordinatorOrTreasurer || (viewer.permit && isFull(viewer.permit.scope))) return true;
     // The id of an account begins with its book.
     const [book = associationBook] = parseStreamId(stream).id.split('-');
     if (!(await viewer.withRightsIn(book)).seesMembers) return false;

@@ -1,4 +1,3 @@
-import { Type } from '@sinclair/typebox';
 import {
   AdmitMember,
   ChangeClusterStage,
@@ -39,9 +38,6 @@ const theCluster = changedEntity(clusterShape);
 const theEnterprise = changedEntity(enterpriseShape);
 const theSupplier = changedEntity(supplierShape);
 
-/** The command requires a person's id. The mutation also accepts the details of a person who is not entered yet. */
-const { personId: _required, ...roleFields } = GrantRole.input.properties;
-
 const grantRole: MutationHandler = async (work, { person, ...data }) => {
   const enteredPersonId = person && newPersonId((await enterPerson(work, person as PersonData)).commandId);
   return work.send(GrantRole, { ...data, ...(enteredPersonId && { personId: enteredPersonId }) });
@@ -54,17 +50,17 @@ export const associationMutations = [
   ...registrationMutations,
   RegisterEnterprises,
   mutation(ChangeRules, { returns: [theAssociation] }),
-  mutation(
-    {
-      ...GrantRole,
-      input: Type.Object({
-        ...roleFields,
-        personId: optional(personIdSchema, 'The person, as entered in the association’s register.'),
-        person: optional(person, 'Who they are, where they are not entered yet.'),
-      }),
+  mutation(GrantRole, {
+    // The command requires a person's id. The mutation also accepts the details of a person who is not entered yet.
+    omit: ['personId'],
+    add: {
+      personId: optional(personIdSchema, 'The person, as entered in the association’s register.'),
+      person: optional(person, 'Who they are, where they are not entered yet.'),
     },
-    { returns: [theAssociation], normalize: withContacts, handle: allOrNothing(grantRole) },
-  ),
+    returns: [theAssociation],
+    normalize: withContacts,
+    handle: allOrNothing(grantRole),
+  }),
   mutation(ProposePaymentAccount, { returns: [theAssociation], creates: ['paymentAccountId', newPaymentAccountId] }),
   mutation(RevokeRole, { returns: [theAssociation] }),
 
@@ -80,8 +76,6 @@ export const associationMutations = [
     returns: [theSupplier],
     creates: ['supplierId', newSupplierId],
     normalize: withContacts,
-    // `normalize` only applies to mutations with a handler.
-    handle: ({ send }, data) => send(RegisterSupplier, data),
   }),
   mutation(DeactivateSupplier, { returns: [theSupplier] }),
 ];

@@ -15,10 +15,10 @@ export async function withContacts(data: JsonObject, ask: Ask): Promise<JsonObje
   if (!/"(phones?|email)":/.test(JSON.stringify(data))) return data;
   // The input for a new association says where it is.
   const place = 'timeZone' in data ? (data as { timeZone: string; locale?: string }) : await ask(whereWeAre, {});
-  return contactsIn(data, countryIn(place)) as JsonObject;
+  return normalizeContacts(data, findCountry(place)) as JsonObject;
 }
 
-function countryIn(place: Parameters<typeof countryOf>[0]): CountryCode | undefined {
+function findCountry(place: Parameters<typeof countryOf>[0]): CountryCode | undefined {
   try {
     return countryOf(place);
   } catch (error) {
@@ -28,8 +28,8 @@ function countryIn(place: Parameters<typeof countryOf>[0]): CountryCode | undefi
   }
 }
 
-function contactsIn(value: JsonValue, country: CountryCode | undefined): JsonValue {
-  if (Array.isArray(value)) return (value as readonly JsonValue[]).map((each) => contactsIn(each, country));
+function normalizeContacts(value: JsonValue, country: CountryCode | undefined): JsonValue {
+  if (Array.isArray(value)) return (value as readonly JsonValue[]).map((each) => normalizeContacts(each, country));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value).map(([field, given]) => {
@@ -37,22 +37,25 @@ function contactsIn(value: JsonValue, country: CountryCode | undefined): JsonVal
         return [
           field,
           (given as readonly JsonValue[]).flatMap((typed) =>
-            typeof typed === 'string' ? phonesOf(typed, country) : typed,
+            typeof typed === 'string' ? normalizePhones(typed, country) : typed,
           ),
         ];
-      if (typeof given !== 'string') return [field, contactsIn(given, country)];
-      return [field, field === 'phone' ? phoneOf(given, country) : field === 'email' ? emailOf(given) : given];
+      if (typeof given !== 'string') return [field, normalizeContacts(given, country)];
+      return [
+        field,
+        field === 'phone' ? normalizePhone(given, country) : field === 'email' ? normalizeEmail(given) : given,
+      ];
     }),
   );
 }
 
 /** People write several numbers in one field. */
-function phonesOf(typed: string, country: CountryCode | undefined): readonly string[] {
+function normalizePhones(typed: string, country: CountryCode | undefined): readonly string[] {
   const { phones, fault } = phonesIn(typed, country);
   return fault ? [typed] : phones;
 }
 
-function phoneOf(typed: string, country: CountryCode | undefined): string {
+function normalizePhone(typed: string, country: CountryCode | undefined): string {
   const { phones, fault } = phonesIn(typed, country);
   return phones.length === 1 && !fault ? phones[0]! : typed;
 }
@@ -61,7 +64,7 @@ function phoneOf(typed: string, country: CountryCode | undefined): string {
  * Phone keyboards add blanks around dots and begin with a capital. Capitals have no meaning in addresses. A blank between
  * two words stays, so that "Hawi bekele@example.org" is refused.
  */
-const emailOf = (typed: string): string =>
+const normalizeEmail = (typed: string): string =>
   typed
     .trim()
     .split(/([.@])/)

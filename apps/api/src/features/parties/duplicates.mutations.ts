@@ -1,6 +1,7 @@
 // The mutations that join two entries of one enterprise or person, and separate them again.
+import { uniq } from 'es-toolkit';
 import { MalformedCommand } from '@jointly/event-store';
-import { isHistory, JoinEntries, joinRefusal, objectSchema, SeparateEntries } from '@jointly/domain';
+import { isHistory, JoinEntries, joinRefusal, SeparateEntries } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
 import { directory, history } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
@@ -13,7 +14,7 @@ import { hasEnded } from './has-ended';
 const duplicateEntry = defineQuery({
   waitsFor: [directory, history],
   latest: true,
-  answer: async (_viewer, { id }: { readonly id: string }, models) => {
+  async answer(_viewer, { id }: { readonly id: string }, models) {
     const isPerson = id.startsWith('person_');
     const [types, [entry], all] = await Promise.all([
       models.history.typesAbout(id),
@@ -23,8 +24,8 @@ const duplicateEntry = defineQuery({
     const mandates = all.filter((mandate) => !hasEnded(mandate, models.clock.now()));
     return {
       hasHistory: types.some(isHistory) || Boolean(entry?.duplicateIds?.length),
-      personIds: isPerson ? [] : [...new Set(mandates.map(({ personId }) => personId))],
-      enterpriseIds: isPerson ? [...new Set(mandates.map(({ enterpriseId }) => enterpriseId))] : [],
+      personIds: isPerson ? [] : uniq(mandates.map(({ personId }) => personId)),
+      enterpriseIds: isPerson ? uniq(mandates.map(({ enterpriseId }) => enterpriseId)) : [],
     };
   },
 });
@@ -42,10 +43,9 @@ const join: MutationHandler = async (work, data) => {
   return work.send(JoinEntries, { ...data, personIds, enterpriseIds });
 };
 
-const { personIds: _people, enterpriseIds: _enterprises, ...pair } = JoinEntries.input.properties;
 const returns = [changedEntity(Node)];
 
 export const duplicateMutations = [
-  mutation({ ...JoinEntries, input: objectSchema(pair) }, { returns, handle: join }),
+  mutation(JoinEntries, { omit: ['personIds', 'enterpriseIds'], returns, handle: join }),
   mutation(SeparateEntries, { returns }),
 ];

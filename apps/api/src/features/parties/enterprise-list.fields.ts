@@ -14,14 +14,14 @@ import type { ReadModels } from '@jointly/installation';
 import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
-import { Fault } from '../../core/http/fault';
+import { forbidden } from '../../core/http/fault';
 import { type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { languageOf, sortedPage, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
-import { delegatesIn } from './delegates';
+import { loadDelegateNames } from './delegates';
 
 export const enterpriseOrders = {
   REGISTERED: 'By when they were registered.',
@@ -73,7 +73,7 @@ export const enterprises = defineField('Query', 'enterprises', {
   type: connectionType(enterpriseShape),
   args: EnterprisesArgs,
   waitsFor: [directory],
-  answer: async (viewer, args, models): Promise<Connection<EnterpriseDocument>> => {
+  async answer(viewer, args, models): Promise<Connection<EnterpriseDocument>> {
     const { clusterId, membership, search, byName, orderBy, only } = args;
     if (byName || orderBy || only) return sorted(viewer, args, models);
     const filter = { ...(clusterId && { clusterId }), ...(membership && { membership }) };
@@ -86,8 +86,8 @@ async function sorted(viewer: Viewer, args: EnterprisesArgs, models: ReadModels)
   const { clusterId, membership, search, only } = args;
   const { entries } = await models.directory.enterprises(wholeList);
   const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
-  const delegates = search && viewer.seesMembers ? await delegatesIn(models) : undefined;
-  const figures = only && (await figuresOf(viewer, only, models));
+  const delegates = search && viewer.seesMembers ? await loadDelegateNames(models) : undefined;
+  const figures = only && (await loadFigures(viewer, only, models));
   const found = entries.filter(
     (one) =>
       (!clusterId || one.clusterId === clusterId) &&
@@ -95,10 +95,10 @@ async function sorted(viewer: Viewer, args: EnterprisesArgs, models: ReadModels)
       (!figures || Boolean(figures.get(one.id)) !== (only === 'NOT_TAKEN_PART')) &&
       [names.get(one.since)!, ...(delegates?.get(one.id) ?? [])].some((name) => matchesSearch(search, name)),
   );
-  return sortedPage(found, await orderOf(viewer, args, names, models), args);
+  return sortedPage(found, await chooseOrder(viewer, args, names, models), args);
 }
 
-async function orderOf(
+async function chooseOrder(
   viewer: Viewer,
   { byName, orderBy }: EnterprisesArgs,
   names: ReadonlyMap<unknown, string | null>,
@@ -108,20 +108,20 @@ async function orderOf(
   const keyOf = ({ since }: EnterpriseDocument): number => since;
   if (order === 'REGISTERED') return { keyOf };
   if (order === 'NAME') return { keyOf, nameOf: (since) => names.get(since), language: await languageOf(models) };
-  const figures = await figuresOf(viewer, order, models);
+  const figures = await loadFigures(viewer, order, models);
   return { keyOf: ({ id }) => figures.get(id) ?? (order === 'RELIABILITY' ? null : 0) };
 }
 
 type Figure = keyof typeof enterpriseFilters | 'OWED' | 'TOOK_PART' | 'SAVED' | 'RELIABILITY';
 
 /** One figure of each member that has it. An order or a filter would reveal it, so the viewer must see them all. */
-async function figuresOf(viewer: Viewer, figure: Figure, models: ReadModels): Promise<Map<string, number | null>> {
+async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): Promise<Map<string, number | null>> {
   if (!viewer.seesMembers)
-    throw new Fault('FORBIDDEN', 'Only coordinators and treasurers can sort or filter members by their figures.');
+    throw forbidden('Only coordinators and treasurers can sort or filter members by their figures.');
   await models.status.waitFor([accounts.name, facts.name], await models.head(), 2_000);
   if (figure === 'RELIABILITY') {
     const { reliability } = (await models.indicators.all()).figure;
-    return new Map(reliability.map(({ enterpriseId, expected }) => [enterpriseId, millionthsOf(expected)]));
+    return new Map(reliability.map(({ enterpriseId, expected }) => [enterpriseId, toMillionths(expected)]));
   }
   if (figure === 'SAVED') return models.periods.savedByMember((await models.directory.association())!.currency);
   if (figure === 'TOOK_PART' || figure === 'NOT_TAKEN_PART') {
@@ -132,4 +132,4 @@ async function figuresOf(viewer: Viewer, figure: Figure, models: ReadModels): Pr
   return new Map(owed.map(({ party, open, overdue }) => [party, figure === 'OVERDUE' ? overdue : open]));
 }
 
-const millionthsOf = (share: string | null): number | null => (share === null ? null : Math.round(Number(share) * 1e6));
+const toMillionths = (share: string | null): number | null => (share === null ? null : Math.round(Number(share) * 1e6));

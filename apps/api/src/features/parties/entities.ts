@@ -1,19 +1,15 @@
 // How the parties of an association are found by their ids.
+import { compact } from 'es-toolkit';
+import { indexBy } from '@jointly/kernel';
 import { clusterShape, consortia, directory, enterpriseShape, personShape, supplierShape } from '@jointly/read-models';
-import type { ReadModels } from '@jointly/installation';
-import { Node, Party } from '../../core/graphql/types/interfaces';
-import {
-  entityQuery,
-  getEntityQuery,
-  typeOfId,
-  type Entity,
-  type EntityQuery,
-} from '../../core/entities/entity-registry';
-import { defineQuery } from '../../core/queries/query';
+import { Party } from '../../core/graphql/types/interfaces';
+import { entityQuery, typeOfId, type Entity, type EntityQuery } from '../../core/entities/entity-registry';
+import { nodesShownTo } from '../../core/entities/node.fields';
 import { peopleShownTo } from './association.fields';
 
-const inDirectory = (find: 'enterprisesById' | 'suppliersById' | 'clustersById'): EntityQuery =>
-  entityQuery([directory], (_viewer, ids, models) => models.directory[find](ids));
+const enterprises = entityQuery([directory], (_viewer, ids, models) => models.directory.enterprisesById(ids));
+const suppliers = entityQuery([directory], (_viewer, ids, models) => models.directory.suppliersById(ids));
+const clusters = entityQuery([directory], (_viewer, ids, models) => models.directory.clustersById(ids));
 
 const people: EntityQuery = {
   ...entityQuery([directory], peopleShownTo),
@@ -21,11 +17,17 @@ const people: EntityQuery = {
   isAboutViewer: ({ person }, ids) => ids.every((id) => id === person),
 };
 
-const parties: EntityQuery = defineQuery({
+/** Enterprises and suppliers. A consortium pays and is paid as an enterprise, so its id leads to that enterprise. */
+const parties: EntityQuery = {
   waitsFor: [directory, consortia],
-  answer: async (viewer, ids: readonly string[], models) =>
-    getEntityQuery(Node).answer(viewer, await partiesOf(ids, models), models),
-});
+  async answer(viewer, ids, models) {
+    const isConsortium = (id: string): boolean => typeOfId(id) === 'Consortium';
+    const consortiaById = indexBy(await models.consortia.consortiaById(ids.filter(isConsortium)), 'id');
+    const partyIds = ids.map((id) => (isConsortium(id) ? consortiaById.get(id)?.enterpriseId : id));
+    const partiesById = indexBy(await nodesShownTo(viewer, compact(partyIds), models), 'id');
+    return partyIds.map((id) => (id && partiesById.get(id)) || null);
+  },
+};
 
 export const partyEntities: readonly Entity[] = [
   {
@@ -33,7 +35,7 @@ export const partyEntities: readonly Entity[] = [
     is: Party,
     idPrefix: 'enterprise',
     linkedAs: ['enterprise', 'electedEnterprise', 'proxy', 'seller', 'related'],
-    query: inDirectory('enterprisesById'),
+    query: enterprises,
     description: 'The enterprise with this id. Null if there is none that the viewer may see.',
   },
   {
@@ -42,12 +44,12 @@ export const partyEntities: readonly Entity[] = [
     idPrefix: 'supplier',
     // Buyers are entered among the suppliers.
     linkedAs: ['supplier', 'buyer'],
-    query: inDirectory('suppliersById'),
+    query: suppliers,
   },
   {
     shape: clusterShape,
     idPrefix: 'cluster',
-    query: inDirectory('clustersById'),
+    query: clusters,
     description: 'The cluster with this id. Null if there is none that the viewer may see.',
   },
   {
@@ -63,13 +65,3 @@ export const partyEntities: readonly Entity[] = [
     query: parties,
   },
 ];
-
-/** A consortium pays and is paid under its own record among the enterprises. */
-async function partiesOf(ids: readonly string[], models: ReadModels): Promise<string[]> {
-  const companies = await models.consortia.consortiaById(ids.filter(isOfConsortium));
-  const records = new Map(companies.map(({ id, enterpriseId }) => [id, enterpriseId]));
-  // Nothing has the id "none", so an unknown consortium is not found.
-  return ids.map((id) => (isOfConsortium(id) ? (records.get(id) ?? 'none') : id));
-}
-
-const isOfConsortium = (id: string): boolean => typeOfId(id) === 'Consortium';

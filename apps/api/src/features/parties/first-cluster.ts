@@ -1,9 +1,10 @@
 // Lets commands leave out the cluster.
-import { Type } from '@sinclair/typebox';
+import type { Type } from '@nestjs/common';
 import { clusterIdSchema, CreateCluster, newClusterId } from '@jointly/domain';
 import { optional, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
-import { allOrNothing, type MutationHandler, type MutationContext } from '../../core/commands/mutations.service';
+import { mutation, type MutationOptions } from '../../core/commands/mutation';
+import { allOrNothing, type MutationContext } from '../../core/commands/mutations.service';
 import { defineQuery } from '../../core/queries/query';
 
 const firstClusterAndName = defineQuery({
@@ -34,22 +35,16 @@ export async function firstCluster({ ask, send }: MutationContext, data: JsonObj
   return { clusterId: newClusterId(formed.commandId), sector };
 }
 
-/** Makes the cluster of a command's input optional. */
-export const withOptionalCluster = ({
-  input,
-  ...command
-}: Pick<AnyCommandDefinition, 'type' | 'description' | 'input'>) => ({
-  ...command,
-  input: Type.Object({
-    ...input.properties,
-    clusterId: optional(clusterIdSchema, 'The cluster that it is for. Absent for the association’s first one.'),
-  }),
-});
-
-/** Carries out such a command, with the association's first cluster if none is named. */
-export const withFirstCluster = (command: Pick<AnyCommandDefinition, 'type'>): MutationHandler =>
-  allOrNothing(async (work, data) => {
-    // No member is entered here, so nothing is known that could describe a new cluster.
-    const { clusterId } = data['clusterId'] === undefined ? await firstCluster(work, {}) : data;
-    return work.send(command, { ...data, clusterId });
+/** A mutation whose input need not name a cluster. It is then for the association's first one. */
+export const mutationInCluster = (command: AnyCommandDefinition, options: MutationOptions): Type =>
+  mutation(command, {
+    ...options,
+    add: {
+      clusterId: optional(clusterIdSchema, 'The cluster that it is for. Absent for the association’s first one.'),
+    },
+    handle: allOrNothing(async (work, data) => {
+      // No member is entered here, so nothing is known that could describe a new cluster.
+      const { clusterId } = data['clusterId'] === undefined ? await firstCluster(work, {}) : data;
+      return work.send(command, { ...data, clusterId });
+    }),
   });

@@ -14,7 +14,7 @@ export const memberNumberFor = defineQuery({
   waitsFor: [directory],
   // The answer must include the last registration, so that the next enterprise gets another number.
   latest: true,
-  answer: async (_viewer, id: EnterpriseId, { directory }): Promise<string> => {
+  async answer(_viewer, id: EnterpriseId, { directory }): Promise<string> {
     const { entries } = await directory.enterprises(wholeList);
     return entries.find((one) => one.id === id)?.memberNumber ?? `M-${nextMemberNumber(entries)}`;
   },

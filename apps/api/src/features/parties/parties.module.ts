@@ -9,13 +9,14 @@ import { partyEntities } from './entities';
 import * as meFields from './me.fields';
 import * as changesFields from './member-list/changes.fields';
 import * as progressFields from './member-list/progress.fields';
+import * as supplierFields from './supplier.fields';
 
 /** The association, its clusters, enterprises, suppliers and people, with their roles and mandates. */
 @Module({
   providers: [
     ...associationMutations,
     ...duplicateMutations,
-    ...collectFields(associationFields, enterpriseListFields, meFields, changesFields, progressFields),
+    ...collectFields(associationFields, enterpriseListFields, meFields, supplierFields, changesFields, progressFields),
   ],
 })
 @RegisterEntities(...partyEntities)

@@ -27,7 +27,7 @@ export type Login = { readonly subject: string; readonly issuer?: string };
 export type PersonData = JsonObject & { readonly login?: Login };
 
 /** The keyed hash of a login. Without a login, it is the hash of a value that nobody can sign in with. */
-export const identityOf = ({ keys, association, holder }: MutationContext, login?: Login): string =>
+export const hashLogin = ({ keys, association, holder }: MutationContext, login?: Login): string =>
   keys.secrets.identityKey(association, login?.issuer ?? holder.issuer, login?.subject ?? '');
 
 /**
@@ -39,7 +39,7 @@ export async function enterPerson(
   { login, ...entered }: PersonData,
   part?: string,
 ): Promise<Outcome> {
-  const identity = login && identityOf(work, login);
+  const identity = login && hashLogin(work, login);
   const registered = await work.send(RegisterPerson, { ...entered, ...(identity && { identity }) }, part);
   if (identity) await work.send(LinkIdentity, { identity, personId: newPersonId(registered.commandId) }, part);
   return registered;

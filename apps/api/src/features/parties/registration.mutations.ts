@@ -1,17 +1,7 @@
 // The mutations that create, correct and erase associations, people and enterprises.
 import { Type } from '@sinclair/typebox';
+import { optional, platform, named, described, type JsonObject } from '@jointly/kernel';
 import {
-  commandId,
-  optional,
-  platform,
-  named,
-  newId,
-  described,
-  type EnterpriseId,
-  type JsonObject,
-} from '@jointly/kernel';
-import {
-  AdmitMember,
   AppointDelegate,
   clusterIdSchema,
   CorrectEntry,
@@ -22,24 +12,20 @@ import {
   newMandateId,
   newPersonId,
   personIdSchema,
-  objectSchema,
   RegisterEnterprise,
   RegisterPerson,
-  ReserveLegalIdentity,
   roleSchema,
   textSchema,
-  type LegalIdentityState,
 } from '@jointly/domain';
 import { consortia, enterpriseShape, personShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
-import { allOrNothing, type MutationHandler, type MutationContext } from '../../core/commands/mutations.service';
+import { allOrNothing, type MutationHandler } from '../../core/commands/mutations.service';
 import { Node } from '../../core/graphql/types/interfaces';
 import { changedEntity } from '../../core/commands/payload';
 import { defineQuery } from '../../core/queries/query';
 import { withContacts } from './contacts';
-import { firstCluster } from './first-cluster';
-import { memberNumberFor } from './member-numbers.queries';
-import { enterPerson, identityOf, login, person, type Login, type PersonData } from './people';
+import { enterEnterprise } from './enter-enterprise';
+import { enterPerson, hashLogin, login, person, type Login, type PersonData } from './people';
 
 // Mutations that need several commands, since each command is decided on a stream of its own. All commands are tried
 // before the first one is recorded, so that a refusal leaves nothing behind. An interrupted request is completed by
@@ -69,71 +55,6 @@ const foundAssociation: MutationHandler = async (work, { associationId: _new, co
   return registered;
 };
 
-/**
- * Enters an enterprise under the record that owns its registration number. A number that is registered again leads to
- * the existing record with its history. A list of members can give an `identity` to be used in place of the number.
- */
-export const enterEnterprise: MutationHandler = async (
-  work,
-  { registrationNumber, identity, isMember, delegate, ...data },
-) => {
-  const { send, association, actor, idempotencyKey, keys } = work;
-  // The same whenever this request is sent again. The id of a new enterprise is derived from it.
-  const thisRegistration = commandId(keys.secrets.hash, association, actor, RegisterEnterprise.type, idempotencyKey);
-  const wanted = newId('enterprise', thisRegistration) as EnterpriseId;
-  const entered = { ...(await firstClusterUnlessNamed(work, data)), ...data };
-  const legalIdentity = legalIdentityOf(
-    work,
-    (identity ?? registrationNumber) as string | undefined,
-    data['name'] as string,
-  );
-  const reserved = await send(ReserveLegalIdentity, { legalIdentity, enterpriseId: wanted });
-  const enterpriseId = (reserved.state as LegalIdentityState).enterpriseId ?? wanted;
-  const memberNumber =
-    registrationNumber === undefined &&
-    (await freeNumber(work, enterpriseId, data['memberNumber'] as string | undefined));
-  const registered = await send(RegisterEnterprise, {
-    ...entered,
-    legalIdentity,
-    enterpriseId,
-    ...(memberNumber && { memberNumber }),
-  });
-  const admitted = isMember ? await send(AdmitMember, { enterpriseId }) : registered;
-  if (!delegate) return admitted;
-  const { person, ...mandate } = delegate as unknown as Delegate;
-  const personId = newPersonId((await enterPerson(work, person)).commandId);
-  return send(AppointDelegate, { ...mandate, enterpriseId, personId, identity: identityOf(work, person.login) });
-};
-
-/**
- * The first member number that no other enterprise has, beginning with `given`. It is reserved like a registration
- * number, since several enterprises may be registered at the same time.
- */
-async function freeNumber(work: MutationContext, enterpriseId: EnterpriseId, given?: string): Promise<string> {
-  const wanted = given ?? (await work.ask(memberNumberFor, enterpriseId));
-  const { state } = await work.send(
-    ReserveLegalIdentity,
-    { legalIdentity: work.keys.secrets.legalIdentityKey(work.association, `member number ${wanted}`), enterpriseId },
-    // Each number that is tried needs a command of its own.
-    wanted,
-  );
-  return (state as LegalIdentityState).enterpriseId === enterpriseId
-    ? wanted
-    : freeNumber(work, enterpriseId, `M-${Number(wanted.slice(2)) + 1}`);
-}
-
-const firstClusterUnlessNamed = (work: MutationContext, data: JsonObject): Promise<object> | object =>
-  'clusterId' in data && 'sector' in data ? {} : firstCluster(work, data);
-
-/** An enterprise without a registration number is recognised by its name. */
-export const legalIdentityOf = (
-  { keys, association }: MutationContext,
-  registrationNumber: string | undefined,
-  name: string,
-) => keys.secrets.legalIdentityKey(association, registrationNumber ?? `without number ${name}`);
-
-type Delegate = JsonObject & { readonly person: PersonData };
-
 /** The books of all consortia. An enterprise or a supplier may have accounts in them too. */
 const otherBooks = defineQuery({
   waitsFor: [consortia],
@@ -153,18 +74,7 @@ const erase: MutationHandler = async ({ send, ask, association, keys }, data) =>
   return erased;
 };
 
-// The fields of the commands that clients fill in. The server finds the others itself, or the mutation declares them
-// anew.
-const { books: _books, ...erasure } = EraseEntry.input.properties;
 const { personId: _first, officers: _officers, ...association } = CreateAssociation.input.properties;
-const {
-  enterpriseId: _record,
-  legalIdentity: _hash,
-  memberNumber: _given,
-  clusterId: _cluster,
-  sector: _sector,
-  ...enterprise
-} = RegisterEnterprise.input.properties;
 const registrationNumber = described(
   textSchema(100),
   'Its registration or tax number. There is one record for each number, so that an enterprise keeps its history when it registers again. Without one, the association gives it a member number.',
@@ -180,7 +90,6 @@ const officer = named(
 );
 
 const { enterpriseId: _of, personId: _whose, identity: _how, ...mandate } = AppointDelegate.input.properties;
-const { identity: _hashed, ...entry } = CorrectEntry.input.properties;
 const delegate = named(
   'Delegate',
   'A delegate of an enterprise, appointed by a signed paper.',
@@ -225,16 +134,16 @@ export const registrationMutations = [
       ...RegisterEnterprise,
       description:
         'A coordinator enters an enterprise, optionally with its membership and its delegate. The delegate’s mandate takes effect once another person has confirmed it.',
-      input: Type.Object({
-        ...enterprise,
+    },
+    {
+      omit: ['enterpriseId', 'legalIdentity', 'memberNumber', 'clusterId', 'sector'],
+      add: {
         clusterId: optional(clusterIdSchema, 'The cluster that it belongs to. Absent for the association’s first one.'),
         sector: optional(nameSchema, 'What the enterprise does. Absent for the sector of its cluster.'),
         registrationNumber: Type.Optional(registrationNumber),
         isMember: optional(Type.Boolean(), 'Whether it is admitted as a member at once.'),
         delegate: optional(delegate, 'Its delegate. Absent to appoint one later.'),
-      }),
-    },
-    {
+      },
       returns: [changedEntity(enterpriseShape)],
       creates: ['enterpriseId', idOfStream],
       normalize: withContacts,
@@ -259,23 +168,16 @@ export const registrationMutations = [
       creates: ['mandateId', newMandateId],
       normalize: withContacts,
       handle: (work, { login, ...appointed }) =>
-        work.send(AppointDelegate, { ...appointed, identity: identityOf(work, login as Login | undefined) }),
+        work.send(AppointDelegate, { ...appointed, identity: hashLogin(work, login as Login | undefined) }),
     },
   ),
-  mutation(
-    {
-      ...CorrectEntry,
-      input: Type.Object({
-        ...entry,
-        login: optional(login, 'The person’s login, as they gave it to you in person.'),
-      }),
-    },
-    {
-      returns: [changedEntity(Node)],
-      normalize: withContacts,
-      handle: (work, { login, ...corrected }) =>
-        work.send(CorrectEntry, { ...corrected, ...(login && { identity: identityOf(work, login as Login) }) }),
-    },
-  ),
-  mutation({ ...EraseEntry, input: objectSchema(erasure) }, { returns: [changedEntity(Node)], handle: erase }),
+  mutation(CorrectEntry, {
+    omit: ['identity'],
+    add: { login: optional(login, 'The person’s login, as they gave it to you in person.') },
+    returns: [changedEntity(Node)],
+    normalize: withContacts,
+    handle: (work, { login, ...corrected }) =>
+      work.send(CorrectEntry, { ...corrected, ...(login && { identity: hashLogin(work, login as Login) }) }),
+  }),
+  mutation(EraseEntry, { omit: ['books'], returns: [changedEntity(Node)], handle: erase }),
 ];

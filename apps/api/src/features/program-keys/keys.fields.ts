@@ -1,4 +1,5 @@
 // Lists an association's keys.
+import { mapAsync } from 'es-toolkit';
 import {
   feedReaderStream,
   hasKeyEnded,
@@ -11,8 +12,8 @@ import {
 } from '@jointly/domain';
 import { described, optional } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
-import { keysIn } from '../../core/auth/program-keys';
-import { Fault } from '../../core/http/fault';
+import { loadKeys } from '../../core/auth/program-keys';
+import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 
 const mostKeys = 100;
@@ -35,18 +36,16 @@ export const programKeys = defineField('Query', 'programKeys', {
   type: [shape],
   cost: 200,
   waitsFor: [],
-  answer: async (viewer, _args, models) => {
+  async answer(viewer, _args, models) {
     const { association, permit } = viewer;
-    if (!permit && !viewer.holds('COORDINATOR', 'TREASURER'))
-      throw new Fault('FORBIDDEN', 'Only coordinators, treasurers and auditors can see the keys of programs.');
-    const keys = (await keysIn(models))
+    if (!permit && !viewer.isCoordinatorOrTreasurer)
+      throw forbidden('Only coordinators, treasurers and auditors can see the keys of programs.');
+    const keys = (await loadKeys(models))
       .toReversed()
       .toSorted((one, other) => Number(hasKeyEnded(one.status)) - Number(hasKeyEnded(other.status)));
-    return Promise.all(
-      keys.slice(0, mostKeys).map(async ({ programKeyId: id, madeBy: madeById, approval, ...key }) => {
-        const { lastLookAt } = (await models.load<FeedReaderState>(feedReaderStream(association, id))).state;
-        return { ...key, id, madeById, approvedById: approval?.by, lastUsedAt: lastLookAt };
-      }),
-    );
+    return mapAsync(keys.slice(0, mostKeys), async ({ programKeyId: id, madeBy: madeById, approval, ...key }) => {
+      const { lastLookAt } = (await models.load<FeedReaderState>(feedReaderStream(association, id))).state;
+      return { ...key, id, madeById, approvedById: approval?.by, lastUsedAt: lastLookAt };
+    });
   },
 });

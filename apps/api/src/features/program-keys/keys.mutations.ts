@@ -2,7 +2,7 @@
 import { Field } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { CreateProgramKey, keyFields, newProgramKeyId, ResumeProgramKey, RevokeProgramKey } from '@jointly/domain';
-import { hashOf, secretOf } from '../../core/auth/program-keys';
+import { formatSecret, hashSecret } from '../../core/auth/program-keys';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { mutation } from '../../core/commands/mutation';
 import type { Answer, MutationHandler } from '../../core/commands/mutations.service';
@@ -27,8 +27,8 @@ const createProgramKey = defineMutation(
       let shown: string | null = null;
       const create: MutationHandler = async ({ send, keys, association, actor, idempotencyKey }, data) => {
         // A repeated request must send the same hash, or it would be refused as another command.
-        const secret = secretOf(association, keys.secrets.programKey(association, actor, idempotencyKey));
-        const outcome = await send(CreateProgramKey, { ...data, secretHash: hashOf(secret) });
+        const secret = formatSecret(association, keys.secrets.programKey(association, actor, idempotencyKey));
+        const outcome = await send(CreateProgramKey, { ...data, secretHash: hashSecret(secret) });
         if (!outcome.repeated) shown = secret;
         return outcome;
       };

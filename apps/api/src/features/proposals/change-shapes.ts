@@ -1,6 +1,13 @@
 // What the API shows of the changes of a proposal.
 import { Type, type Static } from '@sinclair/typebox';
-import { idSchema, instantSchema, unitPriceSchema, valueTypeSchema } from '@jointly/domain';
+import {
+  idSchema,
+  instantSchema,
+  unitPriceSchema,
+  valueTypeSchema,
+  type FieldChange,
+  type TypedValue,
+} from '@jointly/domain';
 import { described, moneySchema, optional, quantitySchema } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 
@@ -21,7 +28,7 @@ export const valueShape = defineDocument(
     subjectId: optional(idSchema, 'A person, a party or another thing. Null if the viewer may not see it.'),
   },
 );
-export type ChangeValue = Static<typeof valueShape>;
+type ChangeValue = Static<typeof valueShape>;
 
 export const changeShape = defineDocument('ProposalChange', 'A field that takes effect if a proposal is approved.', {
   field: described(
@@ -38,10 +45,35 @@ export const changeShape = defineDocument('ProposalChange', 'A field that takes 
     'The new value. Several for a list or a row. Empty if the old value is removed.',
   ),
 });
-export type ProposalChange = Static<typeof changeShape>;
+type ProposalChange = Static<typeof changeShape>;
 
 /** "maximumLandedUnitPrice" → "Maximum landed unit price", "supplierId" → "Supplier". */
-export function labelOf(field: string): string {
+export function fieldLabel(field: string): string {
   const words = field.replace(/Id(s?)$/, '$1').replace(/[A-Z.]/g, (one) => ` ${one.replace('.', '').toLowerCase()}`);
   return `${words[0]!.toUpperCase()}${words.slice(1)}`;
+}
+
+/** The field of a `ChangeValue` that holds a figure or a time. Other values are in `text`. */
+const fieldOfType: Readonly<Record<string, string>> = {
+  TIME: 'at',
+  MONEY: 'money',
+  UNIT_PRICE: 'unitPrice',
+  QUANTITY: 'quantity',
+};
+
+/** Gives changes the form of the API. Values without content are left out, and so are changes of which nothing remains. */
+export function showChanges(
+  changes: readonly FieldChange[],
+  toContent: (value: TypedValue) => object | undefined,
+  toLabel = fieldLabel,
+): ProposalChange[] {
+  const show = (values: readonly TypedValue[]): ChangeValue[] =>
+    values.flatMap((one) => {
+      const { field, type, value } = one;
+      const content = type in fieldOfType ? { [fieldOfType[type]!]: value } : toContent(one);
+      return content ? [{ field, label: toLabel(field), type, ...content }] : [];
+    });
+  return changes
+    .map(({ field, before, after }) => ({ field, label: toLabel(field), before: show(before), after: show(after) }))
+    .filter(({ before, after }) => before.length + after.length > 0);
 }

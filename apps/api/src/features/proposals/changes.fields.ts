@@ -1,4 +1,5 @@
 // The changes of a proposal, as one viewer may see them. Personal values are opened here and stored nowhere.
+import { uniq } from 'es-toolkit';
 import {
   allEvents,
   bookOfCommand,
@@ -20,15 +21,16 @@ import { withArticleNames } from '../order-round/proposed-articles';
 import { closingFigures } from '../financial-years/closing-figures';
 import { proposedPrices } from '../order-round/proposed-prices';
 import { auditorInterests } from './auditor-interests';
-import { changeShape, labelOf, type ChangeValue, type ProposalChange } from './change-shapes';
-import { mayDecide, waitsFor } from './proposal.fields';
+import { changeShape, showChanges } from './change-shapes';
+import { waitsFor } from './proposal.fields';
+import { mayDecide } from './rights';
 
 const registry = new EventRegistry(allEvents);
 
 /** `proposal` is one that the viewer has found. Null if they may not see what it changes. */
 const changesShown = defineQuery({
   waitsFor: [...waitsFor, orderRounds, accounts],
-  answer: async (asking, { proposal }: { readonly proposal: ProposalDocument }, models) => {
+  async answer(asking, { proposal }: { readonly proposal: ProposalDocument }, models) {
     const viewer = await withRightsFor(proposal, asking);
     if (!(await seesChanges(viewer, proposal, models))) return null;
     const event = registry.upcast(eventAt(proposal.since, models).event);
@@ -41,15 +43,7 @@ const changesShown = defineQuery({
     const named = proposal.roundId ? await withArticleNames(listed, proposal.roundId, models) : listed;
     const figures = present ? await closingFigures(event, models) : [];
     const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer, models);
-    const show = await formatterFor(visible, event, viewer, models);
-    return visible
-      .map(({ field, before, after }): ProposalChange => ({
-        field,
-        label: labelOf(field),
-        before: show(before),
-        after: show(after),
-      }))
-      .filter(({ before, after }) => before.length + after.length > 0);
+    return showChanges(visible, await formatterFor(visible, event, viewer, models));
   },
 });
 
@@ -91,21 +85,18 @@ async function findNamedEntries(changes: readonly FieldChange[], viewer: Viewer,
   const named = values.flatMap(({ type, value }) => (type === 'REFERENCE' ? (value as string) : []));
   const registered = values.flatMap(({ value }) => (value instanceof EntryDetail ? value.id : []));
   const found = await Promise.all([
-    nodesShownTo(viewer, [...new Set(named)], models),
+    nodesShownTo(viewer, uniq(named), models),
     registered.length > 0 ? models.directory.personsById(registered) : [],
     registered.length > 0 ? models.directory.suppliersById(registered) : [],
   ]);
   return new Map(found.flat().map((one) => [one.id, one as Entry]));
 }
 
-const fieldOfType = { TIME: 'at', MONEY: 'money', UNIT_PRICE: 'unitPrice', QUANTITY: 'quantity' } as const;
-
-/** Makes the function that gives values the form of the API. It leaves out contacts that somebody does not have. */
+/** Makes the function that gives a value its text. It leaves out contacts that somebody does not have. */
 async function formatterFor(changes: readonly FieldChange[], event: RecordedEvent, viewer: Viewer, models: ReadModels) {
   const entries = await findNamedEntries(changes, viewer, models);
   const open = (text: Entry['name']) => (typeof text === 'string' ? text : models.name(text ?? null));
-  const toContent = ({ type, value }: TypedValue): object | undefined => {
-    if (type in fieldOfType) return { [fieldOfType[type as keyof typeof fieldOfType]]: value };
+  return ({ type, value }: TypedValue): object | undefined => {
     if (isSealed(value)) return { text: open(sealedAt(value, event)) };
     if (value instanceof EntryDetail) {
       const text = open(entries.get(value.id)?.[value.detail]);
@@ -116,11 +107,6 @@ async function formatterFor(changes: readonly FieldChange[], event: RecordedEven
       ? { subjectId: value, text: open(entry?.name ?? entry?.title) }
       : { text: String(value) };
   };
-  return (values: readonly TypedValue[]): ChangeValue[] =>
-    values.flatMap((one) => {
-      const content = toContent(one);
-      return content ? [{ field: one.field, label: labelOf(one.field), type: one.type, ...content }] : [];
-    });
 }
 
 export const proposalChanges = defineField(proposalShape, 'changes', {

@@ -13,12 +13,13 @@ import { named, optional, described, enumSchema } from '@jointly/kernel';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { seesContacts } from '../parties/association.fields';
 import { requireNoHistory } from '../parties/duplicates.mutations';
-import { identityOf, login } from '../parties/people';
+import { hashLogin, login } from '../parties/people';
 import { carryOutEach } from '../../core/commands/each';
 import type { Answer, MutationContext, MutationHandler } from '../../core/commands/mutations.service';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
 import type { Ask } from '../../core/queries/query';
-import { proposalsById, fieldsAcceptedBy } from './proposal.fields';
+import { proposalsById } from './proposal.fields';
+import { fieldsAcceptedBy } from './rights';
 
 const decision = named(
   'Decision',
@@ -76,7 +77,7 @@ async function decideOnOne(
   if (!type) throw new MalformedCommand([refusal('NOT_TURNED_DOWN')]);
   // Only rejections record a reason.
   const why = verdict === 'AGAINST' && reason !== undefined && { reason };
-  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: identityOf(work, login), ...why });
+  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: hashLogin(work, login), ...why });
   // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
   const { personId } = proposal;
   const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);

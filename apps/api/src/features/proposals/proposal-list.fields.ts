@@ -1,5 +1,7 @@
 // The list of open and decided proposals.
 import { ArgsType } from '@nestjs/graphql';
+import { uniq } from 'es-toolkit';
+import { indexBy } from '@jointly/kernel';
 import { proposalShape, proposalStatusSchema, type ProposalDocument, type ProposalStatus } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
@@ -7,7 +9,8 @@ import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
-import { proposalsShownTo, waitsFor } from './proposal.fields';
+import { waitsFor } from './proposal.fields';
+import { proposalsShownTo } from './rights';
 
 @ArgsType()
 class ProposalsArgs extends PageArgs {
@@ -25,16 +28,16 @@ export const allProposals = defineField('Query', 'allProposals', {
   args: ProposalsArgs,
   cost: 1_000,
   waitsFor,
-  answer: async (viewer, { statuses, mine, ...args }, models) => {
+  async answer(viewer, { statuses, mine, ...args }, models) {
     const own = await viewer.ownEnterprises(models.directory);
-    const status = statuses?.length ? [...new Set(statuses)] : undefined;
+    const status = statuses?.length ? uniq(statuses) : undefined;
     // This is cheap to check. The full rules on who sees what are applied to the page that is left.
     const concernsViewer = ({ proposedById, enterpriseId }: ProposalDocument): boolean =>
       proposedById === viewer.person || (!mine && (viewer.hasOffice || own.includes(enterpriseId!)));
     const list = async (page: PageArgs) => connectionOf(await models.proposals.list(pageRequest(page), status));
     const { nodes, pageInfo } = await matchingPage(list, args, concernsViewer);
     const ids = nodes.map(({ id }) => id);
-    const shown = new Map((await proposalsShownTo(viewer, ids, models)).map((one) => [one.since, one]));
+    const shown = indexBy(await proposalsShownTo(viewer, ids, models), 'since');
     const entries = nodes.flatMap(({ since }) => shown.get(since) ?? []);
     return { ...connectionOf({ entries, hasNextPage: false }), pageInfo };
   },

@@ -3,7 +3,7 @@ import { idIn, memberId, PurchaseStory, secondTreasurer, testAssociation, treasu
 import type { PersonId, StreamId } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { mayDecide } from './proposal.fields';
+import { mayDecide } from './rights';
 
 const member = memberId(1);
 

@@ -9,7 +9,7 @@ import * as changesFields from './changes.fields';
 import { decide } from './decide.mutations';
 import * as proposalListFields from './proposal-list.fields';
 import * as proposalFields from './proposal.fields';
-import { proposalsShownTo } from './proposal.fields';
+import { proposalsShownTo } from './rights';
 import * as samePaperFields from './same-paper.fields';
 import { findProposalsToDecide } from './tasks';
 import * as whoMayDecideFields from './who-may-decide.fields';

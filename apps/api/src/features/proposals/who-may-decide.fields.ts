@@ -1,3 +1,4 @@
+import { uniq } from 'es-toolkit';
 import { bookOfCommand, ConfirmRole, ConfirmRules } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
 import {
@@ -12,7 +13,8 @@ import { defineField } from '../../core/fields/define-field';
 import { mandates, peopleShownTo } from '../parties/association.fields';
 import { filterAsync } from '../../core/queries/filter-async';
 import { Viewer } from '../../core/rights/viewer';
-import { mayDecide, waitsFor, withInvolvementOf } from './proposal.fields';
+import { waitsFor } from './proposal.fields';
+import { addInvolvement, mayDecide } from './rights';
 
 /** The most delegates of members who are checked and shown. A large association has thousands. */
 const maxDelegates = 100;
@@ -24,7 +26,7 @@ export const whoMayDecide = defineField(proposalShape, 'waitsFor', {
   type: [personShape],
   cost: 100,
   waitsFor: [...waitsFor, sharedAssets],
-  answer: async (viewer, { id }, models): Promise<PersonDocument[]> => {
+  async answer(viewer, { id }, models): Promise<PersonDocument[]> {
     const [proposal] = await models.proposals.byIds([id]);
     if (proposal?.status !== 'OPEN') return [];
     const deciding = await officersWhoMayDecide(proposal, viewer, models);
@@ -43,9 +45,9 @@ export async function officersWhoMayDecide(proposal: ProposalDocument, viewer: V
 }
 
 const whoCan = (people: readonly PersonId[], proposal: ProposalDocument, models: ReadModels): Promise<PersonId[]> =>
-  filterAsync([...new Set(people)], async (person) => {
+  filterAsync(uniq(people), async (person) => {
     const decider = await Viewer.of(models.association, person, models.load, models.clock);
-    return mayDecide(decider, await withInvolvementOf(decider, proposal, models), models);
+    return mayDecide(decider, await addInvolvement(decider, proposal, models), models);
   });
 
 /**
@@ -62,5 +64,5 @@ async function delegatesFor(
   const ofMembers =
     [ConfirmRole.type, ConfirmRules.type].includes(approve) && seesMembers ? await models.directory.mandates() : [];
   const current = [...ofEnterprise, ...ofMembers].filter(({ endedAt }) => endedAt === null);
-  return [...new Set([person, ...current.map(({ personId }) => personId)])].slice(0, maxDelegates);
+  return uniq([person, ...current.map(({ personId }) => personId)]).slice(0, maxDelegates);
 }

@@ -3,7 +3,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { asRequest, openConsole, sendPage } from '../../core/pages/console';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { Fault } from '../../core/http/fault';
-import { faultHeaders, faultOf, sendFault } from '../../core/http/respond';
+import { faultHeaders, sendFault, toFault } from '../../core/http/respond';
 import { checkPath, MarkChecks } from './checks.service';
 
 /** Allows each address to check a few hundred licences per minute. */
@@ -25,7 +25,7 @@ export class MarkCheckController {
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    const found = await this.find(code, at, request).catch((error: unknown) => faultOf(error, request));
+    const found = await this.find(code, at, request).catch((error: unknown) => toFault(error, request));
     const isFault = found instanceof Fault;
     const caching = isFault ? 'no-store' : 'public, max-age=300';
     void reply.headers({ vary: 'accept, accept-language', 'cache-control': caching });

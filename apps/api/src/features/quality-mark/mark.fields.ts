@@ -33,7 +33,6 @@ export const markList = defineField('Query', 'qualityMarks', {
     connectionOf(await models.qualityMarks.marks(pageRequest(args))),
 });
 
-/** What the viewer may do with a mark now. */
 export const markActions = defineField(qualityMarkShape, 'viewerActions', {
   description: 'What the viewer can do with it now, and why other actions are refused.',
   type: [viewerActionShape],
@@ -65,7 +64,7 @@ export const markHolders = defineField(qualityMarkShape, 'holders', {
   type: connectionType(markHolderShape),
   args: PageArgs,
   waitsFor: [qualityMarks, directory],
-  answer: async (viewer, { id, ...page }, models) => {
+  async answer(viewer, { id, ...page }, models) {
     const own = await viewer.ownEnterprises(models.directory);
     const now = models.clock.now();
     const list = async (pageArgs: PageArgs) =>

@@ -23,7 +23,7 @@ export interface Tokens {
 }
 
 /** Why a code or a refresh token gives no tokens. */
-export type NoTokens = Pick<Refusal, 'code' | 'message'>;
+type NoTokens = Pick<Refusal, 'code' | 'message'>;
 
 const accessSeconds = 15 * 60;
 const refreshTokenPrefix = 'jointly_refresh';
@@ -70,7 +70,7 @@ export class AppSessions {
     if ('code' in session) return session;
     if (await this.sessions.hasEnded(session)) return refusal('CODE_USED');
     const listed = await this.sessions.noteUse(session, device);
-    return listed.rotation ? refusal('CODE_USED') : this.tokensOf(listed, 1);
+    return listed.rotation ? refusal('CODE_USED') : this.issueTokens(listed, 1);
   }
 
   /** @throws Fault RATE_LIMITED */
@@ -83,7 +83,7 @@ export class AppSessions {
     const isKnown = session && (await this.viewers.personOf(holderOfSession(accessTo(session)), session.association));
     if (!isKnown) return refreshRefusals.ENDED;
     const outcome = await this.sessions.rotate(session, named.rotation);
-    return outcome === 'ROTATED' ? this.tokensOf(session, named.rotation + 1) : refreshRefusals[outcome];
+    return outcome === 'ROTATED' ? this.issueTokens(session, named.rotation + 1) : refreshRefusals[outcome];
   }
 
   /** Ends the session of a refresh token, or of an access token that has not expired. Any other text has no effect. */
@@ -99,7 +99,7 @@ export class AppSessions {
     this.budget.spend({ issuer: codeIssuer, subject: id }, costOfRefresh);
   }
 
-  private tokensOf(session: Session, rotation: number): Tokens {
+  private issueTokens(session: Session, rotation: number): Tokens {
     const named = [refreshTokenPrefix, session.association, session.person, session.id, rotation].join('.');
     return {
       access_token: accessTokenPrefix + this.accessTokens.encode(accessTo(session)),

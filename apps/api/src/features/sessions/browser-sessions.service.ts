@@ -5,8 +5,8 @@ import { days, later, type Instant, type Refusal } from '@jointly/kernel';
 import { sessionTokens, type SessionGrant } from '@jointly/privacy';
 import type { Installation } from '@jointly/installation';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
-import { Codes, sessionIdOf, type Session } from './codes.service';
-import { deviceOf } from './device';
+import { Codes, deriveSessionId, type Session } from './codes.service';
+import { describeDevice } from './device';
 import { idleUntil, Sessions } from './sessions.service';
 
 const renewedAfter = days(1);
@@ -38,7 +38,7 @@ export class BrowserSessions {
     const session = await this.codes.use(code);
     if ('code' in session) return session;
     await this.noteUse(session, userAgent);
-    return { cookie: this.cookieOf(session), association: session.association };
+    return { cookie: this.encodeCookie(session), association: session.association };
   }
 
   /** Returns undefined for a person who is not signed in here, or not any more. */
@@ -46,7 +46,7 @@ export class BrowserSessions {
     const sent = cookie ? this.cookies.decode(cookie) : undefined;
     if (!sent || sent.association !== association || this.installation.time.now() >= sent.expiresAt) return undefined;
     // The cookies of earlier versions have no id.
-    const grant = { ...sent, id: sent.id ?? sessionIdOf(sent.subject, sent.since) };
+    const grant = { ...sent, id: sent.id ?? deriveSessionId(sent.subject, sent.since) };
     return (await this.sessions.hasEnded(grant)) ? undefined : grant;
   }
 
@@ -59,7 +59,7 @@ export class BrowserSessions {
       this.renewedAt.set(grant.id, now);
       void this.noteUse(grant, userAgent);
     }
-    return this.cookieOf(grant);
+    return this.encodeCookie(grant);
   }
 
   /** The browser forgets its cookie in any case, so a person can sign out while the log can't be written. */
@@ -67,13 +67,13 @@ export class BrowserSessions {
     return this.sessions.end(grant).catch((err: unknown) => this.log.warn({ err }, 'a session could not be ended'));
   }
 
-  private cookieOf(session: Session): string {
+  private encodeCookie(session: Session): string {
     return this.cookies.encode({ ...session, expiresAt: idleUntil(this.installation.time.now()) });
   }
 
   private noteUse(session: Session, userAgent?: string): Promise<unknown> {
     return this.sessions
-      .noteUse(session, deviceOf('BROWSER', userAgent))
+      .noteUse(session, describeDevice('BROWSER', userAgent))
       .catch((err: unknown) => this.log.warn({ err }, 'a session could not be listed'));
   }
 }

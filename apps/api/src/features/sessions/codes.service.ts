@@ -1,5 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
+import { mapAsync } from 'es-toolkit';
 import type { AssociationId, Refusal } from '@jointly/kernel';
 import {
   hasValidCodes,
@@ -24,7 +25,7 @@ import { WrongCodes } from './wrong-codes.service';
 export type Session = Omit<SessionGrant, 'expiresAt'>;
 
 /** The same login and the same text always give the same id. */
-export const sessionIdOf = (subject: string, text: string): string =>
+export const deriveSessionId = (subject: string, text: string): string =>
   `session_${createHash('sha256').update(`${subject} ${text}`).digest('hex').slice(0, 32)}`;
 
 /** The one way in for pages and apps: both have their codes checked here, under the same limits. */
@@ -43,13 +44,13 @@ export class Codes {
    */
   async use(typed: string, key: string = randomUUID()): Promise<Session | Refusal> {
     this.budget.spend(anonymousHolder, costOfMillisecond);
-    const halves = halvesOf(typed);
+    const halves = splitHalves(typed);
     const found = halves && (await this.findPerson(halves));
     if (!found) return refusal('CODE_NOT_GOOD');
     const { executor, keys, time, clock } = this.installation;
     const { association, person, sheet } = found;
     const subject = `${sheet.sheetId}.${person}`;
-    const id = sessionIdOf(subject, key);
+    const id = deriveSessionId(subject, key);
     const identity = keys.secrets.identityKey(association, codeIssuer, subject);
     const { refusal: refused, repeated } = await executor.execute({
       type: SignIn.type,
@@ -61,7 +62,7 @@ export class Codes {
     // Only demonstrations have a clock that can be moved. There, a code can be used again.
     if (refused && !(clock && refused.code === 'CODE_USED')) return refused;
     // A repeated command is not decided again, and the person may have been signed out everywhere since.
-    if (repeated && !isStillTheirs(sheet, await this.personIn(association, person))) return refusal('CODE_NOT_GOOD');
+    if (repeated && !isStillTheirs(sheet, await this.loadPerson(association, person))) return refusal('CODE_NOT_GOOD');
     return { id, association, person, subject, since: time.now() };
   }
 
@@ -79,13 +80,13 @@ export class Codes {
           const code = keys.secrets.signInCode(association, sheet.sheetId, person);
           if (code.every((half) => halves.includes(half))) {
             // Even the right code is refused if one of its halves was in too many wrong ones.
-            const spent = await Promise.all(code.map((half) => this.wrongCodes.isSpent(half)));
+            const spent = await mapAsync(code, (half) => this.wrongCodes.isSpent(half));
             return spent.includes(true) ? undefined : { association, sheet, person };
           }
           for (const half of code) if (halves.includes(half)) rightHalves.add(half);
         }
     }
-    await Promise.all([...rightHalves].map((half) => this.wrongCodes.add(half)));
+    await mapAsync([...rightHalves], (half) => this.wrongCodes.add(half));
     return undefined;
   }
 
@@ -94,18 +95,18 @@ export class Codes {
     const { state } = await executor.load<SignInState>(signInStream(association));
     const { lostPhoneIds = [] } = (await models.of(association).directory.association()) ?? {};
     const afterLoss = lostPhoneIds.map(async (id) =>
-      sheetAfterLoss(id, await this.personIn(association, id), time.now()),
+      sheetAfterLoss(id, await this.loadPerson(association, id), time.now()),
     );
     return [...state.sheets, ...(await Promise.all(afterLoss)).flat()].filter((one) => hasValidCodes(one, time.now()));
   }
 
-  private async personIn(association: AssociationId, person: Session['person']): Promise<PersonState> {
+  private async loadPerson(association: AssociationId, person: Session['person']): Promise<PersonState> {
     return (await this.installation.executor.load<PersonState>(personStream(association, person))).state;
   }
 }
 
 /** Codes contain neither O, I nor L, since people confuse them with digits. */
-function halvesOf(typed: string): string[] | undefined {
+function splitHalves(typed: string): string[] | undefined {
   const code = typed
     .toUpperCase()
     .replace(/[^0-9A-Z]/g, '')

@@ -29,12 +29,12 @@ const systems = {
   Linux: /\bLinux\b/,
 };
 
-const firstIn = (names: Readonly<Record<string, RegExp>>, text: string): string | undefined =>
+const firstMatch = (names: Readonly<Record<string, RegExp>>, text: string): string | undefined =>
   Object.keys(names).find((name) => names[name]!.test(text));
 
 /** Only these two names are kept of the header `User-Agent`. */
-export const deviceOf = (kind: Device['kind'], userAgent = ''): Device => ({
+export const describeDevice = (kind: Device['kind'], userAgent = ''): Device => ({
   kind,
-  browser: firstIn(browsers, userAgent),
-  system: firstIn(systems, userAgent),
+  browser: firstMatch(browsers, userAgent),
+  system: firstMatch(systems, userAgent),
 });

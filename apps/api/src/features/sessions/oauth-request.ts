@@ -1,7 +1,7 @@
 // Reads requests and writes errors as OAuth 2.0 does (RFC 6749, sections 3.2 and 5.2).
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { NamedError } from '@jointly/kernel';
-import { faultHeaders, faultOf } from '../../core/http/respond';
+import { faultHeaders, toFault } from '../../core/http/respond';
 
 /** A request that is answered with 400. `reason` tells programs more than OAuth's few codes do. */
 export class OAuthError extends NamedError {
@@ -50,7 +50,7 @@ export function sendOAuthError(cause: unknown, request: FastifyRequest, reply: F
   const send = (status: number, error: string, description: string, reason?: string): void =>
     void reply.code(status).send({ error, error_description: inAscii(description), reason });
   if (cause instanceof OAuthError) return send(400, cause.error, cause.message, cause.reason);
-  const fault = faultOf(cause, request);
+  const fault = toFault(cause, request);
   const { status, code, message } = fault;
   faultHeaders(fault, reply);
   if (status === 429 || status === 503) return send(status, 'temporarily_unavailable', message, code);

@@ -2,7 +2,7 @@
 import type { FastifyPluginCallback, FastifyRequest } from 'fastify';
 import type { MessageServer } from '@jointly/console-contract';
 import type { AppSessions, Tokens } from './app-sessions.service';
-import { deviceOf } from './device';
+import { describeDevice } from './device';
 import { OAuthError, Parameters, sendOAuthError, type Rule } from './oauth-request';
 
 /** Absent if this installation sends no messages. */
@@ -62,6 +62,6 @@ function exchange(sessions: AppSessions, given: Parameters, userAgent: string | 
   if (type === 'refresh_token') return sessions.refresh(given.required('refresh_token'));
   if (type !== 'authorization_code')
     throw new OAuthError('unsupported_grant_type', 'grant_type must be authorization_code or refresh_token.');
-  const device = { ...deviceOf('APP', userAgent), appName: given.optional('client_id', appName) };
+  const device = { ...describeDevice('APP', userAgent), appName: given.optional('client_id', appName) };
   return sessions.enter(given.required('code'), device, given.optional('idempotency_key', secretKey));
 }

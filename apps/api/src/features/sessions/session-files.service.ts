@@ -27,7 +27,7 @@ export class SessionFiles {
   }
 
   async read(owner: Owner): Promise<ListedSession[]> {
-    const name = this.fileOf(owner);
+    const name = this.fileName(owner);
     return this.decrypt(name, await this.files.read(name));
   }
 
@@ -37,7 +37,7 @@ export class SessionFiles {
    * @returns the sessions just before the change
    */
   async change(owner: Owner, change: (before: ListedSession[]) => ListedSession[]): Promise<ListedSession[]> {
-    const name = this.fileOf(owner);
+    const name = this.fileName(owner);
     let before: ListedSession[] = [];
     await this.files.change(name, (bytes) => {
       before = this.decrypt(name, bytes);
@@ -56,7 +56,7 @@ export class SessionFiles {
     }
   }
 
-  private fileOf({ association, person }: Owner): string {
+  private fileName({ association, person }: Owner): string {
     return `sessions/${this.installation.keys.secrets.fingerprint(`sessions of ${association} ${person}`)}`;
   }
 }

@@ -1,4 +1,4 @@
-// A person lists their sessions, and ends one.
+// A person lists their sessions.
 import { Type } from '@sinclair/typebox';
 import { idSchema, instantSchema } from '@jointly/domain';
 import { described, enumSchema, nullable } from '@jointly/kernel';
@@ -42,16 +42,12 @@ export const sessions = defineField('Query', 'sessions', {
   inject: [Sessions],
   async resolve(_args, { ask }, all): Promise<object[]> {
     const { sessionId, ...owner } = await ask(whoAsks, {});
-    return (await all.of(owner)).map(({ id, kind, appName = null, browser = null, system = null, ...times }) => ({
-      id,
-      kind,
-      appName,
-      browser,
-      system,
-      startedAt: times.since,
-      lastUsedAt: times.usedAt,
-      expiresAt: idleUntil(times.usedAt),
-      isCurrent: id === sessionId,
+    return (await all.of(owner)).map((session) => ({
+      ...session,
+      startedAt: session.since,
+      lastUsedAt: session.usedAt,
+      expiresAt: idleUntil(session.usedAt),
+      isCurrent: session.id === sessionId,
     }));
   },
 });

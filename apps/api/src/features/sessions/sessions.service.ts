@@ -26,24 +26,24 @@ export class Sessions {
 
   /** The sessions that last, beginning with the one that was used last. */
   async of(owner: Owner): Promise<ListedSession[]> {
-    const [listed, lasts] = await Promise.all([this.files.read(owner), this.lastingOf(owner)]);
+    const [listed, lasts] = await Promise.all([this.files.read(owner), this.loadLastingCheck(owner)]);
     return listed.filter(lasts);
   }
 
   async hasEnded(session: Session): Promise<boolean> {
-    return hasSessionEnded(await this.stateOf(session), session);
+    return hasSessionEnded(await this.loadPerson(session), session);
   }
 
   /** Whether the person has this session, or had it until they ended it. */
   async isKnown({ id, ...owner }: Named): Promise<boolean> {
-    const { endedSessions = [] } = await this.stateOf(owner);
+    const { endedSessions = [] } = await this.loadPerson(owner);
     return endedSessions.includes(id) || (await this.of(owner)).some((one) => one.id === id);
   }
 
   /** Records that a session is in use now, and lists it if it is new. */
   async noteUse(session: Session, device: Device): Promise<ListedSession> {
     const { id, association, person, subject, since } = session;
-    const lasts = await this.lastingOf(session);
+    const lasts = await this.loadLastingCheck(session);
     const usedAt = this.installation.time.now();
     const inUse = (listed: readonly ListedSession[]): ListedSession => ({
       ...(listed.find((one) => one.id === id) ?? { id, association, person, subject, since, ...device }),
@@ -90,12 +90,12 @@ export class Sessions {
     await this.files.change(owner, (listed) => listed.filter((one) => one.id !== id));
   }
 
-  private async lastingOf(owner: Owner): Promise<(session: ListedSession) => boolean> {
-    const [person, now] = [await this.stateOf(owner), this.installation.time.now()];
+  private async loadLastingCheck(owner: Owner): Promise<(session: ListedSession) => boolean> {
+    const [person, now] = [await this.loadPerson(owner), this.installation.time.now()];
     return (session) => now < idleUntil(session.usedAt) && !hasSessionEnded(person, session);
   }
 
-  private async stateOf({ association, person }: Owner): Promise<PersonState> {
+  private async loadPerson({ association, person }: Owner): Promise<PersonState> {
     return (await this.installation.executor.load<PersonState>(personStream(association, person))).state;
   }
 }

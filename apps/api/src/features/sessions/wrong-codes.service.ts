@@ -22,16 +22,18 @@ export class WrongCodes {
 
   async add(half: string): Promise<void> {
     this.here.set(half, (this.here.get(half) ?? 0) + 1);
-    await this.files.change(this.fileOf(half), (before = Buffer.alloc(0)) => Buffer.concat([before, Buffer.from('.')]));
+    await this.files.change(this.fileName(half), (before = Buffer.alloc(0)) =>
+      Buffer.concat([before, Buffer.from('.')]),
+    );
   }
 
   /** Whether a code with this half was guessed too often to be accepted. */
   async isSpent(half: string): Promise<boolean> {
     if ((this.here.get(half) ?? 0) >= maxTries) return true;
-    return ((await this.files.read(this.fileOf(half)))?.length ?? 0) >= maxTries;
+    return ((await this.files.read(this.fileName(half)))?.length ?? 0) >= maxTries;
   }
 
-  private fileOf(half: string): string {
+  private fileName(half: string): string {
     return this.installation.keys.secrets.fingerprint(`sign-in code ${half}`);
   }
 }

@@ -1,3 +1,4 @@
+import { mapAsync } from 'es-toolkit';
 import {
   assetFileShape,
   assetShape,
@@ -33,15 +34,10 @@ import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { SharedAssetsArgs } from './asset.args';
 import { periodIn, wholeMonths } from '../../core/lists/period';
-import { fundingsOf } from '../funding/funding.queries';
-import { distributionsOf } from '../sharing-out/sharing-out.queries';
-import { managesAsset, visibilityOf, type AssetVisibility } from './visibility';
+import { actionFundings } from '../funding/funding.queries';
+import { actionDistributions } from '../sharing-out/sharing-out.queries';
+import { findVisibility, managesAsset, type AssetVisibility } from './visibility';
 
-export interface OfAsset {
-  readonly id: string;
-}
-
-/** Queries wait until this read model includes what the client wrote before. */
 const waitsFor = [sharedAssets];
 /** A part of an asset is visible to people who act for its enterprise, so mandates must be up to date too. */
 const readsMandates = [sharedAssets, directory];
@@ -51,19 +47,18 @@ const readsMandates = [sharedAssets, directory];
  * these would reveal how much somebody used.
  */
 const shownAssets = (viewer: Viewer, assets: readonly AssetDocument[]): Promise<AssetDocument[]> =>
-  Promise.all(assets.map(async (asset) => visiblePart({ all: await managesAsset(viewer, asset) }, assetShape, asset)));
+  mapAsync(assets, async (asset) => visiblePart({ all: await managesAsset(viewer, asset) }, assetShape, asset));
 
 /** Returns the assets with these ids, without those that do not exist. */
 export const assetsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
   shownAssets(viewer, await models.sharedAssets.assetsById(ids));
 
-/** Returns the newest first. */
 export const sharedAssetList = defineField('Query', 'sharedAssets', {
   description: 'The shared assets of an association, the newest first.',
   type: connectionType(assetShape),
   args: SharedAssetsArgs,
   waitsFor,
-  answer: async (viewer, args, models): Promise<Connection<AssetDocument>> => {
+  async answer(viewer, args, models): Promise<Connection<AssetDocument>> {
     const { clusterId, kind, phases } = args;
     const only = { ...(clusterId && { clusterId }), ...(kind && { kind }), ...(phases?.length && { phases }) };
     const page = await models.sharedAssets.assets(pageRequest(args), only);
@@ -77,7 +72,7 @@ export const sharedAssetList = defineField('Query', 'sharedAssets', {
  */
 export const assetFile = defineFields(assetShape, assetFileShape, {
   waitsFor: readsMandates,
-  answer: async (viewer, { id }, models): Promise<AssetDetails> => {
+  async answer(viewer, { id }, models): Promise<AssetDetails> {
     const [visibility, file] = await Promise.all([assetVisibility(viewer, id, models), models.sharedAssets.file(id)]);
     return visiblePart(visibility, assetFileShape, file!);
   },
@@ -94,7 +89,7 @@ export const assetStatement = defineField(assetShape, 'statement', {
   args: SpanArgs,
   cost: 1_500,
   waitsFor: [...readsMandates, facts],
-  answer: async (viewer, { id, ...asked }, models): Promise<AssetStatement | null> => {
+  async answer(viewer, { id, ...asked }, models): Promise<AssetStatement | null> {
     const requestedPeriod = periodIn(asked, maxDays);
     const { all, totals } = await assetVisibility(viewer, id, models);
     if (!totals) return null;
@@ -113,7 +108,7 @@ export const meterReadings = defineField(assetShape, 'readings', {
   nullable: true,
   args: PageArgs,
   waitsFor: readsMandates,
-  answer: async (viewer, { id, ...args }, models): Promise<Connection<ReadingDocument> | null> => {
+  async answer(viewer, { id, ...args }, models): Promise<Connection<ReadingDocument> | null> {
     const { all } = await assetVisibility(viewer, id, models);
     return all ? connectionOf(await models.sharedAssets.readings(id, pageRequest(args))) : null;
   },
@@ -132,26 +127,24 @@ export const assetCosts = defineField(assetShape, 'costs', {
   nullable: true,
   args: PageArgs,
   waitsFor: readsMandates,
-  answer: async (viewer, { id, ...args }, models): Promise<Connection<CostDocument> | null> => {
+  async answer(viewer, { id, ...args }, models): Promise<Connection<CostDocument> | null> {
     const { totals } = await assetVisibility(viewer, id, models);
     return totals ? connectionOf(await models.sharedAssets.costs(id, pageRequest(args))) : null;
   },
 });
 
-/** Returns the latest planned first. */
 export const assetRuns = defineField(assetShape, 'runs', {
   description: 'Joint runs, the latest planned first.',
   type: connectionType(runShape),
   args: PageArgs,
   waitsFor: readsMandates,
-  answer: async (viewer, { id, ...args }, models): Promise<Connection<RunDocument>> => {
+  async answer(viewer, { id, ...args }, models): Promise<Connection<RunDocument>> {
     const visibility = await assetVisibility(viewer, id, models);
     const page = await models.sharedAssets.blocks(id, 'RUN', pageRequest(args));
     return connectionOf(page, (run) => visiblePart(visibility, runShape, run));
   },
 });
 
-/** Returns the latest first. */
 export const assetDowntimes = defineField(assetShape, 'downtimes', {
   description: 'The downtimes, the latest first.',
   type: connectionType(downtimeShape),
@@ -161,7 +154,6 @@ export const assetDowntimes = defineField(assetShape, 'downtimes', {
     connectionOf(await models.sharedAssets.blocks(id, 'DOWNTIME', pageRequest(args))),
 });
 
-/** Returns the latest planned first. */
 export const assetMaintenance = defineField(assetShape, 'maintenance', {
   description: 'The maintenance, the latest planned first.',
   type: connectionType(maintenanceShape),
@@ -180,16 +172,16 @@ export async function knownAsset(viewer: Viewer, id: string, models: ReadModels)
 
 /** What the viewer may see of others in the asset. @throws Fault NOT_FOUND */
 export const assetVisibility = (viewer: Viewer, id: string, models: ReadModels): Promise<AssetVisibility> =>
-  viewer.once(assetVisibility, id, async () => visibilityOf(viewer, await knownAsset(viewer, id, models), models));
+  viewer.once(assetVisibility, id, async () => findVisibility(viewer, await knownAsset(viewer, id, models), models));
 
 export const assetFundings = defineField(assetShape, 'fundings', {
   description: 'The attempts to raise the money to buy it, the latest last.',
   type: [fundingShape],
-  ...fundingsOf,
+  ...actionFundings,
 });
 
 export const assetDistributions = defineField(assetShape, 'distributions', {
   description: 'The distributions of its surplus, the latest last.',
   type: [distributionShape],
-  ...distributionsOf,
+  ...actionDistributions,
 });

@@ -44,7 +44,7 @@ import type { CommandId } from '@jointly/kernel';
 import { assetShape, bookingShape, readingShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity, type PayloadField } from '../../core/commands/payload';
-import { withOptionalCluster, withFirstCluster } from '../parties/first-cluster';
+import { mutationInCluster } from '../parties/first-cluster';
 import type { Part } from '../../core/commands/parts';
 import { displacedBookings } from './booking.fields';
 
@@ -86,12 +86,7 @@ const maintenance: Part = { field: 'maintenanceId', follows: ['assetId'] };
 const run: Part = { field: 'runId', follows: ['assetId'] };
 
 export const assetMutations = [
-  // If the input names no cluster, the asset is for the association's first one.
-  mutation(withOptionalCluster(RegisterAsset), {
-    returns,
-    creates: ['assetId', idOfStream],
-    handle: withFirstCluster(RegisterAsset),
-  }),
+  mutationInCluster(RegisterAsset, { returns, creates: ['assetId', idOfStream] }),
   mutation(SetTariff, { returns, creates: ['tariffId', newTariffId] }),
   mutation(DeclareHireBaseline, { returns, creates: ['baselineId', newBaselineId] }),
 

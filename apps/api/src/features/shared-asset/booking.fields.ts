@@ -1,3 +1,4 @@
+import { mapAsync } from 'es-toolkit';
 import type { CommandId, EnterpriseId, Instant } from '@jointly/kernel';
 import {
   assetShape,
@@ -9,6 +10,7 @@ import {
   type SeriesDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import type { Identified } from '../../core/entities/entity-registry';
 import { filterAsync } from '../../core/queries/filter-async';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { defineField } from '../../core/fields/define-field';
@@ -17,10 +19,9 @@ import { defineQuery } from '../../core/queries/query';
 import { visibleParts } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { BookingsArgs } from './asset.args';
-import { assetVisibility, type OfAsset } from './asset.fields';
+import { assetVisibility } from './asset.fields';
 import { managesAsset } from './visibility';
 
-/** Queries wait until these read models include what the client wrote before. */
 const waitsFor = [sharedAssets, directory];
 
 /** The bookings with these ids that the viewer may see. */
@@ -35,13 +36,11 @@ interface Series extends SeriesDocument {
 
 /** The series with these ids that the viewer may see. */
 export async function seriesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Series[]> {
-  const found = await Promise.all(
-    ids.map(async (id) => {
-      const series = await models.bookings.series(id);
-      if (!series || !(await maySee(viewer, series, models))) return [];
-      return [{ ...series, bookings: await models.bookings.bookingsOfSeries(id) }];
-    }),
-  );
+  const found = await mapAsync(ids, async (id) => {
+    const series = await models.bookings.series(id);
+    if (!series || !(await maySee(viewer, series, models))) return [];
+    return [{ ...series, bookings: await models.bookings.bookingsOfSeries(id) }];
+  });
   return found.flat();
 }
 
@@ -57,7 +56,7 @@ export const assetBookings = defineField(assetShape, 'bookings', {
   type: Bookings,
   args: BookingsArgs,
   waitsFor,
-  answer: async (viewer, { id, ...args }, models): Promise<Connection<BookingDocument>> => {
+  async answer(viewer, { id, ...args }, models): Promise<Connection<BookingDocument>> {
     const { all, own } = await assetVisibility(viewer, id, models);
     const whose = all ? [{ asset: id }] : own.map((enterprise) => ({ asset: id, enterprise }));
     return bookingPage(args, whose, models);
@@ -70,7 +69,7 @@ export const myBookings = defineField('Query', 'myBookings', {
   type: Bookings,
   args: BookingsArgs,
   waitsFor,
-  answer: async (viewer, args, models): Promise<Connection<BookingDocument>> => {
+  async answer(viewer, args, models): Promise<Connection<BookingDocument>> {
     const own = await viewer.ownEnterprises(models.directory);
     const whose = own.map((enterprise) => ({ enterprise }));
     return bookingPage(args, whose, models);
@@ -86,7 +85,7 @@ export const assetWaitlist = defineField(assetShape, 'waitlist', {
     'The waitlist, in the order in which enterprises joined. Only people who keep the asset or the books see the places of others.',
   type: [waitlistPlaceShape],
   waitsFor,
-  answer: async (viewer, { id }, models) => {
+  async answer(viewer, { id }, models) {
     const visibility = await assetVisibility(viewer, id, models);
     const waitingBookings = await models.bookings.waitlist(id);
     const places = new Map(waitingBookings.map(({ booking, place }) => [booking.id, place]));
@@ -101,11 +100,11 @@ export const assetWaitlist = defineField(assetShape, 'waitlist', {
 /** The bookings that a command displaced and that the viewer may see. */
 export const displacedBookings = defineQuery({
   waitsFor,
-  answer: async (
+  async answer(
     viewer,
-    { id, command }: OfAsset & { readonly command: CommandId },
+    { id, command }: Identified & { readonly command: CommandId },
     models,
-  ): Promise<BookingDocument[]> => {
+  ): Promise<BookingDocument[]> {
     const visibility = await assetVisibility(viewer, id, models);
     const displaced = await models.bookings.displacedBy(id, command);
     return visibleParts(displaced, visibility);
@@ -129,9 +128,7 @@ async function bookingPage(
     period: { from: start ?? ever.from, until: end ?? ever.until },
     ...(statuses?.length && { statuses }),
   };
-  const pages = await Promise.all(
-    whose.map((who) => models.bookings.bookings(pageRequest(paged), { ...who, ...only })),
-  );
+  const pages = await mapAsync(whose, (who) => models.bookings.bookings(pageRequest(paged), { ...who, ...only }));
   return connectionOf(mergePages(pages, paged, byTime));
 }
 

@@ -14,7 +14,7 @@ import {
 } from '@jointly/read-models';
 import { earliest, latest } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import { Fault } from '../../core/http/fault';
+import { badInput } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
 import { DateArgs, FreeSlotsArgs } from './asset.args';
 import { knownAsset, assetVisibility } from './asset.fields';
@@ -36,9 +36,9 @@ export const assetCalendar = defineField(assetShape, 'calendar', {
   args: SpanArgs,
   cost: 300,
   waitsFor,
-  answer: async (viewer, { id, ...asked }, models): Promise<Entries> => {
+  async answer(viewer, { id, ...asked }, models): Promise<Entries> {
     const period = periodIn(asked, maxDays);
-    return entriesIn(viewer, await knownAsset(viewer, id, models), period, models);
+    return listEntries(viewer, await knownAsset(viewer, id, models), period, models);
   },
 });
 
@@ -49,10 +49,10 @@ export const assetDay = defineField(assetShape, 'day', {
   args: DateArgs,
   cost: 200,
   waitsFor,
-  answer: async (viewer, { id, date }, models): Promise<CalendarDay> => {
+  async answer(viewer, { id, date }, models): Promise<CalendarDay> {
     const asset = await knownAsset(viewer, id, models);
     const day = localDay(date, asset.timeZone) ?? noSuchDate();
-    return (await daysOf([day], asset, viewer, models))[0]!;
+    return (await toCalendarDays([day], asset, viewer, models))[0]!;
   },
 });
 
@@ -63,10 +63,10 @@ export const assetWeek = defineField(assetShape, 'week', {
   args: DateArgs,
   cost: 400,
   waitsFor,
-  answer: async (viewer, { id, date }, models): Promise<CalendarWeek> => {
+  async answer(viewer, { id, date }, models): Promise<CalendarWeek> {
     const asset = await knownAsset(viewer, id, models);
     const { week, days } = localWeek(date, asset.timeZone) ?? noSuchDate();
-    return { week, days: await daysOf(days, asset, viewer, models) };
+    return { week, days: await toCalendarDays(days, asset, viewer, models) };
   },
 });
 
@@ -77,7 +77,7 @@ export const assetFreeSlots = defineField(assetShape, 'freeSlots', {
   args: FreeSlotsArgs,
   cost: 300,
   waitsFor,
-  answer: async (viewer, { id, minutes, first, ...asked }, models): Promise<Slot[]> => {
+  async answer(viewer, { id, minutes, first, ...asked }, models): Promise<Slot[]> {
     const search = { ...periodIn(asked, maxDays), minutes, count: first, now: models.clock.now() };
     await knownAsset(viewer, id, models);
     return models.sharedAssets.freeSlots(id, search);
@@ -91,7 +91,7 @@ export const assetFreeSpans = defineField(assetShape, 'freeSpans', {
   args: SpanArgs,
   cost: 300,
   waitsFor,
-  answer: async (viewer, { id, ...asked }, models): Promise<Slot[]> => {
+  async answer(viewer, { id, ...asked }, models): Promise<Slot[]> {
     const search = { ...periodIn(asked, maxDays), now: models.clock.now() };
     await knownAsset(viewer, id, models);
     return models.sharedAssets.freeSpans(id, search);
@@ -99,7 +99,7 @@ export const assetFreeSpans = defineField(assetShape, 'freeSpans', {
 });
 
 /** Everybody sees that a time is taken, but only some people see by whom. */
-async function entriesIn(viewer: Viewer, asset: AssetDocument, period: Period, models: ReadModels): Promise<Entries> {
+async function listEntries(viewer: Viewer, asset: AssetDocument, period: Period, models: ReadModels): Promise<Entries> {
   const takenTimes = await models.sharedAssets.calendar(asset.id, period, models.clock.now());
   const { names: seesNames, own } = await assetVisibility(viewer, asset.id, models);
   const isVisible = ({ enterpriseId }: CalendarEntry) => seesNames || !enterpriseId || own.includes(enterpriseId);
@@ -111,7 +111,7 @@ async function entriesIn(viewer: Viewer, asset: AssetDocument, period: Period, m
 }
 
 /** The calendar of these days, which must be consecutive. */
-async function daysOf(
+async function toCalendarDays(
   days: readonly LocalDay[],
   asset: AssetDocument,
   viewer: Viewer,
@@ -119,7 +119,7 @@ async function daysOf(
 ): Promise<CalendarDay[]> {
   const period = { from: days[0]!.start, until: days.at(-1)!.end };
   const [entries, free] = await Promise.all([
-    entriesIn(viewer, asset, period, models),
+    listEntries(viewer, asset, period, models),
     models.sharedAssets.freeSpans(asset.id, { ...period, now: models.clock.now() }),
   ]);
   return days.map(({ date, ...span }) => {
@@ -135,7 +135,5 @@ async function daysOf(
 
 function noSuchDate(): never {
   const years = `from ${firstYear} to ${lastYear}`;
-  throw new Fault('BAD_USER_INPUT', `date must be a date in the years ${years}, such as "2026-11-25".`, 200, {
-    field: 'date',
-  });
+  throw badInput(`date must be a date in the years ${years}, such as "2026-11-25".`, { field: 'date' });
 }

@@ -16,11 +16,11 @@ const correctedUseShape = defineDocument('CorrectedUse', 'A use whose times some
 const correctedUse = defineQuery({
   // The state is loaded from the log, so no read model has to catch up.
   waitsFor: [],
-  answer: async (
+  async answer(
     { association },
     { assetId, wordId }: { readonly assetId: string; readonly wordId: string },
     models,
-  ): Promise<Static<typeof correctedUseShape> | null> => {
+  ): Promise<Static<typeof correctedUseShape> | null> {
     const { state } = await models.load<SharedAssetState>(sharedAssetStream(association, assetId));
     return state.status === 'ABSENT' ? null : (useToCorrect(state, wordId, models.clock.now()) ?? null);
   },

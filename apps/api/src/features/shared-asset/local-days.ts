@@ -13,11 +13,11 @@ export interface LocalDay {
 
 /** Undefined if the date does not exist or is outside the years of the calendar. */
 export function localDay(date: string, timeZone: string): LocalDay | undefined {
-  const read = dateOf(date);
-  return read && dayOf(read, timeZone);
+  const read = parseDate(date);
+  return read && toLocalDay(read, timeZone);
 }
 
-export interface LocalWeek {
+interface LocalWeek {
   /** ISO 8601: 2026-W48. */
   readonly week: string;
   /** Monday to Sunday. */
@@ -26,19 +26,19 @@ export interface LocalWeek {
 
 /** The week of ISO 8601 that contains the date; undefined if the date does not exist. */
 export function localWeek(date: string, timeZone: string): LocalWeek | undefined {
-  const read = dateOf(date);
+  const read = parseDate(date);
   if (!read) return undefined;
   const monday = read.subtract({ days: read.dayOfWeek - 1 });
   return {
     week: weekText(monday),
-    days: [0, 1, 2, 3, 4, 5, 6].map((days) => dayOf(monday.add({ days }), timeZone)),
+    days: [0, 1, 2, 3, 4, 5, 6].map((days) => toLocalDay(monday.add({ days }), timeZone)),
   };
 }
 
 /** Outside these years, a week could contain times that can't be written as an instant. */
 export const [firstYear, lastYear] = [1900, 9998];
 
-function dateOf(text: string): Temporal.PlainDate | undefined {
+function parseDate(text: string): Temporal.PlainDate | undefined {
   try {
     const date = Temporal.PlainDate.from(text);
     return date.year >= firstYear && date.year <= lastYear ? date : undefined;
@@ -47,7 +47,7 @@ function dateOf(text: string): Temporal.PlainDate | undefined {
   }
 }
 
-const dayOf = (date: Temporal.PlainDate, timeZone: string): LocalDay => ({
+const toLocalDay = (date: Temporal.PlainDate, timeZone: string): LocalDay => ({
   date: date.toString(),
   start: midnight(date, timeZone),
   end: midnight(date.add({ days: 1 }), timeZone),

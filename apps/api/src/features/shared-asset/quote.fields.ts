@@ -15,7 +15,7 @@ import {
 import { instantSchema, later, moneySchema, nullable, described } from '@jointly/kernel';
 import { assetShape, defineDocument } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
-import { userError } from '../../core/graphql/types/mutation-payload';
+import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
 import { notFound } from '../../core/http/fault';
 import { refusalNow } from '../../core/queries/refusal';
 import { SpanArgs } from '../../core/fields/general.args';
@@ -35,7 +35,7 @@ const bookingQuoteShape = defineDocument('BookingQuote', 'The expected cost and 
   cutOffAt: described(instantSchema, 'Until when it could be released free of charge.'),
   lateReleaseFee: nullable(moneySchema, 'The fee for a release after `cutOffAt`. Null if there is none.'),
   noShowFee: nullable(moneySchema, 'The fee for a no-show. Null if there is none.'),
-  refusal: nullable(Type.Object({}, { title: 'UserError' }), 'Why it is not possible now. Null if it is.'),
+  refusal: nullable(userErrorShape, 'Why it is not possible now. Null if it is.'),
   nextFreeSlots: described(Type.Array(slotSchema), 'If the slot is taken: the next three free slots of that length.'),
 });
 
@@ -47,7 +47,7 @@ export const bookingQuote = defineField(assetShape, 'quote', {
   cost: 300,
   // The states are loaded from the log, so no read model has to catch up.
   waitsFor: [],
-  answer: async (viewer, { id: assetId, ...wish }, models): Promise<Static<typeof bookingQuoteShape>> => {
+  async answer(viewer, { id: assetId, ...wish }, models): Promise<Static<typeof bookingQuoteShape>> {
     const { enterpriseId, start, end } = wish;
     if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
     const { association } = viewer;

@@ -1,8 +1,8 @@
 import { Type } from '@sinclair/typebox';
 import { sumOf, type EnterpriseId, type PersonId } from '@jointly/kernel';
-import { visibleParts, seesTotalOf, visiblePart } from '../../core/rights/visibility';
+import { maySeeSum, visiblePart, visibleParts } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
-import { visibilityOf } from './visibility';
+import { findVisibility } from './visibility';
 
 const own = 'enterprise_own' as EnterpriseId;
 const other = 'enterprise_other' as EnterpriseId;
@@ -28,7 +28,7 @@ const visibility = ({
   isOnBoard = false,
   ...looks
 }: Looks) =>
-  visibilityOf(
+  findVisibility(
     {
       person,
       ownEnterprises: () => Promise.resolve([own]),
@@ -87,7 +87,7 @@ describe('what viewers see of other users of a shared asset', () => {
   it('includes a total only if it has three parts, two of them from others', async () => {
     const parts = (...enterprises: string[]) => enterprises.map((id) => ({ enterpriseId: id as EnterpriseId }));
     const seenBy = async (looks: Looks, ...enterprises: string[]) =>
-      seesTotalOf(parts(...enterprises), await visibility(looks));
+      maySeeSum(parts(...enterprises), await visibility(looks));
     expect(await seenBy({}, own, other)).toBe(false);
     expect(await seenBy({}, other, 'enterprise_third')).toBe(false);
     expect(await seenBy({}, own, other, 'enterprise_third')).toBe(true);

@@ -26,7 +26,7 @@ export const managesAsset = async (
 type Seen = Pick<AssetDocument, 'id' | 'custodianIds' | 'owner' | 'shareCapital' | 'disclosure'>;
 type Models = Pick<ReadModels, 'directory' | 'sharedAssets'>;
 
-export async function visibilityOf(viewer: Viewer, asset: Seen, models: Models): Promise<AssetVisibility> {
+export async function findVisibility(viewer: Viewer, asset: Seen, models: Models): Promise<AssetVisibility> {
   const all = await managesAsset(viewer, asset);
   const isOpenToMembers = asset.disclosure === 'OPEN';
   const own = await viewer.ownEnterprises(models.directory);

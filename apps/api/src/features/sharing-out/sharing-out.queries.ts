@@ -1,20 +1,16 @@
 import { distributions, distributionShape, type DistributionDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { sharingOutCommands } from '../joint-actions/kind';
 import { kindOf, readModelsOfKinds } from '../joint-actions/kinds';
 
-interface OfAction {
-  /** The joint action that earned the surplus. */
-  readonly id: string;
-}
-
 const waitsFor = [distributions, readModelsOfKinds(sharingOutCommands)];
 
 /** The distributions as the viewer may see them, by their rights in the joint action. */
-async function visibleTo(viewer: Viewer, { id }: OfAction, models: ReadModels): Promise<DistributionDocument[]> {
+async function visibleTo(viewer: Viewer, { id }: Identified, models: ReadModels): Promise<DistributionDocument[]> {
   const found = await models.distributions.ofAction(id);
   if (found.length === 0) return [];
   const visibility = await kindOf(id).visibility!(viewer, id, models);
@@ -22,11 +18,11 @@ async function visibleTo(viewer: Viewer, { id }: OfAction, models: ReadModels): 
 }
 
 /** Returns the latest last. */
-export const distributionsOf = defineQuery({ waitsFor, answer: visibleTo });
+export const actionDistributions = defineQuery({ waitsFor, answer: visibleTo });
 
 /** Null if none was ever proposed. */
 export const latestDistribution = defineQuery({
   waitsFor,
-  answer: async (viewer, of: OfAction, models): Promise<DistributionDocument | null> =>
+  answer: async (viewer, of: Identified, models): Promise<DistributionDocument | null> =>
     (await visibleTo(viewer, of, models)).at(-1) ?? null,
 });

@@ -1,5 +1,6 @@
 // The reports of lost phones. Every member reads them, so that anybody can object to a wrong one.
 import { Type } from '@sinclair/typebox';
+import { mapAsync } from 'es-toolkit';
 import {
   CancelLostPhone,
   codePeriodAfter,
@@ -44,10 +45,10 @@ export const lostPhoneShape = defineDocument('LostPhone', 'A report that a perso
   mayCancel: described(Type.Boolean(), 'Whether the viewer can cancel it.'),
 });
 
-export type Report = LostPhone & { readonly personId: PersonId; readonly status: LostPhoneStatus };
+type Report = LostPhone & { readonly personId: PersonId; readonly status: LostPhoneStatus };
 
 /** The reports that are not cancelled. They are found in a read model and then read from the log. */
-export async function reportsIn(models: ReadModels): Promise<Report[]> {
+export async function loadReports(models: ReadModels): Promise<Report[]> {
   const { lostPhoneIds = [] } = (await models.directory.association()) ?? {};
   const found = lostPhoneIds.map(async (personId) => {
     const { lostPhone } = (await models.load<PersonState>(personStream(models.association, personId))).state;
@@ -65,7 +66,7 @@ interface Decision {
 /** The input with which the viewer decides, as an officer or for one of their members, and whether they may. */
 export const inputToDecide = defineQuery({
   waitsFor: [directory],
-  answer: async (viewer, { command, personId, reportId }: Decision, models) => {
+  async answer(viewer, { command, personId, reportId }: Decision, models) {
     const definition = command === 'confirm' ? ConfirmLostPhone : CancelLostPhone;
     const own = await viewer.ownEnterprises(models.directory);
     const inputs = [{ personId, reportId }, ...own.map((memberId) => ({ personId, reportId, memberId }))];
@@ -83,9 +84,9 @@ export const lostPhones = defineField('Query', 'lostPhones', {
   description: 'The reports of lost phones. Every member sees them until the new code has expired, and can object.',
   type: [lostPhoneShape],
   waitsFor: [directory],
-  answer: async (viewer, _args, models) => {
-    const reports = (await reportsIn(models)).filter((one) => one.confirmed ?? one.status !== 'OVER');
-    const shown = await Promise.all(reports.map((report) => shownTo(viewer, report, models)));
+  async answer(viewer, _args, models) {
+    const reports = (await loadReports(models)).filter((one) => one.confirmed ?? one.status !== 'OVER');
+    const shown = await mapAsync(reports, (report) => shownTo(viewer, report, models));
     return shown.filter(({ status, mayCancel }) => status !== 'OVER' || mayCancel);
   },
 });

@@ -1,5 +1,6 @@
 // Who has signed in, so that officers send codes only to the others.
 import { Type } from '@sinclair/typebox';
+import { uniq } from 'es-toolkit';
 import { personIdSchema } from '@jointly/domain';
 import { described } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';
@@ -14,9 +15,9 @@ export const signInProgress = defineField('Query', 'signInProgress', {
   type: shape,
   cost: 1_000,
   waitsFor: [directory],
-  answer: async (viewer, _args, models) => {
-    if (!viewer.holds('COORDINATOR', 'TREASURER')) return null;
+  async answer(viewer, _args, models) {
+    if (!viewer.isCoordinatorOrTreasurer) return null;
     const used = await models.directory.allUsedCodes();
-    return { personIds: [...new Set(used.map(({ personId }) => personId))] };
+    return { personIds: uniq(used.map(({ personId }) => personId)) };
   },
 });

@@ -1,5 +1,6 @@
 // The query for sheets of one-time codes, by which people sign in who have no other login.
 import { Type } from '@sinclair/typebox';
+import { mapAsync, uniq } from 'es-toolkit';
 import {
   idSchema,
   instantSchema,
@@ -67,19 +68,17 @@ export const signInSheets = defineField('Query', 'signInSheets', {
   type: [sheetShape],
   waitsFor: [directory],
   isAboutViewer: () => true,
-  answer: async (viewer, _args, models) => {
+  async answer(viewer, _args, models) {
     const shown = await sheetsFor(viewer, models);
-    return Promise.all(
-      shown.map(async (sheet) => ({
-        id: sheet.sheetId,
-        personIds: sheet.personIds,
-        preparedById: sheet.preparedBy,
-        handedOutById: sheet.handedOut?.by ?? null,
-        proposalId: sheet.handedOut ? null : proposalOn(sheet.sheetId),
-        expiresAt: sheet.handedOut?.expiresAt ?? null,
-        codes: sheet.handedOut ? await codesOn(sheet, viewer, models) : null,
-      })),
-    );
+    return mapAsync(shown, async (sheet) => ({
+      id: sheet.sheetId,
+      personIds: sheet.personIds,
+      preparedById: sheet.preparedBy,
+      handedOutById: sheet.handedOut?.by ?? null,
+      proposalId: sheet.handedOut ? null : proposalOn(sheet.sheetId),
+      expiresAt: sheet.handedOut?.expiresAt ?? null,
+      codes: sheet.handedOut ? await codesOn(sheet, viewer, models) : null,
+    }));
   },
 });
 
@@ -97,9 +96,9 @@ export const expiredSignInCodes = defineField('Query', 'expiredSignInCodes', {
     'The delegates whose codes ran out before they signed in. Null if there are none, and for people who can’t prepare codes.',
   type: expiredCodesShape,
   waitsFor: [directory],
-  answer: async (viewer, _args, models) => {
+  async answer(viewer, _args, models) {
     const { association } = viewer;
-    if (!viewer.holds('COORDINATOR', 'TREASURER')) return null;
+    if (!viewer.isCoordinatorOrTreasurer) return null;
     const { state } = await models.load<SignInState>(signInStream(association));
     const isExpired = ({ handedOut }: SignInSheet) =>
       handedOut !== undefined && handedOut.expiresAt <= models.clock.now();
@@ -111,7 +110,7 @@ export const expiredSignInCodes = defineField('Query', 'expiredSignInCodes', {
       for (const id of personIds) done.add(id);
     const mandates = await models.directory.mandates();
     const delegates = new Set(mandates.flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : [one.personId])));
-    const personIds = [...new Set(expired.flatMap((sheet) => sheet.personIds))].filter(
+    const personIds = uniq(expired.flatMap((sheet) => sheet.personIds)).filter(
       (id) => delegates.has(id) && !done.has(id),
     );
     const expiredAt = expired
@@ -127,7 +126,7 @@ export const mandatesOnSheet = defineField(sheetShape, 'mandates', {
   description: 'For whom the people on it act now. This tells people with the same name apart.',
   type: [mandateShape],
   waitsFor: signInSheets.waitsFor,
-  answer: async (viewer, { id }, models): Promise<MandateDocument[]> => {
+  async answer(viewer, { id }, models): Promise<MandateDocument[]> {
     const sheet = (await sheetsFor(viewer, models)).find(({ sheetId }) => sheetId === id);
     if (!sheet) return [];
     const all = await viewer.once(models.directory, 'mandates', () => models.directory.mandates());

@@ -1,5 +1,4 @@
 // Signing out on all devices, and what two people do for somebody who has lost their phone.
-import { Type } from '@sinclair/typebox';
 import {
   CancelLostPhone,
   ConfirmLostPhone,
@@ -41,10 +40,9 @@ const signingOut =
   async (work, data) => {
     const outcome = await handle(work, data);
     // Operators belong to no association, so they can ask no query.
-    if (work.association !== platform)
-      await (
-        await work.ask(tokenEnder, {})
-      )(data['personId'] as string, outcome!.commandId);
+    if (work.association === platform) return outcome;
+    const endTokens = await work.ask(tokenEnder, {});
+    await endTokens(data['personId'] as string, outcome!.commandId);
     return outcome;
   };
 
@@ -59,7 +57,6 @@ const deciding =
   async ({ send, ask }, data) =>
     send(definition, (await ask(inputToDecide, { command, ...data } as never)).input);
 
-const input = Type.Omit(ConfirmLostPhone.input, ['memberId']);
 const returns = [reports];
 
 export const signOutMutations = [
@@ -72,6 +69,10 @@ export const signOutMutations = [
     creates: ['reportId', newReportId],
     handle: signingOut(sending(ReportLostPhone)),
   }),
-  mutation({ ...ConfirmLostPhone, input }, { returns, handle: signingOut(deciding('confirm', ConfirmLostPhone)) }),
-  mutation({ ...CancelLostPhone, input }, { returns, handle: deciding('cancel', CancelLostPhone) }),
+  mutation(ConfirmLostPhone, {
+    returns,
+    omit: ['memberId'],
+    handle: signingOut(deciding('confirm', ConfirmLostPhone)),
+  }),
+  mutation(CancelLostPhone, { returns, omit: ['memberId'], handle: deciding('cancel', CancelLostPhone) }),
 ];

@@ -1,3 +1,4 @@
+import { mapAsync } from 'es-toolkit';
 import {
   bulkPurchaseStream,
   supplierRecord,
@@ -17,7 +18,7 @@ const maxPurchases = 100;
 /** The last purchases whose delivery is complete. They are read once for all suppliers of a request. */
 async function delivered({ association }: Viewer, { bulkPurchases: list, load }: ReadModels): Promise<Purchase[]> {
   const { entries } = await list.actions({ first: maxPurchases }, { phases });
-  const all = await Promise.all(entries.map(({ id }) => load<BulkPurchaseState>(bulkPurchaseStream(association, id))));
+  const all = await mapAsync(entries, ({ id }) => load<BulkPurchaseState>(bulkPurchaseStream(association, id)));
   return all.flatMap(({ state }) => (state.status !== 'ABSENT' && state.confirmation ? [state] : []));
 }
 
@@ -28,7 +29,7 @@ export const record = defineField(supplierShape, 'record', {
   // A page of 100 suppliers reads up to 100 purchases once, so each supplier costs as much as one purchase.
   cost: 100,
   waitsFor: [bulkPurchases],
-  answer: async (viewer, { id }, models) => {
+  async answer(viewer, { id }, models) {
     if (!viewer.seesTotals) return null;
     // The empty text is the key of the answer, which is the same for all suppliers.
     const all = await viewer.once(delivered, '', () => delivered(viewer, models));

@@ -1,4 +1,5 @@
 import { Type } from '@sinclair/typebox';
+import { mapAsync } from 'es-toolkit';
 import {
   answerFields,
   bulkPurchaseStream,
@@ -52,7 +53,7 @@ const tenderShape = defineDocument('Tender', 'An invitation of suppliers to seal
   isSealed: described(Type.Boolean(), 'Whether the bids are still sealed.'),
 });
 
-async function tenderOf(id: string, { association, load }: ReadModels) {
+async function loadTender(id: string, { association, load }: ReadModels) {
   const { state } = await load<BulkPurchaseState>(bulkPurchaseStream(association, id));
   return state.status === 'ABSENT' ? undefined : state.tender;
 }
@@ -63,8 +64,8 @@ export const tender = defineField(bulkPurchaseShape, 'tender', {
   type: tenderShape,
   nullable: true,
   waitsFor: [directory],
-  answer: async (viewer, { id }, models) => {
-    const found = await tenderOf(id, models);
+  async answer(viewer, { id }, models) {
+    const found = await loadTender(id, models);
     if (!found || !(await viewer.withRightsIn(id)).seesTotals) return null;
     const { tenderId, supplierIds } = found;
     // Two people each have one half of every link. Nobody else gets one.
@@ -97,22 +98,20 @@ export const tender = defineField(bulkPurchaseShape, 'tender', {
  */
 export const sealedBids = defineQuery({
   waitsFor: [],
-  answer: async (viewer, { purchaseId }: { readonly purchaseId?: string }, models) => {
+  async answer(viewer, { purchaseId }: { readonly purchaseId?: string }, models) {
     const { association } = viewer;
-    const files = bidFiles(association, await tenderOf(purchaseId!, models));
+    const files = bidFiles(association, await loadTender(purchaseId!, models));
     return {
-      make: () => Promise.all([...files.values()].map((name) => models.bids.make(name))),
+      make: () => mapAsync([...files.values()], (name) => models.bids.make(name)),
       require: () => requireAll(models, files),
-      remove: () => Promise.all([...files.values()].map((name) => models.bids.remove(name))),
+      remove: () => mapAsync([...files.values()], (name) => models.bids.remove(name)),
       /** The papers that came with them are kept like all others from now on. */
       open: (): Promise<OpenedBid[]> =>
-        Promise.all(
-          [...files].map(async ([supplierId, name]) => {
-            const { scan, ...bid } = await models.bids.open(name);
-            if (scan) await models.keepPaper(association, Buffer.from(scan, 'base64'));
-            return { supplierId, ...bid };
-          }),
-        ),
+        mapAsync([...files], async ([supplierId, name]) => {
+          const { scan, ...bid } = await models.bids.open(name);
+          if (scan) await models.keepPaper(association, Buffer.from(scan, 'base64'));
+          return { supplierId, ...bid };
+        }),
     };
   },
 });

@@ -1,4 +1,5 @@
 // Makes GraphQL read documents as the read models store them.
+import { mapAsync } from 'es-toolkit';
 import { isObjectType, type GraphQLFieldResolver, type GraphQLSchema } from 'graphql';
 import { formatMoney, type Money, type SealedAt } from '@jointly/kernel';
 import type { Link, LoadLinked } from '../types/links';
@@ -14,7 +15,7 @@ const linkResolver =
   ({ from, type, many }: Link, linked: LoadLinked) =>
   async ({ [from]: ids }: Ids, _args: unknown, context: RequestContext): Promise<unknown> => {
     if (!many) return ids ? linked(context, type, ids as string) : null;
-    const loaded = await Promise.all(((ids ?? []) as readonly string[]).map((id) => linked(context, type, id)));
+    const loaded = await mapAsync((ids ?? []) as readonly string[], (id) => linked(context, type, id));
     return loaded.filter((entity) => entity !== null);
   };
 

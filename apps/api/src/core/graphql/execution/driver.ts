@@ -10,7 +10,7 @@ type Found = Resolver | { readonly subscribe: Resolver };
 type Resolvers = Readonly<Record<string, Readonly<Record<string, Found>> | undefined>>;
 
 /** The method of a subscription returns its present value, like that of a query. */
-const resolverIn = (found: Found): Resolver => ('subscribe' in found ? found.subscribe : found);
+const toResolver = (found: Found): Resolver => ('subscribe' in found ? found.subscribe : found);
 
 /**
  * Builds the schema and adds the resolvers to its fields. Nest's own driver prints the schema, parses it and builds it
@@ -29,7 +29,7 @@ export class SchemaDriver extends MercuriusDriver {
       const inherited = type.getInterfaces().map(({ name }) => resolvers[name]);
       const own = Object.assign({}, ...inherited, resolvers[type.name]) as NonNullable<Resolvers[string]>;
       for (const [name, field] of Object.entries(type.getFields()))
-        if (own[name]) field.resolve = resolverIn(own[name]);
+        if (own[name]) field.resolve = toResolver(own[name]);
     }
     return lexicographicSortSchema(await transformSchema!(schema));
   }

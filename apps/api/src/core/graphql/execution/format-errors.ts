@@ -3,12 +3,12 @@ import { GraphQLError, type ExecutionResult } from 'graphql';
 import type { FastifyReply } from 'fastify';
 import type { MercuriusContext } from 'mercurius';
 import { Fault } from '../../http/fault';
-import { errorBody, faultHeaders, faultOf, graphqlResponse, negotiate, type ErrorBody } from '../../http/respond';
+import { errorBody, faultHeaders, graphqlResponse, negotiate, toFault, type ErrorBody } from '../../http/respond';
 import { afterRecording, answerWithoutLists, type MutationRequest } from './recorded-mutations';
 
 type Failed = ExecutionResult & Required<Pick<ExecutionResult, 'errors'>>;
 
-const requestOf = (context: MercuriusContext) => context as unknown as MutationRequest;
+const asRequest = (context: MercuriusContext) => context as unknown as MutationRequest;
 
 /** The fault that has left a request without data. */
 const nulledBy = new WeakMap<MercuriusContext, Fault>();
@@ -25,14 +25,14 @@ export function formatErrors(
   const data = result.data ?? null;
   const faults = result.errors.map((error) => ({
     error,
-    fault: faultInVariables(error, reply) ?? faultOf(error.originalError ?? error, reply.request),
+    fault: faultInVariables(error, reply) ?? toFault(error.originalError ?? error, reply.request),
   }));
   if (!data) nulledBy.set(context, faults.at(-1)!.fault);
   for (const { fault } of faults) faultHeaders(fault, reply);
   const withheld = data ? faults.filter(({ fault }) => isWithheld(fault)) : [];
   const failed = faults.filter((one) => !withheld.includes(one));
   const errors = failed.map(({ error, fault }) =>
-    located(error, errorBody(afterRecording(fault, requestOf(context)), reply.request)),
+    located(error, errorBody(afterRecording(fault, asRequest(context)), reply.request)),
   );
   const why = withheld.map(({ error: { path }, fault: { code, message } }) => ({ path, reason: code, message }));
   // Mercurius uses only data and errors of the returned object, so the extensions are added to the result itself.
@@ -45,9 +45,9 @@ export function formatErrors(
 
 /** Gives a decided mutation its payload back, if a fault in one of its lists has made it null. */
 export async function keepPayload(execution: { readonly data?: unknown }, context: MercuriusContext): Promise<void> {
-  const cause = !execution.data && requestOf(context).decided && nulledBy.get(context);
+  const cause = !execution.data && asRequest(context).decided && nulledBy.get(context);
   if (!cause) return;
-  const { data, errors = [] } = await answerWithoutLists(requestOf(context), cause);
+  const { data, errors = [] } = await answerWithoutLists(asRequest(context), cause);
   if (!data) return;
   const { statusCode, response } = formatErrors(Object.assign(execution, { data, errors }), context);
   Object.assign(execution, { errors: response.errors });

@@ -5,7 +5,7 @@ import type { preValidationHookHandler } from 'mercurius';
 import { Fault } from '../../http/fault';
 import { errorBody, graphqlResponse, negotiate, sendFault } from '../../http/respond';
 import { requestContext, type RequestContext } from '../context';
-import { costOf, costOfList, costOfParsing, costRule } from '../limits/cost';
+import { costOfDocument, costOfList, costOfParsing, costRule } from '../limits/cost';
 import { limitKeptDocuments } from '../limits/kept-documents';
 import { documentFields, type DocumentReader } from './document-fields';
 import { SchemaDriver } from './driver';
@@ -51,7 +51,7 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
     async preExecution(_schema, document, context, variables) {
       const request = context as unknown as MutationRequest;
       request.sent = { document, variables: variables ?? {} };
-      budget.spend(request.holder, costOf(document) + costOfList(lengthOf(request.sent.variables)));
+      budget.spend(request.holder, costOfDocument(document) + costOfList(totalTextLength(request.sent.variables)));
     },
     onResolution: keepPayload,
   },
@@ -71,7 +71,7 @@ const payingForParsing =
     budget.spend((context as RequestContext).holder, costOfParsing(document));
 
 /** The length of all texts that are variables themselves, such as a bank statement. */
-const lengthOf = (variables: object): number =>
+const totalTextLength = (variables: object): number =>
   Object.values(variables).reduce((sum: number, value) => sum + (typeof value === 'string' ? value.length : 0), 0);
 
 /** Mercurius also accepts a syntax tree as JSON. Nobody needs it, and the validation can't handle a broken one. */
@@ -83,7 +83,7 @@ const onlyText: preValidationHookHandler = async (_schema, document) => {
 
 /** Answers a request that was not executed: it is unreadable, or its document or variables do not fit the schema. */
 function sendInvalid(error: MercuriusError, request: FastifyRequest, reply: FastifyReply): void {
-  const reasons = (error.errors ?? []).flatMap(reasonIn);
+  const reasons = (error.errors ?? []).flatMap(toClientErrors);
   if (error.code !== 'MER_ERR_GQL_VALIDATION' || reasons.length === 0) return sendFault(request, reply, error);
   const mediaType = negotiate(request.headers.accept) ?? graphqlResponse;
   const errors = reasons.map((reason) => {
@@ -103,7 +103,7 @@ interface MercuriusError extends Error {
 }
 
 /** The errors that a client can correct in its document or variables; none for a body of the wrong form. */
-function reasonIn(error: unknown): GraphQLError[] {
+function toClientErrors(error: unknown): GraphQLError[] {
   if (error instanceof GraphQLError) return [error];
   if ((error as { code?: string }).code !== 'MER_ERR_GQL_QUERY_DEPTH') return [];
   return [new GraphQLError(`This query is nested too deeply. The maximum is ${limits.depth} levels.`)];

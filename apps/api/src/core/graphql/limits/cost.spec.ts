@@ -1,5 +1,5 @@
 import { buildSchema, parse, validate, type GraphQLObjectType } from 'graphql';
-import { costOf, costRule } from './cost';
+import { costOfDocument, costRule } from './cost';
 
 const schema = buildSchema(`
   type Thing { name: String things(first: Int): [Thing] }
@@ -33,6 +33,6 @@ describe('the cost of a document', () => {
     schema.getQueryType()!.getFields()['things']!.extensions = { cost: 100 };
     (schema.getType('Thing') as GraphQLObjectType).getFields()['things']!.extensions = { cost: 30 };
     validate(schema, document, [costRule(1)]);
-    expect(costOf(document)).toBe(100 + 10 * (30 + 1));
+    expect(costOfDocument(document)).toBe(100 + 10 * (30 + 1));
   });
 });

@@ -27,7 +27,7 @@ const longestPage = 100;
 const costs = new WeakMap<DocumentNode, number>();
 
 /** The cost of running a valid document. */
-export const costOf = (document: DocumentNode): number => costs.get(document) ?? 1;
+export const costOfDocument = (document: DocumentNode): number => costs.get(document) ?? 1;
 
 /** A new document must be parsed and checked first. At worst, each character takes as long as a plain field. */
 export const costOfParsing = ({ loc }: DocumentNode): number => loc!.source.body.length;
@@ -41,7 +41,7 @@ export const costRule =
   (context: ValidationContext): ASTVisitor => ({
     OperationDefinition(operation) {
       const root = context.getSchema().getRootType(operation.operation);
-      const cost = new Counting(context).costOf(operation.selectionSet, root);
+      const cost = new CostCounter(context).costOfSelection(operation.selectionSet, root);
       const document = context.getDocument();
       costs.set(document, Math.max(cost, costs.get(document) ?? 0));
       if (cost <= limit) return;
@@ -53,17 +53,18 @@ export const costRule =
 type Type = GraphQLNamedType | null | undefined;
 
 /** Computes the cost of a document. */
-class Counting {
+class CostCounter {
   private readonly fragments = new Map<string, number>();
 
   constructor(private readonly context: ValidationContext) {}
 
-  costOf(set: SelectionSetNode, type: Type): number {
+  costOfSelection(set: SelectionSetNode, type: Type): number {
     let cost = 0;
     for (const selection of set.selections) {
       if (selection.kind === Kind.FIELD) cost += this.costOfField(selection, type);
       else if (selection.kind === Kind.FRAGMENT_SPREAD) cost += this.costOfFragment(selection.name.value);
-      else cost += this.costOf(selection.selectionSet, this.named(selection.typeCondition?.name.value) ?? type);
+      else
+        cost += this.costOfSelection(selection.selectionSet, this.named(selection.typeCondition?.name.value) ?? type);
     }
     return cost;
   }
@@ -73,7 +74,9 @@ class Counting {
     const own = (known?.extensions['cost'] as number | undefined) ?? 1;
     if (!field.selectionSet) return own;
     return (
-      own + costOfSorting(field) + pageOf(field) * this.costOf(field.selectionSet, known && getNamedType(known.type))
+      own +
+      costOfSorting(field) +
+      pageSize(field) * this.costOfSelection(field.selectionSet, known && getNamedType(known.type))
     );
   }
 
@@ -86,7 +89,7 @@ class Counting {
     const fragment = this.context.getFragment(name);
     if (known !== undefined || !fragment) return known ?? 0;
     this.fragments.set(name, 0); // stops at a cycle, which another rule refuses
-    const cost = this.costOf(fragment.selectionSet, this.named(fragment.typeCondition.name.value));
+    const cost = this.costOfSelection(fragment.selectionSet, this.named(fragment.typeCondition.name.value));
     this.fragments.set(name, cost);
     return cost;
   }
@@ -98,7 +101,7 @@ class Counting {
 }
 
 /** The most entries that a field returns: its argument `first` or `last`, or 1 if it has neither. */
-function pageOf({ arguments: given = [] }: FieldNode): number {
+function pageSize({ arguments: given = [] }: FieldNode): number {
   const sizes = given
     .filter(({ name }) => name.value === 'first' || name.value === 'last')
     .map(({ value }) => (value.kind === Kind.INT ? Math.min(longestPage, Number(value.value)) : longestPage));

@@ -29,7 +29,7 @@ export function inputType(name: string, { properties, required, description = ''
   class Input {}
   InputType(name, { description })(Input);
   for (const [field, schema] of Object.entries(properties)) {
-    const type = toApiType(schema, typesByTitle, (part) => inputPartOf(part, `${name}.${field}`));
+    const type = toApiType(schema, typesByTitle, (part) => nestedInputType(part, `${name}.${field}`));
     const defaultValue = schema.default as unknown;
     // Fields with a default are nullable too, since a compiled query ignores the default of a required field.
     const nullable = defaultValue !== undefined || !required?.includes(field);
@@ -41,7 +41,7 @@ export function inputType(name: string, { properties, required, description = ''
 }
 
 /** The input type of an object inside an input or an argument. */
-export function inputPartOf(schema: TObject, place: string): object {
+export function nestedInputType(schema: TObject, place: string): object {
   if (!schema.title) throw new TypeError(`${place} has no name for the API. Give its schema one with named().`);
   const part = parts.get(schema.properties) ?? inputType(`${schema.title}Input`, schema);
   parts.set(schema.properties, part);
@@ -58,8 +58,8 @@ export function domainData({ properties }: TObject, written: object): JsonObject
 }
 
 function domainValue(schema: TSchema, written: unknown): JsonValue {
-  if (schema.title === 'Money') return valueOf(parseMoney, written as Written);
-  if (schema.title === 'UnitPrice') return valueOf(unitPrice, written as Written);
+  if (schema.title === 'Money') return parseAmount(parseMoney, written as Written);
+  if (schema.title === 'UnitPrice') return parseAmount(unitPrice, written as Written);
   if (schema.title === 'Decimal') return canonical(written as string);
   if (schema.type === 'array') return (written as unknown[]).map((each) => domainValue(schema.items as TSchema, each));
   if (schema.type === 'object') return domainData(schema as TObject, written as object);
@@ -74,7 +74,7 @@ const needlessZero = /^0\d|\..*0$/;
 
 type Written = Pick<MoneyInput, 'amount' | 'currency'>;
 
-function valueOf(parse: (amount: string, currency: string) => object, { amount, currency }: Written): JsonValue {
+function parseAmount(parse: (amount: string, currency: string) => object, { amount, currency }: Written): JsonValue {
   try {
     return amount.startsWith('-') ? null : { ...parse(amount, currency) };
   } catch (error) {

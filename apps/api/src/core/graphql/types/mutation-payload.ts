@@ -104,3 +104,5 @@ export abstract class MutationPayload {
   })
   userErrors!: UserError[];
 }
+
+export const userErrorShape = Type.Object({}, { title: 'UserError' });

@@ -16,8 +16,12 @@ export const newsOfPayments: FindNews = async (enterpriseId, models) => {
   return entries
     .filter(({ amount, recordedAt }) => amount.minor !== 0 && isRecent(recordedAt, models))
     .map(({ id: subjectId, amount, paidAt, recordedAt }): FoundNews => ({
-      ...{ subjectId, enterpriseId, title: '', became: 'PAYMENT_RECEIVED' },
-      ...{ amount: shown(amount), at: paidAt ?? recordedAt },
+      subjectId,
+      enterpriseId,
+      title: '',
+      became: 'PAYMENT_RECEIVED',
+      amount: shown(amount),
+      at: paidAt ?? recordedAt,
     }));
 };
 

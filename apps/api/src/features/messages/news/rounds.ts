@@ -1,10 +1,11 @@
 // Tells the members in an order round that their goods have arrived, and of which articles they get less.
+import { flatMapAsync } from 'es-toolkit';
 import { orderRoundStream, plannedFor, requireExisting, type RoundState } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
 import type { OrderRoundDocument } from '@jointly/read-models';
 import { isRecent } from '../../joint-actions/outcomes';
-import { articlesIn } from '../../order-round/reading';
+import { loadArticles } from '../../order-round/reading';
 import type { FindNews, FoundNews } from './news';
 
 /** The member's newest baskets that are looked at. */
@@ -14,7 +15,7 @@ export const newsOfRounds: FindNews = async (member, models) => {
   const { entries } = await models.orderRounds.memberAnswers(member, newest, { status: 'FILLED' });
   const rounds = await models.orderRounds.roundsById(entries.map(({ roundId }) => roundId));
   const recent = rounds.filter((one) => !one.calledOffAt && isRecent(one.receivedAt ?? one.orderedAt, models));
-  return (await Promise.all(recent.map((round) => newsFor(member, round, models)))).flat();
+  return await flatMapAsync(recent, (round) => newsFor(member, round, models));
 };
 
 async function newsFor(
@@ -25,7 +26,7 @@ async function newsFor(
   const round = requireExisting((await models.load<RoundState>(orderRoundStream(models.association, subjectId))).state);
   // The members' parts are still being recorded.
   if (round.allotting) return [];
-  const articles = await articlesIn(round.priceListId, models);
+  const articles = await loadArticles(round.priceListId, models);
   const lines = (round.baskets.get(enterpriseId)?.lines ?? []).map(({ article, quantity }) => {
     const { name, unit } = articles.get(article)!;
     return {

@@ -6,8 +6,8 @@ import { enterpriseIdSchema } from '@jointly/domain';
 import { described, enumSchema, nullable } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { Arg } from '../../../core/fields/arg-decorators';
-import { domainData, inputPartOf } from '../../../core/graphql/types/input';
-import { Fault } from '../../../core/http/fault';
+import { domainData, nestedInputType } from '../../../core/graphql/types/input';
+import { forbidden } from '../../../core/http/fault';
 import { defineField } from '../../../core/fields/define-field';
 import type { Ask } from '../../../core/queries/query';
 import { listedSchema, tidied, type Listed } from './listed-member';
@@ -42,12 +42,12 @@ const shape = defineDocument('ListedChange', 'What one row of a list of members 
 
 @ArgsType()
 class MemberListArgs {
-  @Arg([inputPartOf(listedSchema, 'members')], 'The list, as `registerEnterprises` takes it.')
+  @Arg([nestedInputType(listedSchema, 'members')], 'The list, as `registerEnterprises` takes it.')
   @ArrayMaxSize(2_000, { message: 'must have 2,000 members at most' })
   members!: object[];
 }
 
-function differencesIn(
+function listDifferences(
   { known, differences: { entry, person, delegate }, number }: Extract<Plan, { is: 'KNOWN' }>,
   row: Listed,
 ) {
@@ -70,7 +70,7 @@ function shown(plan: Plan, row: Listed) {
   return {
     outcome: changesSomething(plan) ? 'CHANGED' : 'UNCHANGED',
     enterpriseIds,
-    differences: differencesIn(plan, row),
+    differences: listDifferences(plan, row),
   };
 }
 
@@ -82,8 +82,8 @@ export const changes = defineField('Query', 'memberListChanges', {
   cost: 2_000,
   waitsFor: planned.waitsFor,
   latest: true,
-  answer: async (viewer, args, models) => {
-    if (!viewer.holds('COORDINATOR')) throw new Fault('FORBIDDEN', 'Only coordinators can import a list of members.');
+  async answer(viewer, args, models) {
+    if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can import a list of members.');
     const ask: Ask = (query, asked) => query.answer(viewer, asked, models);
     const list = await tidied({ members: args.members.map((one) => domainData(listedSchema, one)) }, ask);
     const members = list['members'] as unknown as Listed[];

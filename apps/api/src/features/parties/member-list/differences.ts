@@ -16,10 +16,10 @@ export interface Differences {
 export const defined = <Value>(values: Readonly<Record<string, Value | undefined>>) =>
   Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as Record<string, Value>;
 
-export const contactsOf = ({ phones = [], email }: Listed): string[] => [...phones, ...(email ? [email] : [])];
+export const listContacts = ({ phones = [], email }: Listed): string[] => [...phones, ...(email ? [email] : [])];
 
 /** If the list names no person, the member's name is that of a person. */
-export function personOf({ name, person, phones = [], email, sex, yearOfBirth }: Listed): Values {
+export function listedPerson({ name, person, phones = [], email, sex, yearOfBirth }: Listed): Values {
   const [phone, ...others] = phones;
   if (!person && !phone && !email) return {};
   const otherPhones = others.length > 0 ? others.join(' ') : undefined;
@@ -29,14 +29,14 @@ export function personOf({ name, person, phones = [], email, sex, yearOfBirth }:
 const changed = (known: object, listed: Values): Values =>
   Object.fromEntries(Object.entries(listed).filter(([field, value]) => (known as Values)[field] !== value));
 
-export function differencesOf(row: Listed, known: KnownMember): Differences {
+export function findDifferences(row: Listed, known: KnownMember): Differences {
   const entry = changed(known, defined({ name: row.name, village: row.village }));
   const delegate = whoIsMeant(row, known.delegates) ?? onlyDelegate(row, known);
   // A row with an id is an officer's own decision, and may appoint somebody again.
   const isDismissed = !delegate && !row.id && whoIsMeant(row, known.dismissed) !== undefined;
   if (isDismissed || namesAll(row, known)) return { entry, person: {} };
-  if (!delegate) return { entry, person: personOf(row) };
-  const { name: _, phone, otherPhones, email, ...details } = personOf(row);
+  if (!delegate) return { entry, person: listedPerson(row) };
+  const { name: _, phone, otherPhones, email, ...details } = listedPerson(row);
   const isNew = (contact: string): boolean => !delegate.contacts.includes(contact);
   const listed = {
     ...(row.person !== delegate.confirmedName && { name: row.person }),
@@ -50,8 +50,8 @@ function whoIsMeant(row: Listed, people: readonly KnownDelegate[]): KnownDelegat
   const listed = row.person ?? row.name;
   return (
     people.find(({ name, confirmedName }) => [name, confirmedName].some((one) => one && sameName(one, listed))) ??
-    people.find(({ contacts }) => contactsOf(row).some((contact) => contacts.includes(contact))) ??
-    people.find(({ name }) => name && contactsOf(row).length === 0 && isAlike(name, listed))
+    people.find(({ contacts }) => listContacts(row).some((contact) => contacts.includes(contact))) ??
+    people.find(({ name }) => name && listContacts(row).length === 0 && isAlike(name, listed))
   );
 }
 

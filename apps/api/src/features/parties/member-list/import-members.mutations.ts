@@ -1,6 +1,7 @@
 // Enters the members of an association from its own list.
 import { setImmediate as letOthersGo } from 'node:timers/promises';
 import { Type, type Static } from '@sinclair/typebox';
+import { chunk } from 'es-toolkit';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import {
   clusterIdSchema,
@@ -24,7 +25,7 @@ import type { PayloadField } from '../../../core/commands/payload';
 import { firstCluster } from '../first-cluster';
 import { membersSchema, tidied } from './listed-member';
 import { inTurn, type Counts } from './progress.fields';
-import { enterRow, rowsOf, type About, type Row } from './row';
+import { enterRow, planRows, type About, type Row } from './row';
 
 const input = Type.Object({
   members: described(membersSchema, 'The list, 2,000 members at most.'),
@@ -59,11 +60,8 @@ const importMembers: MutationHandler = (work, data) => {
  * sent again.
  */
 async function importList(work: MutationContext, list: List, report?: (counts: Counts) => void) {
-  const rows = await rowsOf(work, list.members);
-  const groups = Array.from({ length: Math.ceil(rows.length / rowsAtOnce) }, (_, n) => ({
-    rows: rows.slice(n * rowsAtOnce, (n + 1) * rowsAtOnce),
-    newIds: [],
-  }));
+  const rows = await planRows(work, list.members);
+  const groups = chunk(rows, rowsAtOnce).map((group) => ({ rows: group, newIds: [] }));
   await tryAll(work.rehearsed(), list, groups);
   return enterAll(work, list, groups, report);
 }
@@ -134,7 +132,7 @@ const aboutAll = async (work: MutationContext, { members: _, evidence, ...cluste
 /** Returns the refusals. */
 async function enterRows(work: MutationContext, rows: readonly Row[], about: About, list: List): Promise<Refusal[]> {
   const refusals = rows.map(async (row) => {
-    const refused = refusalOf(row, list) ?? (await enterRow(work, row, about).catch(refusalIn));
+    const refused = planRefusal(row, list) ?? (await enterRow(work, row, about).catch(catchRefusal));
     return refused ? [{ ...refused, field: `members.${row.index}` }] : [];
   });
   // After a fault, the other rows end first, so that a second attempt meets none that is under way.
@@ -143,12 +141,12 @@ async function enterRows(work: MutationContext, rows: readonly Row[], about: Abo
 }
 
 /** A former member in a longer list is left out. Whoever adds it alone is told why nothing happens. */
-function refusalOf({ plan }: Row, { members }: List): Refusal | undefined {
+function planRefusal({ plan }: Row, { members }: List): Refusal | undefined {
   if (plan.is === 'UNCLEAR') return refusal(plan.why);
   return plan.is === 'LEFT' && members.length === 1 ? refusal('FORMER_MEMBER') : undefined;
 }
 
-function refusalIn(error: unknown): Refusal {
+function catchRefusal(error: unknown): Refusal {
   if (error instanceof CommandRefused) return error.outcome.refusal!;
   throw error;
 }

@@ -15,16 +15,16 @@ interface Entry {
 /** The id of the person with these details who was entered for this member. It returns each person once. */
 export type TakeLeftPerson = (member: Entry, details: Details) => string | undefined;
 
-const keyOf = (details: Details): string => JSON.stringify(fields.map((field) => details[field] ?? null));
+const detailsKey = (details: Details): string => JSON.stringify(fields.map((field) => details[field] ?? null));
 
 /** Only a person who was entered by the same request as the member counts, so that no namesake gets the mandate. */
 export async function leftPeople(people: ReadonlyMap<string, Details>, models: ReadModels): Promise<TakeLeftPerson> {
   const withoutMandate = await models.directory.peopleWithoutMandate();
-  const byDetails = groupBy(withoutMandate, ({ id }) => keyOf(people.get(id) ?? {}));
+  const byDetails = groupBy(withoutMandate, ({ id }) => detailsKey(people.get(id) ?? {}));
   const taken = new Set<Entry>();
   const requestOf = ({ since }: Entry) => eventAt(since, models).event.metadata.correlationId;
   return (member, details) => {
-    const alike = byDetails.get(keyOf(details)) ?? [];
+    const alike = byDetails.get(detailsKey(details)) ?? [];
     const found = alike.find((person) => !taken.has(person) && requestOf(person) === requestOf(member));
     if (found) taken.add(found);
     return found?.id;

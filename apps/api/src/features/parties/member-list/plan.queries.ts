@@ -1,11 +1,12 @@
 // Decides what each row of a list of members is: a new member, a known one, or a question for the person.
 import { isDeepStrictEqual } from 'node:util';
+import { mapAsync, uniq } from 'es-toolkit';
 import { directory } from '@jointly/read-models';
 import { defineQuery } from '../../../core/queries/query';
 import { isAlike, plain, sameName } from '../../../core/lists/search';
-import { contactsOf, differencesOf, type Differences } from './differences';
+import { findDifferences, listContacts, type Differences } from './differences';
 import type { Listed } from './listed-member';
-import { registerOf, type KnownMember, type Register } from './register';
+import { loadRegister, type KnownMember, type Register } from './register';
 
 type Doubt = 'SAME_NAME' | 'NUMBER_OF_ANOTHER';
 
@@ -33,11 +34,9 @@ interface Asked {
 export const planned = defineQuery({
   waitsFor: [directory],
   latest: true,
-  answer: async (_viewer, { members, request }: Asked, models) => {
-    const register = await registerOf(models);
-    const plans = await Promise.all(
-      members.map((row, index) => planOf(row, register, `namesake ${index} of ${request}`)),
-    );
+  async answer(_viewer, { members, request }: Asked, models) {
+    const register = await loadRegister(models);
+    const plans = await mapAsync(members, (row, index) => planRow(row, register, `namesake ${index} of ${request}`));
     const completed = withoutRepeats(members, plans).map((plan) => withLeftPerson(plan, register));
     return { plans: completed, nextNumber: register.nextNumber };
   },
@@ -53,7 +52,7 @@ const withLeftPerson = (plan: Plan, { takeLeftPerson }: Register): Plan =>
     ? { ...plan, personId: takeLeftPerson(plan.known, plan.differences.person) }
     : plan;
 
-async function planOf(row: Listed, register: Register, ownIdentity: string): Promise<Plan> {
+async function planRow(row: Listed, register: Register, ownIdentity: string): Promise<Plan> {
   const { registrationNumber: number, name } = row;
   const identity = number ?? `without number ${name}`;
   const owner = await register.withNumber(identity);
@@ -61,7 +60,7 @@ async function planOf(row: Listed, register: Register, ownIdentity: string): Pro
   if (chosen) return knownAs(row, chosen, owner ? undefined : number);
   if (row.isNew)
     return owner || !number ? { is: 'NEW', identity: ownIdentity, number: undefined } : { is: 'NEW', identity, number };
-  const original = originalOf(row, number ? [owner] : register.withName(name));
+  const original = findOriginal(row, number ? [owner] : register.withName(name));
   if (original) return knownAs({ ...row, name: original.name ?? name }, original);
   if (owner && number) return fitsNumber(row, owner) ? knownAs(row, owner) : unclear('NUMBER_OF_ANOTHER', [owner]);
   const like = lookAlikes(row, register, owner);
@@ -70,7 +69,7 @@ async function planOf(row: Listed, register: Register, ownIdentity: string): Pro
 }
 
 /** A row that still has the name of a joined duplicate is about the original, and does not rename it. */
-const originalOf = ({ name }: Listed, [only, another]: readonly (KnownMember | undefined)[]) =>
+const findOriginal = ({ name }: Listed, [only, another]: readonly (KnownMember | undefined)[]) =>
   !another && only?.otherNames?.some((other) => sameName(other, name)) ? only : undefined;
 
 const unclear = (why: Doubt, like: readonly KnownMember[]): Plan => ({ is: 'UNCLEAR', why, like: like.slice(0, 5) });
@@ -79,13 +78,13 @@ const unclear = (why: Doubt, like: readonly KnownMember[]): Plan => ({ is: 'UNCL
 const knownAs = (row: Listed, known: KnownMember, number?: string): Plan =>
   !row.id && (known.membership === 'FORMER' || known.name === null)
     ? { is: 'LEFT', known }
-    : { is: 'KNOWN', known, differences: differencesOf(row, known), number };
+    : { is: 'KNOWN', known, differences: findDifferences(row, known), number };
 
 /** The members with this name, the one that was once registered under it, and those with a contact and nearly the name. */
 function lookAlikes(row: Listed, register: Register, owner: KnownMember | undefined): KnownMember[] {
-  const withContact = contactsOf(row).flatMap((contact) => register.withContact(contact).slice(0, 20));
+  const withContact = listContacts(row).flatMap((contact) => register.withContact(contact).slice(0, 20));
   const nearly = withContact.filter(({ name }) => name !== null && isAlike(name, row.name));
-  return [...new Set([...register.withName(row.name).slice(0, 20), ...nearly, ...(owner ? [owner] : [])])];
+  return uniq([...register.withName(row.name).slice(0, 20), ...nearly, ...(owner ? [owner] : [])]);
 }
 
 const hasName = ({ name }: Listed, known: KnownMember): boolean => known.name !== null && sameName(known.name, name);
@@ -94,13 +93,13 @@ const hasName = ({ name }: Listed, known: KnownMember): boolean => known.name !=
 const isConfirmed = (row: Listed, { delegates }: KnownMember): boolean =>
   delegates.some(
     ({ name, contacts }) =>
-      contactsOf(row).some((contact) => contacts.includes(contact)) ||
+      listContacts(row).some((contact) => contacts.includes(contact)) ||
       (name && row.person && !sameName(row.person, row.name) && sameName(name, row.person)),
   );
 
 /** Whether the row has another village, other contacts or another person than the register. */
 function contradicts(row: Listed, { village, delegates }: KnownMember): boolean {
-  const hasOtherContacts = contactsOf(row).length > 0 && delegates.some(({ contacts }) => contacts.length > 0);
+  const hasOtherContacts = listContacts(row).length > 0 && delegates.some(({ contacts }) => contacts.length > 0);
   const hasOtherPerson =
     delegates.length > 0 &&
     row.person &&
@@ -132,7 +131,7 @@ async function withUnknownNumber(
 ): Promise<Plan> {
   const digits = /^0*(\d+)$/.exec(plain(number))?.[1];
   const spellings = digits ? ['', '0', '00', '000', '0000', '00000'].map((zeros) => zeros + digits) : [];
-  const owners = await Promise.all(spellings.map((spelling) => register.withNumber(spelling)));
+  const owners = await mapAsync(spellings, (spelling) => register.withNumber(spelling));
   const owner = like.find((one) => owners.includes(one));
   if (owner) return knownAs(row, owner);
   const possible = like.filter((one) => isConfirmed(row, one) || (one.memberNumber && !contradicts(row, one)));

@@ -6,7 +6,7 @@ import type { Position } from '@jointly/event-store';
 import { described, enumSchema } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';
 import type { MutationContext } from '../../../core/commands/mutations.service';
-import { Fault } from '../../../core/http/fault';
+import { forbidden } from '../../../core/http/fault';
 import { defineField } from '../../../core/fields/define-field';
 
 const shape = defineDocument('MemberImport', 'How far `registerEnterprises` has come with a list of members.', {
@@ -28,7 +28,7 @@ const shape = defineDocument('MemberImport', 'How far `registerEnterprises` has 
 type Progress = Readonly<Static<typeof shape> & { written?: Position | undefined }>;
 export type Counts = Omit<Progress, 'status'>;
 
-const keyOf = (association: string, personOrRequest: string): string => `${association} ${personOrRequest}`;
+const importKey = (association: string, personOrRequest: string): string => `${association} ${personOrRequest}`;
 
 /** The latest import of each person, with the idempotency key of its request. */
 const latest = new LRUCache<string, Progress & { readonly request: string }>({ max: 1_000, ttl: 86_400_000 });
@@ -52,14 +52,14 @@ async function reported<Result>(
   { association, actor, idempotencyKey: request }: MutationContext,
   run: (report: (counts: Counts) => void) => Promise<Result>,
 ): Promise<Result> {
-  const person = keyOf(association, actor);
+  const person = importKey(association, actor);
   const before = latest.get(person);
   // A repeated request finds nothing to do. What the first one did is still the answer.
   if (before?.request === request && before.status === 'DONE') return run(() => undefined);
   try {
     return await run((counts) => {
       latest.set(person, { ...counts, request, status: 'RUNNING' });
-      reports.emit(keyOf(association, request));
+      reports.emit(importKey(association, request));
     });
   } finally {
     const last = latest.get(person);
@@ -70,7 +70,7 @@ async function reported<Result>(
 
 /** Calls `listener` while the request with this idempotency key records rows. Returns the function that ends this. */
 export function onImporting(association: string, idempotencyKey: string, listener: () => void): () => void {
-  const key = keyOf(association, idempotencyKey);
+  const key = importKey(association, idempotencyKey);
   reports.on(key, listener);
   return () => void reports.off(key, listener);
 }
@@ -80,9 +80,9 @@ export const ownImport = defineField('Query', 'memberImport', {
     'How far the viewer’s latest list of several members is, from the moment that all its rows are checked. Null if this server has imported none for them since it started, or for a day.',
   type: shape,
   waitsFor: [],
-  answer: async (viewer, _args, { status }): Promise<Progress | null> => {
-    if (!viewer.holds('COORDINATOR')) throw new Fault('FORBIDDEN', 'Only coordinators can import a list of members.');
-    const progress = latest.get(keyOf(viewer.association, viewer.person));
+  async answer(viewer, _args, { status }): Promise<Progress | null> {
+    if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can import a list of members.');
+    const progress = latest.get(importKey(viewer.association, viewer.person));
     if (!progress) return null;
     // The page after an import offers all members, so it must not come too early.
     const isShown = status.position(directory.name) >= (progress.written ?? 0n);

@@ -44,10 +44,10 @@ export interface Register {
   withContact(contact: string): readonly KnownMember[];
 }
 
-export async function registerOf(models: ReadModels): Promise<Register> {
+export async function loadRegister(models: ReadModels): Promise<Register> {
   const { association } = models;
   const { entries } = await models.directory.enterprises(wholeList);
-  const people = new Map((await models.directory.people()).map((one) => [one.id, delegateOf(one, models)]));
+  const people = new Map((await models.directory.people()).map((one) => [one.id, toKnownDelegate(one, models)]));
   const mandates = indexed(await models.directory.mandates(), ({ enterpriseId }) => [enterpriseId]);
   const peopleOf = (id: string, fits: (mandate: MandateDocument) => boolean) =>
     mandates(id).flatMap((mandate) => (fits(mandate) && people.get(mandate.personId)) || []);
@@ -99,7 +99,7 @@ function indexed<Entry>(all: readonly Entry[], keysOf: (entry: Entry) => readonl
   return (key: string): readonly Entry[] => index.get(key) ?? [];
 }
 
-function delegateOf(one: PersonDocument, { name: opened }: ReadModels): KnownDelegate {
+function toKnownDelegate(one: PersonDocument, { name: opened }: ReadModels): KnownDelegate {
   const contacts = [one.phone, one.newPhone, one.otherPhones, one.email, one.newEmail];
   return {
     id: one.id,

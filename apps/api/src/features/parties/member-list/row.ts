@@ -10,9 +10,9 @@ import {
 } from '@jointly/domain';
 import type { JsonObject } from '@jointly/kernel';
 import type { MutationContext } from '../../../core/commands/mutations.service';
-import { enterPerson, identityOf } from '../people';
-import { enterEnterprise, legalIdentityOf } from '../registration.mutations';
-import { defined, personOf } from './differences';
+import { enterEnterprise, hashLegalIdentity } from '../enter-enterprise';
+import { enterPerson, hashLogin } from '../people';
+import { defined, listedPerson } from './differences';
 import type { Listed } from './listed-member';
 import { planned, type Plan } from './plan.queries';
 
@@ -26,12 +26,12 @@ export interface Row {
   readonly memberNumber: string | undefined;
 }
 
-export async function rowsOf(work: MutationContext, members: readonly Listed[]): Promise<Row[]> {
+export async function planRows(work: MutationContext, members: readonly Listed[]): Promise<Row[]> {
   const { plans, nextNumber } = await work.ask(planned, { members, request: work.idempotencyKey });
   let number = nextNumber;
   return members.map((member, index) => {
     const plan = plans[index]!;
-    const identity = legalIdentityOf(work, member.registrationNumber, member.name);
+    const identity = hashLegalIdentity(work, member.registrationNumber, member.name);
     const part = member.isNew || member.id ? `${identity}-${index}` : identity;
     return { index, member, plan, part, memberNumber: plan.is === 'NEW' && !plan.number ? `M-${number++}` : undefined };
   });
@@ -64,7 +64,7 @@ export async function enterRow(
   const { name, village } = member;
   const { identity, number: registrationNumber } = plan;
   const kind = registrationNumber ? 'FIRM' : 'ARTISAN';
-  const person = personOf(member);
+  const person = listedPerson(member);
   const delegate = isEmpty(person) ? undefined : { person, scopes, evidence };
   // The list does not say how large a member is, so the smallest size is entered.
   const entered = {
@@ -94,10 +94,13 @@ async function amend(
   // A list says who is a member. A row with an id only adds details about that enterprise.
   if (known.membership === 'NONE' && !member.id) await work.send(AdmitMember, { enterpriseId });
   if (number)
-    await work.send(ReserveLegalIdentity, { enterpriseId, legalIdentity: legalIdentityOf(work, number, member.name) });
+    await work.send(ReserveLegalIdentity, {
+      enterpriseId,
+      legalIdentity: hashLegalIdentity(work, number, member.name),
+    });
   if (!isEmpty(entry)) await work.send(CorrectEntry, { id: enterpriseId, ...entry });
   if (isEmpty(person)) return;
   if (delegate) return void (await work.send(CorrectEntry, { id: delegate.id, ...person }, 'delegate'));
   const personId = enteredId ?? newPersonId((await enterPerson(work, person)).commandId);
-  await work.send(AppointDelegate, { enterpriseId, personId, identity: identityOf(work), scopes, evidence });
+  await work.send(AppointDelegate, { enterpriseId, personId, identity: hashLogin(work), scopes, evidence });
 }

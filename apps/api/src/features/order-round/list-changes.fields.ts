@@ -1,0 +1,124 @@
+// How a price list differs from the one that it replaces, by the codes of their articles.
+import { ArgsType } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { mapAsync, uniq } from 'es-toolkit';
+import { agreementIdOf, articleSchema, idSchema, listPriceOf, type Article } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { canonicalJson, Decimal, described, enumSchema, nullable } from '@jointly/kernel';
+import { defineDocument, orderRounds, priceListShape, type PriceListDocument } from '@jointly/read-models';
+import { OptionalArg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import { PageArgs } from '../../core/fields/general.args';
+import { connectionType } from '../../core/graphql/types/connection';
+import { findOrderedLines, listCostShape, priceByLists, versionsFor } from './comparison.fields';
+import { loadArticles, pageOfAll } from './reading';
+
+const changeKindSchema = enumSchema('ArticleChangeKind', 'How an article differs from the list before.', {
+  DEARER: 'Its list price is higher.',
+  CHEAPER: 'Its list price is lower.',
+  CHANGED: 'Something else differs, such as its unit, case, tiers, tax or price alone.',
+  ADDED: 'It is new.',
+  REMOVED: 'It is no longer listed.',
+});
+
+type ChangeKind = keyof (typeof changeKindSchema)['words'];
+
+const changeKinds = Object.keys(changeKindSchema.words) as ChangeKind[];
+
+const articleChangeShape = defineDocument('ArticleChange', 'An article that differs between two price lists.', {
+  kind: changeKindSchema,
+  before: nullable(articleSchema, 'As it was. Null if it is new.'),
+  after: nullable(articleSchema, 'As it is. Null if it was removed.'),
+});
+
+function kindOfChange(before: Article | null, after: Article | null): ChangeKind | undefined {
+  if (!before || !after) return after ? 'ADDED' : 'REMOVED';
+  const rise = new Decimal(listPriceOf(after).amount).cmp(listPriceOf(before).amount);
+  if (rise !== 0 && before.unit === after.unit) return rise > 0 ? 'DEARER' : 'CHEAPER';
+  return canonicalJson(before) === canonicalJson(after) ? undefined : 'CHANGED';
+}
+
+/** How a list differs from the one that it replaces. Higher prices come first. */
+export async function findListChanges(id: string, models: ReadModels) {
+  const [list] = (await models.orderRounds.priceListsById([id])) as [PriceListDocument];
+  const { replaced } = await versionsFor(list, models);
+  const [now, then] = await mapAsync([id, replaced?.priceListId], async (one) =>
+    one ? loadArticles(one, models) : undefined,
+  );
+  const changes = uniq([...now!.keys(), ...(then?.keys() ?? [])]).flatMap((code) => {
+    const [before, after] = [then?.get(code) ?? null, now!.get(code) ?? null];
+    const kind = kindOfChange(before, after);
+    return kind ? { kind, before, after } : [];
+  });
+  return {
+    list,
+    replaced,
+    changes: changes.sort((one, other) => changeKinds.indexOf(one.kind) - changeKinds.indexOf(other.kind)),
+  };
+}
+
+@ArgsType()
+class ChangesArgs extends PageArgs {
+  @OptionalArg(changeKindSchema, 'Only changes of this kind.')
+  kind?: ChangeKind | null;
+}
+
+export const changedArticles = defineField(priceListShape, 'changedArticles', {
+  description: 'The articles that differ from the approved list that it replaces. Higher prices come first.',
+  type: connectionType(articleChangeShape),
+  args: ChangesArgs,
+  cost: 3_000,
+  waitsFor: [orderRounds],
+  async answer(_viewer, args, models) {
+    const { changes } = await findListChanges(args.id, models);
+    return pageOfAll(
+      changes.filter(({ kind }) => kind === (args.kind ?? kind)),
+      args,
+    );
+  },
+});
+
+const listChangesShape = defineDocument('PriceListChanges', 'How a price list differs from the one that it replaces.', {
+  priceListId: nullable(
+    idSchema,
+    'The list that it replaces. Null for a supplier’s first list, whose articles are all new.',
+  ),
+  ...Object.fromEntries(
+    changeKinds.map((kind) => [
+      kind.toLowerCase(),
+      described(Type.Integer(), `The number of articles with the change ${kind}.`),
+    ]),
+  ),
+  roundId: nullable(
+    idSchema,
+    'The last round that was ordered from the supplier. Null if there is none that the viewer may see.',
+  ),
+  lastOrderBefore: nullable(listCostShape, 'The order of that round at the old prices.'),
+  lastOrderAfter: nullable(listCostShape, 'The same order at the new prices.'),
+});
+
+export const listChanges = defineField(priceListShape, 'changes', {
+  description: 'How it differs from the approved list that it replaces, and the last order at both prices.',
+  type: listChangesShape,
+  cost: 3_000,
+  waitsFor: [orderRounds],
+  async answer(viewer, { id }, models) {
+    const { list, replaced, changes } = await findListChanges(id, models);
+    const counts = changeKinds.map(
+      (kind) => [kind.toLowerCase(), changes.filter((one) => one.kind === kind).length] as const,
+    );
+    const only = { agreement: agreementIdOf(list.supplierId), phase: ['ORDERED', 'RECEIVED', 'BILLED'] };
+    const [last] = (await models.orderRounds.rounds({ first: 1 }, only)).entries;
+    const ordered = last && (await findOrderedLines(last.id, viewer, models));
+    const [old] = await models.orderRounds.priceListsById(replaced ? [replaced.priceListId] : []);
+    const [lastOrderBefore = null, lastOrderAfter = null] =
+      ordered && old ? await priceByLists([old, list], ordered, models) : [];
+    return {
+      priceListId: old?.id ?? null,
+      ...Object.fromEntries(counts),
+      roundId: ordered ? last.id : null,
+      lastOrderBefore,
+      lastOrderAfter,
+    };
+  },
+});

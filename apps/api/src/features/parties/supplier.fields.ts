@@ -1,0 +1,60 @@
+import { ArgsType } from '@nestjs/graphql';
+import { limitedRoles } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { directory, supplierContactsShape, supplierShape, type SupplierDocument } from '@jointly/read-models';
+import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import { defineFields } from '../../core/fields/define-fields';
+import { SortedPageArgs, type PageArgs } from '../../core/fields/general.args';
+import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { enumType } from '../../core/graphql/types/enums';
+import { forbidden } from '../../core/http/fault';
+import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { matchesSearch, matchingPage } from '../../core/lists/search';
+import { languageOf, readToSort, sortedPage } from '../../core/lists/sorting';
+import { enterpriseOrders } from './enterprise-list.fields';
+
+const SupplierOrder = enumType('SupplierOrder', 'An order of suppliers.', { NAME: enterpriseOrders.NAME });
+
+@ArgsType()
+class SuppliersArgs extends SortedPageArgs {
+  @OptionalArg(SupplierOrder, 'The order. Absent for the order of registration.')
+  orderBy?: 'NAME' | null;
+
+  @SearchArg('Only those with this in their name, whatever the case and the accents.')
+  search?: string | null;
+}
+
+async function suppliersByName(args: SuppliersArgs, models: ReadModels) {
+  const entries = await readToSort((page) => models.directory.suppliers(page));
+  const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
+  const found = entries.filter(({ since }) => matchesSearch(args.search, names.get(since)!));
+  const language = await languageOf(models);
+  return sortedPage(found, { keyOf: ({ since }) => since, nameOf: (since) => names.get(since), language }, args);
+}
+
+/** For people whose role has to do with suppliers. @throws Fault FORBIDDEN */
+export const suppliers = defineField('Query', 'suppliers', {
+  description: 'The suppliers of an association.',
+  type: connectionType(supplierShape),
+  args: SuppliersArgs,
+  waitsFor: [directory],
+  async answer(viewer, args, models): Promise<Connection<SupplierDocument>> {
+    if (!viewer.seesTotals && !viewer.roles.some((role) => limitedRoles.includes(role)))
+      throw forbidden('Only people with a role in the association can see suppliers.');
+    if (args.orderBy) return suppliersByName(args, models);
+    const { search } = args;
+    const list = async (page: PageArgs) => connectionOf(await models.directory.suppliers(pageRequest(page)));
+    return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
+  },
+});
+
+/** How to reach a supplier, for people who send orders to it. */
+export const supplierContacts = defineFields(supplierShape, supplierContactsShape, {
+  waitsFor: [directory],
+  async answer(viewer, { id }, models) {
+    const found = viewer.isCoordinatorOrTreasurer ? await models.directory.suppliersById([id]) : [];
+    const { phone = null, email = null } = found[0] ?? {};
+    return { phone, email };
+  },
+});
