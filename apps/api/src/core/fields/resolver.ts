@@ -2,6 +2,7 @@
 import { Dependencies, UseGuards, type CanActivate, type Type } from '@nestjs/common';
 import * as nest from '@nestjs/graphql';
 import type { TObject } from '@sinclair/typebox';
+import { upperFirst } from 'es-toolkit';
 import type { AllReadModels } from '@jointly/installation';
 import type { RequestContext } from '../graphql/context';
 import type { Interface } from '../graphql/types/interfaces';
@@ -67,7 +68,7 @@ export function createResolver(
         resolve(document, args, { context, models, ask: (query, args) => queries.ask(context, query, args) }, services);
     }
 
-    /** The method has the field's name, so that stack traces show it. */
+    /** The class and its method have the field's name, so that stack traces show it. */
     @fieldDecorator(parent, name, field)
     @nest.Extensions({ cost, sealed })
     [name](document: object, args: object, context: RequestContext): unknown {
@@ -78,7 +79,7 @@ export function createResolver(
   if (guard) UseGuards(guard)(FieldResolver);
   declareArguments(FieldResolver.prototype, name, field);
   resolvers.add(FieldResolver);
-  return FieldResolver;
+  return Object.defineProperty(FieldResolver, 'name', { value: upperFirst(name) });
 }
 
 function fieldDecorator(parent: Parent, name: string, field: Signature<object>): MethodDecorator {

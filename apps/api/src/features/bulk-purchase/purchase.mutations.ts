@@ -18,7 +18,7 @@ import {
 } from '@jointly/domain';
 import { bulkPurchaseShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
-import { mutationInCluster } from '../parties/first-cluster';
+import { mutationInCluster } from '../parties/first-cluster.mutations';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
 import { openAndInvite } from './open-again';

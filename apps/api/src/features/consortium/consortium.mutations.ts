@@ -15,7 +15,7 @@ import {
 } from '@jointly/domain';
 import { consortiumShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
-import { mutationInCluster } from '../parties/first-cluster';
+import { mutationInCluster } from '../parties/first-cluster.mutations';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
 import { registerConsortium } from './register.mutations';

@@ -1,7 +1,8 @@
 import { defineField } from '../../core/fields/define-field';
 import type { FieldRequest } from '../../core/fields/resolver';
-import { FeedArgs, FeedConnection } from './feed-types';
+import { FeedConnection } from './feed-types';
 import { FeedReaders } from './feed-readers.service';
+import { FeedArgs } from './feed.args';
 import { pageOfFeed, type FeedPage } from './page';
 
 /** A page reads up to 1,000 events. */

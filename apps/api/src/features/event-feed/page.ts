@@ -4,8 +4,9 @@ import type { ReadModels } from '@jointly/installation';
 import { readLeafBody, type StoredEvent } from '@jointly/kernel';
 import type { Connection } from '../../core/graphql/types/connection';
 import { Cursors } from './cursor';
-import type { FeedArgs, FeedEvent } from './feed-types';
+import type { FeedEvent } from './feed-types';
 import type { FeedReader } from './feed-readers.service';
+import type { FeedArgs } from './feed.args';
 
 /** A page with a narrow filter ends after this many events, even if it is not full. */
 const mostScanned = 1_000;

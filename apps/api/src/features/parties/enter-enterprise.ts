@@ -9,7 +9,7 @@ import {
 } from '@jointly/domain';
 import { commandId, newId, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import type { MutationContext, MutationHandler } from '../../core/commands/mutations.service';
-import { firstCluster } from './first-cluster';
+import { firstCluster } from './first-cluster.mutations';
 import { memberNumberFor } from './member-numbers.queries';
 import { enterPerson, hashLogin, type PersonData } from './people';
 

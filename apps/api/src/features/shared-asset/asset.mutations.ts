@@ -44,7 +44,7 @@ import type { CommandId } from '@jointly/kernel';
 import { assetShape, bookingShape, readingShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity, type PayloadField } from '../../core/commands/payload';
-import { mutationInCluster } from '../parties/first-cluster';
+import { mutationInCluster } from '../parties/first-cluster.mutations';
 import type { Part } from '../../core/commands/parts';
 import { displacedBookings } from './booking.fields';
 

@@ -22,7 +22,7 @@ import {
   type MutationContext,
 } from '../../../core/commands/mutations.service';
 import type { PayloadField } from '../../../core/commands/payload';
-import { firstCluster } from '../first-cluster';
+import { firstCluster } from '../first-cluster.mutations';
 import { membersSchema, tidied } from './listed-member';
 import { inTurn, type Counts } from './progress.fields';
 import { enterRow, planRows, type About, type Row } from './row';
