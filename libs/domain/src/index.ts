@@ -84,7 +84,7 @@ export { progressSchema } from './parts/progress';
 export * from './framework/price';
 export * from './framework/proposals';
 export * from './framework/changes';
-export { changesOf } from './catalogue/changes';
+export { listProposalChanges } from './catalogue/changes';
 export { confirmedPaperCommandId } from './parties/proposals';
 export * from './kinds/campaign';
 export * from './kinds/quality-mark';

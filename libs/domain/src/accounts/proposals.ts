@@ -1,7 +1,7 @@
 import { categoryOfAccount, classOfAccount } from './chart';
 import type { AccountEvent } from './events';
 import { ifSet, subtractMoney, type EnterpriseId } from '@jointly/kernel';
-import { absoluteAmount, termsOf, type Proposal, type ProposalsOf } from '../framework/proposals';
+import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../framework/proposals';
 
 type Entry = Extract<AccountEvent, { readonly type: 'ItemEntered' }>['data'];
 
@@ -30,10 +30,10 @@ function describeOwnEntry({ amount, against = 'bank', to = '' }: Entry) {
  */
 function termsOfEntry(entry: Entry): NonNullable<Proposal['terms']> {
   const { kind, undoes, amount } = entry;
-  if (undoes !== undefined) return termsOf({ kind: 'REVERSAL', ...transferAccounts(entry) });
-  if (kind !== 'PAYMENT') return termsOf(describeOwnEntry(entry) ?? { kind, ...transferAccounts(entry) });
+  if (undoes !== undefined) return toTerms({ kind: 'REVERSAL', ...transferAccounts(entry) });
+  if (kind !== 'PAYMENT') return toTerms(describeOwnEntry(entry) ?? { kind, ...transferAccounts(entry) });
   // The amount of a payment is positive if the party receives it, and negative if the party pays it.
-  return amount.minor > 0 ? termsOf({ direction: 'OUT' }) : [];
+  return amount.minor > 0 ? toTerms({ direction: 'OUT' }) : [];
 }
 
 /** What the book gains or loses because the rate has changed since the bill. */

@@ -1,10 +1,11 @@
 // One person alone could enter people, papers and firms that don't exist. So a second person confirms whatever binds a
 // member, and each person who is to check coordinators. Two people must have confirmed this second person too.
-import type { Command, EnterpriseId, PersonId, Policy } from '@jointly/kernel';
+import type { Command, PersonId, Policy } from '@jointly/kernel';
+import type { ByEnterprise } from '../framework/lookups';
+import { refusal } from '../framework/refusals';
 import { holdsRole, type Place, type Role } from '../parties/association/roles';
 import type { AssociationState } from '../parties/association/state';
 import { actsFor, type EnterpriseState } from '../parties/enterprise/state';
-import { refusal } from '../framework/refusals';
 import {
   hasThisLogin,
   type AssociationLookups,
@@ -59,7 +60,7 @@ export const confirmingRefusal = (association: AssociationState, enterprise: Ent
     : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or by the enterprise’s own delegate' });
 
 /** The actor must be allowed to confirm what a coordinator recorded about the enterprise. */
-export const mayConfirmRecorded: Policy<{ readonly enterpriseId: EnterpriseId }, unknown, MemberLookups> = (
+export const mayConfirmRecorded: Policy<ByEnterprise, unknown, MemberLookups> = (
   command,
   _state,
   { association, enterprise },

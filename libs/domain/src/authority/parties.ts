@@ -2,13 +2,15 @@
 import { described, type StreamState, type Policy, type Refusal } from '@jointly/kernel';
 import type { AccountState } from '../accounts/state/account';
 import type { BookOwnerState } from '../book-owner/state';
-import type { AssociationState } from '../parties/association/state';
-import type { ClusterState } from '../programme/state';
-import { isMember, type EnterpriseState } from '../parties/enterprise/state';
-import type { PersonState } from '../parties/person/state';
+import { requireExisting } from '../framework/existing';
 import { refusal, noSuch } from '../framework/refusals';
 import { keyedHashSchema } from '../framework/schemas';
+import type { AssociationRules } from '../parties/association/rules';
+import type { AssociationState } from '../parties/association/state';
+import { isMember, type EnterpriseState } from '../parties/enterprise/state';
+import type { PersonState } from '../parties/person/state';
 import type { SupplierState } from '../parties/supplier/state';
+import type { ClusterState } from '../programme/state';
 
 /** The account of the party that the command is about. */
 export type AccountLookups = { readonly account: StreamState<AccountState> };
@@ -23,6 +25,9 @@ export type EnterpriseLookups = { readonly enterprise: StreamState<EnterpriseSta
 export type MemberLookups = AssociationLookups & EnterpriseLookups;
 export type PersonLookups = { readonly person: StreamState<PersonState> };
 export type SupplierLookups = { readonly supplier: StreamState<SupplierState> };
+
+/** The present rules of an association that was looked up. */
+export const getRules = ({ state }: StreamState<AssociationState>): AssociationRules => requireExisting(state).rules;
 
 /** A rule that does not depend on the command's data or on its own stream. */
 export type PolicyOn<Lookups> = Policy<unknown, unknown, Lookups>;

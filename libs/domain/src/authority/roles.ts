@@ -131,3 +131,6 @@ export const administersPeople =
     association.state.status === 'ABSENT'
       ? operatorRefusal(platform.state, command)
       : roleRefusal(association.state, command, ['COORDINATOR'], others);
+
+/** Treasurers and coordinators keep the books, unless they are cluster development agents. */
+export const mayKeepBooks = [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent];

@@ -15,7 +15,7 @@ const isNamed = (id: string): boolean => /^(person|enterprise|supplier|cluster|n
  * What the approval of the proposal that this event opened changes.
  * @param present the state of the event's stream while the proposal waits. Without it, there are no old values.
  */
-export function changesOf(event: RecordedEvent, present?: { state: unknown; now: Instant }): FieldChange[] {
+export function listProposalChanges(event: RecordedEvent, present?: { state: unknown; now: Instant }): FieldChange[] {
   const { data } = event;
   const ofPaper = event.type === 'WordRecorded' ? allProposals.changesOfPapers[data['command'] as string] : undefined;
   const { leftOut = [], adds, effects, before } = { ...allProposals.changes[event.type], ...ofPaper };
@@ -23,21 +23,21 @@ export function changesOf(event: RecordedEvent, present?: { state: unknown; now:
   const inState = (values: typeof before): Values =>
     (present && values?.({ ...data, ...(ofPaper && (data['said'] as JsonObject)) }, present.state, present.now)) ?? {};
   const after = { ...Object.fromEntries(fields), ...adds?.(data), ...inState(effects) };
-  const names = namesOfProposal(event);
-  return listChanges(inState(before), after, schemasOf(event)).filter(
+  const names = ownIds(event);
+  return listChanges(inState(before), after, fieldSchemas(event)).filter(
     ({ after: [first] }) => first?.type !== 'REFERENCE' || !names.has(first.value),
   );
 }
 
 /** The ids that only say which proposal it is, and in which joint action. */
-function namesOfProposal(event: RecordedEvent): ReadonlySet<unknown> {
+function ownIds(event: RecordedEvent): ReadonlySet<unknown> {
   const { id, data } = lookUp(allProposals.opened, event)!;
   const ids = [id, parseStreamId(event.stream).id, ...Object.values(data)];
   return new Set(ids.filter((one) => typeof one === 'string' && !isNamed(one)));
 }
 
 /** The fields of the event, of its inner objects, and of the command that it recorded from a paper. */
-function schemasOf({ type, data }: RecordedEvent): Schemas {
+function fieldSchemas({ type, data }: RecordedEvent): Schemas {
   const { properties } = allEvents.find((one) => one.type === type)!.schema as TObject;
   const inner = Object.values(properties).map((schema) => schema.properties as Schemas | undefined);
   const recorded = allCommands.find((one) => one.type === data['command'])?.input.properties;

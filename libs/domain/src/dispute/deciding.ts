@@ -1,5 +1,6 @@
 // How a dispute is decided: a mediator proposes an outcome, and another person agrees or not.
 import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { omit } from 'es-toolkit';
 import {
   accept,
   days,
@@ -13,11 +14,10 @@ import {
   type StreamState,
 } from '@jointly/kernel';
 import { isJointAction } from '../accounts/chart';
-import { isBillTakenBack } from '../accounts/rules/dispute-reductions';
 import { batchStream } from '../accounts/dues-and-opening-lists/state';
-import { officeIn, requiresRole, type AccountLookups, type MemberLookups } from '../authority';
+import { isBillTakenBack } from '../accounts/rules/dispute-reductions';
+import { officeIn, requiresRole, getRules, type AccountLookups, type MemberLookups } from '../authority';
 import { isDelegate, type Delegates } from '../authority/delegates';
-import { requireExisting } from '../framework/existing';
 import { bookOfCommand, withEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
@@ -68,7 +68,7 @@ const isNotErased: DisputeRule<unknown, MemberLookups> = (_dispute, _command, { 
   enterprise.state.status === 'ERASED' ? refusal('ENTERPRISE_ERASED') : undefined;
 
 /** A proposal can't be replaced while it waits, so that a person who agrees to it agrees to what they read. */
-const noOutcomeWaits: DisputeRule<unknown> = ({ proposed }) => (proposed ? refusal('OUTCOME_WAITS') : undefined);
+const noOutcomeWaits: DisputeRule = ({ proposed }) => (proposed ? refusal('OUTCOME_WAITS') : undefined);
 
 const isPossibleAmount: DisputeRule<Static<TObject<typeof outcomeFields>>, MatterLookups> = (
   { amount: disputed, side, of: disputeIds },
@@ -138,8 +138,8 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
     }),
     rules: [isNotErased, isOwed],
     decide: ({ now }, { of: disputeIds, proposed, outcomeId: earlierOutcomeId }, { association }) => {
-      const { by: _, ...outcome } = proposed!;
-      const dueAt = later(now, days(requireExisting(association.state).rules.paymentDueDays));
+      const outcome = omit(proposed!, ['by']);
+      const dueAt = later(now, days(getRules(association).paymentDueDays));
       const replaces = earlierOutcomeId !== undefined && { replaces: earlierOutcomeId };
       return accept({ type: 'DisputeDecided', data: { ...disputeIds, ...outcome, ...replaces, dueAt } });
     },

@@ -13,13 +13,12 @@ import {
   type StreamState,
   type Policy,
 } from '@jointly/kernel';
-import { noSuch } from '../framework/refusals';
-import type { AccountState } from '../accounts/state/account';
+import { findItem, type AccountState } from '../accounts/state/account';
+import { signedAmountLeft } from '../accounts/state/items';
 import { requiresMandate, requiresRole, type MemberLookups, type OnBehalf } from '../authority';
-import { commandsOn, type ActionRule } from '../joint-action/commands-on';
-import { evidenceSchema } from '../parts/evidence';
 import { requireExisting } from '../framework/existing';
 import { enterpriseOfCommand, withEnterprise } from '../framework/lookups';
+import { noSuch } from '../framework/refusals';
 import {
   enterpriseIdSchema,
   idSchema,
@@ -29,7 +28,9 @@ import {
   objectSchema,
 } from '../framework/schemas';
 import { accountStream, bookOf, disputeIdOf, disputeStream } from '../framework/streams';
+import { commandsOn, type ActionRule } from '../joint-action/commands-on';
 import { mandateScopeSchema, type MandateScope } from '../parties/enterprise/events';
+import { evidenceSchema } from '../parts/evidence';
 import { disputeReasonSchema, disputeSideSchema, DisputeOpened, type DisputeEvent } from './events';
 import { refusal } from './refusals';
 import type { Dispute, DisputeState } from './state';
@@ -88,8 +89,8 @@ const speaksInIt: Policy<OnBehalf, unknown, MemberLookups> = (...asked) =>
   speaksForMember(...asked) && speaksFor('ASSOCIATION')(...asked);
 
 /** The disputed item of the account; undefined if there is none, or if all of it was reversed. */
-const itemOn = ({ account }: Lookups, id: string) => {
-  const item = account.state.status === 'OPEN' ? account.state.items.get(id) : undefined;
+const findDisputedItem = ({ account }: Lookups, id: string) => {
+  const item = findItem(account.state, id);
   return item?.kind === 'OBLIGATION' && item.undoes === undefined && item.left > 0 ? item : undefined;
 };
 
@@ -98,7 +99,7 @@ const itemOn = ({ account }: Lookups, id: string) => {
  * what it is owed.
  */
 const isThere: Rule = ({ data: { line, lineId, side } }, _state, known) => {
-  const maySideDispute = side !== 'ASSOCIATION' || (itemOn(known, lineId)?.minor ?? 0) < 0;
+  const maySideDispute = side !== 'ASSOCIATION' || (findDisputedItem(known, lineId)?.minor ?? 0) < 0;
   return line && maySideDispute ? undefined : noSuch('item or promise', 'lineId');
 };
 
@@ -135,11 +136,11 @@ export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, Dispute
   ],
   decide: ({ now, data }, _state, known) => {
     const { line, side = 'MEMBER', ...statedFields } = data;
-    const item = itemOn(known, statedFields.lineId);
+    const item = findDisputedItem(known, statedFields.lineId);
     const { action, handledBy } = line!;
     // The price of a share can't be disputed, since a reduction would count as paid capital.
     const hasAmount = item && item.against !== 'capital';
-    const amount = hasAmount && money(Math.sign(item.minor) * item.left, requireExisting(known.account.state).currency);
+    const amount = hasAmount && money(signedAmountLeft(item), requireExisting(known.account.state).currency);
     const disputeFields = { disputeId: disputeOn(data), action, side, handledBy, endsAt: later(now, timeToDecide) };
     return accept({ type: 'DisputeOpened', data: { ...statedFields, ...disputeFields, ...(amount && { amount }) } });
   },
@@ -156,7 +157,7 @@ export const { command: disputeCommand, approval: disputeApproval } = commandsOn
     status === 'OPEN' ? undefined : refusal('DISPUTE_OVER', { status: status.toLowerCase() }),
 });
 
-export type DisputeRule<Data, Lookups = unknown> = ActionRule<Dispute, Data, Lookups>;
+export type DisputeRule<Data = unknown, Lookups = unknown> = ActionRule<Dispute, Data, Lookups>;
 
 /** The field by which `withEnterprise` finds the member, whose mandates the rules check. */
 export const memberField = { enterpriseId: described(enterpriseIdSchema, 'The member in the dispute.') };
@@ -172,8 +173,7 @@ export const isSameDispute: DisputeRule<
 
 const mostStatements = 50;
 
-const hasRoom: DisputeRule<unknown> = ({ statements }) =>
-  statements < mostStatements ? undefined : refusal('DISPUTE_FULL');
+const hasRoom: DisputeRule = ({ statements }) => (statements < mostStatements ? undefined : refusal('DISPUTE_FULL'));
 
 export const AddDisputeStatement = disputeCommand({
   type: 'AddDisputeStatement',

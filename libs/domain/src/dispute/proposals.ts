@@ -1,24 +1,27 @@
+import { ifSet } from '@jointly/kernel';
+import type { ProposalsOf } from '../framework/proposals';
 import type { DisputeEvent } from './events';
 import type { Dispute } from './state';
-import type { ProposalsOf } from '../framework/proposals';
 
-const outcomeOf = ({ amount, excused }: { readonly amount?: object | null; readonly excused?: boolean | undefined }) =>
-  excused ? 'EXCUSED' : amount ? 'CORRECTED' : 'STANDS';
+const outcomeCode = ({
+  amount,
+  excused,
+}: {
+  readonly amount?: object | undefined;
+  readonly excused?: boolean | undefined;
+}) => (excused ? 'EXCUSED' : amount ? 'CORRECTED' : 'STANDS');
 
-/**
- * What a second person decides on in a dispute. `opened` has the events that make a proposal. The other tables have the
- * events that end one, with its id or the field that contains it.
- */
+/** What a second person decides on in a dispute. */
 export const disputeProposals: ProposalsOf<DisputeEvent, Dispute> = {
   opened: {
     // There is one proposal for each dispute, and a later one replaces it.
-    DisputeOutcomeProposed: ({ disputeId, enterpriseId, action, outcomeId, amount = null, excused }) => ({
+    DisputeOutcomeProposed: ({ disputeId, enterpriseId, action, outcomeId, amount, excused }) => ({
       id: disputeId,
       kind: 'DISPUTE',
       subjectId: disputeId,
       enterpriseId,
-      amount,
-      terms: [{ field: 'outcome', value: outcomeOf({ amount, excused }) }],
+      ...ifSet({ amount }),
+      terms: [{ field: 'outcome', value: outcomeCode({ amount, excused }) }],
       approve: 'ApproveDisputeOutcome',
       reject: 'TurnDownDisputeOutcome',
       data: { disputeId, enterpriseId, action, outcomeId },
@@ -27,7 +30,7 @@ export const disputeProposals: ProposalsOf<DisputeEvent, Dispute> = {
   changes: {
     DisputeOutcomeProposed: {
       leftOut: ['excused'],
-      adds: (data) => ({ outcome: outcomeOf(data) }),
+      adds: (data) => ({ outcome: outcomeCode(data) }),
       before: ({ amount }, dispute) => ({ amount: amount && dispute.amount }),
     },
   },

@@ -33,7 +33,7 @@ export class EntryDetail {
 }
 
 /** The present telephone number and e-mail address of a person or a supplier. */
-export const contactsOf = (id: string) => ({
+export const presentContacts = (id: string) => ({
   phone: new EntryDetail(id, 'phone'),
   email: new EntryDetail(id, 'email'),
 });
@@ -102,7 +102,7 @@ function typedValues(field: string, value: unknown, schema: TSchema | undefined)
       typedValues(name, one, (schema?.properties as Schemas)?.[name]),
     );
   const plain = isReference(value) ? value.id : value;
-  return [{ field, type: typeOf(plain, schema), value: plain }];
+  return [{ field, type: inferType(plain, schema), value: plain }];
 }
 
 /** A party or a joint action, as accounts name them. */
@@ -110,16 +110,16 @@ const isReference = (value: unknown): value is { readonly id: string } =>
   typeof value === 'object' && value !== null && 'kind' in value && 'id' in value;
 
 const isGroup = (value: unknown): value is Values =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) && !isReference(value) && !objectTypeOf(value);
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !isReference(value) && !findObjectType(value);
 
-function objectTypeOf(value: object): ValueType | undefined {
+function findObjectType(value: object): ValueType | undefined {
   if (isSealed(value) || value instanceof EntryDetail) return 'TEXT';
   const fields = Object.keys(value).sort().join();
   return ({ 'currency,minor': 'MONEY', 'amount,currency': 'UNIT_PRICE', 'unit,value': 'QUANTITY' } as const)[fields];
 }
 
-function typeOf(value: unknown, schema: TSchema | undefined): ValueType {
-  if (typeof value === 'object') return objectTypeOf(value!)!;
+function inferType(value: unknown, schema: TSchema | undefined): ValueType {
+  if (typeof value === 'object') return findObjectType(value!)!;
   if (typeof value !== 'string') return typeof value === 'boolean' ? 'FLAG' : 'NUMBER';
   if (schema?.format === 'visible' || schema?.sealed) return 'TEXT';
   if (schema?.pattern === shareSchema.pattern) return 'SHARE';

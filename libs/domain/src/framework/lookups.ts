@@ -17,6 +17,11 @@ interface Request<Data> {
   readonly data: Data;
 }
 
+/** The input of a command that is about one enterprise. */
+export interface ByEnterprise {
+  readonly enterpriseId: EnterpriseId;
+}
+
 /** The fields by which a command names a joint action or a book. */
 interface NamesBook {
   readonly book?: string;
@@ -56,7 +61,7 @@ export function withAssociation({ association, data }: Request<unknown>) {
   return { association: associationStream(association), ...owner };
 }
 
-export const withEnterprise = ({ association, data }: Request<{ readonly enterpriseId: EnterpriseId }>) => ({
+export const withEnterprise = ({ association, data }: Request<ByEnterprise>) => ({
   ...withAssociation({ association, data }),
   enterprise: enterpriseStream(association, data.enterpriseId),
 });
@@ -81,6 +86,4 @@ export const withPerson = ({ association, data }: Request<{ readonly personId: P
 });
 
 /** The id of the enterprise that a command is about. */
-export const enterpriseOfCommand = ({
-  data,
-}: Pick<Request<{ readonly enterpriseId: EnterpriseId }>, 'data'>): EnterpriseId => data.enterpriseId;
+export const enterpriseOfCommand = ({ data }: { readonly data: ByEnterprise }): EnterpriseId => data.enterpriseId;

@@ -60,8 +60,8 @@ export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
 export interface Proposal {
   readonly id: string;
   readonly kind: keyof (typeof proposalKindSchema)['words'];
-  /** The amount that it is about; null if there is none. */
-  readonly amount: Money | null;
+  /** The amount that it is about. */
+  readonly amount?: Money;
   /** The type of the command that approves it. */
   readonly approve: string;
   /** The type of the command that rejects it; absent if it can't be rejected. */
@@ -160,17 +160,17 @@ export function mergeProposals(all: readonly AnyProposals[]): Required<Proposals
 export const absoluteAmount = ({ minor, currency }: Money): Money => money(Math.abs(minor), currency);
 
 /** Terms of a proposal as people read them. */
-export const termsOf = (fields: { readonly [field: string]: JsonValue | undefined }) =>
-  Object.entries(fields).flatMap(([field, value]) => (value === undefined ? [] : [{ field, value: textOf(value) }]));
+export const toTerms = (fields: { readonly [field: string]: JsonValue | undefined }) =>
+  Object.entries(fields).flatMap(([field, value]) => (value === undefined ? [] : [{ field, value: toText(value) }]));
 
 /** A value as people read it: "500 kg", "1250.00 ETB", "COMMIT, VOTE". */
-function textOf(value: JsonValue): string {
-  if (Array.isArray(value)) return value.map(textOf).join(', ');
+function toText(value: JsonValue): string {
+  if (Array.isArray(value)) return value.map(toText).join(', ');
   if (typeof value !== 'object' || value === null) return String(value);
   const { unit, currency, minor, amount, ...others } = value as Partial<Quantity & Money & UnitPrice>;
   if (unit !== undefined) return `${others.value} ${unit}`;
   if (currency !== undefined) return `${amount ?? formatMoney({ minor: minor!, currency })} ${currency}`;
   return Object.values(value as JsonObject)
-    .map((one) => textOf(one))
+    .map((one) => toText(one))
     .join(': ');
 }

@@ -8,7 +8,7 @@ import { refusal } from './refusals';
 import { currentFunding } from './rules';
 import type { FundingHistory } from './state';
 
-export type FundRule<Data, Lookups = unknown> = ActionRule<FundingHistory, Data, Lookups>;
+export type FundRule<Data = unknown, Lookups = unknown> = ActionRule<FundingHistory, Data, Lookups>;
 
 /** The description of the field that names the funded joint action. */
 export const whatIsFunded = 'The id of what is funded: a shared asset, a consortium or a campaign.';

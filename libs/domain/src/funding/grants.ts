@@ -47,7 +47,7 @@ const withGrantor = ({ association, data }: Pick<Command, 'association' | 'data'
 const isKnownGrantor: FundRule<{ readonly grantorId?: string }, GrantorLookups> = (_fund, { data }, { supplier }) =>
   data.grantorId === undefined || supplier.state.status === 'ACTIVE' ? undefined : noSuch('supplier', 'grantorId');
 
-const hasRoomForGrant: FundRule<unknown> = (fund) =>
+const hasRoomForGrant: FundRule = (fund) =>
   currentFunding(fund).grants.size < maxContributions
     ? undefined
     : refusal('TOO_MANY_PLEDGES', { most: maxContributions });

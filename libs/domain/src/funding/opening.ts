@@ -1,6 +1,6 @@
 // Opens a funding, and closes it once the target is reached.
 import { accept, defineCommand, newIdOf, described, systemActor, type Policy } from '@jointly/kernel';
-import { isNotClusterAgent, noWithdrawalWaits, requiresRole, type AssociationLookups } from '../authority';
+import { isNotClusterAgent, noWithdrawalWaits, requiresRole, getRules, type AssociationLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { bookOfCommand, withAssociation } from '../framework/lookups';
 import { idSchema, objectSchema } from '../framework/schemas';
@@ -64,13 +64,13 @@ export const OpenFunding = defineCommand<(typeof input)['static'], FundingState,
   input,
   policies: [mayOpen, isNotClusterAgent, isToBeFunded, isNotUnderWay, endsInTheFuture, targetIsAnAmount],
   decide: ({ id: commandId, data: { actionId, ...terms } }, _state, known) => {
-    const { paymentDueDays } = requireExisting(known.association.state).rules;
+    const { paymentDueDays } = getRules(known.association);
     const ids = { action: actionOf(known, actionId), fundingId: newFundingId(commandId) };
     return accept({ type: 'FundingOpened', data: { ...ids, ...terms, paymentDueDays } });
   },
 });
 
-const targetIsReached: FundRule<unknown> = (fund) =>
+const targetIsReached: FundRule = (fund) =>
   isReached(currentFunding(fund)) ? undefined : refusal('TARGET_NOT_REACHED');
 
 export const CloseFunding = fundingCommand({

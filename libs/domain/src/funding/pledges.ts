@@ -1,7 +1,8 @@
 // Members pledge contributions, and withdraw their pledges.
 import { omit } from 'es-toolkit';
-import { newIdOf, described, Decimal, accept, type EnterpriseId } from '@jointly/kernel';
+import { newIdOf, described, Decimal, accept } from '@jointly/kernel';
 import { requiresMembership } from '../authority';
+import type { ByEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { amountSchema } from '../framework/schemas';
 import { memberFundingCommand, isAnAmount, leaverFundingCommand, type FundRule } from './funding-command';
@@ -10,10 +11,6 @@ import { currentFunding, maxContributions, fundingIds } from './rules';
 
 /** The id of the pledge that this command makes. */
 export const newPledgeId = newIdOf('pledge');
-
-interface ByEnterprise {
-  readonly enterpriseId: EnterpriseId;
-}
 
 const hasRoomForPledge: FundRule<ByEnterprise> = (fund, { data }) => {
   const { contributions } = currentFunding(fund);

@@ -10,10 +10,10 @@ import {
   type Aggregate,
   type EventOf,
 } from '@jointly/kernel';
-import { mayKeepBooks } from '../accounts/commands/account-command';
 import {
   enterpriseRefusal,
   requiresRole,
+  mayKeepBooks,
   type AssociationLookups,
   type MemberLookups,
   type PolicyOn,

@@ -1,7 +1,7 @@
 // What the proposals about people, enterprises, networks, clusters and rules change.
 import type { Instant } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
-import { contactsOf, EntryDetail, type ChangesByEvent, type Values } from '../framework/changes';
+import { presentContacts, EntryDetail, type ChangesByEvent, type Values } from '../framework/changes';
 import type { Cluster, ClusterEvent } from '../programme/state';
 import { isInForce } from './association/roles';
 import { statedRulesOf } from './association/rules';
@@ -27,7 +27,7 @@ function heldRole({ personId, role }: Values, { grants }: ActiveAssociation, now
 
 const ofAssociation: ChangesByEvent<AssociationEvent, ActiveAssociation> = {
   // Whoever confirms a role or a mandate also confirms where its holder's sign-in codes go.
-  RoleGranted: { adds: ({ personId }) => contactsOf(personId), before: heldRole },
+  RoleGranted: { adds: ({ personId }) => presentContacts(personId), before: heldRole },
   RulesProposed: {
     leftOut: ['rules'],
     adds: ({ rules }) => rules,
@@ -86,7 +86,7 @@ const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent, unkno
     adds: ({ subjectId, detail }) => (detail === 'NAME' ? { personId: subjectId } : { supplierId: subjectId }),
     before: ({ subjectId, detail }) => ({ [fieldOfDetail[detail]]: new EntryDetail(subjectId, fieldOfDetail[detail]) }),
   },
-  DelegateAppointed: { adds: ({ personId }) => contactsOf(personId) },
+  DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
   WordRecorded: {
     leftOut: ['said'],
     // The version of the terms only makes sure that they have not changed since the paper was signed.

@@ -7,7 +7,7 @@ import {
   type PersonId,
 } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
-import { termsOf, type ProposalsOf } from '../framework/proposals';
+import { toTerms, type ProposalsOf } from '../framework/proposals';
 import { partyChanges } from './changes';
 import type { ClusterEvent } from '../programme/state';
 import { contactIn, type Contact } from './contact/state';
@@ -38,8 +38,7 @@ const stageProposalId = ({ clusterId }: { readonly clusterId: string }): string 
 
 /**
  * What a coordinator recorded alone and a second person confirms: roles, stages of clusters, corrected logins, new
- * telephone numbers and e-mail addresses, and what enterprises agreed to on a signed paper. `opened` has the events
- * that make a proposal. The other tables have the events that end one, with its id or the field that contains it.
+ * telephone numbers and e-mail addresses, and what enterprises agreed to on a signed paper.
  */
 export const partyProposals: ProposalsOf<PartyEvent> = {
   opened: {
@@ -47,7 +46,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       if (identity === undefined) return undefined;
       const personId = subjectId as PersonId;
       const confirming = { approve: 'ConfirmLogin', data: { personId } };
-      return { id: loginProposalId(personId), kind: 'LOGIN', personId, amount: null, ...confirming };
+      return { id: loginProposalId(personId), kind: 'LOGIN', personId, ...confirming };
     },
     ContactProposed: (data) => {
       const { personId, contactId } = data;
@@ -56,7 +55,6 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
         id: contactProposalId({ personId, contact }),
         kind: 'CONTACT',
         personId,
-        amount: null,
         approve: 'ConfirmContact',
         reject: 'RejectContact',
         data: { personId, contact, contactId },
@@ -66,7 +64,6 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       id: correctionProposalId({ subjectId, detail }),
       kind: 'CORRECTION',
       ...(detail === 'NAME' ? { personId: subjectId as PersonId } : { supplierId: subjectId }),
-      amount: null,
       approve: 'ConfirmCorrection',
       reject: 'RejectCorrection',
       data: { subjectId, detail, correctionId },
@@ -76,8 +73,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
         id: roleProposalId({ personId, role }),
         kind: 'ROLE',
         personId,
-        amount: null,
-        terms: termsOf({ role, end, clusterIds, actionIds, predecessorId }),
+        terms: toTerms({ role, end, clusterIds, actionIds, predecessorId }),
         approve: 'ConfirmRole',
         reject: 'RevokeRole',
         // A role that was confirmed before stays as it was.
@@ -87,8 +83,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       id: accountProposalId(),
       kind: 'PAYMENT_ACCOUNT',
       subjectId: id,
-      amount: null,
-      terms: termsOf(account),
+      terms: toTerms(account),
       approve: 'ConfirmPaymentAccount',
       reject: 'RejectPaymentAccount',
       data: { paymentAccountId: id },
@@ -96,8 +91,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     RulesProposed: ({ rules, ...change }) => ({
       id: rulesProposalId(),
       kind: 'RULES',
-      amount: null,
-      terms: termsOf(rules),
+      terms: toTerms(rules),
       approve: 'ConfirmRules',
       reject: 'RejectRules',
       data: change,
@@ -106,23 +100,21 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       id: stageProposalId({ clusterId }),
       kind: 'STAGE',
       subjectId: clusterId,
-      amount: null,
-      terms: termsOf({ stage: to }),
+      terms: toTerms({ stage: to }),
       approve: 'ConfirmClusterStage',
       reject: 'RejectClusterStage',
       data: { clusterId, stageId },
     }),
     NetworkJoined: ({ consent, networkId: id }) =>
       consent.how === 'RECORDED_ON_BEHALF'
-        ? { id, kind: 'NETWORK', networkId: id, amount: null, approve: 'ConfirmNetwork', data: { networkId: id } }
+        ? { id, kind: 'NETWORK', networkId: id, approve: 'ConfirmNetwork', data: { networkId: id } }
         : undefined,
     LeaderElected: ({ networkId, personId, leadership: { electionId: id, scopes, most, end } }) => ({
       id,
       kind: 'NETWORK',
       networkId,
       personId,
-      amount: null,
-      terms: termsOf({ scopes, most, end }),
+      terms: toTerms({ scopes, most, end }),
       approve: 'ConfirmNetwork',
       reject: 'DismissLeader',
       data: { networkId, personId, electionId: id },
@@ -135,8 +127,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
             kind: 'MANDATE',
             enterpriseId,
             personId,
-            amount: null,
-            terms: termsOf({ scopes, start, end }),
+            terms: toTerms({ scopes, start, end }),
             approve: 'ConfirmMandate',
             reject: 'EndMandate',
             data: { enterpriseId, mandateId: id, personId },
@@ -152,9 +143,8 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
         kind: 'WORD',
         subjectId: actionId,
         enterpriseId,
-        amount: null,
         ...actionField,
-        terms: termsOf({ command, ...Object.fromEntries<JsonValue>(others) }),
+        terms: toTerms({ command, ...Object.fromEntries<JsonValue>(others) }),
         approve: `Confirm${kind}Word`,
         reject: `TurnDown${kind}Word`,
         data: { ...actionField, enterpriseId, wordId: id },

@@ -1,13 +1,12 @@
 // To whom a cost is owed: a supplier, or the book's own account if no supplier is named.
 import { days, ifSet, later, optional, type Command, type Instant, type StreamState } from '@jointly/kernel';
-import type { AssociationLookups, PolicyOn } from '../authority';
-import { requireExisting } from '../framework/existing';
+import { getRules, type AssociationLookups, type PolicyOn } from '../authority';
 import { withAssociation } from '../framework/lookups';
-import type { AssociationState } from '../parties/association/state';
-import type { SupplierState } from '../parties/supplier/state';
 import { noSuch } from '../framework/refusals';
 import { idSchema, instantSchema } from '../framework/schemas';
 import { associationStream, supplierStream } from '../framework/streams';
+import type { AssociationState } from '../parties/association/state';
+import type { SupplierState } from '../parties/supplier/state';
 
 /** The supplier to whom a cost is owed, and when it is due. */
 export const creditorFields = {
@@ -42,6 +41,6 @@ export const supplierDebt = (
   { association }: AssociationLookups,
 ) => {
   const { supplierId, dueAt } = data;
-  const usual = later(now, days(requireExisting(association.state).rules.paymentDueDays));
+  const usual = later(now, days(getRules(association).paymentDueDays));
   return { ...ifSet({ supplierId }), dueAt: dueAt ?? usual };
 };

@@ -1,7 +1,7 @@
 // One person proposes a distribution of the surplus, and another one approves it.
 import { sumBy } from 'es-toolkit';
 import { accept, ifSet, newIdOf, optional, partId, described, type Instant } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../authority';
+import { isNotClusterAgent, requiresRole, mayKeepBooks, type AssociationLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
@@ -18,7 +18,7 @@ import { computeDistribution, reverseDistribution } from './rules';
 import type { Pool } from './state';
 
 /** A rule about a pool, which holds all income and costs of one joint action. */
-type PoolRule<Data, Lookups = unknown> = ActionRule<Pool, Data, Lookups>;
+type PoolRule<Data = unknown, Lookups = unknown> = ActionRule<Pool, Data, Lookups>;
 
 const undoes = optional(
   idSchema,
@@ -98,7 +98,7 @@ export const ProposeDistribution = poolCommand<AllLookups, { undoes: typeof undo
     ...withActions(association, data.actionId),
     funding: fundingStream(association, data.actionId),
   }),
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent, isNotOfConsortium],
+  allowed: [...mayKeepBooks, isNotOfConsortium],
   rules: [nothingIsProposed, undoesOnlyTheLatest, thereIsASurplus, hasParts],
   decide: ({ id, now, actor, data }, pool, known) => {
     const earlier = data.undoes === undefined ? undefined : pool.distributions.at(-1);

@@ -1,10 +1,7 @@
 import type { SharingOutEvent } from './events';
 import { absoluteAmount, type ProposalsOf } from '../framework/proposals';
 
-/**
- * What a second person decides on in the sharing out of money. For each event that decides, the table names the field
- * with the proposal's id.
- */
+/** What a second person decides on in the sharing out of money. */
 export const sharingOutProposals: ProposalsOf<SharingOutEvent> = {
   opened: {
     DistributionProposed: ({ action: { kind, id: actionId }, distributionId: id, surplus: amount }) => ({

@@ -1,7 +1,7 @@
 // Approves the proposals of a story, and finds what each of them listed and what its approval recorded.
 import { parseStreamId, type JsonObject, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import { allAggregates, allCommands, allProposals } from '../catalogue/catalogue';
-import { changesOf } from '../catalogue/changes';
+import { listProposalChanges } from '../catalogue/changes';
 import type { FieldChange } from '../framework/changes';
 import { lookUp, type Proposal } from '../framework/proposals';
 import { confirmedPaperCommandId } from '../parties/proposals';
@@ -30,7 +30,7 @@ export function approvalsIn(world: World): Approval[] {
       state: stateAfter(world.log.slice(0, world.log.indexOf(effects[0]!)), opening.stream),
       now: approval.recordedAt,
     };
-    return [{ opening, changes: changesOf(opening, present), effects }];
+    return [{ opening, changes: listProposalChanges(opening, present), effects }];
   });
 }
 

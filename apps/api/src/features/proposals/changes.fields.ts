@@ -3,7 +3,7 @@ import { uniq } from 'es-toolkit';
 import {
   allEvents,
   bookOfCommand,
-  changesOf,
+  listProposalChanges,
   EntryDetail,
   offices,
   type FieldChange,
@@ -39,7 +39,7 @@ const changesShown = defineQuery({
       now: models.clock.now(),
     };
     const added = present ? [await proposedPrices(event, models), await auditorInterests(event, models)] : [];
-    const listed = changesOf(event, present || undefined);
+    const listed = listProposalChanges(event, present || undefined);
     const named = proposal.roundId ? await withArticleNames(listed, proposal.roundId, models) : listed;
     const figures = present ? await closingFigures(event, models) : [];
     const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer, models);

@@ -11,7 +11,7 @@ import {
   type Policy,
   type StreamId,
 } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../authority';
+import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { bookOfCommand, bookField, withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
@@ -100,9 +100,7 @@ const isNotOwnAccount: Policy<OfParty, unknown, PartyLookups> = ({ actor }, _sta
   'mandates' in party.state && everMandated(party.state, actor) ? refusal('OWN_PAYMENT') : undefined;
 
 /** A rule about the account. */
-export type AccountRule<Data> = Policy<Data & OfParty, AccountState, PartyLookups>;
-
-export const mayKeepBooks = [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent];
+export type AccountRule<Data = unknown> = Policy<Data & OfParty, AccountState, PartyLookups>;
 
 /**
  * Defines commands on an account: for treasurers and coordinators, never for a cluster development agent, and never for

@@ -1,5 +1,6 @@
 // A second person confirms or rejects an entry on an account. Only then does it count.
 import { accept, optional, described, type Refusal } from '@jointly/kernel';
+import { getRules } from '../../authority';
 import type { Proposed } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -70,7 +71,7 @@ export const [ConfirmItem, RejectItem] = accountApproval({
     decide: ({ now, data }, state, { association }) => {
       const entry = getEntry(state, data.itemId);
       const postings = new Postings(requireExisting(state), now);
-      postEntry(postings, entry, requireExisting(association.state).rules.smallDifferenceLimit);
+      postEntry(postings, entry, getRules(association).smallDifferenceLimit);
       // If the payment is a loan, the member owes it in instalments. The first item settles the payment itself, so that
       // the member does not owe the loan twice. For other payments there are no such items.
       const repayments = loanItems(entry, postings.account.whose, association.state, now);

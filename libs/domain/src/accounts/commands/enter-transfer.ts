@@ -1,6 +1,6 @@
 // Officers move money within a book, such as from the bank to the cash box.
 import { accept, defineCommand, moneySchema, described, enumSchema, type Policy } from '@jointly/kernel';
-import type { AssociationLookups } from '../../authority';
+import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { spendingRefusal } from '../../book-owner/spending';
 import { bookField, withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
@@ -9,7 +9,6 @@ import { ownAccountStream, associationBook } from '../../framework/streams';
 import type { AccountEvent } from '../events';
 import type { AccountState } from '../state/account';
 import { dateField, dateRefusal } from '../state/dates';
-import { mayKeepBooks } from './account-command';
 import { isValidAmount, newItemId } from './entries';
 
 const ownAccountSchema = enumSchema('OwnAccount', 'An account of the book itself.', {

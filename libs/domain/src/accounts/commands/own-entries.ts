@@ -13,7 +13,7 @@ import {
   type Command,
   type Policy,
 } from '@jointly/kernel';
-import type { AssociationLookups } from '../../authority';
+import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { spendingRefusal } from '../../book-owner/spending';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
@@ -23,7 +23,6 @@ import { evidenceSchema } from '../../parts/evidence';
 import { expenseAccount, expenseCategorySchema, incomeAccount, incomeCategorySchema } from '../chart';
 import type { AccountEvent } from '../events';
 import type { AccountState } from '../state/account';
-import { mayKeepBooks } from './account-command';
 import { newItemId, isValidAmount, isPaidAlready } from './entries';
 
 const moneyPlaceSchema = enumSchema('MoneyPlace', 'Where a book keeps money.', {

@@ -1,7 +1,6 @@
 // The system posts what a joint action costs or earns to the accounts of its parties.
 import { accept, money, type Cause } from '@jointly/kernel';
-import type { AssociationLookups } from '../../authority';
-import { requireExisting } from '../../framework/existing';
+import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import type { AccountEvent } from '../events';
 import {
@@ -45,7 +44,7 @@ export const PostObligation = systemCommand({
     const postings = new Postings(openAccount(state, { ...partyAndBook(data), amount }), now, details);
     const rest = reduceEarlierItems(postings, obligation, amount.minor);
     if (rest !== 0) {
-      const { rules } = requireExisting(association.state);
+      const rules = getRules(association);
       const debt = newDebt(
         { ...obligation, itemId: nextItemId(postings, obligation) },
         money(rest, amount.currency),

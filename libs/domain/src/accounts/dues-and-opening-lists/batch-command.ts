@@ -1,19 +1,18 @@
 // What all commands on batches have in common: they are for people who keep the book.
 import { ifSet, newId, partId, type Command, type CommandId, type Policy, type StreamState } from '@jointly/kernel';
-import type { AssociationLookups } from '../../authority';
+import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
 import { objectSchema } from '../../framework/schemas';
 import { associationBook, enterpriseStream, ownedId } from '../../framework/streams';
 import type { EnterpriseState } from '../../parties/enterprise/state';
-import { mayKeepBooks } from '../commands/account-command';
 import type { BatchEvent, BatchLine } from './events';
 import { batchStream, type Batches } from './state';
 
 type Lookups = AssociationLookups & { readonly member?: StreamState<EnterpriseState> };
 type InBook = { readonly book?: string };
 
-export type BatchRule<Data> = Policy<Data & InBook, Batches, Lookups>;
+export type BatchRule<Data = unknown> = Policy<Data & InBook, Batches, Lookups>;
 
 /** A command that is about one member only names it as `partyId`. */
 function withMember({ association, data }: Pick<Command<object>, 'association' | 'data'>) {

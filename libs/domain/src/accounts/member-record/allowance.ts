@@ -13,8 +13,7 @@ import {
   type StreamId,
   type StreamState,
 } from '@jointly/kernel';
-import type { AssociationLookups } from '../../authority';
-import { requireExisting } from '../../framework/existing';
+import { getRules, type AssociationLookups } from '../../authority';
 import { accountStream, bookOf } from '../../framework/streams';
 import type { AssociationRules } from '../../parties/association/rules';
 import type { Action } from '../events';
@@ -110,7 +109,7 @@ export function waiverFields(
   now: Instant,
   { account, association }: AssociationLookups & { readonly account?: StreamState<AccountState> },
 ): { readonly waiver?: Waiver } {
-  return account ? { waiver: waiverOf(account, cost, actionId, now, requireExisting(association.state).rules) } : {};
+  return account ? { waiver: waiverOf(account, cost, actionId, now, getRules(association)) } : {};
 }
 
 /** What counts as paid ahead for a joint action. Debts have lowered the waiver already, so they do not count twice. */

@@ -24,9 +24,9 @@ const daysOfPause = 14;
 const itemId = described(idSchema, 'The open bill that the notice is about, from `myObligations`.');
 const ofBill = { party: paidPartySchema, ...bookField, itemId };
 type OfBill = Static<TObject<typeof ofBill>>;
-type Rule<Data> = Policy<Data & OfBill, AccountState, MemberLookups>;
+type Rule<Data = unknown> = Policy<Data & OfBill, AccountState, MemberLookups>;
 
-const isDelegate: Rule<unknown> = ({ actor, now, data }, _account, { enterprise }) =>
+const isDelegate: Rule = ({ actor, now, data }, _account, { enterprise }) =>
   data.party.kind === 'MEMBER' && actsFor(enterprise.state, actor, now)
     ? undefined
     : refusal('NO_MANDATE', { scope: 'report its payments' });
@@ -43,12 +43,12 @@ const { command: delegateCommand } = commandsIn<AccountState, AccountEvent, Memb
   allowed: [isDelegate],
 });
 
-const isOpenBill: Rule<unknown> = ({ data }, account) => {
+const isOpenBill: Rule = ({ data }, account) => {
   const bill = findItem(account, data.itemId);
   return bill && bill.minor > 0 && bill.open > 0 ? undefined : noSuch('open bill', 'itemId');
 };
 
-const noNoticeWaits: Rule<unknown> = ({ data }, account) => {
+const noNoticeWaits: Rule = ({ data }, account) => {
   const { notices, entered } = requireExisting(account);
   const isEntered = entered.has(notices?.get(data.itemId)?.takenUpBy ?? '');
   return isEntered || openNotice(account, data.itemId) ? refusal('PAYMENT_REPORTED') : undefined;

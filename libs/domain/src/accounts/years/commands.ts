@@ -12,7 +12,7 @@ import {
   type Money,
   type Policy,
 } from '@jointly/kernel';
-import type { AssociationLookups } from '../../authority';
+import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
@@ -21,7 +21,6 @@ import { idSchema, instantSchema, objectSchema, reasonSchema } from '../../frame
 import { financialYearsStream } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import { calendarLater } from '../../parts/time-zone';
-import { mayKeepBooks } from '../commands/account-command';
 import { entryAmountRefusal } from '../commands/entries';
 import { financialYearOf, momentBefore } from './calendar';
 import { accountNumberSchema, type YearEvent } from './events';
@@ -29,7 +28,7 @@ import { accountGroupSchema } from './groups';
 import { refusal } from './refusals';
 import type { YearsState } from './state';
 
-type Rule<Data> = Policy<Data, YearsState, AssociationLookups>;
+type Rule<Data = unknown> = Policy<Data, YearsState, AssociationLookups>;
 
 const { command: yearCommand, approval: yearApproval } = commandsIn<
   YearsState,
@@ -53,7 +52,7 @@ const newYearChangeId = newIdOf('yearChange');
 const yearEndingAt = (end: Instant, { closed }: YearsState, { association }: AssociationLookups) =>
   financialYearOf(momentBefore(end), requireExisting(association.state), closed);
 
-const nothingWaits: Rule<unknown> = (_command, { waiting }) => waiting && refusal('YEAR_CHANGE_PENDING');
+const nothingWaits: Rule = (_command, { waiting }) => waiting && refusal('YEAR_CHANGE_PENDING');
 
 /** The first closing of a book may be that of any year. It also closes everything before that year. */
 const isNextToClose: Rule<OfYear> = ({ data, now }, state, known) => {

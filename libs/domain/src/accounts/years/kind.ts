@@ -24,7 +24,6 @@ const yearProposal =
   ({ book, yearChangeId }: Proposed): Proposal => ({
     id: yearChangeId,
     kind,
-    amount: null,
     approve: ConfirmYearChange.type,
     reject: RejectYearChange.type,
     data: { ...ifSet({ book }), yearChangeId },

@@ -21,7 +21,9 @@ export const bulkPurchaseFacts: FactTable<BulkPurchaseState, BulkPurchaseEvent> 
   },
   DemandRegistered: (before, event) => [...joinedFacts(before, event.data), intendedFact(before, event)],
   DemandRevised: (before, event) => [intendedFact(before, event)],
-  DemandWithdrawn: (before, { data, eventId }) => [unintended(requireExisting(before), data.enterpriseId, eventId)],
+  DemandWithdrawn: (before, { data, eventId }) => [
+    withdrawnDemandFact(requireExisting(before), data.enterpriseId, eventId),
+  ],
   DemandClosed: noFacts,
   PoolProgressTold: noFacts,
   BaselineDeclared: noFacts,
@@ -50,8 +52,10 @@ export const bulkPurchaseFacts: FactTable<BulkPurchaseState, BulkPurchaseEvent> 
   ConflictOfInterestStated: noFacts,
   ConflictOfInterestEnded: noFacts,
   CommitmentMade: committedFacts,
-  CommitmentWithdrawn: (before, { data, eventId }) => uncommitted(requireExisting(before), data.enterpriseId, eventId),
-  CommitmentReleased: (before, { data, eventId }) => uncommitted(requireExisting(before), data.enterpriseId, eventId),
+  CommitmentWithdrawn: (before, { data, eventId }) =>
+    endedCommitmentFacts(requireExisting(before), data.enterpriseId, eventId),
+  CommitmentReleased: (before, { data, eventId }) =>
+    endedCommitmentFacts(requireExisting(before), data.enterpriseId, eventId),
   PurchasePartLapsed: (before, { data, eventId }) => lapsedFacts(requireExisting(before), data.enterpriseId, eventId),
   CommitmentsClosed: noFacts,
   PrepaymentChanged: noFacts,
@@ -103,7 +107,7 @@ function joinedFacts(before: BulkPurchaseState, data: OfPurchase & { readonly en
 
 function intendedFact(
   before: BulkPurchaseState,
-  { data, eventId }: RecordedBulkPurchaseEvent<'DemandRegistered'> | RecordedBulkPurchaseEvent<'DemandRevised'>,
+  { data, eventId }: RecordedBulkPurchaseEvent<'DemandRegistered' | 'DemandRevised'>,
 ): NewFact {
   const earlier = requireExisting(before).demands.get(data.enterpriseId);
   const { enterpriseId: enterprise, quantity } = data;
@@ -127,19 +131,19 @@ function committedFacts(
   ];
 }
 
-function unintended(purchase: Purchase, enterprise: EnterpriseId, eventId: string): NewFact {
+function withdrawnDemandFact(purchase: Purchase, enterprise: EnterpriseId, eventId: string): NewFact {
   const { statedBy } = getOrThrow(purchase.demands, enterprise);
   const fact = { fact: 'intended' as const, enterprise, quantity: { value: '0', unit: purchase.item.unit } };
   return about(purchase, { ...fact, id: intendedFactId(eventId), supersedes: intendedFactId(statedBy) });
 }
 
 const lapsedFacts = (purchase: Purchase, enterprise: EnterpriseId, eventId: string): NewFact[] => [
-  ...(purchase.demands.has(enterprise) ? [unintended(purchase, enterprise, eventId)] : []),
-  ...(purchase.commitments.has(enterprise) ? uncommitted(purchase, enterprise, eventId) : []),
+  ...(purchase.demands.has(enterprise) ? [withdrawnDemandFact(purchase, enterprise, eventId)] : []),
+  ...(purchase.commitments.has(enterprise) ? endedCommitmentFacts(purchase, enterprise, eventId) : []),
 ];
 
 /** The member withdrew its commitment or was released from it. */
-function uncommitted(purchase: Purchase, enterprise: EnterpriseId, eventId: string): NewFact[] {
+function endedCommitmentFacts(purchase: Purchase, enterprise: EnterpriseId, eventId: string): NewFact[] {
   const { madeBy, quantity } = getOrThrow(purchase.commitments, enterprise);
   const none = money(0, purchase.currency);
   const fact = { fact: 'committed' as const, enterprise, quantity, value: none, binding: false };

@@ -1,10 +1,11 @@
+import { omit } from 'es-toolkit';
 import { money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
+import { presentContacts, type Values } from '../../framework/changes';
+import { toTerms, type Proposal, type ProposalsOf } from '../../framework/proposals';
 import type { BulkPurchaseEvent } from './events';
 import { handOutEffects, quantitiesBefore } from './hand-out/rules';
 import { agreedAndInvoiced } from './rules/contract';
-import type { Purchase } from './state/purchase';
-import { contactsOf, type Values } from '../../framework/changes';
-import { termsOf, type Proposal, type ProposalsOf } from '../../framework/proposals';
+import type { Purchase, Offer } from './state/purchase';
 
 type InvoiceData = Pick<
   Extract<BulkPurchaseEvent, { type: 'InvoiceApproved' }>['data'],
@@ -31,18 +32,16 @@ function comparedWithAgreement({ supplierId }: InvoiceData, purchase: Purchase):
 }
 
 /** A purchase has one waiting hand-out at most. Recording it again replaces it. */
-const handOutOf = ({ purchaseId }: { readonly purchaseId: string }): string => `handOut_${purchaseId}`;
+const handOutProposalId = ({ purchaseId }: { readonly purchaseId: string }): string => `handOut_${purchaseId}`;
 
-function commitmentOf({ enterpriseId }: JsonObject, { commitments }: Purchase): Values {
+function presentCommitment({ enterpriseId }: JsonObject, { commitments }: Purchase): Values {
   const { quantity, maximumLandedUnitPrice } = commitments.get(enterpriseId as EnterpriseId) ?? {};
   return { quantity, maximumLandedUnitPrice };
 }
 
 /**
  * What a second person decides on in a purchase: the award of an offer, the invitation of suppliers, bids on paper,
- * baselines, hand-outs and invoices. `opened` turns an event into the proposal that it opens. The other tables list the events
- * that end a proposal, each with the field that holds the proposal's id. The list of proposals, the `decide` mutation
- * and the audit are made from this table.
+ * baselines, hand-outs and invoices.
  */
 export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   opened: {
@@ -59,7 +58,6 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       id,
       kind: 'TENDER',
       purchaseId,
-      amount: null,
       approve: 'ApproveInvitation',
       reject: 'WithdrawInvitation',
       data: { purchaseId },
@@ -70,8 +68,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       kind: 'WORD',
       purchaseId,
       supplierId,
-      amount: null,
-      terms: termsOf({ tiers, charges, expiresAt }),
+      terms: toTerms({ tiers, charges, expiresAt }),
       approve: 'ConfirmPaperBid',
       reject: 'RejectPaperBid',
       data: { purchaseId, offerId: id },
@@ -80,16 +77,14 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       id,
       kind: 'BASELINE',
       purchaseId,
-      amount: null,
       approve: 'VerifyBaseline',
       reject: 'RejectBaseline',
       data: { purchaseId, baselineId: id },
     }),
     HandOutRecorded: ({ purchaseId, handOutId }) => ({
-      id: handOutOf({ purchaseId }),
+      id: handOutProposalId({ purchaseId }),
       kind: 'HAND_OUT',
       purchaseId,
-      amount: null,
       approve: 'ApproveHandOut',
       reject: 'RejectHandOut',
       data: { purchaseId, handOutId },
@@ -101,16 +96,13 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   },
   changes: {
     AwardProposed: {
-      effects: ({ offerId }, { offers }) => {
-        const { offerId: _, termsVersion: _version, expired: _expired, ...offer } = { ...offers.get(offerId) };
-        const { quotedCurrency: _currency, ...terms } = offer;
-        return terms;
-      },
+      effects: ({ offerId }, { offers }) =>
+        omit(offers.get(offerId) ?? ({} as Offer), ['offerId', 'termsVersion', 'expired', 'quotedCurrency']),
     },
     // The links to bid go to these contacts.
     SuppliersInvited: {
       leftOut: ['supplierIds'],
-      adds: ({ supplierIds }) => ({ suppliers: supplierIds.map((id) => ({ supplierId: id, ...contactsOf(id) })) }),
+      adds: ({ supplierIds }) => ({ suppliers: supplierIds.map((id) => ({ supplierId: id, ...presentContacts(id) })) }),
     },
     PaperBidEntered: { leftOut: ['termsVersion', 'paper'] },
     HandOutRecorded: { leftOut: ['handOutId', 'members'], effects: handOutEffects, before: quantitiesBefore },
@@ -124,8 +116,8 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     },
   },
   changesOfPapers: {
-    MakeCommitment: { before: commitmentOf },
-    WithdrawFromPurchase: { before: commitmentOf },
+    MakeCommitment: { before: presentCommitment },
+    WithdrawFromPurchase: { before: presentCommitment },
   },
   approved: {
     // A large award needs several approvals.
@@ -133,7 +125,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     InvitationApproved: 'tenderId',
     PaperBidConfirmed: 'offerId',
     BaselineVerified: 'baselineId',
-    HandOutApproved: handOutOf,
+    HandOutApproved: handOutProposalId,
     InvoiceApproved: 'invoiceId',
   },
   rejected: {
@@ -141,14 +133,14 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     InvitationWithdrawn: 'tenderId',
     PaperBidRejected: 'offerId',
     BaselineRejected: 'baselineId',
-    HandOutRejected: handOutOf,
+    HandOutRejected: handOutProposalId,
     InvoiceVoided: 'invoiceId',
   },
   lapsed: {
     OfferExpired: 'offerId',
     // The accepted quantity may change.
-    DeliveryRecorded: handOutOf,
-    InspectionWithdrawn: handOutOf,
+    DeliveryRecorded: handOutProposalId,
+    InspectionWithdrawn: handOutProposalId,
     // An invoice that was questioned needs no approval any more once it is shared.
     CostsAllocated: 'invoiceIds',
   },

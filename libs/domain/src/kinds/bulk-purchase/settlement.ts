@@ -1,9 +1,6 @@
-import { addMoney, ifSet, money, subtractMoney, type Money } from '@jointly/kernel';
-import { associationBook } from '../../framework/streams';
+import { pick } from 'es-toolkit';
+import { addMoney, money, subtractMoney, type Money } from '@jointly/kernel';
 import type { AccountEvent, Action } from '../../accounts/events';
-import { postOwnShare } from '../../parts/own-share';
-import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
-import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import {
   postCredit,
   memberParty,
@@ -14,6 +11,11 @@ import {
   postCancellation,
   postTransfer,
 } from '../../accounts/settlement/postings';
+import type { ByEnterprise } from '../../framework/lookups';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
+import { associationBook } from '../../framework/streams';
+import { postOwnShare } from '../../parts/own-share';
+import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 
 /**
  * Connects purchases with accounts, as a table of reactions without state: invoices are owed to suppliers, and shared
@@ -42,17 +44,17 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
       const change = { itemId, action: purchase(purchaseId), amount, dueAt, corrects: true as const };
       return [...postDebt(memberParty(enterpriseId), change), ...(goesOn ? continuePurchase({ purchaseId }) : [])];
     },
-    CommitmentMade: ({ data }) => (data.waiver ? waiverNoted(data) : []),
-    CommitmentWithdrawn: ({ data }) => waiverNoted(data),
-    CommitmentReleased: ({ data }) => waiverNoted(data),
-    PurchasePartLapsed: ({ data }) => waiverNoted(data),
-    PurchaseConfirmed: ({ data }) => continuePurchase(data),
-    PurchaseFailed: ({ data: { purchaseId } }) => continuePurchase({ purchaseId }),
-    BulkPurchaseCancelled: ({ data: { purchaseId } }) => continuePurchase({ purchaseId }),
-    BulkPurchaseClosed: ({ data }) => continuePurchase(data),
-    DeliveryCompleted: ({ data }) => continuePurchase(data),
-    HandOutApproved: ({ data }) => continuePurchase(data),
-    HandOutRejected: ({ data: { purchaseId } }) => continuePurchase({ purchaseId }),
+    CommitmentMade: (event) => (event.data.waiver ? updateWaiver(event) : []),
+    CommitmentWithdrawn: updateWaiver,
+    CommitmentReleased: updateWaiver,
+    PurchasePartLapsed: updateWaiver,
+    PurchaseConfirmed: continueAfter,
+    PurchaseFailed: continueAfter,
+    BulkPurchaseCancelled: continueAfter,
+    BulkPurchaseClosed: continueAfter,
+    DeliveryCompleted: continueAfter,
+    HandOutApproved: continueAfter,
+    HandOutRejected: continueAfter,
     CostsAllocated: ({ data }) => {
       const { purchaseId, allocationId, borneByAssociation: borne, fromReserve, tax, fee } = data;
       return [
@@ -61,18 +63,17 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
       ];
     },
     MemberCostAllocated: ({ data }) => {
-      const { purchaseId, enterpriseId, chargeId: itemId, amount: net, tax, prepaid, dueAt, undoes, document } = data;
+      const { purchaseId, enterpriseId, chargeId: itemId, amount: net, tax, prepaid, dueAt, undoes } = data;
       const gross = tax ? addMoney(net, tax) : net;
       const amount = prepaid ? subtractMoney(gross, prepaid) : gross;
-      const invoice = document !== undefined && { document };
+      const documents = pick(data, ['document', 'formerDocuments', 'replacedBy']);
       const charge = {
         itemId,
         action: purchase(purchaseId),
         amount,
         dueAt,
         undoes,
-        ...invoice,
-        ...ifSet({ formerDocuments: data.formerDocuments, replacedBy: data.replacedBy }),
+        ...documents,
         corrects: true as const,
       };
       const party = memberParty(enterpriseId);
@@ -89,10 +90,16 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
 );
 
 const kind = 'bulkPurchase';
+interface OfPurchase {
+  readonly purchaseId: string;
+  readonly parts?: number;
+}
+
 const purchase = (id: string): Action => ({ kind, id });
 
-const waiverNoted = ({ purchaseId, enterpriseId }: { readonly purchaseId: string; readonly enterpriseId: string }) =>
-  noteWaiver(enterpriseId, purchase(purchaseId));
+function updateWaiver({ data }: { readonly data: OfPurchase & ByEnterprise }): Reaction[] {
+  return noteWaiver(data.enterpriseId, purchase(data.purchaseId));
+}
 
 /** A credit note is posted as the opposite of an invoice. */
 const invoicePosted = (invoice: Invoiced, undoes?: string): Reaction[] => {
@@ -139,10 +146,9 @@ type Invoiced =
  * The members' events of a decision are recorded in `parts`, the first one with the decision itself. Each command
  * records the next part, and the last command continues the purchase.
  */
-const continuePurchase = ({
-  purchaseId,
-  parts = 1,
-}: {
-  readonly purchaseId: string;
-  readonly parts?: number;
-}): Reaction[] => Array.from({ length: parts }, () => ({ type: 'ContinuePurchase', data: { purchaseId } }));
+const continuePurchase = ({ purchaseId, parts = 1 }: OfPurchase): Reaction[] =>
+  Array.from({ length: parts }, () => ({ type: 'ContinuePurchase', data: { purchaseId } }));
+
+function continueAfter({ data }: { readonly data: OfPurchase }): Reaction[] {
+  return continuePurchase(data);
+}

@@ -31,7 +31,7 @@ import { budgetFields, campaignFields, type BudgetLine, type CampaignEvent } fro
 import { refusal } from './refusals';
 import type { Campaign, CampaignState } from './state';
 
-export type CampaignRule<Data, Lookups = unknown> = ActionRule<Campaign, Data, Lookups>;
+export type CampaignRule<Data = unknown, Lookups = unknown> = ActionRule<Campaign, Data, Lookups>;
 
 /** The id of the campaign that this command opens. */
 export const newCampaignId = newIdOf('campaign');

@@ -19,7 +19,7 @@ import { spentOn, type Campaign } from './state';
 type Ending = RecordedCampaignEvent<'CampaignEnded'>['data'];
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<SharingOutState> };
 
-const nothingWaits: CampaignRule<unknown> = ({ costs }) =>
+const nothingWaits: CampaignRule = ({ costs }) =>
   costs.some(({ awaitsApproval, voided }) => awaitsApproval === true && !voided) ? refusal('COSTS_PENDING') : undefined;
 
 /** Without the reason, a cancelled campaign would look as if it had taken place. */
@@ -46,7 +46,7 @@ const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { da
  * the joint cost, and the part that others paid, which is no saving. Example: alone 900, spent 700, paid 300 gives a
  * saving of 200 and a subsidy of 400.
  */
-function partsOf(
+function computeSavings(
   campaign: Campaign,
   { spent, enterpriseIds }: Pick<Ending, 'spent' | 'enterpriseIds'>,
   fundings: readonly Funding[],
@@ -98,7 +98,7 @@ export const EndCampaign = campaignCommand<MoneyLookups, typeof fields>({
     const spent = money(Math.max(recorded, posted), campaign.currency);
     const fundings = openOrRaisedFundings(funding.state);
     const { enterpriseIds = campaign.ended?.enterpriseIds ?? [] } = data;
-    const parts = data.reason === undefined ? partsOf(campaign, { spent, enterpriseIds }, fundings) : [];
+    const parts = data.reason === undefined ? computeSavings(campaign, { spent, enterpriseIds }, fundings) : [];
     const fundingIds = fundings.map(({ fundingId }) => fundingId);
     return accept({ type: 'CampaignEnded', data: { ...data, spent, fundingIds, enterpriseIds, parts } });
   },

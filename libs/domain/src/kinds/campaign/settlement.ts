@@ -1,5 +1,5 @@
-import { defineProcessManager } from '../../framework/process-manager';
 import { creditor, postCredit, postCancellation } from '../../accounts/settlement/postings';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import type { CampaignEvent, RecordedCampaignEvent } from './events';
 
 /**
@@ -7,8 +7,8 @@ import type { CampaignEvent, RecordedCampaignEvent } from './events';
  * end each funding returns what was not spent.
  */
 export const campaignSettlementProcess = defineProcessManager<CampaignEvent>('campaign-settlement', {
-  CampaignCostRecorded: ({ data }) => (data.awaitsApproval ? [] : incurred(data)),
-  CampaignCostApproved: ({ data }) => incurred(data),
+  CampaignCostRecorded: ({ data }) => (data.awaitsApproval ? [] : postCost(data)),
+  CampaignCostApproved: ({ data }) => postCost(data),
   CampaignCostVoided: ({ data: { campaignId, costId: undoes, supplierId } }) =>
     postCancellation(creditor(campaign(campaignId), supplierId), {
       itemId: `${undoes}_void`,
@@ -21,17 +21,8 @@ export const campaignSettlementProcess = defineProcessManager<CampaignEvent>('ca
 
 const campaign = (id: string) => ({ kind: 'campaign', id });
 
-const incurred = ({
-  campaignId,
-  costId: itemId,
-  supplierId,
-  amount,
-  dueAt,
-}: RecordedCampaignEvent<'CampaignCostApproved'>['data']) =>
-  postCredit(creditor(campaign(campaignId), supplierId), {
-    itemId,
-    action: campaign(campaignId),
-    amount,
-    dueAt,
-    against: 'cost',
-  });
+function postCost(cost: RecordedCampaignEvent<'CampaignCostApproved'>['data']): Reaction[] {
+  const { costId: itemId, supplierId, amount, dueAt } = cost;
+  const action = campaign(cost.campaignId);
+  return postCredit(creditor(action, supplierId), { itemId, action, amount, dueAt, against: 'cost' });
+}

@@ -1,19 +1,20 @@
 // Costs of a campaign, and what members sold because of it.
-import { accept, money, newIdOf, described, type EnterpriseId, type Money, recordAs } from '@jointly/kernel';
-import { noSuch } from '../../framework/refusals';
-import { isNotClusterAgent, requiresMembership, requiresRole } from '../../authority';
-import { evidenceSchema } from '../../parts/evidence';
+import { omit } from 'es-toolkit';
+import { accept, money, newIdOf, described, recordAs, type EnterpriseId, type Money } from '@jointly/kernel';
+import { requiresMembership, requiresRole, mayKeepBooks } from '../../authority';
+import { getOrThrow } from '../../framework/get-or-throw';
 import { withEnterprise } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
+import { amountSchema, enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
 import { areValidAmounts } from '../../parts/amounts';
 import { notInOwnMatter } from '../../parts/another-person';
 import { costStands, isProposedByAnother, costIdField } from '../../parts/cost';
 import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../parts/creditor';
-import { getOrThrow } from '../../framework/get-or-throw';
-import { amountSchema, enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
+import { evidenceSchema } from '../../parts/evidence';
 import { memberCampaignCommand, campaignCommand, type CampaignRule } from './budget';
 import { campaignCostFields } from './events';
 import { refusal } from './refusals';
-import { spentOn } from './state';
+import { spentOn, type Campaign } from './state';
 
 /** The id of the cost that this command records. */
 export const newCampaignCostId = newIdOf('cost');
@@ -22,8 +23,6 @@ const namesBudgetLine: CampaignRule<{ readonly line: string; readonly amount: Mo
   if (!lines.some(({ name }) => name === data.line)) return noSuch('budget line', 'line');
   return data.amount.minor > 0 ? undefined : refusal('AMOUNT_NOT_POSITIVE');
 };
-
-const mayKeepBooks = [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent] as const;
 
 export const RecordCampaignCost = campaignCommand({
   type: 'RecordCampaignCost',
@@ -45,6 +44,11 @@ export const RecordCampaignCost = campaignCommand({
   },
 });
 
+const withCost = <Data extends { readonly costId: string }>(data: Data, { costs }: Campaign) => ({
+  ...data,
+  ...omit(getOrThrow(costs, data.costId), ['by', 'awaitsApproval', 'voided']),
+});
+
 export const ApproveCampaignCost = campaignCommand({
   type: 'ApproveCampaignCost',
   description: 'Another person approves a cost that exceeds its line. From then on it counts.',
@@ -52,10 +56,7 @@ export const ApproveCampaignCost = campaignCommand({
   fields: costIdField,
   allowed: mayKeepBooks,
   rules: [isProposedByAnother],
-  decide: ({ data }, { costs }) => {
-    const { by: _, awaitsApproval: __, voided: ___, ...cost } = getOrThrow(costs, data.costId);
-    return accept({ type: 'CampaignCostApproved', data: { ...data, ...cost } });
-  },
+  decide: ({ data }, campaign) => accept({ type: 'CampaignCostApproved', data: withCost(data, campaign) }),
 });
 
 export const VoidCampaignCost = campaignCommand({
@@ -65,10 +66,7 @@ export const VoidCampaignCost = campaignCommand({
   fields: { ...costIdField, reason: described(reasonSchema, 'What is wrong with it.') },
   allowed: mayKeepBooks,
   rules: [costStands],
-  decide: ({ data }, { costs }) => {
-    const { by: _, awaitsApproval: __, voided: ___, ...cost } = getOrThrow(costs, data.costId);
-    return accept({ type: 'CampaignCostVoided', data: { ...data, ...cost } });
-  },
+  decide: ({ data }, campaign) => accept({ type: 'CampaignCostVoided', data: withCost(data, campaign) }),
 });
 
 export const ReportCampaignSales = memberCampaignCommand({

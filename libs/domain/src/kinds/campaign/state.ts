@@ -1,9 +1,10 @@
 import { Map } from 'immutable';
+import { omit, sumBy } from 'es-toolkit';
 import type { Currency, EnterpriseId, EventId, RecordedEvent, Money, PersonId } from '@jointly/kernel';
 import { withDelegate, type Delegates } from '../../authority/delegates';
 import { evolveByType } from '../../framework/fold-table';
-import type { JudgedCost } from '../../parts/cost';
 import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
+import type { JudgedCost } from '../../parts/cost';
 import type { BudgetLine, CampaignEvent, RecordedCampaignEvent } from './events';
 
 type Proposal = RecordedCampaignEvent<'CampaignBudgetProposed'>['data'];
@@ -61,7 +62,7 @@ const folded = evolveByType<CampaignState, CampaignEvent>({
   CampaignBudgetApproved: ({ proposed: _, ...campaign }, { data: { lines } }) => ({ ...campaign, lines }),
   CampaignBudgetRejected: ({ proposed: _, ...campaign }) => campaign,
   CampaignCostRecorded: (campaign, { data, metadata: { actor: by } }) => {
-    const { campaignId: _, costId, evidence: __, ...cost } = data;
+    const { costId, ...cost } = omit(data, ['campaignId', 'evidence']);
     return { ...campaign, costs: campaign.costs.set(costId, { ...cost, by }) };
   },
   CampaignCostApproved: (campaign, { data: { costId } }) => {
@@ -88,7 +89,6 @@ export const evolveCampaign = (state: CampaignState, event: RecordedEvent<Campai
 
 /** What was spent on a budget line so far, in minor units. */
 export const spentOn = ({ costs }: Campaign, name: string): number =>
-  costs.reduce((sum, { line, amount, awaitsApproval, voided }) => {
-    const counts = line === name && !awaitsApproval && !voided;
-    return counts ? sum + amount.minor : sum;
-  }, 0);
+  sumBy([...costs.values()], ({ line, amount, awaitsApproval, voided }) =>
+    line === name && !awaitsApproval && !voided ? amount.minor : 0,
+  );

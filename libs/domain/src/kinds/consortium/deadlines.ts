@@ -15,14 +15,15 @@ interface Due extends Deadline {
  * Everything that happens at a fixed time without a command: a meeting begins, its votes are counted, a member leaves,
  * or the time to register ends.
  */
-function duesOf(consortium: Consortium): Due[] {
+function listDeadlines(consortium: Consortium): Due[] {
   const { status, enterpriseId, registrationDueAt, meetings, leaving } = consortium;
   if (status === 'DISSOLVED' || status === 'ABANDONED') return [];
   const registration = { name: 'registration', due: registrationDueAt, passed: () => [abandonedEvent(consortium)] };
   return [
     ...(enterpriseId === undefined ? [registration] : []),
     ...[...meetings].flatMap(([meetingId, { opened, startsAt, endsAt, byTellers, items }]): Due[] => {
-      if (!opened) return [{ name: meetingId, due: startsAt, passed: () => [meetingOpened(consortium, meetingId)] }];
+      if (!opened)
+        return [{ name: meetingId, due: startsAt, passed: () => [meetingOpenedEvent(consortium, meetingId)] }];
       // Votes that tellers count in the room are decided when their count is confirmed, not at a fixed time.
       const undecidedItems = byTellers ? [] : [...items].filter(([, { result }]) => !result);
       return undecidedItems.map(([itemId]) => ({
@@ -39,20 +40,20 @@ function duesOf(consortium: Consortium): Due[] {
   ];
 }
 
-const meetingOpened = (consortium: Consortium, meetingId: string): ConsortiumEvent => {
+const meetingOpenedEvent = (consortium: Consortium, meetingId: string): ConsortiumEvent => {
   const { consortiumId, shares } = consortium;
   const electorate = [...shares.keys()].map((id) => ({ enterpriseId: id, votes: countVotes(consortium, id) }));
   return { type: 'MeetingOpened', data: { consortiumId, meetingId, electorate } };
 };
 
 export const consortiumDeadlines = (state: ConsortiumState): readonly Deadline[] =>
-  state.status === 'ABSENT' ? [] : duesOf(state).map(({ name, due }) => ({ name, due }));
+  state.status === 'ABSENT' ? [] : listDeadlines(state).map(({ name, due }) => ({ name, due }));
 
 export const passConsortiumDeadline = (
   state: ConsortiumState,
   { name }: Deadline,
   now: Instant,
 ): readonly ConsortiumEvent[] =>
-  duesOf(requireExisting(state))
+  listDeadlines(requireExisting(state))
     .find((due) => due.name === name)!
     .passed(now);

@@ -16,7 +16,7 @@ import {
   type PlainAccount,
 } from '../../testing';
 import { AgreeToShareTransfer, FoundConsortium, LeaveConsortium, type Motion } from '.';
-import { lossOf } from './rules/guarantees';
+import { coverLoss } from './rules/guarantees';
 import { drawUpAnnualAccounts, shareCapital } from './rules/share-value';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
@@ -170,7 +170,7 @@ describe('A share of which a founder paid any part', () => {
   it('does not lower the other shares’ value when the founder’s own guarantee is lost', () => {
     const staysAsItIs = (minor: number) => {
       const guarantee = { enterpriseId: first, debt: etb(900_000), part: '7/10' };
-      expect(lossOf(paid(minor, 'NOTHING'), guarantee).perShare).toEqual(price);
+      expect(coverLoss(paid(minor, 'NOTHING'), guarantee).perShare).toEqual(price);
     };
     fc.assert(fc.property(anyPart, staysAsItIs));
   });

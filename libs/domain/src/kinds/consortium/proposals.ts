@@ -1,6 +1,6 @@
+import { toTerms, type ProposalsOf } from '../../framework/proposals';
 import type { ConsortiumEvent } from './events';
 import type { Consortium } from './state/consortium';
-import type { ProposalsOf } from '../../framework/proposals';
 
 /** What a second person decides on in a consortium. */
 export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
@@ -9,12 +9,8 @@ export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
       id,
       kind: 'VOTE_COUNT',
       consortiumId,
-      amount: null,
       data: { consortiumId, reportId: id },
-      terms: Object.entries({ votesFor, votesAgainst, abstained }).map(([field, votes]) => ({
-        field,
-        value: `${votes}`,
-      })),
+      terms: toTerms({ votesFor, votesAgainst, abstained }),
       approve: 'ConfirmVotes',
       reject: 'RejectVotes',
     }),

@@ -15,8 +15,8 @@ import { defineProcessManager, type Reaction } from '../../framework/process-man
 import { associationBook } from '../../framework/streams';
 import type { FundingEvent } from '../../funding/events';
 import type { ConsortiumEvent, RecordedConsortiumEvent } from './events';
-import { claimOf } from './rules/guarantees';
-import { loanOf } from './state/evolve';
+import { claimItemId } from './rules/guarantees';
+import { loanItemId } from './state/evolve';
 
 /**
  * Connects consortia with accounts and fundings, as a table of reactions without state: members owe the price of their
@@ -82,7 +82,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       // The lender owes the loan until it pays it out. From then on the consortium owes it, see `LoanReceived`.
       if (subject === 'BORROW')
         return postDebt(supplierParty(supplierId!), {
-          itemId: loanOf(decisionId),
+          itemId: loanItemId(decisionId),
           action: consortium(data),
           amount: amount!,
         });
@@ -99,7 +99,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
   // lender has to pay out. What was written off was never paid, so it counts as unpaid.
   (event) =>
     itemsWithNewStatus(event, kind).map(({ action: { id: consortiumId, part }, itemId: chargeId, open, lost = 0 }) =>
-      part !== undefined && chargeId === claimOf(part)
+      part !== undefined && chargeId === claimItemId(part)
         ? request('RecordRecovery', { consortiumId, guaranteeId: part, open: open + lost })
         : request('RecordSharesPaid', { consortiumId, chargeId, open: open + lost }),
     ),
@@ -146,7 +146,7 @@ const request = (type: string, data: object): Reaction => ({ type, data: data as
 function guaranteeCalled(claim: RecordedConsortiumEvent<'GuaranteeCalled'>['data']): Reaction[] {
   const { guaranteeId, enterpriseId, supplierId, companyId, amount, dueAt } = claim;
   const claimItem = { action: { ...consortium(claim), part: guaranteeId }, amount };
-  const recourse = postDebt(memberParty(enterpriseId), { ...claimItem, itemId: claimOf(guaranteeId), dueAt });
+  const recourse = postDebt(memberParty(enterpriseId), { ...claimItem, itemId: claimItemId(guaranteeId), dueAt });
   const paid = { ...claimItem, itemId: `${guaranteeId}_paid` };
   if (supplierId !== undefined) return [...recourse, ...postCredit(supplierParty(supplierId), { ...paid, dueAt })];
   const inAssociation = (part: string) => ({ ...claimItem, ...inAssociationBook, itemId: `${guaranteeId}_${part}` });

@@ -15,7 +15,7 @@ import { requireExisting } from '../../framework/existing';
 import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import type { JointSaleEvent, PriceList } from './events';
 import { isComplete } from './phase';
-import { bindingPromisesOf, membersOf, noPrices, totalOf, worthOf } from './rules';
+import { findBindingPromises, participants, noPrices, totalOf, worthOf } from './rules';
 import { expectedCosts } from './sharing';
 import type { JointSaleState, Sale } from './state';
 
@@ -55,7 +55,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   ],
   SaleDelivered: (_before, event, sale) => (sale.ended ? deliveryObligation(sale, event.data.enterpriseId, event) : []),
   SaleHandOverEnded: (_before, event, sale) =>
-    [...membersOf(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
+    [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
   SalePromiseExcused: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
   SaleLotSent: noFacts,
   SaleLotJudged: noFacts,
@@ -117,7 +117,7 @@ function withdrawnOrRestoredGains(before: JointSaleState, _event: RecordedEvent,
  */
 function promisedGain(sale: Sale, enterpriseId: EnterpriseId, prices: PriceList): Gain {
   const { saleId, item } = sale;
-  const bindingPromises = bindingPromisesOf(sale, prices, enterpriseId);
+  const bindingPromises = findBindingPromises(sale, prices, enterpriseId);
   const alone = worthOf(sale, bindingPromises, gatePricesFor(sale, prices));
   return {
     saleId,
@@ -143,26 +143,26 @@ function gains(sale: Sale, prices: PriceList, stage: SavingStage): NewFact[] {
 
 /** The gains by the proposed contract. Without one, they are those of the approved contract, or nothing. */
 function estimatedGains(_before: JointSaleState, _event: RecordedEvent, sale: Sale): NewFact[] {
-  return gains(sale, sale.proposed ?? pricesIn(sale), 'ESTIMATED');
+  return gains(sale, sale.proposed ?? pricesInForce(sale), 'ESTIMATED');
 }
 
 /** A cost lowers what is expected of the proposed contract, and of the one that is approved. */
 const gainsAfterCosts = (sale: Sale): NewFact[] => [
   ...(sale.proposed ? gains(sale, sale.proposed, 'ESTIMATED') : []),
-  ...(sale.contract ? gains(sale, pricesIn(sale), 'CONTRACTED') : []),
+  ...(sale.contract ? gains(sale, pricesInForce(sale), 'CONTRACTED') : []),
 ];
 
-const pricesIn = ({ status, contract }: Sale): PriceList =>
+const pricesInForce = ({ status, contract }: Sale): PriceList =>
   status === 'CANCELLED' ? noPrices : (contract ?? noPrices);
 
 function commitmentFacts(_before: JointSaleState, event: RecordedEvent, sale: Sale): NewFact[] {
   if (!sale.contract) return [];
   const commitments = [...sale.promises.keys()].flatMap((enterprise) => {
-    const { quantity, due: value } = promisedGain(sale, enterprise, pricesIn(sale));
+    const { quantity, due: value } = promisedGain(sale, enterprise, pricesInForce(sale));
     const commitment = { fact: 'committed' as const, enterprise, quantity, value, binding: quantity.value !== '0' };
     return [about(sale, commitment), ...deliveryObligation(sale, enterprise, event)];
   });
-  return [...commitments, ...gains(sale, pricesIn(sale), 'CONTRACTED')];
+  return [...commitments, ...gains(sale, pricesInForce(sale), 'CONTRACTED')];
 }
 
 /**
@@ -176,7 +176,7 @@ function deliveryObligation(
   { association: counterparty }: RecordedEvent,
 ): NewFact[] {
   const { saleId, deliveries, contract, ended, excused, item } = sale;
-  const { quantity, due: value } = promisedGain(sale, enterprise, pricesIn(sale));
+  const { quantity, due: value } = promisedGain(sale, enterprise, pricesInForce(sale));
   const { deliveryDueAt: dueAt } = contract!;
   const obligation = `${saleId}_${enterprise}`;
   const owing = { counterparty, dueAt, graceDays: 0, value };

@@ -23,7 +23,7 @@ import {
   RecordSaleCost,
   RejectSaleContract,
 } from './commands';
-import { bindingPromisesOf } from './rules';
+import { findBindingPromises } from './rules';
 
 const first = memberId(1);
 
@@ -50,7 +50,7 @@ describe('A promise to sell', () => {
     story.promises(2, 300, { leastPrice: price('2.61') });
     story.contracts(500);
     const contract = story.sale.contract!;
-    expect([first, memberId(2)].map((id) => bindingPromisesOf(story.sale, contract, id).length)).toEqual([1, 0]);
+    expect([first, memberId(2)].map((id) => findBindingPromises(story.sale, contract, id).length)).toEqual([1, 0]);
   });
 
   it('can’t change while a contract waits for approval', () => {

@@ -6,7 +6,7 @@ import type { Sale } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
 
 /** What all members earned in the sale, beside what traders would have paid them. */
-function gainIn({ credits, currency }: Sale) {
+function describeGain({ credits, currency }: Sale) {
   const total = (part: 'proceeds' | 'costs' | 'due' | 'alone') =>
     money(
       sumBy([...credits.values()], ({ share }) => share?.[part].minor ?? 0),
@@ -17,10 +17,7 @@ function gainIn({ credits, currency }: Sale) {
   return { proceeds: total('proceeds'), costs: total('costs'), earned, atTheGate, gain };
 }
 
-/**
- * What a second person decides on in a joint sale. `opened` has the events that make a proposal. The other tables have
- * the events that end one, with its id or the field that contains it.
- */
+/** What a second person decides on in a joint sale. */
 export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   opened: {
     SaleContractProposed: ({ saleId, contractId: id, estimatedValue: amount }) => ({
@@ -38,7 +35,6 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
         id: saleId,
         kind: 'GAIN',
         saleId,
-        amount: null,
         approve: 'VerifySaleGain',
         data: { saleId, shareId },
       },
@@ -48,7 +44,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
     // The proceeds are shared already. What waits is the gain.
     SaleProceedsShared: {
       leftOut: ['dueAt', 'isFinal', 'fromBuyer', 'fromReserve', 'lost'],
-      effects: (_, sale) => gainIn(sale),
+      effects: (_, sale) => describeGain(sale),
     },
   },
   changesOfPapers: {

@@ -10,8 +10,9 @@ import {
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
-import type { ActionRule } from '../../joint-action/commands-on';
 import { firstRefusalIn } from '../../framework/first-refusal';
+import type { ByEnterprise } from '../../framework/lookups';
+import type { ActionRule } from '../../joint-action/commands-on';
 import { moneyRefusal } from '../../parts/amounts';
 import { toBookCurrency } from '../../parts/exchange';
 import type { PriceList, Promised } from './events';
@@ -19,23 +20,23 @@ import { refusal } from './refusals';
 import type { Sale } from './state';
 
 /** A rule about the sale itself. */
-export type SaleRule<Data, Lookups = unknown> = ActionRule<Sale, Data, Lookups>;
+export type SaleRule<Data = unknown, Lookups = unknown> = ActionRule<Sale, Data, Lookups>;
 
 /** The most members of a sale, since the parts of all of them are recorded in one append. */
 const mostMembers = 500;
 
 /** The members that promised or delivered something. Each delivery credits its member with an amount. */
-export const membersOf = ({ promises, credits }: Sale): ReadonlySet<EnterpriseId> =>
+export const participants = ({ promises, credits }: Sale): ReadonlySet<EnterpriseId> =>
   new Set([...promises.keys(), ...credits.keys()]);
 
-export const hasRoomForMember: SaleRule<{ readonly enterpriseId: EnterpriseId }> = (sale, { data }) => {
-  const members = membersOf(sale);
+export const hasRoomForMember: SaleRule<ByEnterprise> = (sale, { data }) => {
+  const members = participants(sale);
   return members.has(data.enterpriseId) || members.size < mostMembers
     ? undefined
     : refusal('SALE_FULL', { most: mostMembers });
 };
 
-export const isContracted: SaleRule<unknown> = ({ contract }) => (contract ? undefined : refusal('NOT_CONTRACTED'));
+export const isContracted: SaleRule = ({ contract }) => (contract ? undefined : refusal('NOT_CONTRACTED'));
 
 /** The refusal if a list names an unknown grade or one twice, or if `all` are required and one is missing. */
 export function gradesRefusal(
@@ -51,7 +52,7 @@ export function gradesRefusal(
 }
 
 /** The currency of all prices in a list. A list in another currency than the sale's has an `exchange` rate. */
-export const currencyOf = ({ currency }: Pick<Sale, 'currency'>, { prices, exchange }: PriceList): Currency =>
+export const listCurrency = ({ currency }: Pick<Sale, 'currency'>, { prices, exchange }: PriceList): Currency =>
   (exchange && prices[0]?.unitPrice.currency) ?? currency;
 
 /** Checks a price list for some or all grades. */
@@ -62,7 +63,7 @@ export const arePrices =
     firstRefusalIn(list.prices, ({ grade, unitPrice }, place) => {
       const field = `prices.${place}.unitPrice`;
       const price = { amount: priceOf(list, grade)!.toFixed(), currency: sale.currency };
-      return moneyRefusal({ currency: currencyOf(sale, list) }, unitPrice, field) ?? moneyRefusal(sale, price, field);
+      return moneyRefusal({ currency: listCurrency(sale, list) }, unitPrice, field) ?? moneyRefusal(sale, price, field);
     });
 
 /** The price of a grade in the sale's currency. */
@@ -95,7 +96,7 @@ export const totalOf = (all: readonly Pick<Graded, 'quantity'>[]): Decimal =>
   Decimal.sum(0, ...all.map(({ quantity }) => quantity.value));
 
 /** The part of a promise that binds the member at these prices. Grades below its least price do not. */
-export const bindingPromisesOf = (
+export const findBindingPromises = (
   { promises }: Sale,
   prices: PriceList,
   enterprise: EnterpriseId,
@@ -107,6 +108,10 @@ export const bindingPromisesOf = (
 /** The value at these prices of everything that members have promised. */
 export const poolValue = (sale: Sale, prices: PriceList): Money =>
   sumMoney(
-    [...sale.promises.keys()].map((id) => worthOf(sale, bindingPromisesOf(sale, prices, id), prices)),
+    [...sale.promises.keys()].map((id) => worthOf(sale, findBindingPromises(sale, prices, id), prices)),
     sale.currency,
   );
+
+/** Whether a delivery is in a lot. */
+export const isSent = ({ lots }: Sale, id: string, exceptLot?: string): boolean =>
+  lots.some(({ deliveries }, lotId) => lotId !== exceptLot && deliveries.some(({ deliveryId }) => deliveryId === id));

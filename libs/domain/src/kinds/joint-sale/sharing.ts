@@ -4,14 +4,14 @@ import { allocate, Decimal, money, quantityToDecimal, type EnterpriseId, type Mo
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { PriceList } from './events';
 import { isComplete, isOpen } from './phase';
-import { bindingPromisesOf, gatePricesAt, membersOf, noPrices, totalOf, worthOf } from './rules';
+import { findBindingPromises, gatePricesAt, participants, noPrices, totalOf, worthOf } from './rules';
 import { creditedTo, type Cost, type Delivery, type Sale } from './state';
 
 /** An amount or a quantity for each member. */
 type Parts = ReadonlyMap<EnterpriseId, Decimal>;
 type Part = readonly [EnterpriseId, Decimal];
 
-function summed(parts: Iterable<Part>): Parts {
+function sumByMember(parts: Iterable<Part>): Parts {
   const sums = new Map<EnterpriseId, Decimal>();
   for (const [id, part] of parts) sums.set(id, part.plus(sums.get(id) ?? 0));
   return sums;
@@ -21,7 +21,7 @@ function summed(parts: Iterable<Part>): Parts {
  * Shares an amount in minor units exactly, by the first of these measures that is not zero for everybody. `line` names
  * the amount. It decides who gets the cents that are left over, so that this is not always the same member.
  */
-function shared(
+function shareByMeasure(
   { saleId: action, currency }: Sale,
   minor: number,
   line: string,
@@ -39,7 +39,7 @@ function shared(
  * A member's proceeds are the sum over all lots of: payment × its kilograms ÷ all kilograms. If all who delivered a
  * grade bear its rejected goods together, the sum is over grades instead of lots.
  */
-function proceedsOf(sale: Sale): Parts {
+function shareProceeds(sale: Sale): Parts {
   const { deliveries, lots, terms } = sale;
   const groups = lots.groupBy(({ grade }, lotId) => (terms.rejectsBorneBy === 'GRADE' ? grade : lotId));
   const parts = [...groups].flatMap(([group, groupLots]) => {
@@ -51,35 +51,35 @@ function proceedsOf(sale: Sale): Parts {
         return [enterpriseId, quantityToDecimal(terms.countedWeight === 'SECOND' ? latestQuantity : quantity)];
       }),
     );
-    return shared(sale, minor, group, summed(weights));
+    return shareByMeasure(sale, minor, group, sumByMember(weights));
   });
-  return summed(parts);
+  return sumByMember(parts);
 }
 
 /** The quantity that each member has to hand over at these prices. */
 const promisedAt = (sale: Sale, prices: PriceList): Part[] =>
-  [...sale.promises.keys()].map((id): Part => [id, totalOf(bindingPromisesOf(sale, prices, id))]);
+  [...sale.promises.keys()].map((id): Part => [id, totalOf(findBindingPromises(sale, prices, id))]);
 
 const totalCost = ({ costs }: Sale, bearer: Cost['borneBy']): number =>
   sumBy([...costs.values()], ({ borneBy, amount }) => (borneBy === bearer ? amount.minor : 0));
 
 /** What each member would bear of the costs so far if all handed over what they have to at these prices. */
 export const expectedCosts = (sale: Sale, prices: PriceList): Parts =>
-  new Map(shared(sale, totalCost(sale, 'ALL'), 'costs', new Map(promisedAt(sale, prices))));
+  new Map(shareByMeasure(sale, totalCost(sale, 'ALL'), 'costs', new Map(promisedAt(sale, prices))));
 
 /**
  * Costs are shared by kilograms. A buyer's deduction for a short delivery is shared by the kilograms that are missing
  * without an excuse.
  */
-function costsOf(sale: Sale, handedOver: Parts): Parts {
+function shareCosts(sale: Sale, handedOver: Parts): Parts {
   const { contract, excused } = sale;
   const promised = promisedAt(sale, contract ?? noPrices);
   const missing = promised
     .filter(([id]) => !excused.has(id))
     .map(([id, quantity]): Part => [id, quantity.minus(handedOver.get(id) ?? 0)]);
-  return summed([
-    ...shared(sale, totalCost(sale, 'ALL'), 'costs', handedOver, summed(promised)),
-    ...shared(sale, totalCost(sale, 'SHORT'), 'shortage', summed(missing), handedOver),
+  return sumByMember([
+    ...shareByMeasure(sale, totalCost(sale, 'ALL'), 'costs', handedOver, sumByMember(promised)),
+    ...shareByMeasure(sale, totalCost(sale, 'SHORT'), 'shortage', sumByMember(missing), handedOver),
   ]);
 }
 
@@ -98,14 +98,14 @@ export interface MemberPart {
 export function partsOf(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
   const { deliveries, currency, terms } = sale;
   const byMember = (measure: (one: Delivery) => Decimal): Parts =>
-    summed([...deliveries.values()].map((one) => [one.enterpriseId, measure(one)]));
+    sumByMember([...deliveries.values()].map((one) => [one.enterpriseId, measure(one)]));
   const handedOver = byMember(({ quantity }) => quantityToDecimal(quantity));
   const alone = byMember((one) => new Decimal(worthOf(sale, [one], gatePricesAt(sale, one.weighedAt)).minor));
-  const [proceeds, costs] = [proceedsOf(sale), costsOf(sale, handedOver)];
+  const [proceeds, costs] = [shareProceeds(sale), shareCosts(sale, handedOver)];
   const isFinal = isComplete(sale);
   const amountFor = (parts: Parts, id: EnterpriseId): Money => money(parts.get(id)?.toNumber() ?? 0, currency);
   return new Map(
-    [...membersOf(sale)].sort().map((id) => {
+    [...participants(sale)].sort().map((id) => {
       const own = { proceeds: amountFor(proceeds, id), costs: amountFor(costs, id) };
       const { advances, inAll: credited } = creditedTo(sale, id);
       // The final part can be less than what was credited. The member then owes the difference, or keeps its advances.
@@ -117,7 +117,7 @@ export function partsOf(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
 }
 
 /** Advances that members keep although less came in, in minor units. */
-export const keptAdvancesIn = ({ costs, lots }: Sale, parts: ReadonlyMap<EnterpriseId, MemberPart>): number =>
+export const totalKeptAdvances = ({ costs, lots }: Sale, parts: ReadonlyMap<EnterpriseId, MemberPart>): number =>
   sumBy([...parts.values()], ({ due }) => due.minor) +
   sumBy([...costs.values()], ({ amount }) => amount.minor) -
   sumBy([...lots.values()], ({ result }) => result?.amount.minor ?? 0);

@@ -169,8 +169,7 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
   },
   GatePricesNoted: ({ gatePrices, ...sale }, { data: { prices, notedAt } }) => {
     const others = gatePrices.filter((other) => other.notedAt !== notedAt);
-    const all = sortBy([...others, { prices, notedAt }], ['notedAt']);
-    return { ...sale, gatePrices: all };
+    return { ...sale, gatePrices: sortBy([...others, { prices, notedAt }], ['notedAt']) };
   },
   SaleContractProposed: (sale, { data, metadata }) => ({
     ...sale,
@@ -186,7 +185,7 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
     gatePricesThen: { contracted: sale.gatePrices.at(-1) },
   }),
   SaleContractRejected: ({ proposed: _, ...sale }) => sale,
-  SaleDelivered: delivered,
+  SaleDelivered: withDelivery,
   SaleHandOverEnded: (sale) => ({ ...sale, ended: true }),
   SalePromiseExcused: ({ excused, ...sale }, { data: { enterpriseId, isExcused } }) => ({
     ...sale,
@@ -202,28 +201,27 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
   // `exchange` is the rate if the buyer pays in another currency.
   SaleLotJudged: (sale, { data: { lotId, accepted, deduction, exchange, amount, difference, chargeId } }) => {
     const { result: _, contract = sale.contract!, ...lot } = getOrThrow(sale.lots, lotId);
-    const optionalFields = ifSet({ deduction, exchange });
-    const result = accepted && { accepted, amount, ...optionalFields };
+    const result = accepted && { accepted, amount, ...ifSet({ deduction, exchange }) };
     const lots = sale.lots.set(lotId, { ...lot, ...(result && { result, contract }) });
-    return posted({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
+    return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
   },
   SaleCostRecorded: (sale, { data, metadata: { actor: by } }) => {
     const { costId, supplierId, difference, itemId } = data;
     const costs = data.amount.minor > 0 ? sale.costs.set(costId, { ...data, by }) : sale.costs.delete(costId);
     const changed = { ...withoutSharedProceeds(sale), costs };
-    return supplierId === undefined ? changed : posted(changed, itemId, ofSuppliers, difference);
+    return supplierId === undefined ? changed : withOpenItem(changed, itemId, ofSuppliers, difference);
   },
   SaleProceedsShared: (sale, { data, metadata: { actor: by } }) => {
     const { shareId, fromBuyer, fromReserve, lost, isFinal = false } = data;
     const borne = sale.borne + fromBuyer.minor + fromReserve.minor + lost.minor;
     const shared = { shareId, by, isFinal, isVerified: false };
-    return posted({ ...sale, shared, borne }, shareId, ofBuyer, fromBuyer);
+    return withOpenItem({ ...sale, shared, borne }, shareId, ofBuyer, fromBuyer);
   },
   MemberProceedsShared: (sale, { data: share }) => {
     const { enterpriseId, creditId, amount, due } = share;
     const { advances } = creditedTo(sale, enterpriseId);
     const credits = sale.credits.set(enterpriseId, { advances, inAll: due, share });
-    return posted({ ...sale, credits }, creditId, ofMembers, amount);
+    return withOpenItem({ ...sale, credits }, creditId, ofMembers, amount);
   },
   SaleGainVerified: (sale) => ({ ...sale, shared: { ...sale.shared!, isVerified: true } }),
   SaleSettlementRecorded: (sale, { data: { itemId, settled } }) =>
@@ -236,7 +234,7 @@ export const evolveJointSale = withUnconfirmedCommands(
   (state: JointSaleState, event: RecordedEvent<JointSaleEvent>): Sale => withDelegate(folded(state, event), event),
 );
 
-function delivered(sale: Sale, { data }: RecordedSaleEvent<'SaleDelivered'>): Sale {
+function withDelivery(sale: Sale, { data }: RecordedSaleEvent<'SaleDelivered'>): Sale {
   const { enterpriseId, deliveryId, corrects, grade, quantity, weighedAt, plots, amount, creditId } = data;
   const earlier = sale.deliveries.get(corrects ?? '');
   // For a corrected delivery, `amount` is only the change of its advance.
@@ -247,7 +245,7 @@ function delivered(sale: Sale, { data }: RecordedSaleEvent<'SaleDelivered'>): Sa
   const { advances, inAll, ...credit } = creditedTo(sale, enterpriseId);
   const credited = { ...credit, advances: addMoney(advances, amount), inAll: addMoney(inAll, amount) };
   const credits = sale.credits.set(enterpriseId, credited);
-  return posted({ ...withoutSharedProceeds(sale), deliveries, credits }, creditId, ofMembers, amount);
+  return withOpenItem({ ...withoutSharedProceeds(sale), deliveries, credits }, creditId, ofMembers, amount);
 }
 
 /** For a change after which the members' parts have to be calculated again. */
@@ -257,7 +255,7 @@ export const creditedTo = ({ credits, currency }: Sale, enterprise: EnterpriseId
   credits.get(enterprise) ?? { advances: money(0, currency), inAll: money(0, currency) };
 
 /** Notes an item that was posted to an account and is open. Items of zero are not posted. */
-const posted = (sale: Sale, itemId: string, purpose: string, { minor }: Money): Sale =>
+const withOpenItem = (sale: Sale, itemId: string, purpose: string, { minor }: Money): Sale =>
   minor === 0 ? sale : withItemStatus(sale, itemId, purpose, false);
 
 function withItemStatus(sale: Sale, itemId: string, purpose: string, settled: boolean): Sale {

@@ -49,7 +49,7 @@ export const {
   isUnderway: () => undefined,
 });
 
-export type MarkRule<Data, Lookups = unknown> = ActionRule<QualityMark, Data, Lookups>;
+export type MarkRule<Data = unknown, Lookups = unknown> = ActionRule<QualityMark, Data, Lookups>;
 
 export const ChangeMarkCriteria = markCommand({
   type: 'ChangeMarkCriteria',

@@ -15,7 +15,7 @@ import {
 } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole } from '../../authority';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { withEnterprise } from '../../framework/lookups';
+import { withEnterprise, type ByEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, reasonSchema } from '../../framework/schemas';
 import { notInOwnMatter } from '../../parts/another-person';
@@ -39,18 +39,18 @@ type Consequences = Partial<Record<MarkLicence['standing'], MarkDecision>>;
 const afterPassing: Consequences = { SUSPENDED: 'RESTORE', REVOKED: 'RESTORE' };
 const afterFailing: Consequences = { VALID: 'SUSPEND', SUSPENDED: 'REVOKE' };
 
-const standingOf = (mark: QualityMark, { enterpriseId }: Audit, now: Instant) =>
+const licenceStanding = (mark: QualityMark, { enterpriseId }: Audit, now: Instant) =>
   licenceAt(holderIn(mark, enterpriseId).licences, now)?.standing;
 
-function consequenceOf(mark: QualityMark, audit: Audit, now: Instant): MarkDecision | undefined {
+function findConsequence(mark: QualityMark, audit: Audit, now: Instant): MarkDecision | undefined {
   if (audit.subject === 'APPLICATION') return audit.passed ? 'GRANT' : undefined;
-  return (audit.passed ? afterPassing : afterFailing)[standingOf(mark, audit, now)!];
+  return (audit.passed ? afterPassing : afterFailing)[licenceStanding(mark, audit, now)!];
 }
 
 const canBeAudited: MarkRule<Audit> = (mark, { data, now }) => {
   if (data.subject === 'APPLICATION')
     return holderIn(mark, data.enterpriseId).application ? undefined : refusal('NOT_APPLIED_FOR');
-  const standing = standingOf(mark, data, now);
+  const standing = licenceStanding(mark, data, now);
   return standing && standing !== 'GIVEN_UP' && standing !== 'EXPIRED' ? undefined : refusal('NOT_LICENSED');
 };
 
@@ -59,7 +59,9 @@ const canBeAudited: MarkRule<Audit> = (mark, { data, now }) => {
  * even if the member applies for a new licence.
  */
 const isByAnotherAuditor: MarkRule<Audit> = (mark, { actor, data, now }) =>
-  data.passed && afterPassing[standingOf(mark, data, now)!] && holderIn(mark, data.enterpriseId).auditedBy === actor
+  data.passed &&
+  afterPassing[licenceStanding(mark, data, now)!] &&
+  holderIn(mark, data.enterpriseId).auditedBy === actor
     ? refusal('SAME_PERSON')
     : undefined;
 
@@ -78,14 +80,14 @@ export const RecordMarkAudit = markCommand({
   allowed: [requiresRole('INSPECTOR', 'VERIFIER')],
   rules: [notInOwnMatter, canBeAudited, isByAnotherAuditor],
   decide: ({ id, now, data: { endangers, ...audit } }, mark) => {
-    const decision = consequenceOf(mark, audit, now);
+    const decision = findConsequence(mark, audit, now);
     const decidableAt = audit.passed || endangers ? now : later(now, timeToAnswer);
     const consequence = decision && { decision, decidableAt };
     return accept({ type: 'MarkAudited', data: { ...audit, auditId: newId('audit', id), ...consequence } });
   },
 });
 
-const hasNotice: MarkRule<{ readonly enterpriseId: EnterpriseId }> = (mark, { data }) => {
+const hasNotice: MarkRule<ByEnterprise> = (mark, { data }) => {
   const decision = holderIn(mark, data.enterpriseId).pending.get('LICENCE')?.decision;
   return decision === 'SUSPEND' || decision === 'REVOKE' ? undefined : refusal('NO_NOTICE');
 };

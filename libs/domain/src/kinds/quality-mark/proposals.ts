@@ -2,10 +2,7 @@ import type { QualityMarkEvent } from './events';
 import { holderIn, markDecisionId, type QualityMark } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
 
-/**
- * What a second person decides on in a quality mark. `opened` has the events that make a proposal. The other tables
- * have the events that end one, with its id or the field that contains it.
- */
+/** What a second person decides on in a quality mark. */
 export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
   opened: {
     MarkAudited: ({ markId, enterpriseId, subject, auditId, decision }) =>
@@ -14,7 +11,6 @@ export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
         kind: 'MARK',
         markId,
         enterpriseId,
-        amount: null,
         approve: 'ApproveMarkDecision',
         reject: 'TurnDownMarkDecision',
         terms: [{ field: 'decision', value: decision }],

@@ -3,6 +3,7 @@ import { Map } from 'immutable';
 import { partId, enumSchema, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import { withDelegate, type Delegates } from '../../authority/delegates';
 import { evolveByType } from '../../framework/fold-table';
+import type { ByEnterprise } from '../../framework/lookups';
 import type { MarkDecision, RecordedMarkEvent, MarkSubject, QualityMarkEvent } from './events';
 
 export const markStanding = enumSchema('MarkStanding', 'The standing of a licence.', {
@@ -81,13 +82,12 @@ const standingAfter = { GRANT: 'VALID', RESTORE: 'VALID', SUSPEND: 'SUSPENDED', 
 
 const withHolder = (
   mark: QualityMark,
-  { enterpriseId }: OfHolder,
+  { enterpriseId }: ByEnterprise,
   change: (holder: MarkHolder) => MarkHolder,
 ): QualityMark => ({
   ...mark,
   holders: mark.holders.set(enterpriseId, change(holderIn(mark, enterpriseId))),
 });
-type OfHolder = { readonly enterpriseId: EnterpriseId };
 
 /** Removes the pending decision, and the application if the decision was about it. */
 const withoutPending = (holder: MarkHolder, subject: MarkSubject): MarkHolder => ({

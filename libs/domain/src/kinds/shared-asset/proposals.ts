@@ -16,7 +16,6 @@ const bookingProposal = ({ assetId, bookingId, enterpriseId }: BookingIds): Prop
   kind: 'BOOKING',
   assetId,
   enterpriseId,
-  amount: null,
   approve: 'ApproveBooking',
   reject: 'DeclineBooking',
   data: { assetId, bookingId, enterpriseId },
@@ -28,17 +27,13 @@ const standingTerms = [
   ...(['returnGraceHours', 'paymentDueDays', 'reference'] as const),
 ];
 
-/**
- * What a second person decides on in a shared asset. `opened` has the events that make a proposal. The other tables
- * have the events that end one, with its id or the field that contains it.
- */
+/** What a second person decides on in a shared asset. */
 export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
   opened: {
     HireBaselineDeclared: ({ assetId, baselineId: id }) => ({
       id,
       kind: 'BASELINE',
       assetId,
-      amount: null,
       approve: 'VerifyHireBaseline',
       data: { assetId, baselineId: id },
     }),

@@ -14,7 +14,6 @@ const proposals: ProposalsOf<JoinEvent> = {
       id: joinProposalId({ duplicateId }),
       kind: 'JOIN',
       subjectId: duplicateId,
-      amount: null,
       approve: 'ConfirmJoin',
       reject: 'RejectJoin',
       data: { joinId, duplicateId, originalId },

@@ -38,7 +38,7 @@ const longestLife = days(732);
 export const newProgramKeyId = newIdOf('programKey');
 
 type Known = AssociationLookups & { readonly restores: StreamState<Restores> };
-type Rule<Data> = Policy<Data, KeysState, Known>;
+type Rule<Data = unknown> = Policy<Data, KeysState, Known>;
 
 const { command: keyCommand } = commandsIn<KeysState, KeyEvent, Known>({
   stream: ({ association }) => programKeysStream(association),
@@ -46,7 +46,7 @@ const { command: keyCommand } = commandsIn<KeysState, KeyEvent, Known>({
   allowed: [requiresRole(...bookkeepingRoles)],
 });
 
-const hasRoom: Rule<unknown> = ({ now }, { keys }, known) =>
+const hasRoom: Rule = ({ now }, { keys }, known) =>
   keys.filter((key) => !hasKeyEnded(keyStatusOf(key, known, now))).length < mostKeys
     ? undefined
     : refusal('TOO_MANY_KEYS', { most: mostKeys });

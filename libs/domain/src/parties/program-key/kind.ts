@@ -22,7 +22,6 @@ const proposalOf =
   ({ programKeyId }: { readonly programKeyId: string }): Proposal => ({
     id: programKeyId,
     kind,
-    amount: null,
     approve: ApproveProgramKey.type,
     reject: RevokeProgramKey.type,
     data: { programKeyId },

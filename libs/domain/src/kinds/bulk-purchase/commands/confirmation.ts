@@ -24,29 +24,19 @@ import { contractEvents } from '../rules/sharing';
 import type { Purchase } from '../state/purchase';
 import { purchaseCommand } from './purchase-command';
 
-export const isUndecided: PurchaseRule<unknown> = ({ confirmation }) =>
+export const isUndecided: PurchaseRule = ({ confirmation }) =>
   confirmation ? refusal('ALREADY_CONFIRMED') : undefined;
 
-/** `outlookOf` calculates who would stay committed at the price that is reached, and why the purchase could fail. */
-const canGoAhead: PurchaseRule<unknown> = (purchase) => {
+const canGoAhead: PurchaseRule = (purchase) => {
   const { failure } = outlookOf(purchase);
-  switch (failure) {
-    case 'THRESHOLD_NOT_MET': {
-      const { minimumQuantity: quantity, minimumMembers: members } = purchase.terms;
-      return refusal(failure, { quantity, members });
-    }
-    case 'DIRECT_AWARD_LIMIT_EXCEEDED':
-      return refusal(failure, { limit: purchase.award!.limit! });
-    case 'NO_AWARD':
-    case 'MINIMUM_ORDER_NOT_REACHED':
-      return refusal(failure);
-    case undefined:
-      return undefined;
-  }
+  const { minimumQuantity: quantity, minimumMembers: members } = purchase.terms;
+  if (failure === 'THRESHOLD_NOT_MET') return refusal(failure, { quantity, members });
+  if (failure === 'DIRECT_AWARD_LIMIT_EXCEEDED') return refusal(failure, { limit: purchase.award!.limit! });
+  return failure && refusal(failure);
 };
 
 /** Members may have committed before the award went to a supplier with other packages. */
-const fillsWholePacks: PurchaseRule<unknown> = (purchase) => {
+const fillsWholePacks: PurchaseRule = (purchase) => {
   const [value, { unit }] = [supplierPack(purchase), purchase.item];
   const { quantity } = outlookOf(purchase).pool;
   return value === undefined || quantity.mod(value).isZero()
@@ -55,7 +45,7 @@ const fillsWholePacks: PurchaseRule<unknown> = (purchase) => {
 };
 
 /** `bound` leaves out members whose maximum is below the price. They will buy nothing, so they need not prepay. */
-const everybodyHasPrepaid: PurchaseRule<unknown> = (purchase) => {
+const everybodyHasPrepaid: PurchaseRule = (purchase) => {
   const { bound } = outlookOf(purchase);
   const members = unpaidMembers(purchase).filter((member) => bound.has(member)).length;
   return members === 0 ? undefined : refusal('PREPAYMENT_MISSING', { members });
@@ -65,14 +55,14 @@ const everybodyHasPrepaid: PurchaseRule<unknown> = (purchase) => {
  * Members that did not prepay may have been left out. If this raised the price above the maximum of others, these have
  * some days to answer.
  */
-const everybodyKnowsThePrice: PurchaseRule<unknown> = (purchase, { now }) => {
+const everybodyKnowsThePrice: PurchaseRule = (purchase, { now }) => {
   const until = answersUntil(purchase);
   return until !== undefined && now < until ? refusal('PRICE_HAS_RISEN', { day: until.slice(0, 10) }) : undefined;
 };
 
 /** In the book of a consortium, its members limit what may be spent. An association has no such limit. */
 const isApprovedByOwner: PurchaseRule<unknown, AssociationLookups> = (purchase, _command, known) =>
-  spendingRefusal(known, { on: purchase.purchaseId, total: orderOf(purchase, outlookOf(purchase)).landedCost });
+  spendingRefusal(known, { on: purchase.purchaseId, total: describeOrder(purchase, outlookOf(purchase)).landedCost });
 
 /** Closes the commitments before their deadline, at the price of the tier that they reach. */
 export const ConfirmPurchase = purchaseCommand({
@@ -95,13 +85,16 @@ export const ConfirmPurchase = purchaseCommand({
     // An append has a limited size. If there are more events about members, `ContinuePurchase` records them in further
     // appends; `parts` is their number.
     return accept<BulkPurchaseEvent>(
-      { type: 'PurchaseConfirmed', data: { ...data, ...orderOf(purchase, outlook), parts: appendCount(memberEvents) } },
+      {
+        type: 'PurchaseConfirmed',
+        data: { ...data, ...describeOrder(purchase, outlook), parts: appendCount(memberEvents) },
+      },
       ...memberEvents.slice(0, maxMembersPerAppend()),
     );
   },
 });
 
-function orderOf(purchase: Purchase, { pool, released }: Outlook) {
+function describeOrder(purchase: Purchase, { pool, released }: Outlook) {
   const offer = awardedOffer(purchase)!;
   return {
     offerId: offer.offerId,

@@ -10,6 +10,7 @@ export * from './settling/delivery';
 export * from './pooling/demand';
 export * from './pooling/invite';
 export * from './settling/invoice';
+export * from './settling/deciding-invoices';
 export * from './pooling/open';
 export * from './pooling/open-again';
 export * from './settling/prepayment';

@@ -1,6 +1,6 @@
 // One person records what members really took, and another approves it. Bills and savings then follow.
-import { accept, described, inputRefusal, newIdOf, optional, quantityOf } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole } from '../../../authority';
+import { accept, described, inputRefusal, newIdOf, optional, quantityOf, recordAs } from '@jointly/kernel';
+import { isNotClusterAgent, requiresRole, mayKeepBooks } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../framework/schemas';
@@ -12,7 +12,7 @@ import type { BulkPurchaseEvent } from '../events';
 import { refusal } from '../refusals';
 import { sumQuantities } from '../rules/pricing';
 import { everyMemberIsRecorded, isNotCalledOff, type PurchaseRule } from '../rules/purchase';
-import { acceptedIn, deliveryEvents } from '../rules/sharing';
+import { totalAccepted, deliveryEvents } from '../rules/sharing';
 import { takenSchema } from './events';
 import { afterHandOut, byMember, membersChangedBy, mostToHandOut, type Taken } from './rules';
 
@@ -20,8 +20,7 @@ export const newHandOutId = newIdOf('handOut');
 
 type HandOutRule = PurchaseRule<{ readonly members: Taken }>;
 
-const deliveryIsComplete: PurchaseRule<unknown> = ({ accepted }) =>
-  accepted ? undefined : refusal('DELIVERY_INCOMPLETE');
+const deliveryIsComplete: PurchaseRule = ({ accepted }) => (accepted ? undefined : refusal('DELIVERY_INCOMPLETE'));
 
 /** Only a member with a part in the order has agreed to a maximum price. */
 const namesBuyersOnce: HandOutRule = (purchase, { data: { members } }) => {
@@ -66,14 +65,14 @@ export const RecordHandOut = purchaseCommand({
   decide: ({ id, data }) => accept({ type: 'HandOutRecorded', data: { ...data, handOutId: newHandOutId(id) } }),
 });
 
-const isNotOwnQuantity: PurchaseRule<unknown> = (purchase, { actor }) =>
+const isNotOwnQuantity: PurchaseRule = (purchase, { actor }) =>
   membersChangedBy(purchase, purchase.recordedHandOut!.taken).some((id) => purchase.delegates.get(id)?.has(actor))
     ? refusal('OWN_MATTER')
     : undefined;
 
 export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
   fields: { handOutId: described(idSchema, 'The hand-out.') },
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  allowed: mayKeepBooks,
   allowedWhenClosed: true,
   findProposal: ({ recordedHandOut: handOut, delegates }, { handOutId }) =>
     handOut?.handOutId === handOutId
@@ -87,7 +86,7 @@ export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
     rules: [everyMemberIsRecorded, isNotOwnQuantity],
     decide: ({ data }, purchase) => {
       const after = afterHandOut(purchase, purchase.recordedHandOut!.taken);
-      const members = deliveryEvents(after, acceptedIn(purchase));
+      const members = deliveryEvents(after, totalAccepted(purchase));
       const totals = { accepted: after.handOut.of, surplus: after.surplus, members: members.length };
       return accept<BulkPurchaseEvent>(
         { type: 'HandOutApproved', data: { ...data, ...totals, parts: appendCount(members) } },
@@ -100,6 +99,6 @@ export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
     description: 'Another person rejects a hand-out, or the person who recorded it takes it back.',
     fields: { reason: described(reasonSchema, 'What is wrong with it.') },
     allowed: [requiresRole('TREASURER', 'COORDINATOR', 'INSPECTOR'), isNotClusterAgent],
-    decide: ({ data }) => accept({ type: 'HandOutRejected', data }),
+    decide: recordAs('HandOutRejected'),
   },
 });

@@ -6,9 +6,9 @@ import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../parties/association/rules';
 import type { BulkPurchaseEvent } from '../events';
-import { allocationOf, invoicesToShareAgain } from '../rules/allocation';
+import { allocateInvoices, invoicesToShareAgain } from '../rules/allocation';
 import { costAllocationEvents, mostLines } from '../rules/share-costs';
-import { acceptedIn, countLines, memberQuantities, surplusOf } from '../rules/sharing';
+import { totalAccepted, countLines, memberQuantities, surplusGoods } from '../rules/sharing';
 import { withCostsToShareAgain } from '../state/evolve/hand-out';
 import type { Purchase } from '../state/purchase';
 
@@ -18,10 +18,10 @@ export const byMember = (members: Taken) => Map(members.map(({ enterpriseId, qua
 
 /** The purchase as it would be with this hand-out, before its costs are shared again. */
 export function afterHandOut(purchase: Purchase, taken: Map<EnterpriseId, Quantity>) {
-  const total = acceptedIn(purchase);
+  const total = totalAccepted(purchase);
   const handOut = { of: quantityOf(total, purchase.item.unit), taken };
   const handedOut = { ...withCostsToShareAgain(purchase), handOut };
-  return { ...handedOut, accepted: Map(memberQuantities(handedOut, total)), surplus: surplusOf(handedOut, total) };
+  return { ...handedOut, accepted: Map(memberQuantities(handedOut, total)), surplus: surplusGoods(handedOut, total) };
 }
 
 /** The members whose quantity the hand-out changes. These include members that go back to their planned part. */
@@ -34,12 +34,12 @@ export const membersChangedBy = (purchase: Purchase, taken: Map<EnterpriseId, Qu
 /** The most that members can take together. Scales differ, so goods that are weighed may add up to 5 % more. */
 export function mostToHandOut(purchase: Purchase): Decimal {
   const { unitDecimals } = purchase.item;
-  const most = acceptedIn(purchase).times(unitDecimals > 0 ? '1.05' : 1);
+  const most = totalAccepted(purchase).times(unitDecimals > 0 ? '1.05' : 1);
   return most.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN);
 }
 
 /** A correction has the rate of tax of the bill that it corrects. */
-const taxRateOf = ({ allocations, invoices }: Purchase, invoiceId: string): string | undefined =>
+const billedTaxRate = ({ allocations, invoices }: Purchase, invoiceId: string): string | undefined =>
   getOrThrow(allocations, getOrThrow(invoices, invoiceId).allocationId!).taxRate;
 
 /**
@@ -56,7 +56,7 @@ export function sharingAgainEvents(
   const most = Math.min(mostLines(purchase), 100);
   const fits = (count: number): boolean => countLines(purchase, waiting.slice(0, count)) <= most;
   const invoiceIds = waiting.filter((_, index) => index === 0 || fits(index + 1));
-  const salesTax = taxRateOf(purchase, invoiceIds.at(-1)!) ?? '0';
+  const salesTax = billedTaxRate(purchase, invoiceIds.at(-1)!) ?? '0';
   return costAllocationEvents(purchase, invoiceIds, { ...given, salesTax });
 }
 
@@ -68,11 +68,13 @@ export function handOutEffects({ members }: { readonly members: Taken }, purchas
   if (!purchase.accepted || purchase.sharing) return { members };
   const after = afterHandOut(purchase, byMember(members));
   const invoiceIds = invoicesToShareAgain(after);
-  const costs = allocationOf(after, invoiceIds);
+  const costs = allocateInvoices(after, invoiceIds);
   const differences = Map(costs.members.map(({ enterpriseId, amount }) => [enterpriseId, amount]));
-  const rows = shownMembers(purchase, members).map((enterpriseId) => {
-    return { enterpriseId, quantity: after.accepted.get(enterpriseId), difference: differences.get(enterpriseId) };
-  });
+  const rows = shownMembers(purchase, members).map((enterpriseId) => ({
+    enterpriseId,
+    quantity: after.accepted.get(enterpriseId),
+    difference: differences.get(enterpriseId),
+  }));
   const borne = invoiceIds.length > 0 && { borneByAssociation: costs.borneByAssociation };
   return { members: rows, surplus: after.surplus, ...borne };
 }

@@ -18,7 +18,7 @@ import { amountRoundedDown } from '../../../framework/price';
 import { toMoney } from './bounds';
 import { sortedById } from './pricing';
 import { taxOn } from '../../../parts/tax';
-import { costOf } from './tax';
+import { sharedCost } from './tax';
 import { associationBook } from '../../../framework/streams';
 import type { AllocatedLine, AllocationMethod } from '../events/schemas';
 import type { Accepted, Invoice, Purchase } from '../state/purchase';
@@ -71,19 +71,18 @@ function taxAdded({ memberCosts }: Purchase, { enterpriseId, amount }: MemberAll
 }
 
 /** Each member's part of these invoices, or of all invoices that are not shared yet. */
-export function allocationOf(
+export function allocateInvoices(
   purchase: Purchase,
   chosen: readonly string[] = unallocatedInvoices(purchase),
   taxRate?: string,
 ): Allocation {
   const { currency } = purchase;
+  const passes = chosen.flatMap((invoiceId) => planPasses(purchase, invoiceId));
   const lines = new Map<EnterpriseId, AllocatedLine[]>();
-  const passes = chosen.flatMap((invoiceId) => passesOf(purchase, invoiceId));
   for (const pass of passes)
     for (const [id, line] of invoiceLines(purchase, pass)) {
-      const own = lines.get(id) ?? [];
-      own.push(line);
-      lines.set(id, own);
+      if (!lines.has(id)) lines.set(id, []);
+      lines.get(id)!.push(line);
     }
   const isCorrection = chosen.every((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
   const billed = sortedById(lines).filter(([, own]) => !isCorrection || changesPart(own));
@@ -111,7 +110,7 @@ function changesPart(lines: readonly AllocatedLine[]): boolean {
 const feeLine = 'fee';
 
 /** An invoice that was shared already is taken back by the same quantities, whatever was accepted since. */
-function passesOf(purchase: Purchase, invoiceId: string): Pass[] {
+function planPasses(purchase: Purchase, invoiceId: string): Pass[] {
   const invoice = getOrThrow(purchase.invoices, invoiceId);
   const { voided, sharedBy, sharedBefore } = invoice;
   if (voided) return [linesToShare(purchase, invoiceId, sharedBy ?? sharedBefore ?? purchase, -1)];
@@ -128,7 +127,7 @@ function linesToShare(purchase: Purchase, invoiceId: string, { accepted, surplus
   const takers = sortedById(accepted?.filter(({ value }) => value !== '0') ?? []);
   const lines = invoice.lines.map((line) => {
     const { lineId, kind } = line;
-    return { lineId, kind, lineAmount: money(sign * costOf(invoice, line).minor, purchase.currency) };
+    return { lineId, kind, lineAmount: money(sign * sharedCost(invoice, line).minor, purchase.currency) };
   });
   const cost = sumMoney(
     lines.map(({ lineAmount }) => lineAmount),
@@ -151,7 +150,7 @@ function* invoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId,
     const weights = new Map<string, Decimal>(takers.map(([id, quantity]) => [id, weightBy(method, quantity)]));
     // The surplus is what was accepted beyond the commitments. The association takes it, and bears its part of the
     // costs that go by quantity. It does not count as a member.
-    if (surplus && method !== 'EQUAL') weights.set(theAssociation, quantityToDecimal(surplus));
+    if (surplus && method !== 'EQUAL') weights.set(associationBook, quantityToDecimal(surplus));
     // The parts add up exactly. The purchase and the line determine who gets the odd cents.
     const shares = allocate(
       lineAmount,
@@ -164,8 +163,6 @@ function* invoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId,
     for (const [id] of takers) yield [id, { ...shared, weight: asText(weights.get(id)!), amount: shares.get(id)! }];
   }
 }
-
-const theAssociation = 'association';
 
 /** The weight of a member in this method. */
 const weightBy = (method: AllocationMethod, quantity: Quantity): Decimal =>

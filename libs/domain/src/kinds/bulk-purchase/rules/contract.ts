@@ -5,7 +5,7 @@ import { atRate } from '../state/exchange';
 import type { Purchase } from '../state/purchase';
 import { awardedOffer } from './pool';
 import { unitPriceAt } from '../../../parts/tiers';
-import { acceptedIn } from './sharing';
+import { totalAccepted } from './sharing';
 import { netOfAll } from './tax';
 
 /**
@@ -16,7 +16,7 @@ export function agreedAndInvoiced(purchase: Purchase): { readonly agreed: Decima
   const { confirmation, accepted, invoices, item } = purchase;
   const { supplierId, tiers, charges } = awardedOffer(purchase)!;
   const ordered = quantityToDecimal(confirmation!.quantity);
-  const value = (accepted ? acceptedIn(purchase) : ordered).toFixed();
+  const value = (accepted ? totalAccepted(purchase) : ordered).toFixed();
   const goods = exactAmount(unitPriceAt(tiers, ordered)!, { value, unit: item.unit });
   const valid = [...invoices.values()].filter((invoice) => !invoice.voided && invoice.supplierId === supplierId);
   return {

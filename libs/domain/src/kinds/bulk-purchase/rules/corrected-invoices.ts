@@ -7,20 +7,19 @@ import type { Invoice, Purchase } from '../state/purchase';
  * The other numbers under which the supplier billed the same kind of cost, in invoices that were voided or credited
  * since. Suppliers often give a corrected invoice a new number.
  */
-export function formerNumbersOf({ invoices }: Purchase, invoice: Invoice): string[] {
+export function findFormerNumbers({ invoices }: Purchase, invoice: Invoice): string[] {
   if (invoice.voided || invoice.credits !== undefined) return [];
-  const isTakenBack = (id: string, { voided }: Invoice): boolean =>
-    voided ?? invoices.some((note) => note.credits === id && !note.voided);
-  return numbersOf(invoices.filter((other, id) => isAlike(invoice, other) && isTakenBack(id, other)));
+  const isTakenBack = (id: string, { voided }: Invoice): boolean => voided ?? findCreditNotes(invoices, id).length > 0;
+  return listNumbers(invoices.filter((other, id) => isAlike(invoice, other) && isTakenBack(id, other)));
 }
 
 /**
  * The invoices that may have taken the place of a voided one before it was voided. Beside it, they exceeded what was
  * agreed, so another person approved them. An invoice for a further delivery needs no approval.
  */
-export const replacingNumbersOf = ({ invoices }: Purchase, invoice: Invoice): string[] =>
+export const findReplacingNumbers = ({ invoices }: Purchase, invoice: Invoice): string[] =>
   invoice.voided && invoice.credits === undefined
-    ? numbersOf(invoices.filter((other) => isAlike(invoice, other) && !other.voided && other.approval === 'GIVEN'))
+    ? listNumbers(invoices.filter((other) => isAlike(invoice, other) && !other.voided && other.approval === 'GIVEN'))
     : [];
 
 /** Whether the same supplier billed the same kind of cost under another number. */
@@ -30,7 +29,11 @@ const isAlike = (invoice: Invoice, other: Invoice): boolean =>
   other.credits === undefined &&
   other.lines.some(({ kind }) => invoice.lines.some((line) => line.kind === kind));
 
-const numbersOf = (invoices: Purchase['invoices']): string[] =>
+const listNumbers = (invoices: Purchase['invoices']): string[] =>
   uniq([...invoices.map(({ number }) => number).values()])
     .sort()
     .slice(-mostFormerDocuments);
+
+/** The credit notes for an invoice that were not voided. */
+export const findCreditNotes = (invoices: Purchase['invoices'], id: string) =>
+  [...invoices.values()].filter(({ credits, voided }) => credits === id && !voided);

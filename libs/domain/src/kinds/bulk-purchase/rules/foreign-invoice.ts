@@ -13,7 +13,7 @@ interface Stated {
 }
 
 /** The currency in which all lines of an invoice are read: that of the offer if they name it, or else the purchase's. */
-export function invoicedIn(purchase: Purchase, { supplierId, lines }: Stated): string {
+export function invoiceCurrency(purchase: Purchase, { supplierId, lines }: Stated): string {
   const offer = awardedOffer(purchase);
   const quoted = offer?.supplierId === supplierId ? offer.quotedCurrency : undefined;
   return quoted && lines.every(({ amount }) => amount.currency === quoted) ? quoted : purchase.currency;
@@ -24,7 +24,7 @@ export function convertedInvoice<Invoice extends Stated>(
   purchase: Purchase,
   invoice: Invoice,
 ): Invoice & { readonly foreignAmount?: Money } {
-  const currency = invoicedIn(purchase, invoice);
+  const currency = invoiceCurrency(purchase, invoice);
   if (currency === purchase.currency) return invoice;
   const { rate } = awardedOffer(purchase)!.exchange!;
   const { total: foreignAmount = grossOfAll(invoice.lines, currency), ...rest } = invoice;

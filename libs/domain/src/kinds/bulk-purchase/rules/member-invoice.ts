@@ -12,7 +12,7 @@ export const issuesInvoices = ({ allocations }: Purchase): boolean =>
   allocations.every(({ invoiced }) => invoiced === true);
 
 /** Returns a function that makes each member's invoice. It gives the same before and after the allocation is folded. */
-export function memberInvoicesOf(
+export function memberInvoiceMaker(
   purchase: Purchase,
   billingId: string,
   { invoiceIds, dueAt, taxRate }: CostAllocation,
@@ -27,7 +27,7 @@ export function memberInvoicesOf(
     const { invoicedQuantity = '0', billings = [] } = memberCosts.get(member.enterpriseId) ?? {};
     // All of a member's invoices together state the quantity that it took, however many the supplier sends.
     const quantity = new Decimal(billsGoods ? member.acceptedQuantity.value : 0).minus(invoicedQuantity);
-    const lines = linesOf(purchase, member, quantity).map((line) => ({ ...line, ...(taxRate && { taxRate }) }));
+    const lines = billedLines(purchase, member, quantity).map((line) => ({ ...line, ...(taxRate && { taxRate }) }));
     const taxes = taxRate ? [{ rate: taxRate, net: member.amount.minor, tax: member.tax!.minor }] : [];
     const total = totalOf(lines, taxes, currency);
     const corrects =
@@ -46,7 +46,7 @@ function correctedBilling({ invoices }: Purchase, invoiceIds: readonly string[],
 }
 
 /** One line for each kind of cost, and one for the part above the member's maximum price. */
-function linesOf(purchase: Purchase, { lines, relief }: MemberAllocation, quantity: Decimal): BilledLine[] {
+function billedLines(purchase: Purchase, { lines, relief }: MemberAllocation, quantity: Decimal): BilledLine[] {
   const all = (Object.keys(costKindSchema.words) as (keyof typeof costKindSchema.words)[]).map((kind): BilledLine => {
     const minor = sumBy(lines, (line) => (line.kind === kind ? line.amount.minor : 0));
     return kind === 'GOODS' ? goodsLine(purchase, minor, quantity) : { kind, minor };

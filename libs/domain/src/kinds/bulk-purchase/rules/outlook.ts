@@ -37,8 +37,8 @@ export function outlookOf(purchase: Purchase): Outlook {
       bound.delete(id);
       released.set(id, commitment);
     }
-  const pool = poolOf(bound);
-  const failure = failureOf(purchase, offer, pool);
+  const pool = toPool(bound);
+  const failure = findFailure(purchase, offer, pool);
   return { bound, released, pool, ...ifSet({ failure }) };
 }
 
@@ -49,7 +49,7 @@ export function aboveMaximum(
   bound: ReadonlyMap<EnterpriseId, Commitment>,
 ): [EnterpriseId, Commitment][] {
   if (!offer) return [];
-  const pool = poolOf(bound);
+  const pool = toPool(bound);
   // The costs that are shared by quantity, and those that are shared equally.
   const cost = poolCost(offer, purchase, pool.quantity);
   return [...bound].filter(([, { quantity, maximumLandedUnitPrice }]) =>
@@ -57,12 +57,12 @@ export function aboveMaximum(
   );
 }
 
-const poolOf = (bound: ReadonlyMap<EnterpriseId, Commitment>): Pool => ({
+const toPool = (bound: ReadonlyMap<EnterpriseId, Commitment>): Pool => ({
   quantity: sumQuantities([...bound.values()].map(({ quantity }) => quantity)),
   members: bound.size,
 });
 
-function failureOf(purchase: Purchase, offer: Offer | undefined, pool: Pool): FailureReason | undefined {
+function findFailure(purchase: Purchase, offer: Offer | undefined, pool: Pool): FailureReason | undefined {
   const { terms, award } = purchase;
   if (!offer || !award) return 'NO_AWARD';
   if (pool.members < terms.minimumMembers || pool.quantity.lt(terms.minimumQuantity.value)) return 'THRESHOLD_NOT_MET';

@@ -1,30 +1,28 @@
 // Rules that several commands on purchases have in common.
-import { quantityToDecimal, type EnterpriseId, type Money, type Refusal } from '@jointly/kernel';
-import { demandPool } from './pool';
-import { isAskedAgain } from './prepayment';
+import { quantityToDecimal, type Money, type Refusal } from '@jointly/kernel';
+import type { ByEnterprise } from '../../../framework/lookups';
+import type { UnitPrice } from '../../../framework/price';
 import type { ActionRule } from '../../../joint-action/commands-on';
 import { quantityRefusal } from '../../../parts/item';
-import type { UnitPrice } from '../../../framework/price';
-import { refusal } from '../refusals';
 import type { Tier } from '../../../parts/tiers';
+import { refusal } from '../refusals';
 import type { Purchase } from '../state/purchase';
+import { demandPool } from './pool';
+import { isAskedAgain } from './prepayment';
 
 /** A rule about the purchase itself. */
-export type PurchaseRule<Data, Lookups = unknown> = ActionRule<Purchase, Data, Lookups>;
+export type PurchaseRule<Data = unknown, Lookups = unknown> = ActionRule<Purchase, Data, Lookups>;
 
-export const isUnderway: PurchaseRule<unknown> = ({ status }) =>
+export const isUnderway: PurchaseRule = ({ status }) =>
   status === 'UNDERWAY' ? undefined : refusal('PURCHASE_IS_OVER', { status: status.toLowerCase() });
 
-export const hasDemand: PurchaseRule<unknown> = (purchase) =>
+export const hasDemand: PurchaseRule = (purchase) =>
   demandPool(purchase).members > 0 ? undefined : refusal('NO_DEMAND');
 
-export const demandIsOpen: PurchaseRule<unknown> = ({ demandClosed }) =>
-  demandClosed ? refusal('DEMAND_CLOSED') : undefined;
+export const demandIsOpen: PurchaseRule = ({ demandClosed }) => (demandClosed ? refusal('DEMAND_CLOSED') : undefined);
 
-export const isInvited: PurchaseRule<{ readonly enterpriseId: EnterpriseId }> = ({ invitations }, { data }) =>
+export const isInvited: PurchaseRule<ByEnterprise> = ({ invitations }, { data }) =>
   invitations.has(data.enterpriseId) ? undefined : refusal('NOT_INVITED');
-
-/** An officer with a personal interest in a supplier has no part in the choice. */
 
 /** The command must name the current version of the terms. */
 export const isAboutTermsInForce: PurchaseRule<{ readonly termsVersion: number }> = ({ termsVersion }, { data }) =>
@@ -34,14 +32,13 @@ export const isAboutTermsInForce: PurchaseRule<{ readonly termsVersion: number }
  * A decision about all members is recorded member by member. Commands that depend on it must wait until this is
  * complete.
  */
-export const everyMemberIsRecorded: PurchaseRule<unknown> = ({ sharing }) =>
+export const everyMemberIsRecorded: PurchaseRule = ({ sharing }) =>
   sharing ? refusal('SHARES_ARE_BEING_TOLD') : undefined;
 
-export const isOrdered: PurchaseRule<unknown> = ({ confirmation }) =>
-  confirmation ? undefined : refusal('NOT_ORDERED');
+export const isOrdered: PurchaseRule = ({ confirmation }) => (confirmation ? undefined : refusal('NOT_ORDERED'));
 
 /** Goods may arrive after everything is paid, but not for a cancelled purchase. */
-export const isNotCalledOff: PurchaseRule<unknown> = (purchase, command, known) =>
+export const isNotCalledOff: PurchaseRule = (purchase, command, known) =>
   purchase.status === 'CLOSED' ? undefined : isUnderway(purchase, command, known);
 
 /**
@@ -49,7 +46,7 @@ export const isNotCalledOff: PurchaseRule<unknown> = (purchase, command, known) 
  * did not prepay may be left out (`leftOutAt`), and the price may rise. Only a member whose maximum it then exceeds can
  * commit again.
  */
-export const commitmentsAreOpen: PurchaseRule<{ readonly enterpriseId: EnterpriseId }> = (purchase, command) => {
+export const commitmentsAreOpen: PurchaseRule<ByEnterprise> = (purchase, command) => {
   const { award, thresholdMet, leftOutAt } = purchase;
   if (award?.approvalsOutstanding !== 0) return refusal('NOT_AWARDED');
   if (thresholdMet === undefined) return undefined;

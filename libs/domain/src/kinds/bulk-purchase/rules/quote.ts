@@ -1,4 +1,5 @@
 // Answers a member's question what it would pay for a quantity, with all costs.
+import { minBy } from 'es-toolkit';
 import { Type, type Static } from '@sinclair/typebox';
 import {
   Decimal,
@@ -147,7 +148,7 @@ export function quote(
     ...comparedWithAlone(purchase, enterprise, quantity, present),
     ...atNextTier(purchase, offer, pool, (reached) => landed(reached, quantityTaken)),
     oneUnitMore: landed(largerPool, largerQuantity),
-    threshold: thresholdOf(purchase),
+    threshold: gapToThreshold(purchase),
   };
 }
 
@@ -189,11 +190,7 @@ const offersInForce = (purchase: Purchase): Offer[] => {
 
 /** The awarded offer, or the one with the lowest cost for this pool. */
 const offerFor = (purchase: Purchase, { quantity }: Pool): Offer | undefined =>
-  offersInForce(purchase).reduce<Offer | undefined>(
-    (best, offer) =>
-      best && landedTotal(best, purchase, quantity).lte(landedTotal(offer, purchase, quantity)) ? best : offer,
-    undefined,
-  );
+  minBy(offersInForce(purchase), (offer) => landedTotal(offer, purchase, quantity).toNumber());
 
 function atNextTier(purchase: Purchase, offer: Offer, pool: Pool, landed: (reached: Pool) => LandedPrice) {
   const { unit } = purchase.item;
@@ -216,7 +213,7 @@ function priceAt(purchase: Purchase, offer: Offer, pool: Pool, taken: Decimal): 
   return { unitPrice: pricePerUnit(cost, taken, purchase.currency), total: toMoney(cost, purchase) };
 }
 
-function thresholdOf(purchase: Purchase): Quote['threshold'] {
+function gapToThreshold(purchase: Purchase): Quote['threshold'] {
   const { quantity, members } = committedPool(purchase);
   const { minimumQuantity, minimumMembers } = purchase.terms;
   const missing = inWholePacks(purchase, Decimal.max(0, quantityToDecimal(minimumQuantity).minus(quantity)));

@@ -1,13 +1,13 @@
 // Decides which invoices can be shared now, and makes the events that share them.
-import { days, later, money, sumMoney, type Instant } from '@jointly/kernel';
+import { days, later, money, sumMoney, ifSet, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../parties/association/rules';
+import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
 import type { BulkPurchaseEvent } from '../events';
 import type { Purchase } from '../state/purchase';
-import { allocationOf, isSharedAgain, unallocatedInvoices } from './allocation';
-import { issuesInvoices } from './member-invoice';
+import { allocateInvoices, isSharedAgain, unallocatedInvoices } from './allocation';
 import { isAboveContract } from './contract';
-import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
+import { issuesInvoices } from './member-invoice';
 import { allocationEvents, countLines } from './sharing';
 import { outputTax } from './tax';
 
@@ -57,7 +57,7 @@ export function automaticallySharedInvoices(purchase: Purchase, { invoiceToleran
   // Each line may be rounded up by one minor unit for each member.
   const rounding = countLines(purchase, invoiceIds) * accepted.size;
   // After the purchase was closed, members pay at most their maximum price. The association bears the rest.
-  return wasClosed || allocationOf(purchase, invoiceIds).excess.minor <= rounding ? invoiceIds : [];
+  return wasClosed || allocateInvoices(purchase, invoiceIds).excess.minor <= rounding ? invoiceIds : [];
 }
 
 /** If less was accepted than had been invoiced, another person is asked once how to proceed. */
@@ -87,7 +87,7 @@ export function costAllocationEvents(
   const { purchaseId, currency } = purchase;
   const taxRate = outputTax(purchase, rules);
   const dueAt = later(now, days(paymentDueDays));
-  const { invoiceIds, total, fee, borneByAssociation, members: shares } = allocationOf(purchase, chosen, taxRate);
+  const { invoiceIds, total, fee, borneByAssociation, members: shares } = allocateInvoices(purchase, chosen, taxRate);
   // The amount is negative if costs are reversed. The reserve then gets back no more than it has paid.
   const fromReserve = Math.max(Math.min(borneByAssociation.minor, reserve), -purchase.fromReserve);
   const tax = sumMoney(
@@ -97,36 +97,27 @@ export function costAllocationEvents(
   // If a voided invoice is the only one, the event names the allocation that is reversed.
   const first = getOrThrow(purchase.invoices, invoiceIds[0]!);
   const reversedId = invoiceIds.length === 1 && first.voided ? first.allocationId : undefined;
-  const again = isSharedAgain(first) && { again: true as const };
-  const invoiced = issuesInvoices(purchase) && { invoiced: true as const };
-  const undoes = reversedId !== undefined && { undoes: reversedId };
-  const taxed = taxRate !== undefined && { taxRate };
-  const borne = {
+  const allocation = {
+    invoiceIds,
+    dueAt,
+    ...ifSet({ undoes: reversedId, taxRate }),
+    ...(issuesInvoices(purchase) && { invoiced: true as const }),
+  };
+  const memberEvents = allocationEvents(purchase, allocationId, allocation, shares);
+  // Events that do not fit in this append are recorded by `ContinuePurchase`. `parts` is the number of appends.
+  const size = maxMembersPerAppend(countLines(purchase, invoiceIds));
+  const data = {
+    purchaseId,
+    allocationId,
+    ...allocation,
+    total,
     borneByAssociation,
+    members: memberEvents.length,
+    parts: appendCount(memberEvents, size),
+    ...(isSharedAgain(first) && { again: true as const }),
     ...(fromReserve !== 0 && { fromReserve: money(fromReserve, currency) }),
-    ...(taxed && { ...taxed, tax }),
+    ...(taxRate !== undefined && { tax }),
     ...(fee.minor !== 0 && { fee }),
   };
-  const memberEvents = allocationEvents(
-    purchase,
-    allocationId,
-    { invoiceIds, dueAt, ...undoes, ...taxed, ...invoiced },
-    shares,
-  );
-  const size = maxMembersPerAppend(countLines(purchase, invoiceIds));
-  // Events that do not fit in this append are recorded by `ContinuePurchase`. `parts` is the number of appends.
-  const summary = {
-    invoiceIds,
-    ...undoes,
-    ...again,
-    ...invoiced,
-    total,
-    members: memberEvents.length,
-    ...borne,
-    dueAt,
-  };
-  return [
-    { type: 'CostsAllocated', data: { purchaseId, allocationId, ...summary, parts: appendCount(memberEvents, size) } },
-    ...memberEvents.slice(0, size),
-  ];
+  return [{ type: 'CostsAllocated', data }, ...memberEvents.slice(0, size)];
 }

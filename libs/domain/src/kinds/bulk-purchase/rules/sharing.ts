@@ -13,10 +13,10 @@ import {
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { maxMembersPerAppend } from '../../../parts/appends';
-import { allocationOf, isSharedAgain, type MemberAllocation } from './allocation';
+import { allocateInvoices, isSharedAgain, type MemberAllocation } from './allocation';
 import type { BulkPurchaseEvent } from '../events';
-import { memberInvoicesOf } from './member-invoice';
-import { formerNumbersOf, replacingNumbersOf } from './corrected-invoices';
+import { memberInvoiceMaker } from './member-invoice';
+import { findFormerNumbers, findReplacingNumbers } from './corrected-invoices';
 import { outlookOf, type Outlook } from './outlook';
 import { sharedByWeight } from './packs';
 import { awardedOffer } from './pool';
@@ -34,14 +34,15 @@ export type MemberEvents = readonly BulkPurchaseEvent[];
  * whenever they are computed.
  */
 export function nextMemberEvents(purchase: Purchase, { of, told: recorded }: Sharing): MemberEvents {
-  const { events, size } = memberEventsOf(purchase, of);
+  const { events, size } = allMemberEvents(purchase, of);
   return events.slice(recorded, recorded + size);
 }
 
 /** All events of a decision about members, and how many of them fit in one append. */
-function memberEventsOf(purchase: Purchase, of: Sharing['of']): { events: MemberEvents; size: number } {
+function allMemberEvents(purchase: Purchase, of: Sharing['of']): { events: MemberEvents; size: number } {
   if (of === 'CONTRACT') return { events: contractEvents(purchase, outlookOf(purchase)), size: maxMembersPerAppend() };
-  if (of === 'DELIVERY') return { events: deliveryEvents(purchase, acceptedIn(purchase)), size: maxMembersPerAppend() };
+  if (of === 'DELIVERY')
+    return { events: deliveryEvents(purchase, totalAccepted(purchase)), size: maxMembersPerAppend() };
   const allocation = getOrThrow(purchase.allocations, of.allocationId);
   return {
     events: allocationEvents(purchase, of.allocationId, allocation),
@@ -83,7 +84,7 @@ function contractedCosts(purchase: Purchase, parts: ReadonlyMap<EnterpriseId, Qu
 }
 
 /** The quantity that inspections have accepted so far. */
-export const acceptedIn = ({ deliveries }: Purchase): Decimal =>
+export const totalAccepted = ({ deliveries }: Purchase): Decimal =>
   sumQuantities([...deliveries.values()].flatMap(({ inspection }) => (inspection ? [inspection.accepted] : [])));
 
 /** The part of the accepted quantity for members: at most what they are committed to, which is the ordered quantity. */
@@ -109,7 +110,7 @@ export function memberQuantities(purchase: Purchase, accepted: Decimal): [Enterp
 }
 
 /** The accepted goods that no member gets. */
-export function surplusOf(purchase: Purchase, accepted: Decimal): Quantity {
+export function surplusGoods(purchase: Purchase, accepted: Decimal): Quantity {
   const taken = sumQuantities(memberQuantities(purchase, accepted).map(([, quantity]) => quantity));
   return quantityOf(Decimal.max(0, accepted.minus(taken)), purchase.item.unit);
 }
@@ -121,7 +122,7 @@ export const deliveryEvents = (purchase: Purchase, accepted: Decimal): MemberEve
   }));
 
 /** The part of the member's charge for which it was asked before the order. */
-function prepaidOf({ prepayments, currency }: Purchase, { enterpriseId, amount, tax }: MemberAllocation) {
+function prepaidField({ prepayments, currency }: Purchase, { enterpriseId, amount, tax }: MemberAllocation) {
   const minor = Math.min(prepayments.get(enterpriseId, 0), amount.minor + (tax?.minor ?? 0));
   return minor > 0 ? { prepaid: money(minor, currency) } : {};
 }
@@ -140,19 +141,19 @@ export const allocationEvents = (
   purchase: Purchase,
   allocationId: string,
   allocation: CostAllocation,
-  members = allocationOf(purchase, allocation.invoiceIds, allocation.taxRate).members,
+  members = allocateInvoices(purchase, allocation.invoiceIds, allocation.taxRate).members,
 ): MemberEvents => {
   const { invoiceIds, dueAt, undoes, invoiced } = allocation;
   const invoice = getOrThrow(purchase.invoices, invoiceIds[0]!);
   // A bill with the number of an earlier one replaces it. The difference after a hand-out does not.
   const document = invoiceIds.length === 1 && !isSharedAgain(invoice) && { document: invoice.number };
-  const formerDocuments = document ? formerNumbersOf(purchase, invoice) : [];
-  const replacedBy = document ? replacingNumbersOf(purchase, invoice) : [];
-  const invoiceOf = invoiced && memberInvoicesOf(purchase, allocationId, allocation);
+  const formerDocuments = document ? findFormerNumbers(purchase, invoice) : [];
+  const replacedBy = document ? findReplacingNumbers(purchase, invoice) : [];
+  const makeInvoice = invoiced && memberInvoiceMaker(purchase, allocationId, allocation);
   return members.map((member, place) => {
-    const chargeIn = (allocation: string): string => partId('charge', allocation, member.enterpriseId);
-    const charge = { chargeId: chargeIn(allocationId), ...(undoes !== undefined && { undoes: chargeIn(undoes) }) };
-    const prepaid = prepaidOf(purchase, member);
+    const toChargeId = (allocation: string): string => partId('charge', allocation, member.enterpriseId);
+    const charge = { chargeId: toChargeId(allocationId), ...(undoes !== undefined && { undoes: toChargeId(undoes) }) };
+    const prepaid = prepaidField(purchase, member);
     const last = place === members.length - 1 && { lastOf: members.length };
     const data = {
       purchaseId: purchase.purchaseId,
@@ -164,7 +165,7 @@ export const allocationEvents = (
       ...member,
       ...prepaid,
       dueAt,
-      ...(invoiceOf && { memberInvoice: { ...invoiceOf(member), ...prepaid, ...last } }),
+      ...(makeInvoice && { memberInvoice: { ...makeInvoice(member), ...prepaid, ...last } }),
     };
     return { type: 'MemberCostAllocated', data };
   });

@@ -5,7 +5,7 @@ import { objectSchema, shareSchema } from '../../../framework/schemas';
 import type { Purchase } from '../state/purchase';
 import { isAboveContract } from './contract';
 import { awardedOffer } from './pool';
-import { acceptedIn } from './sharing';
+import { totalAccepted } from './sharing';
 
 const unlessFew = 'Null while too few orders are known.';
 
@@ -34,7 +34,7 @@ export const onTime = (purchase: Purchase): number[] => {
 
 const accepted = (purchase: Purchase): number[] => {
   const ordered = quantityToDecimal(purchase.confirmation!.quantity);
-  return [Decimal.min(1, acceptedIn(purchase).div(ordered)).toNumber()];
+  return [Decimal.min(1, totalAccepted(purchase).div(ordered)).toNumber()];
 };
 
 const priceHeld = (purchase: Purchase): number[] => {
@@ -43,7 +43,10 @@ const priceHeld = (purchase: Purchase): number[] => {
   return isInvoiced ? [Number(!isAboveContract(purchase, rounding))] : [];
 };
 
-/** @param orders purchases whose delivery is complete @param least the fewest observations that say something */
+/**
+ * @param orders purchases whose delivery is complete
+ * @param least the fewest observations that say something
+ */
 export function supplierRecord(orders: readonly Purchase[], least: number): SupplierRecord {
   const average = (name: string, observed: readonly number[]) =>
     observed.length >= least && {

@@ -8,14 +8,15 @@ import type { Invoice, Purchase } from '../state/purchase';
 type Line = Pick<InvoiceLine, 'amount' | 'taxRate' | 'tax'>;
 
 /** The amount with its tax. */
-const grossOf = ({ amount, taxRate, tax = taxOn(amount, taxRate) }: Line): Money => addMoney(amount, tax);
+const grossAmount = ({ amount, taxRate, tax = taxOn(amount, taxRate) }: Line): Money => addMoney(amount, tax);
 
-export const grossOfAll = (lines: readonly Line[], currency: Currency): Money => sumMoney(lines.map(grossOf), currency);
+export const grossOfAll = (lines: readonly Line[], currency: Currency): Money =>
+  sumMoney(lines.map(grossAmount), currency);
 
 const isTaxed = ({ taxRate }: Line): boolean => taxRate !== undefined;
 
 /** How many minor units an invoice’s total may differ from its lines: suppliers round tax by line or by invoice. */
-export const roundingOf = (lines: readonly Line[]): number => lines.filter(isTaxed).length;
+export const allowedRounding = (lines: readonly Line[]): number => lines.filter(isTaxed).length;
 
 /**
  * The lines, with the tax changed by a minor unit on as many as needed, so that they add up to the invoice’s own total.
@@ -38,8 +39,8 @@ export const netOfAll = (lines: readonly Line[], currency: Currency): Money =>
   );
 
 /** The part of a line that members share. Tax that the association gets back is left out. */
-export const costOf = ({ recovered }: Pick<Invoice, 'recovered'>, line: Line): Money =>
-  recovered ? line.amount : grossOf(line);
+export const sharedCost = ({ recovered }: Pick<Invoice, 'recovered'>, line: Line): Money =>
+  recovered ? line.amount : grossAmount(line);
 
 /**
  * The rate of tax that is added to members' charges. Undefined if the association buys in the members' names, or is not

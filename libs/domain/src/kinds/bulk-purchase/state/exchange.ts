@@ -11,7 +11,7 @@ interface Priced {
 }
 
 /** The currency in which the supplier named its prices. */
-export const quotedIn = ({ tiers, exchange }: Priced, { currency }: { readonly currency: Currency }): Currency =>
+export const offerCurrency = ({ tiers, exchange }: Priced, { currency }: { readonly currency: Currency }): Currency =>
   exchange ? tiers[0]!.unitPrice.currency : currency;
 
 /** Amounts too large to be exact become the largest exact one, which the limits of a purchase refuse. */
@@ -29,7 +29,7 @@ export function inPurchaseCurrency<Offer extends Priced>(
 ): Offer {
   const { currency } = purchase;
   const { tiers, charges, exchange } = offer;
-  if (!exchange || quotedIn(offer, purchase) === currency) return offer;
+  if (!exchange || offerCurrency(offer, purchase) === currency) return offer;
   const price = (amount: string): string =>
     new Decimal(amount).times(exchange.rate).toDecimalPlaces(6, Decimal.ROUND_UP).toFixed();
   return {

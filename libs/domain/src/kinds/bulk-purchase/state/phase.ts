@@ -43,18 +43,10 @@ export const phaseTransitions: Readonly<Record<BulkPurchasePhase, readonly BulkP
 };
 
 /** The phase of a purchase. It is derived from the state and never stored. Undefined before the purchase was opened. */
-export const phaseOf = (state: BulkPurchaseState): BulkPurchasePhase | undefined => {
-  switch (state.status) {
-    case 'ABSENT':
-      return undefined;
-    case 'UNDERWAY':
-      return underwayPhase(state);
-    case 'FAILED':
-    case 'CANCELLED':
-    case 'CLOSED':
-      return state.status;
-  }
-};
+export function phaseOf(state: BulkPurchaseState): BulkPurchasePhase | undefined {
+  if (state.status === 'ABSENT') return undefined;
+  return state.status === 'UNDERWAY' ? underwayPhase(state) : state.status;
+}
 
 function underwayPhase(purchase: Purchase): BulkPurchasePhase {
   // `accepted` has the quantity that each member gets. It is set once the delivery is complete.

@@ -77,15 +77,20 @@ export const InviteSuppliers = purchaseCommand({
 });
 
 const officers = requiresRole('COORDINATOR', 'AWARD_COMMITTEE');
-const isProposedByAnother: PurchaseRule<unknown> = ({ tender }, { actor }) => {
+const isProposedByAnother: PurchaseRule = ({ tender }, { actor }) => {
   if (!tender) return tenderNotFound;
   return tender.approvedById ? refusal('ALREADY_APPROVED') : secondPersonRefusal(actor, { by: tender.preparedBy });
 };
 
-const closesLater: PurchaseRule<unknown> = ({ tender }, { now }) =>
+const closesLater: PurchaseRule = ({ tender }, { now }) =>
   tender!.closesAt <= now ? refusal('DEADLINE_PASSED') : undefined;
 
-const tenderIdOf = ({ tender }: Purchase) => ({ tenderId: tender!.tenderId });
+/** Accepts a command, and records its data with the id of the latest invitation. */
+const recordForTender =
+  <const Type extends string>(type: Type) =>
+  <Data>({ data }: { readonly data: Data }, { tender }: Purchase) => ({
+    events: [{ type, data: { ...data, tenderId: tender!.tenderId } }],
+  });
 
 export const ApproveInvitation = purchaseCommand({
   type: 'ApproveInvitation',
@@ -94,10 +99,10 @@ export const ApproveInvitation = purchaseCommand({
   isStep: true,
   allowed: [officers],
   rules: [hasNoConflict, isProposedByAnother, closesLater],
-  decide: ({ data }, purchase) => accept({ type: 'InvitationApproved', data: { ...data, ...tenderIdOf(purchase) } }),
+  decide: recordForTender('InvitationApproved'),
 });
 
-const bidsAreSealed: PurchaseRule<unknown> = ({ tender }) => (areBidsSealed(tender) ? undefined : tenderNotFound);
+const bidsAreSealed: PurchaseRule = ({ tender }) => (areBidsSealed(tender) ? undefined : tenderNotFound);
 
 /** Whether suppliers can bid now. */
 export const takesBids = (tender: Tender | undefined, now: string): boolean =>
@@ -125,7 +130,7 @@ export const RecordLinksSent = purchaseCommand({
     ({ tender }, { now, actor }) =>
       linksAwaitedFrom(tender, now).some((person) => person === actor) ? undefined : tenderNotFound,
   ],
-  decide: ({ data }, purchase) => accept({ type: 'BidLinksSent', data: { ...data, ...tenderIdOf(purchase) } }),
+  decide: recordForTender('BidLinksSent'),
 });
 
 const officersOrSystem: typeof officers = (command, state, known) =>
@@ -146,12 +151,12 @@ export const RemindSuppliers = purchaseCommand({
   decide: ({ now, data }, purchase) =>
     accept({
       type: 'SuppliersReminded',
-      data: { supplierIds: toRemind(purchase.tender, now), ...data, ...tenderIdOf(purchase) },
+      data: { supplierIds: toRemind(purchase.tender, now), ...data, tenderId: purchase.tender!.tenderId },
     }),
 });
 
 /** An offer has `enteredBy` while another person still has to compare it with the bid on paper. */
-const noPaperWaits: PurchaseRule<unknown> = ({ offers }) =>
+const noPaperWaits: PurchaseRule = ({ offers }) =>
   offers.some(({ enteredBy }) => enteredBy !== undefined) ? refusal('PAPER_BID_WAITS') : undefined;
 
 export const WithdrawInvitation = purchaseCommand({
@@ -160,7 +165,7 @@ export const WithdrawInvitation = purchaseCommand({
   fields: { reason: described(reasonSchema, 'Why. Suppliers are not told.') },
   allowed: [officers],
   rules: [hasNoConflict, bidsAreSealed, noOpenedBids, noPaperWaits],
-  decide: ({ data }, purchase) => accept({ type: 'InvitationWithdrawn', data: { ...data, ...tenderIdOf(purchase) } }),
+  decide: recordForTender('InvitationWithdrawn'),
 });
 
 export const AnswerBidder = purchaseCommand({
@@ -169,10 +174,10 @@ export const AnswerBidder = purchaseCommand({
   fields: answerFields,
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [hasNoConflict, ({ tender }, { now }) => (takesBids(tender, now) ? undefined : refusal('BIDS_CLOSED'))],
-  decide: ({ data }, purchase) => accept({ type: 'BidderAnswered', data: { ...data, ...tenderIdOf(purchase) } }),
+  decide: recordForTender('BidderAnswered'),
 });
 
-const isSecondPerson: PurchaseRule<unknown> = ({ tender }, { actor }) =>
+const isSecondPerson: PurchaseRule = ({ tender }, { actor }) =>
   tender!.openedByIds.length === 1 && tender!.openedByIds[0] === actor ? refusal('SAME_PERSON') : undefined;
 
 /** An opening that was interrupted is continued by sending this again. */
@@ -182,10 +187,8 @@ export const OpenBids = purchaseCommand({
     'An officer agrees to open the bids after the deadline. When a second person does too, all bids are recorded at once.',
   allowed: [officers],
   rules: [hasNoConflict, canBeOpened, isSecondPerson, noPaperWaits],
-  decide: ({ data }, purchase) =>
-    isOpeningAgreed(purchase.tender)
-      ? accept()
-      : accept({ type: 'BidOpeningAgreed', data: { ...data, ...tenderIdOf(purchase) } }),
+  decide: (command, purchase) =>
+    isOpeningAgreed(purchase.tender) ? accept() : recordForTender('BidOpeningAgreed')(command, purchase),
 });
 
 const withSupplier = <Data extends { readonly offerId: string }>(data: Data, { offers }: Purchase) => ({
@@ -244,7 +247,7 @@ export const RecordBids = purchaseCommand({
         // `lateAt` is when the supplier tried to change its bid after the deadline, which had no effect.
         const about = { purchaseId, supplierId: invitedId, ...ifSet({ lateAt }) };
         if (!bid || !evidence || !receivedAt)
-          return { type: 'NoBidReceived', data: { ...about, ...tenderIdOf(purchase) } };
+          return { type: 'NoBidReceived', data: { ...about, tenderId: purchase.tender!.tenderId } };
         const offer = { offerId: partId('offer', id, invitedId), ...bid, evidence, receivedAt };
         return { type: 'OfferRecorded', data: { ...about, ...offer, termsVersion: purchase.termsVersion } };
       }),

@@ -1,11 +1,10 @@
-import type { AssociationLookups } from '../../../authority';
-import { requireExisting } from '../../../framework/existing';
+import { getRules, type AssociationLookups } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { refusal } from '../refusals';
-import { inPurchaseCurrency } from '../state/exchange';
 import { demandPool, openOffers } from '../rules/pool';
 import { landedTotal } from '../rules/pricing';
 import type { PurchaseRule } from '../rules/purchase';
+import { inPurchaseCurrency } from '../state/exchange';
 import type { Offer } from '../state/purchase';
 import type { Tender } from './tender';
 
@@ -16,19 +15,19 @@ export const isOpeningAgreed = (tender: Tender | undefined): boolean => (tender?
 export const areBidsSealed = (tender: Tender | undefined): tender is Tender =>
   tender !== undefined && !(isOpeningAgreed(tender) && tender.supplierIds.every((id) => tender.opened.includes(id)));
 
-export const bidsAreNotSealed: PurchaseRule<unknown> = ({ tender }) =>
+export const bidsAreNotSealed: PurchaseRule = ({ tender }) =>
   areBidsSealed(tender) ? refusal('BIDS_ARE_SEALED', { until: tender.closesAt }) : undefined;
 
 /**
  * A supplier who knows an opened bid could undercut it. So no new offer is accepted while such a bid is valid. Only
  * bids that were sealed have `receivedAt`.
  */
-export const noOpenedBids: PurchaseRule<unknown> = (purchase) =>
+export const noOpenedBids: PurchaseRule = (purchase) =>
   openOffers(purchase).some(({ receivedAt }) => receivedAt) ? refusal('BIDS_WERE_OPENED') : undefined;
 
 export const tenderNotFound = noSuch('invitation', 'purchaseId');
 
-export const canBeOpened: PurchaseRule<unknown> = ({ tender }, { now }) => {
+export const canBeOpened: PurchaseRule = ({ tender }, { now }) => {
   if (!areBidsSealed(tender) || !tender.approvedById) return tenderNotFound;
   return tender.closesAt <= now ? undefined : refusal('BIDS_ARE_SEALED', { until: tender.closesAt });
 };
@@ -53,7 +52,7 @@ export const needsNoSealedBid: PurchaseRule<Pick<Offer, 'tiers' | 'charges'>, As
   { data },
   { association },
 ) => {
-  const { sealedBidsAbove: limit } = requireExisting(association.state).rules;
+  const { sealedBidsAbove: limit } = getRules(association);
   if (!limit?.minor || purchase.tender) return undefined;
   const total = landedTotal(inPurchaseCurrency(data, purchase), purchase, demandPool(purchase).quantity);
   return total.lte(limit.minor) ? undefined : refusal('SEALED_BIDS_NEEDED', { limit });

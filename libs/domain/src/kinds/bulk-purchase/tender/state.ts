@@ -4,17 +4,15 @@ import type { BulkPurchaseState, Purchase } from '../state/purchase';
 import type * as tenderEvents from './events';
 import type { Tender } from './tender';
 
-const withTenderChange =
-  (change: (tender: Tender) => Partial<Tender>) =>
-  (purchase: Purchase): Purchase =>
-    purchase.tender ? { ...purchase, tender: { ...purchase.tender, ...change(purchase.tender) } } : purchase;
+const withTenderChange = (purchase: Purchase, change: (tender: Tender) => Partial<Tender>): Purchase =>
+  purchase.tender ? { ...purchase, tender: { ...purchase.tender, ...change(purchase.tender) } } : purchase;
 
 /**
  * Notes that the log contains this supplier's bid, or that the supplier sent none. The bids count as sealed until this
  * is so for every invited supplier.
  */
-export const withBidOnRecord = (supplierId: string) =>
-  withTenderChange(({ opened }) => ({ opened: [...opened, supplierId] }));
+export const withBidOnRecord = (purchase: Purchase, supplierId: string): Purchase =>
+  withTenderChange(purchase, ({ opened }) => ({ opened: [...opened, supplierId] }));
 
 export const tenderFolds: FoldTable<BulkPurchaseState, EventOf<typeof tenderEvents>> = {
   SuppliersInvited: (purchase, { data: { purchaseId: _, ...invitation }, metadata }) => {
@@ -30,15 +28,15 @@ export const tenderFolds: FoldTable<BulkPurchaseState, EventOf<typeof tenderEven
     return { ...purchase, tender };
   },
   InvitationApproved: (purchase, { metadata, recordedAt: approvedAt }) =>
-    withTenderChange(() => ({ approvedById: metadata.actor, approvedAt }))(purchase),
+    withTenderChange(purchase, () => ({ approvedById: metadata.actor, approvedAt })),
   InvitationWithdrawn: ({ tender: _, ...purchase }) => purchase,
   BidderAnswered: (purchase, { data: { question, answer } }) =>
-    withTenderChange(({ answers }) => ({ answers: [...answers, { question, answer }] }))(purchase),
+    withTenderChange(purchase, ({ answers }) => ({ answers: [...answers, { question, answer }] })),
   BidLinksSent: (purchase, { metadata }) =>
-    withTenderChange(({ linksSentByIds }) => ({ linksSentByIds: [...linksSentByIds, metadata.actor] }))(purchase),
+    withTenderChange(purchase, ({ linksSentByIds }) => ({ linksSentByIds: [...linksSentByIds, metadata.actor] })),
   SuppliersReminded: (purchase, { data: { supplierIds } }) =>
-    withTenderChange(({ reminded }) => ({ reminded: [...reminded, ...supplierIds] }))(purchase),
+    withTenderChange(purchase, ({ reminded }) => ({ reminded: [...reminded, ...supplierIds] })),
   BidOpeningAgreed: (purchase, { metadata }) =>
-    withTenderChange(({ openedByIds }) => ({ openedByIds: [...openedByIds, metadata.actor] }))(purchase),
-  NoBidReceived: (purchase, { data }) => withBidOnRecord(data.supplierId)(purchase),
+    withTenderChange(purchase, ({ openedByIds }) => ({ openedByIds: [...openedByIds, metadata.actor] })),
+  NoBidReceived: (purchase, { data }) => withBidOnRecord(purchase, data.supplierId),
 };

@@ -7,7 +7,7 @@ import type { ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
 import type { Consortium } from '../state/consortium';
 
-export type ConsortiumRule<Data, Lookups = unknown> = ActionRule<Consortium, Data, Lookups>;
+export type ConsortiumRule<Data = unknown, Lookups = unknown> = ActionRule<Consortium, Data, Lookups>;
 
 export const {
   command: consortiumCommand,
@@ -23,10 +23,9 @@ export const {
     status === 'DISSOLVED' || status === 'ABANDONED' ? refusal('CONSORTIUM_OVER') : undefined,
 });
 
-export const isFounded: ConsortiumRule<unknown> = ({ status }) =>
-  status === 'PROPOSED' ? refusal('NOT_FOUNDED') : undefined;
+export const isFounded: ConsortiumRule = ({ status }) => (status === 'PROPOSED' ? refusal('NOT_FOUNDED') : undefined);
 
-export const isNotFounded: ConsortiumRule<unknown> = ({ status }) =>
+export const isNotFounded: ConsortiumRule = ({ status }) =>
   status === 'PROPOSED' ? undefined : refusal('FOUNDED_ALREADY');
 
 /**

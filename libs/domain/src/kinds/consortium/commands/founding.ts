@@ -1,18 +1,16 @@
 // From the proposal of a consortium to its registration as a legal person.
 import type { Static } from '@sinclair/typebox';
-import { sumBy } from 'es-toolkit';
+import { sumBy, pick } from 'es-toolkit';
 import {
   accept,
   Decimal,
   defineCommand,
-  ifSet,
   newId,
   optional,
   described,
   subtractMoney,
   sumMoney,
   type CommandId,
-  type EnterpriseId,
   type Policy,
 } from '@jointly/kernel';
 import {
@@ -27,7 +25,7 @@ import {
 } from '../../../authority';
 import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { requireExisting } from '../../../framework/existing';
-import { withAssociation, withEnterprise } from '../../../framework/lookups';
+import { withAssociation, withEnterprise, type ByEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { enterpriseIdSchema, idSchema, objectSchema } from '../../../framework/schemas';
 import { clusterStream, consortiumStream, rulePackStream } from '../../../framework/streams';
@@ -39,7 +37,7 @@ import { refusal } from '../refusals';
 import { sharesIssuedEvent, officersReelectedEvents } from '../rules/decisions';
 import { founders, memberLimitRefusal, holdingRefusal } from '../rules/members';
 import type { ConsortiumState } from '../state/consortium';
-import { amendedRules, incompleteRefusal, lawRefusal, neededRule, numberIn, sharePrice } from '../state/statutes';
+import { amendedRules, incompleteRefusal, lawRefusal, neededRule, ruleValue, sharePrice } from '../state/statutes';
 import { memberConsortiumCommand, isNotFounded, consortiumCommand, type ConsortiumRule } from './consortium-command';
 
 const proposal = objectSchema({
@@ -83,12 +81,7 @@ export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookup
   policies: [requiresRole('COORDINATOR'), isNotClusterAgent, clusterExists, packExists, keepsTheLaw, endsInTheFuture],
   decide: ({ id, data: { rulePackId, ...proposed } }, _state, { association, pack }) => {
     const { currency, rules } = requireExisting(association.state);
-    const law = (packIn(rulePackId, pack)?.rules ?? []).map(({ rule, subject, value, clause }) => ({
-      rule,
-      value,
-      clause,
-      ...ifSet({ subject }),
-    }));
+    const law = (packIn(rulePackId, pack)?.rules ?? []).map((one) => pick(one, ['rule', 'value', 'clause', 'subject']));
     const terms = { currency, paymentDueDays: rules.paymentDueDays, law };
     return accept({ type: 'ConsortiumProposed', data: { consortiumId: newConsortiumId(id), ...proposed, ...terms } });
   },
@@ -124,18 +117,14 @@ export const DraftStatutes = consortiumCommand({
         }),
 });
 
-interface Signing {
-  readonly enterpriseId: EnterpriseId;
-}
-
 /** Nobody signs statutes that lack a rule which votes need. */
-const areStatutesComplete: ConsortiumRule<unknown> = (consortium) => incompleteRefusal(consortium);
+const areStatutesComplete: ConsortiumRule = (consortium) => incompleteRefusal(consortium);
 
-const hasNotSigned: ConsortiumRule<Signing> = ({ signatures, version }, { data }) =>
+const hasNotSigned: ConsortiumRule<ByEnterprise> = ({ signatures, version }, { data }) =>
   signatures.get(data.enterpriseId)?.version === version ? refusal('SIGNED_ALREADY') : undefined;
 
 /** Checked only during the founding. Later, the number of members is checked when one is admitted. */
-const hasRoom: ConsortiumRule<Signing> = (consortium) =>
+const hasRoom: ConsortiumRule<ByEnterprise> = (consortium) =>
   consortium.status === 'PROPOSED' ? memberLimitRefusal(consortium, founders(consortium).length + 1) : undefined;
 
 export const SignStatutes = memberConsortiumCommand({
@@ -153,13 +142,13 @@ export const SignStatutes = memberConsortiumCommand({
   decide: ({ data }) => accept({ type: 'StatutesSigned', data }),
 });
 
-const hasEnoughMembers: ConsortiumRule<unknown> = (consortium) => {
+const hasEnoughMembers: ConsortiumRule = (consortium) => {
   const fewest = neededRule(consortium, 'FEWEST_MEMBERS');
-  const enough = founders(consortium).length >= numberIn(fewest);
+  const enough = founders(consortium).length >= ruleValue(fewest);
   return enough ? undefined : refusal('TOO_FEW_MEMBERS', { fewest: fewest.value, clause: fewest.clause });
 };
 
-const hasEnoughCapital: ConsortiumRule<unknown> = (consortium) => {
+const hasEnoughCapital: ConsortiumRule = (consortium) => {
   const least = ruleOn(consortium, 'LEAST_CAPITAL');
   const holdings = founders(consortium).map(([id, { shares }]) => [id, shares] as const);
   const capital = sharePrice(consortium).minor * sumBy(holdings, ([, shares]) => shares);

@@ -15,7 +15,7 @@ import { systemOnly } from '../../../framework/system-only';
 import type { ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
 import { sharesRedeemedEvent } from '../rules/decisions';
-import { claimOf, guaranteedAmount, lossOf } from '../rules/guarantees';
+import { claimItemId, guaranteedAmount, coverLoss } from '../rules/guarantees';
 import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 
 interface Owing {
@@ -61,10 +61,7 @@ export const CallGuarantee = consortiumCommand({
     const { enterpriseId, supplierId } = guarantee;
     // The member in debt, and its creditor. Without a supplier, the creditor is the association.
     const debtorAndCreditor = { enterpriseId, ...ifSet({ supplierId }) };
-    // `open` is the part of the loss that the member's own shares do not cover. `reserves` and `perShare` are the
-    // consortium's reserves and the value of one share after the loss.
-    const { open, reserves, perShare } = lossOf(consortium, guarantee);
-    const loss = { amount: guaranteedAmount(guarantee), dueAt: now, open, reserves, perShare };
+    const loss = { amount: guaranteedAmount(guarantee), dueAt: now, ...coverLoss(consortium, guarantee) };
     const called = { ...claim, ...debtorAndCreditor, companyId: companyId!, ...loss };
     // The member loses its shares, which bear the loss first.
     return accept<ConsortiumEvent>(
@@ -86,7 +83,7 @@ export const RecordRecovery = consortiumCommand({
     const amount = money((owedBefore?.minor ?? 0) - data.open, currency);
     const recovery = { ...data, amount, open: money(data.open, currency) };
     // Compares with the item on the member's account by which it owes the amount to the consortium.
-    const isUpToDate = isStillTrue(known, claimOf(data.guaranteeId), { open: data.open });
+    const isUpToDate = isStillTrue(known, claimItemId(data.guaranteeId), { open: data.open });
     const isNew = owedBefore && amount.minor !== 0 && isUpToDate;
     return isNew ? accept({ type: 'GuaranteeRecovered', data: recovery }) : accept();
   },

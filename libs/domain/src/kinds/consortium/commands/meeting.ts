@@ -13,9 +13,9 @@ import { calledFields, motionSchema, type Motion } from '../events';
 import { refusal } from '../refusals';
 import { motionRefusal } from '../rules/motions';
 import { freeSeats } from '../rules/votes';
-import { amendedRules, neededRule, numberIn } from '../state/statutes';
+import { amendedRules, neededRule, ruleValue } from '../state/statutes';
 import type { Consortium } from '../state/consortium';
-import { namedIn, namesExistingThings, type NamedLookups } from './named';
+import { lookUpNamed, namesExistingThings, type NamedLookups } from './named';
 import { isFounded, consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 
 export const newMeetingId = newIdOf('meeting');
@@ -28,7 +28,7 @@ interface Calling {
 }
 
 /** A second call has exactly the items that the first meeting could not decide for lack of a quorum. */
-const agendaOf = ({ meetings }: Consortium, { agenda = [], secondCallOf }: Calling): readonly Motion[] => {
+const wholeAgenda = ({ meetings }: Consortium, { agenda = [], secondCallOf }: Calling): readonly Motion[] => {
   const first = secondCallOf === undefined ? undefined : meetings.get(secondCallOf);
   const itemsWithoutQuorum = first?.items.valueSeq().filter(({ result }) => result?.outcome === 'NO_QUORUM') ?? [];
   return [...agenda, ...[...itemsWithoutQuorum].map(({ motion }) => motion)];
@@ -37,7 +37,7 @@ const agendaOf = ({ meetings }: Consortium, { agenda = [], secondCallOf }: Calli
 const isTimely: ConsortiumRule<Calling, AssociationLookups> = (consortium, { data, now }, { association }) => {
   const notice = neededRule(consortium, 'NOTICE_DAYS');
   const { timeZone } = requireExisting(association.state);
-  if (data.startsAt < calendarLater(now, { days: numberIn(notice) }, timeZone))
+  if (data.startsAt < calendarLater(now, { days: ruleValue(notice) }, timeZone))
     return refusal('SHORT_NOTICE', { days: notice.value, clause: notice.clause });
   return data.endsAt > data.startsAt ? undefined : refusal('DEADLINES_OUT_OF_ORDER', { field: 'endsAt' });
 };
@@ -45,7 +45,7 @@ const isTimely: ConsortiumRule<Calling, AssociationLookups> = (consortium, { dat
 const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
   const [hasItems, isSecondCall] = [data.agenda !== undefined, data.secondCallOf !== undefined];
   if (hasItems === isSecondCall) return refusal('NO_AGENDA');
-  if (agendaOf(consortium, data).length === 0) return refusal('NO_SECOND_CALL');
+  if (wholeAgenda(consortium, data).length === 0) return refusal('NO_SECOND_CALL');
   // Otherwise the same payment could pass at two meetings.
   const isCalledAgain = isSecondCall && consortium.meetings.some((one) => one.secondCallOf === data.secondCallOf);
   return isCalledAgain ? refusal('SECOND_CALL_ALREADY') : undefined;
@@ -84,7 +84,7 @@ export const CallMeeting = consortiumCommand({
     ),
   },
   lookups: ({ association, data }) => ({
-    ...namedIn(association, data.agenda ?? []),
+    ...lookUpNamed(association, data.agenda ?? []),
     ...withAssociation({ association, data }),
   }),
   allowed: [isNotClusterAgent],
@@ -100,7 +100,7 @@ export const CallMeeting = consortiumCommand({
   ],
   decide: ({ id, data: { agenda, ...called } }, consortium, _known: NamedLookups) => {
     const meetingId = newMeetingId(id);
-    const items = agendaOf(consortium, { ...called, ...ifSet({ agenda }) }).map((motion, place) => ({
+    const items = wholeAgenda(consortium, { ...called, ...ifSet({ agenda }) }).map((motion, place) => ({
       itemId: `${meetingId}_${String(place + 1).padStart(2, '0')}`,
       motion,
     }));

@@ -8,31 +8,27 @@ import {
   optional,
   described,
   subtractMoney,
-  type EnterpriseId,
   recordAs,
+  type EnterpriseId,
 } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
   type CausingAccountLookups,
 } from '../../../accounts/commands/causing-account';
-import { withAssociation } from '../../../framework/lookups';
+import { withAssociation, type ByEnterprise } from '../../../framework/lookups';
 import { amountSchema, enterpriseIdSchema, idSchema } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';
 import type { ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
 import { leverageRefusal } from '../rules/guarantees';
-import { neededRule, numberIn, sharePrice } from '../state/statutes';
+import { neededRule, ruleValue, sharePrice } from '../state/statutes';
 import {
   memberConsortiumCommand,
   consortiumCommand,
   leaverConsortiumCommand,
   type ConsortiumRule,
 } from './consortium-command';
-
-interface ByEnterprise {
-  readonly enterpriseId: EnterpriseId;
-}
 
 const hasBuyerSigned: ConsortiumRule<ByEnterprise & { readonly buyerId: EnterpriseId }> = ({ signatures }, { data }) =>
   signatures.get(data.buyerId)?.sellerId === data.enterpriseId ? undefined : refusal('NOT_SOLD_TO');
@@ -73,7 +69,7 @@ export const LeaveConsortium = memberConsortiumCommand({
     if (stays) return accept<ConsortiumEvent>({ type: 'LeaveWithdrawn', data: withoutStays });
     if (consortium.signatures.has(withoutStays.enterpriseId))
       return accept({ type: 'SignatureWithdrawn', data: withoutStays });
-    const noticeDays = numberIn(neededRule(consortium, 'EXIT_NOTICE_DAYS'));
+    const noticeDays = ruleValue(neededRule(consortium, 'EXIT_NOTICE_DAYS'));
     return accept({ type: 'LeaveAnnounced', data: { ...withoutStays, leavesAt: later(now, days(noticeDays)) } });
   },
 });

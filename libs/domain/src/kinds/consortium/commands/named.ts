@@ -17,7 +17,7 @@ import type { ConsortiumRule } from './consortium-command';
 export type NamedLookups = AssociationLookups & Readonly<Record<string, StreamState>>;
 
 /** The streams of everything that these motions name. */
-export const namedIn = (association: AssociationId, motions: readonly Motion[]): Record<string, StreamId> =>
+export const lookUpNamed = (association: AssociationId, motions: readonly Motion[]): Record<string, StreamId> =>
   Object.fromEntries(
     motions.flatMap(({ subject, personId, assetId, purchaseId, supplierId }) => [
       ...(subject === 'ELECT' && personId ? [[personId, personStream(association, personId)]] : []),
@@ -34,16 +34,16 @@ const underwayStatuses = new Set(['SHARED', 'UNDERWAY']);
  * belongs to the consortium. The id of such an asset or purchase ends with the consortium's id.
  */
 export const namesExistingThings =
-  <Data>(motionsIn: (data: Data) => readonly Motion[]): ConsortiumRule<Data, NamedLookups> =>
+  <Data>(getMotions: (data: Data) => readonly Motion[]): ConsortiumRule<Data, NamedLookups> =>
   ({ consortiumId }, { data, now }, known) => {
-    for (const { subject, personId, assetId, purchaseId, supplierId } of motionsIn(data)) {
-      const stateOf = (id: string) => known[id]!.state as { readonly status: string };
-      if (supplierId && stateOf(supplierId).status !== 'ACTIVE') return noSuch('supplier', 'supplierId');
+    for (const { subject, personId, assetId, purchaseId, supplierId } of getMotions(data)) {
+      const getState = (id: string) => known[id]!.state as { readonly status: string };
+      if (supplierId && getState(supplierId).status !== 'ACTIVE') return noSuch('supplier', 'supplierId');
       const spentOn = assetId ?? purchaseId;
-      if (spentOn && (!underwayStatuses.has(stateOf(spentOn).status) || bookOf(spentOn) !== consortiumId))
+      if (spentOn && (!underwayStatuses.has(getState(spentOn).status) || bookOf(spentOn) !== consortiumId))
         return refusal('NOT_ITS_OWN', { field: assetId ? 'assetId' : 'purchaseId' });
       if (subject !== 'ELECT' || !personId) continue;
-      if (stateOf(personId).status !== 'REGISTERED') return noSuch('person', 'personId');
+      if (getState(personId).status !== 'REGISTERED') return noSuch('person', 'personId');
       if (isClusterAgent(known.association.state, { actor: personId, now })) return refusal('CDA_IS_IMPARTIAL');
     }
     return undefined;

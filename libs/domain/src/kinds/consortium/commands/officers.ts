@@ -8,7 +8,7 @@ import { motionSchema, type Motion } from '../events';
 import { refusal } from '../refusals';
 import { decisionEvents } from '../rules/decisions';
 import { motionRefusal, reservedRefusal } from '../rules/motions';
-import { namedIn, namesExistingThings, type NamedLookups } from './named';
+import { lookUpNamed, namesExistingThings, type NamedLookups } from './named';
 import { isFounded, consortiumCommand, type ConsortiumRule } from './consortium-command';
 
 interface Deciding {
@@ -17,7 +17,7 @@ interface Deciding {
 /** `concerned` is the enterprise that the motion is about, if any. Nobody who ever acted for it may decide. */
 type ConcernedLookups = NamedLookups & { readonly concerned: StreamState<EnterpriseState> };
 
-const isOfficer: ConsortiumRule<unknown> = ({ officers }, { actor }) =>
+const isOfficer: ConsortiumRule = ({ officers }, { actor }) =>
   officers.has(actor)
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'an officer of the consortium, or by its meeting' });
@@ -32,7 +32,7 @@ export const MakeOfficerDecision = consortiumCommand({
     'An officer takes a decision that the statutes leave to officers. Decisions that are reserved to a meeting are refused.',
   fields: { motion: described(motionSchema, 'What the officers decide, in the form of a motion.') },
   lookups: ({ association, data }) => ({
-    ...namedIn(association, [data.motion]),
+    ...lookUpNamed(association, [data.motion]),
     ...withAssociation({ association, data }),
     // If the motion is about no enterprise, this stream is empty, so nobody ever acted for it.
     concerned: enterpriseStream(association, data.motion.enterpriseId ?? 'none'),

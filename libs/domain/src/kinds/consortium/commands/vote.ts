@@ -2,6 +2,7 @@
 import { sum } from 'es-toolkit';
 import { accept, newId, optional, described, recordAs, type EnterpriseId } from '@jointly/kernel';
 import { isNotClusterAgent } from '../../../authority';
+import type { ByEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { enterpriseIdSchema, idSchema } from '../../../framework/schemas';
 import { evidenceSchema } from '../../../parts/evidence';
@@ -9,7 +10,7 @@ import { BallotCast, countFields } from '../events';
 import { refusal } from '../refusals';
 import { countConfirmed, electorateOf, isCounted } from '../rules/votes';
 import type { Consortium } from '../state/consortium';
-import { neededRule, numberIn } from '../state/statutes';
+import { neededRule, ruleValue } from '../state/statutes';
 import {
   memberConsortiumCommand,
   consortiumCommand,
@@ -17,10 +18,6 @@ import {
   consortiumApproval,
   type ConsortiumRule,
 } from './consortium-command';
-
-interface ByEnterprise {
-  readonly enterpriseId: EnterpriseId;
-}
 
 interface Representing extends ByEnterprise {
   readonly meetingId: string;
@@ -47,7 +44,7 @@ const proxyWillCount: ConsortiumRule<Representing> = (consortium, { data: { meet
   // At a meeting, the statutes of the time when it began apply.
   const limit = neededRule(opened?.statutes ?? consortium, 'PROXIES');
   const others = proxies.count((holder, id) => holder === holderId && id !== enterpriseId);
-  return others < numberIn(limit)
+  return others < ruleValue(limit)
     ? undefined
     : refusal('TOO_MANY_PROXIES', { most: limit.value, clause: limit.clause });
 };
@@ -143,7 +140,7 @@ export const ReportVotes = consortiumCommand({
 });
 
 /** The item on an agenda for which tellers reported this count, if it is not confirmed yet. */
-const reportedIn = ({ meetings }: Consortium, { reportId }: { readonly reportId: string }) => {
+const findReportedItem = ({ meetings }: Consortium, { reportId }: { readonly reportId: string }) => {
   const items = meetings
     .entrySeq()
     .flatMap(([meetingId, meeting]) => [...meeting.items].map(([id, item]) => ({ meetingId, itemId: id, ...item })));
@@ -154,14 +151,14 @@ export const [ConfirmVotes, RejectVotes] = consortiumApproval({
   fields: { reportId: described(idSchema, 'The count.') },
   allowed: [isNotClusterAgent],
   rules: [isOfficerOrCoordinator],
-  findProposal: (consortium, data) => reportedIn(consortium, data)?.report ?? noSuch('count', 'reportId'),
+  findProposal: (consortium, data) => findReportedItem(consortium, data)?.report ?? noSuch('count', 'reportId'),
   approve: {
     type: 'ConfirmVotes',
     description:
       'Another person confirms that the tellers’ count matches the signed list. This decides the vote. Several candidates for an office are decided with the last of their counts.',
     decide: ({ now, data }, consortium) => {
-      const { meetingId, itemId: id } = reportedIn(consortium, data)!;
-      return accept(...countConfirmed(consortium, { ...data, meetingId, itemId: id }, now));
+      const { meetingId, itemId } = findReportedItem(consortium, data)!;
+      return accept(...countConfirmed(consortium, { ...data, meetingId, itemId }, now));
     },
   },
   reject: {
@@ -169,8 +166,8 @@ export const [ConfirmVotes, RejectVotes] = consortiumApproval({
     description:
       'Another person rejects a count that does not match the signed list. The tellers have to report again.',
     decide: ({ data }, consortium) => {
-      const { meetingId, itemId: id } = reportedIn(consortium, data)!;
-      return accept({ type: 'ReportRejected', data: { ...data, meetingId, itemId: id } });
+      const { meetingId, itemId } = findReportedItem(consortium, data)!;
+      return accept({ type: 'ReportRejected', data: { ...data, meetingId, itemId } });
     },
   },
 });

@@ -15,7 +15,7 @@ import type { Officer } from '../../../book-owner/state';
 import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import type { ConsortiumEvent, RecordedConsortiumEvent } from '../events';
 import { sharesWithValue, unpaidFounderCharges, type Consortium } from '../state/consortium';
-import { amendedRules, neededRule, numberIn, sharePrice, multiplyMoney } from '../state/statutes';
+import { amendedRules, neededRule, ruleValue, sharePrice, multiplyMoney } from '../state/statutes';
 import { divideByShares } from './members';
 import { redemptionValue, drawUpAnnualAccounts } from './share-value';
 
@@ -53,7 +53,7 @@ export function sharesRedeemedEvent(
     chargeId,
     paid: subtractMoney(amount, open),
   }));
-  const dueAt = later(now, days(numberIn(neededRule(consortium, 'EXIT_PAID_DAYS'))));
+  const dueAt = later(now, days(ruleValue(neededRule(consortium, 'EXIT_PAID_DAYS'))));
   const redemptionId = partId('redemption', `${consortiumId}_${now}`, enterpriseId);
   return {
     type: 'SharesRedeemed',

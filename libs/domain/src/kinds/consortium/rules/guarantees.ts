@@ -5,15 +5,15 @@ import type { Rule } from '../../../book-owner/schemas';
 import { ruleOn } from '../../../book-owner/statutes';
 import { refusal } from '../refusals';
 import { sharesWithValue, type Consortium, type Guarantee } from '../state/consortium';
-import { partOf } from '../state/statutes';
+import { fractionOfAmount } from '../state/statutes';
 import { paidShares } from './members';
 import { redemptionValue, freeSurplus, amountPerShare } from './share-value';
 
 export const guaranteedAmount = ({ debt, part }: Pick<Guarantee, 'debt' | 'part'>): Money =>
-  partOf(debt, { value: part });
+  fractionOfAmount(debt, { value: part });
 
 /** The id of the item on the member’s account that says what it owes for a guarantee that was called. */
-export const claimOf = (guaranteeId: string): string => `${guaranteeId}_claim`;
+export const claimItemId = (guaranteeId: string): string => `${guaranteeId}_claim`;
 
 /** The sum of all guarantees that were not called, in minor units. A call turns a guarantee into a debt. */
 export const outstandingGuarantees = ({ guarantees }: Consortium): number =>
@@ -23,12 +23,12 @@ export const outstandingGuarantees = ({ guarantees }: Consortium): number =>
  * The guarantee fund: capital that is paid and not about to be withdrawn, and the reserves. `leaving` is a member whose
  * capital would go with the decision that is being checked.
  */
-function fundOf(consortium: Consortium, leaving?: EnterpriseId): Money {
+function guaranteeFund(consortium: Consortium, leaving?: EnterpriseId): Money {
   const { shares, leaving: alreadyLeaving, accounts, currency } = consortium;
   const staying = [...shares.keys()].filter((id) => id !== leaving && !alreadyLeaving.has(id));
   const paidIn = redemptionValue(
     consortium,
-    sumBy([...staying], (id) => paidShares(consortium, id)),
+    sumBy(staying, (id) => paidShares(consortium, id)),
   );
   return money(paidIn.minor + (accounts?.reserves.minor ?? 0), currency);
 }
@@ -42,7 +42,9 @@ export function leverageRefusal(consortium: Consortium, added: number, leaving?:
   if (total === 0) return undefined;
   // Without this rule in the statutes, a consortium can guarantee nothing.
   const limit: Rule | undefined = ruleOn(consortium, 'GUARANTEES_UP_TO');
-  const highestTotal = limit ? partOf(fundOf(consortium, leaving), limit) : money(0, consortium.currency);
+  const highestTotal = limit
+    ? fractionOfAmount(guaranteeFund(consortium, leaving), limit)
+    : money(0, consortium.currency);
   return total <= highestTotal.minor
     ? undefined
     : refusal('GUARANTEES_TOO_HIGH', { most: highestTotal, clause: limit?.clause ?? 'no rule' });
@@ -52,7 +54,7 @@ export function leverageRefusal(consortium: Consortium, added: number, leaving?:
  * How a loss is covered: first by the member's own contribution, then by the surplus, then by the reserves, and then by
  * all others in proportion to their shares.
  */
-export function lossOf(consortium: Consortium, guarantee: Guarantee) {
+export function coverLoss(consortium: Consortium, guarantee: Guarantee) {
   const { currency, accounts } = consortium;
   const valueOfShare = redemptionValue(consortium, 1);
   // Founders' shares that are not paid have no value, so `sharesWithValue` leaves them out.

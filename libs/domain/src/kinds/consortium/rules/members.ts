@@ -4,7 +4,7 @@ import { allocate, Decimal, groupBy, type EnterpriseId, type Money, type Refusal
 import { ruleOn } from '../../../book-owner/statutes';
 import { refusal } from '../refusals';
 import { sharesWithValue, type Consortium, type Signature } from '../state/consortium';
-import { compareWithRule, numberIn } from '../state/statutes';
+import { compareWithRule, ruleValue } from '../state/statutes';
 
 /** The member’s shares without those of charges that are not paid in full. */
 export const paidShares = ({ shares, charges }: Consortium, enterprise: EnterpriseId): number => {
@@ -19,7 +19,7 @@ export const hasPaid = (consortium: Consortium, enterprise: EnterpriseId): boole
 
 /** One vote for each member, or one for each paid share. */
 export const countVotes = (consortium: Consortium, enterprise: EnterpriseId): number =>
-  numberIn(ruleOn(consortium, 'VOTES_BY_SHARES')!) > 0 ? paidShares(consortium, enterprise) : 1;
+  ruleValue(ruleOn(consortium, 'VOTES_BY_SHARES')!) > 0 ? paidShares(consortium, enterprise) : 1;
 
 /** The founders who signed the current version of the statutes. */
 export const founders = ({ signatures, version }: Consortium): readonly (readonly [EnterpriseId, Signature])[] =>
@@ -30,7 +30,7 @@ export const founders = ({ signatures, version }: Consortium): readonly (readonl
  */
 export function memberLimitRefusal(consortium: Consortium, members: number): Refusal | undefined {
   const limit = ruleOn(consortium, 'MOST_MEMBERS');
-  return limit && members > numberIn(limit)
+  return limit && members > ruleValue(limit)
     ? refusal('TOO_MANY_MEMBERS', { most: limit.value, clause: limit.clause })
     : undefined;
 }

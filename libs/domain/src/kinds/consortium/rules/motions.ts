@@ -42,6 +42,10 @@ const isSigned: Refuses = ({ signatures, version }, { enterpriseId }) =>
 const holdsShares: Refuses = ({ shares }, { enterpriseId }) =>
   shares.has(enterpriseId!) ? undefined : refusal('NOT_A_SHAREHOLDER');
 
+/** The refusal if these shares break the limits on the number of members, or on what the motion's enterprise may hold. */
+const limitsRefusal = (consortium: Consortium, shares: Consortium['shares'], { enterpriseId }: Motion) =>
+  memberLimitRefusal(consortium, shares.size) ?? holdingRefusal(consortium, shares, enterpriseId);
+
 const isAdmissible: Refuses = (consortium, motion, now) => {
   const { shares, signatures } = consortium;
   const { enterpriseId } = motion;
@@ -51,9 +55,7 @@ const isAdmissible: Refuses = (consortium, motion, now) => {
   // Whoever signed for a member's shares gets them by a TRANSFER. Admission issues new shares.
   if (signed.sellerId) return refusal('SHARE_TRANSFER_NOT_AGREED');
   const sharesAfter = shares.update(enterpriseId!, 0, (held) => held + signed.shares);
-  return (
-    memberLimitRefusal(consortium, sharesAfter.size) ?? holdingRefusal(consortium, sharesAfter, motion.enterpriseId)
-  );
+  return limitsRefusal(consortium, sharesAfter, motion);
 };
 
 /** The motion names the buyer, whose signature names the seller and the number of shares. */
@@ -68,9 +70,7 @@ const isTransferable: Refuses = (consortium, motion, now) => {
   const remaining =
     sellerShares === soldShares ? shares.delete(sellerId) : shares.set(sellerId, sellerShares - soldShares);
   const sharesAfter = remaining.update(motion.enterpriseId!, 0, (own) => own + soldShares);
-  return (
-    memberLimitRefusal(consortium, sharesAfter.size) ?? holdingRefusal(consortium, sharesAfter, motion.enterpriseId)
-  );
+  return limitsRefusal(consortium, sharesAfter, motion);
 };
 
 const isOfficer: Refuses = ({ officers }, { personId }) =>

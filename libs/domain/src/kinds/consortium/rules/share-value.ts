@@ -3,7 +3,7 @@ import { sumBy } from 'es-toolkit';
 import { Decimal, money, type Money } from '@jointly/kernel';
 import { ruleOn } from '../../../book-owner/statutes';
 import { sharesWithValue, type Consortium, type AnnualAccounts } from '../state/consortium';
-import { multiplyMoney, sharePrice, partOf } from '../state/statutes';
+import { multiplyMoney, sharePrice, fractionOfAmount } from '../state/statutes';
 
 /** The price of all shares that count: founders' shares only as far as they are paid, and other members' in full. */
 export const shareCapital = (consortium: Consortium): Money =>
@@ -57,8 +57,11 @@ function newReserves(consortium: Consortium, assets: number, shares: number): nu
   const issued = multiplyMoney(sharePrice(consortium), shares - (lastAccounts?.shares ?? 0));
   const earnings = assets - (lastAccounts?.netAssets.minor ?? 0) - issued.minor;
   if (!reservedPart || earnings <= 0) return before;
-  const highestReserves = limit ? partOf(shareCapital(consortium), limit).minor : Infinity;
-  return Math.max(before, Math.min(before + partOf(money(earnings, currency), reservedPart).minor, highestReserves));
+  const highestReserves = limit ? fractionOfAmount(shareCapital(consortium), limit).minor : Infinity;
+  return Math.max(
+    before,
+    Math.min(before + fractionOfAmount(money(earnings, currency), reservedPart).minor, highestReserves),
+  );
 }
 
 /**

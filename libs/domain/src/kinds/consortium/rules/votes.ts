@@ -1,5 +1,5 @@
 // Counts votes by the rules that applied when the meeting began, and decides elections.
-import { sum } from 'es-toolkit';
+import { sum, sumBy } from 'es-toolkit';
 import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
 import type { Office, Rule } from '../../../book-owner/schemas';
 import { ruleOn } from '../../../book-owner/statutes';
@@ -7,7 +7,7 @@ import type { ConsortiumEvent, RecordedConsortiumEvent, Result } from '../events
 import type { Choice, Outcome } from '../events/enums';
 import type { Consortium, Item, Meeting } from '../state/consortium';
 import { evolveConsortium } from '../state/evolve';
-import { fewestIn, neededRule, numberIn } from '../state/statutes';
+import { fewestThatReach, neededRule, ruleValue } from '../state/statutes';
 import { decisionEvents, officerDismissedEvent } from './decisions';
 import { motionRefusal } from './motions';
 
@@ -23,8 +23,8 @@ export function electorateOf({ signatures }: Consortium, { opened }: Meeting, { 
 }
 
 /** If a member holds more proxies than the statutes allow, the latest ones are void. */
-function proxiesOf({ proxies, opened }: Meeting) {
-  const maxProxies = numberIn(neededRule(opened!.statutes, 'PROXIES'));
+function validProxies({ proxies, opened }: Meeting) {
+  const maxProxies = ruleValue(neededRule(opened!.statutes, 'PROXIES'));
   const heldBy = new Map<EnterpriseId, number>();
   return proxies.filter((holder) => {
     heldBy.set(holder, (heldBy.get(holder) ?? 0) + 1);
@@ -34,7 +34,7 @@ function proxiesOf({ proxies, opened }: Meeting) {
 
 /** The members who can vote on an item, the vote of each, and the proxy who votes for a member that has not voted. */
 export function ballotsOn(consortium: Consortium, meeting: Meeting, item: Item) {
-  const proxies = proxiesOf(meeting);
+  const proxies = validProxies(meeting);
   return [...electorateOf(consortium, meeting, item)].map(([enterpriseId, votes]) => ({
     enterpriseId,
     votes,
@@ -47,15 +47,11 @@ export function ballotsOn(consortium: Consortium, meeting: Meeting, item: Item) 
  * The tellers' count or, if members vote here, the sum of their votes. A member that has not voted counts with the vote
  * of its proxy.
  */
-function countOf(consortium: Consortium, meeting: Meeting, item: Item): Count {
+function tally(consortium: Consortium, meeting: Meeting, item: Item): Count {
   if (item.report) return item.report;
   const ballots = ballotsOn(consortium, meeting, item);
   const votesWith = (wanted: Choice): number =>
-    sum(
-      ballots
-        .filter(({ choice, proxyId }) => (choice ?? item.ballots.get(proxyId!)) === wanted)
-        .map(({ votes }) => votes),
-    );
+    sumBy(ballots, ({ choice, proxyId, votes }) => ((choice ?? item.ballots.get(proxyId!)) === wanted ? votes : 0));
   return { votesFor: votesWith('FOR'), votesAgainst: votesWith('AGAINST'), abstained: votesWith('ABSTAIN') };
 }
 
@@ -63,7 +59,7 @@ function countOf(consortium: Consortium, meeting: Meeting, item: Item): Count {
 export function standingOf(consortium: Consortium, meeting: Meeting, item: Item): Omit<Result, 'outcome'> {
   const { statutes } = meeting.opened!;
   const { subject } = item.motion;
-  const { votesFor, votesAgainst, abstained } = countOf(consortium, meeting, item);
+  const { votesFor, votesAgainst, abstained } = tally(consortium, meeting, item);
   const electorate = sum([...electorateOf(consortium, meeting, item).values()]);
   const cast = votesFor + votesAgainst;
   const quorum = neededRule(statutes, meeting.secondCallOf ? 'SECOND_QUORUM' : 'QUORUM', subject);
@@ -74,28 +70,28 @@ export function standingOf(consortium: Consortium, meeting: Meeting, item: Item)
     votesAgainst,
     abstained,
     quorum: requiredVotes(quorum, electorate, 1),
-    majority: majorityOf(meeting, item, cast),
+    majority: requiredMajority(meeting, item, cast),
   };
 }
 
 /** More than half of the votes cast is always needed, even if the rule asks for less. */
-const majorityOf = ({ opened }: Meeting, { motion }: Item, cast: number): Result['majority'] =>
+const requiredMajority = ({ opened }: Meeting, { motion }: Item, cast: number): Result['majority'] =>
   requiredVotes(neededRule(opened!.statutes, 'MAJORITY', motion.subject), cast, Math.floor(cast / 2) + 1);
 
 /** What is shown of a vote while it goes on: who is present, and how many votes it takes if nobody abstains. */
 export function turnoutOf(consortium: Consortium, meeting: Meeting, item: Item) {
   const { electorate, present, quorum } = standingOf(consortium, meeting, item);
-  return { electorate, present, quorum, majority: majorityOf(meeting, item, present) };
+  return { electorate, present, quorum, majority: requiredMajority(meeting, item, present) };
 }
 
 /** The number of votes that reaches the rule's fraction of `whole`. It is never lower than `least`. */
 const requiredVotes = (rule: Rule, whole: number, least: number): Result['quorum'] => ({
   value: rule.value,
   clause: rule.clause,
-  votes: Math.max(least, fewestIn(whole, rule)),
+  votes: Math.max(least, fewestThatReach(whole, rule)),
 });
 
-function resultOf(consortium: Consortium, meeting: Meeting, item: Item, now: Instant): Result {
+function decideResult(consortium: Consortium, meeting: Meeting, item: Item, now: Instant): Result {
   const count = standingOf(consortium, meeting, item);
   if (count.present < count.quorum.votes) return { outcome: 'NO_QUORUM', ...count };
   if (count.votesFor < count.majority.votes) return { outcome: 'REJECTED', ...count };
@@ -138,7 +134,11 @@ const hasOtherOffice = (consortium: Consortium, meeting: Meeting, item: Item): b
   wasElectedElsewhere(meeting, item) || keepsOffice(consortium, meeting, item);
 
 /** The other candidates for an office at a meeting, without those who have another office. */
-const rivalsOf = (consortium: Consortium, meeting: Meeting, { motion: { subject, office, personId } }: Item): Item[] =>
+const findRivals = (
+  consortium: Consortium,
+  meeting: Meeting,
+  { motion: { subject, office, personId } }: Item,
+): Item[] =>
   subject === 'ELECT'
     ? [...meeting.items.values()].filter(
         (item) =>
@@ -157,7 +157,7 @@ function outcomeAmong(consortium: Consortium, meeting: Meeting, item: Item, vote
 
 /** Whether other candidates with enough votes, who are `before` this one, fill all free seats. */
 function isFilled(consortium: Consortium, meeting: Meeting, item: Item, before: (rival: Count) => boolean): boolean {
-  const rivals = rivalsOf(consortium, meeting, item);
+  const rivals = findRivals(consortium, meeting, item);
   const candidates = new Set([item, ...rivals].map(({ motion }) => motion.personId));
   const counts = rivals.map((rival) => rival.result ?? standingOf(consortium, meeting, rival)).filter(isElectable);
   return counts.filter(before).length >= freeSeats(consortium, item.motion.office!, candidates);
@@ -185,7 +185,7 @@ export function freeSeats(
   if (office !== 'BOARD') return 1;
   const seats = ruleOn(consortium, 'BOARD_SEATS');
   const seatsTaken = consortium.officers.count((one, id) => one.office === office && !candidates.has(id));
-  return seats ? numberIn(seats) - seatsTaken : Infinity;
+  return seats ? ruleValue(seats) - seatsTaken : Infinity;
 }
 
 /** The events at the end of a vote: the result and, if the motion passed, its effects. */
@@ -194,7 +194,7 @@ export function voteEnded(consortium: Consortium, meetingId: string, itemId: str
   const meeting = meetings.get(meetingId)!;
   const item = meeting.items.get(itemId)!;
   const { motion, report } = item;
-  const result = resultOf(consortium, meeting, item, now);
+  const result = decideResult(consortium, meeting, item, now);
   // The result confirms the tellers' count too, unless an event of its own has done so before.
   const confirmedReport = report && !report.isConfirmed && { reportId: report.reportId };
   const ids = { consortiumId, meetingId, itemId, ...confirmedReport };

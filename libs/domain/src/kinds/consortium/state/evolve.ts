@@ -1,35 +1,20 @@
 // Makes the state of a consortium from its events.
 import { Map, OrderedMap } from 'immutable';
-import {
-  addMoney,
-  ifSet,
-  money,
-  partId,
-  subtractMoney,
-  type EnterpriseId,
-  type Money,
-  type PersonId,
-} from '@jointly/kernel';
-import { withUnconfirmedCommands, type UnconfirmedCommand } from '../../../authority';
+import { addMoney, ifSet, money, partId, subtractMoney, type EnterpriseId } from '@jointly/kernel';
+import { withUnconfirmedCommands } from '../../../authority';
 import { evolveByType, unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent, Motion } from '../events';
-import type { Officer } from '../../../book-owner/state';
-import { sharePrice, multiplyMoney } from './statutes';
-import { sharesWithValue } from './consortium';
-import type {
-  AnnualAccounts,
-  Charge,
-  Consortium,
-  ConsortiumState,
-  Guarantee,
-  Item,
-  Loan,
-  Meeting,
-  Redemption,
-  Relation,
-  Signature,
+import {
+  sharesWithValue,
+  type AnnualAccounts,
+  type Consortium,
+  type ConsortiumState,
+  type Item,
+  type Loan,
+  type Meeting,
 } from './consortium';
+import { sharePrice, multiplyMoney } from './statutes';
 
 const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
   ConsortiumProposed: {
@@ -37,18 +22,18 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
       status: 'PROPOSED',
       ...data,
       version: 1,
-      signatures: OrderedMap<EnterpriseId, Signature>(),
-      shares: OrderedMap<EnterpriseId, number>(),
-      charges: Map<string, Charge>(),
-      leaving: Map<EnterpriseId, never>(),
-      redeemed: Map<string, Redemption>(),
-      guarantees: Map<string, Guarantee>(),
-      loans: Map<string, Loan>(),
-      approved: Map<string, Money>(),
-      relations: Map<EnterpriseId, Relation>(),
-      officers: Map<PersonId, Officer>(),
-      meetings: OrderedMap<string, Meeting>(),
-      words: Map<string, UnconfirmedCommand>(),
+      signatures: OrderedMap(),
+      shares: OrderedMap(),
+      charges: Map(),
+      leaving: Map(),
+      redeemed: Map(),
+      guarantees: Map(),
+      loans: Map(),
+      approved: Map(),
+      relations: Map(),
+      officers: Map(),
+      meetings: OrderedMap(),
+      words: Map(),
     }),
   },
   TitleCorrected: (consortium, { data: { title } }) => ({ ...consortium, title }),
@@ -101,30 +86,38 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
   ReportRejected: (consortium, { data }) => withItem(consortium, data, () => ({ report: undefined })),
   ReportConfirmed: (consortium, { data }) =>
     withItem(consortium, data, ({ report }) => ({ report: { ...report!, isConfirmed: true } })),
-  VotesCounted: (consortium, { data: { consortiumId: _, reportId: __, meetingId, itemId, ...result } }) =>
-    withItem(consortium, { meetingId, itemId }, () => ({ result })),
+  VotesCounted: (
+    consortium,
+    { data: { consortiumId: _consortium, reportId: _report, meetingId, itemId, ...result } },
+  ) => withItem(consortium, { meetingId, itemId }, () => ({ result })),
   MinutesRecorded: unchanged,
 
   DecisionTaken: (consortium, { data: { decisionId, by, motion } }) => ({
     ...consortium,
     // Officers spend within a limit of their own, so their decisions approve nothing more.
     ...(by === 'MEETING' && { approved: withApproved(consortium.approved, motion) }),
-    ...(motion.subject === 'BORROW' && { loans: consortium.loans.set(loanOf(decisionId), loanFrom(motion)) }),
+    ...(motion.subject === 'BORROW' && { loans: consortium.loans.set(loanItemId(decisionId), loanFrom(motion)) }),
     ...(motion.subject === 'DISSOLVE' && { status: 'DISSOLVING' }),
     ...(motion.subject === 'CALL_CAPITAL' && { calledUntil: motion.closesAt! }),
   }),
-  SharesIssued: (consortium, { data: { enterpriseId, shares, chargeId, called, held, amount } }) => ({
-    // Shares for called capital need no signature, so a signature for other shares stays.
-    ...(called ? consortium : withoutSignature(consortium, enterpriseId)),
-    shares: shares > 0 ? consortium.shares.update(enterpriseId, 0, (before) => before + shares) : consortium.shares,
-    charges: consortium.charges.set(chargeId, {
+  SharesIssued: (consortium, { data }) => {
+    const {
       enterpriseId,
       shares,
-      // Before the registration, the association receives the money and holds it for the consortium.
-      isHeld: held === true,
-      ...chargeOf(amount ?? multiplyMoney(sharePrice(consortium), shares)),
-    }),
-  }),
+      chargeId,
+      called,
+      held,
+      amount = multiplyMoney(sharePrice(consortium), shares),
+    } = data;
+    // Before the registration, the association receives the money and holds it for the consortium.
+    const charge = { enterpriseId, shares, isHeld: held === true, amount, open: amount };
+    return {
+      // Shares for called capital need no signature, so a signature for other shares stays.
+      ...(called ? consortium : withoutSignature(consortium, enterpriseId)),
+      shares: shares > 0 ? consortium.shares.update(enterpriseId, 0, (before) => before + shares) : consortium.shares,
+      charges: consortium.charges.set(chargeId, charge),
+    };
+  },
   SharesPaid: (consortium, { data: { chargeId, open } }) => ({
     ...consortium,
     charges: updateOrThrow(consortium.charges, chargeId, { open }),
@@ -228,9 +221,7 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
 export const evolveConsortium = withUnconfirmedCommands(folded);
 
 /** The id of the loan that a decision leads to. There is only one, so its part of the decision has a fixed name. */
-export const loanOf = (decisionId: string): string => partId('loan', decisionId, 'lender');
-
-const chargeOf = (amount: Money) => ({ amount, open: amount });
+export const loanItemId = (decisionId: string): string => partId('loan', decisionId, 'lender');
 
 /** A smaller amount does not replace a larger one that was approved before, since the money may be spent already. */
 function withApproved(approved: Consortium['approved'], { assetId, purchaseId, amount }: Motion) {

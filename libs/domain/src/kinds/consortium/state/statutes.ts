@@ -10,7 +10,7 @@ import type { Consortium } from './consortium';
 export const neededRule = (statutes: Statutes, rule: RuleName, subject?: Subject): Rule =>
   ruleOn(statutes, rule, subject)!;
 
-export function numberIn(rule: Pick<Rule, 'value'>): number {
+export function ruleValue(rule: Pick<Rule, 'value'>): number {
   const [numerator, denominator] = toFraction(rule);
   return numerator.div(denominator).toNumber();
 }
@@ -25,13 +25,13 @@ export function compareWithRule(part: number, whole: number, rule: Pick<Rule, 'v
 }
 
 /** The smallest number that reaches the rule's fraction of `whole`: two thirds of 30 are 20, and of 31 they are 21. */
-export function fewestIn(whole: number, rule: Pick<Rule, 'value'>): number {
+export function fewestThatReach(whole: number, rule: Pick<Rule, 'value'>): number {
   const [numerator, denominator] = toFraction(rule);
   return numerator.times(whole).div(denominator).ceil().toNumber();
 }
 
 /** The rule's fraction of an amount, rounded down. */
-export const partOf = ({ minor, currency }: Money, rule: Pick<Rule, 'value'>): Money => {
+export const fractionOfAmount = ({ minor, currency }: Money, rule: Pick<Rule, 'value'>): Money => {
   const [numerator, denominator] = toFraction(rule);
   return money(numerator.times(minor).div(denominator).floor().toNumber(), currency);
 };

@@ -4,11 +4,11 @@ import {
   isNotClusterAgent,
   requiresRole,
   supplierIsActive,
+  getRules,
   type AssociationLookups,
   type SupplierLookups,
   type PolicyOn,
 } from '../../../authority';
-import { requireExisting } from '../../../framework/existing';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
@@ -66,10 +66,9 @@ export const NoteGatePrices = saleCommand({
   decide: recordAs('GatePricesNoted'),
 });
 
-const nothingIsPending: SaleRule<unknown> = ({ proposed }) => (proposed ? refusal('CONTRACT_PENDING') : undefined);
+const nothingIsPending: SaleRule = ({ proposed }) => (proposed ? refusal('CONTRACT_PENDING') : undefined);
 
-const hasGatePrice: SaleRule<unknown> = ({ gatePrices }) =>
-  gatePrices.length > 0 ? undefined : refusal('NO_GATE_PRICE');
+const hasGatePrice: SaleRule = ({ gatePrices }) => (gatePrices.length > 0 ? undefined : refusal('NO_GATE_PRICE'));
 
 /** The buyer's offer must be valid, and members must have promised something at its prices. */
 const hasValue: SaleRule<{ readonly buyerId: string }> = (sale, { data, now }) => {
@@ -97,7 +96,7 @@ export const ProposeSaleContract = saleCommand({
   },
 });
 
-const isNotExpired: SaleRule<unknown> = ({ proposed }, { now }) =>
+const isNotExpired: SaleRule = ({ proposed }, { now }) =>
   proposed!.expiresAt > now && proposed!.deliveryDueAt > now
     ? undefined
     : refusal('OFFER_EXPIRED', { field: 'contractId' });
@@ -114,7 +113,7 @@ export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
     decide: ({ data }, { proposed }, { association }) => {
       const { buyerId, prices, exchange, deliveryDueAt } = proposed!;
       // The amount from which a payment counts fully in its payer's reliability.
-      const { paymentReference: reference } = requireExisting(association.state).rules;
+      const { paymentReference: reference } = getRules(association);
       const contract = { buyerId, prices, ...ifSet({ exchange }), deliveryDueAt };
       return accept({ type: 'SaleContracted', data: { ...data, ...contract, reference } });
     },

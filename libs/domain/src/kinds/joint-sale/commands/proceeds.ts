@@ -21,9 +21,8 @@ import {
   type CausingAccountLookups,
 } from '../../../accounts/commands/causing-account';
 import { freeReserve } from '../../../accounts/state/balances';
-import { isNotClusterAgent, requiresRole, type AccountLookups, type AssociationLookups } from '../../../authority';
+import { requiresRole, mayKeepBooks, getRules, type AccountLookups, type AssociationLookups } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
-import { requireExisting } from '../../../framework/existing';
 import { withAssociation } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
@@ -37,7 +36,7 @@ import { saleCostFields, type JointSaleEvent } from '../events';
 import { isComplete } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
-import { keptAdvancesIn, partsOf } from '../sharing';
+import { totalKeptAdvances, partsOf } from '../sharing';
 import { creditedTo, type Sale } from '../state';
 import { saleCommand } from './sale-command';
 
@@ -64,7 +63,7 @@ export const RecordSaleCost = saleCommand({
     evidence: optional(evidenceSchema, 'The invoice or receipt.'),
   },
   lookups: withCreditor,
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent, supplierIsKnown],
+  allowed: [...mayKeepBooks, supplierIsKnown],
   rules: [isOfTheSameParty, areValidAmounts('amount')],
   decide: (command, { costs, currency }, known) => {
     const { id, data } = command;
@@ -80,30 +79,32 @@ export const RecordSaleCost = saleCommand({
 });
 
 /** What each member is due by now, less everything that it was credited before. */
-const changesIn = (sale: Sale) =>
-  [...partsOf(sale)].map(([enterpriseId, part]) => {
-    return { enterpriseId, part, amount: subtractMoney(part.due, creditedTo(sale, enterpriseId).inAll) };
-  });
+const uncreditedParts = (sale: Sale) =>
+  [...partsOf(sale)].map(([enterpriseId, part]) => ({
+    enterpriseId,
+    part,
+    amount: subtractMoney(part.due, creditedTo(sale, enterpriseId).inAll),
+  }));
 
 /** Gate prices that were recorded after the last sharing can change what a member would have earned alone. */
 const isGainOutdated = (sale: Sale): boolean =>
   isComplete(sale) &&
-  changesIn(sale).some(({ enterpriseId, part }) => {
+  uncreditedParts(sale).some(({ enterpriseId, part }) => {
     const { share } = creditedTo(sale, enterpriseId);
     return share !== undefined && share.alone.minor !== part.alone.minor;
   });
 
-const somethingIsNew: SaleRule<unknown> = (sale) =>
+const somethingIsNew: SaleRule = (sale) =>
   (isComplete(sale) && !sale.shared?.isFinal) ||
   isGainOutdated(sale) ||
-  changesIn(sale).some(({ amount }) => amount.minor !== 0)
+  uncreditedParts(sale).some(({ amount }) => amount.minor !== 0)
     ? undefined
     : refusal('NOTHING_TO_SHARE');
 
 /** Costs above the association's limit for one person need a second person before members bear them. */
 const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = ({ costs }, { actor }, { association }) => {
   const ownCosts = sumBy([...costs.values()], ({ by, amount }) => (by === actor ? amount.minor : 0));
-  return ownCosts > requireExisting(association.state).rules.costLimit.minor ? refusal('SAME_PERSON') : undefined;
+  return ownCosts > getRules(association).costLimit.minor ? refusal('SAME_PERSON') : undefined;
 };
 
 export const ShareSaleProceeds = saleCommand({
@@ -114,16 +115,16 @@ export const ShareSaleProceeds = saleCommand({
     ...withAssociation({ association, data }),
     account: ownAccountStream(association),
   }),
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  allowed: mayKeepBooks,
   rules: [isContracted, somethingIsNew, costsAreSeenByAnother],
   decide: ({ id, now, data: { saleId } }, sale, { association, account }: AssociationLookups & AccountLookups) => {
     const { currency, item, terms, contract } = sale;
     const isFinal = isComplete(sale);
     const shareId = newId('charge', id);
-    const dueAt = later(now, days(requireExisting(association.state).rules.paymentDueDays));
+    const dueAt = later(now, days(getRules(association).paymentDueDays));
     const shareFields = { saleId, shareId, dueAt, ...(isFinal && { isFinal: true as const }) };
     // Members may keep advances above what they earned. Others bear the difference, less what they have borne before.
-    const keptAdvances = isFinal ? keptAdvancesIn(sale, partsOf(sale)) - sale.borne : 0;
+    const keptAdvances = isFinal ? totalKeptAdvances(sale, partsOf(sale)) - sale.borne : 0;
     const fromBuyer = terms.advancesFrom === 'BUYER' ? keptAdvances : 0;
     const fromReserve =
       terms.advancesFrom === 'RESERVE' ? Math.min(keptAdvances, Math.max(0, freeReserve(account.state))) : 0;
@@ -134,7 +135,7 @@ export const ShareSaleProceeds = saleCommand({
       fromReserve: money(fromReserve, currency),
       lost: money(keptAdvances - fromBuyer - fromReserve, currency),
     };
-    const credits = changesIn(sale).filter(({ amount }) => isFinal || amount.minor !== 0);
+    const credits = uncreditedParts(sale).filter(({ amount }) => isFinal || amount.minor !== 0);
     return accept<JointSaleEvent>(
       { type: 'SaleProceedsShared', data: shared },
       ...credits.map(({ enterpriseId, part, amount }) => {

@@ -17,7 +17,7 @@ import { reasonSchema, objectSchema } from '../../../framework/schemas';
 import { jointSaleStream } from '../../../framework/streams';
 import { promiseFields, saleFields, type JointSaleEvent, type Promised } from '../events';
 import { refusal } from '../refusals';
-import { bindingPromisesOf, gatePricesNow, gradesRefusal, hasRoomForMember, priceOf, type SaleRule } from '../rules';
+import { findBindingPromises, gatePricesNow, gradesRefusal, hasRoomForMember, priceOf, type SaleRule } from '../rules';
 import type { JointSaleState } from '../state';
 import { leaverSaleCommand, memberSaleCommand, saleCommand } from './sale-command';
 
@@ -57,7 +57,7 @@ interface Promising {
   readonly promised: readonly Promised[];
 }
 
-const promisesAreOpen: SaleRule<unknown> = ({ proposed, contract }) =>
+const promisesAreOpen: SaleRule = ({ proposed, contract }) =>
   proposed || contract ? refusal('PROMISES_CLOSED') : undefined;
 
 const isValidPromise: SaleRule<Promising> = (sale, { data: { promised } }) =>
@@ -99,15 +99,15 @@ export const EndPromiseOfLeaver = leaverSaleCommand({
   ends: (sale, { enterpriseId, leftAt }) => {
     const { saleId, status, promises, contract, contractedAt } = sale;
     // A contract that replaced an earlier one after the member left does not say whether the member was bound then.
-    const isBound = contract && (contractedAt! > leftAt || bindingPromisesOf(sale, contract, enterpriseId).length > 0);
+    const isBound =
+      contract && (contractedAt! > leftAt || findBindingPromises(sale, contract, enterpriseId).length > 0);
     const isOpen = status === 'UNDERWAY' && promises.has(enterpriseId) && !isBound;
     return isOpen ? [{ type: 'SalePromiseLapsed', data: { saleId, enterpriseId } }] : [];
   },
   rejects: ({ command }) => command === PromiseToSell.type,
 });
 
-const nothingIsHandedOver: SaleRule<unknown> = ({ deliveries }) =>
-  deliveries.isEmpty() ? undefined : refusal('HANDED_OVER');
+const nothingIsHandedOver: SaleRule = ({ deliveries }) => (deliveries.isEmpty() ? undefined : refusal('HANDED_OVER'));
 
 export const CancelJointSale = saleCommand({
   type: 'CancelJointSale',

@@ -15,6 +15,7 @@ import {
   isNotClusterAgent,
   requiresRole,
   supplierIsActive,
+  getRules,
   type AssociationLookups,
   type SupplierLookups,
 } from '../../../authority';
@@ -82,7 +83,7 @@ const hasValidTerms: Rule = ({ data: { terms, pricesAlone }, now }, _state, { as
 
 /** The ceiling is the value of the award, so many small rounds can't avoid the rule on sealed bids unseen. */
 const isExplained: Rule = ({ data: { terms, reason } }, _state, { association }) => {
-  const { sealedBidsAbove: limit } = requireExisting(association.state).rules;
+  const { sealedBidsAbove: limit } = getRules(association);
   const needsReason = limit && limit.minor > 0 && terms.ceiling.minor > limit.minor;
   return needsReason && reason === undefined ? refusal('CEILING_NEEDS_REASON', { limit }) : undefined;
 };
@@ -117,7 +118,7 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
     isExplained,
   ],
   decide: ({ data, now }, state, { association }) => {
-    const { directAwardLimit, awardApprovals } = requireExisting(association.state).rules;
+    const { directAwardLimit, awardApprovals } = getRules(association);
     const version = {
       agreementId: agreementIdOf(data.supplierId),
       version: state.status === 'ABSENT' ? 1 : state.versions + 1,

@@ -1,8 +1,7 @@
 // A treasurer bills the members, and bills them again after a correction.
 import { accept, days, Decimal, later, newIdOf, type Refusal } from '@jointly/kernel';
 import { freeReserve } from '../../../accounts/state/balances';
-import { isNotClusterAgent, requiresRole, type AccountLookups } from '../../../authority';
-import { requireExisting } from '../../../framework/existing';
+import { isNotClusterAgent, requiresRole, getRules, type AccountLookups } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { ownAccountStream } from '../../../framework/streams';
 import type { RoundEvent } from '../events';
@@ -23,7 +22,7 @@ const isInvoicedAsAgreed: RoundRule = (round, _command, known) => {
   const last = invoices.at(-1);
   if (!last) return agreedInvoice(round, articles).lines.length > 0 ? refusal('INVOICE_MISSING') : undefined;
   if (invoices[0]!.approval === 'GIVEN') return undefined;
-  const { invoiceTolerance } = requireExisting(known.association.state).rules;
+  const { invoiceTolerance } = getRules(known.association);
   return exceedsAgreed(round, articles, last, invoiceTolerance) ? refusal('INVOICE_ABOVE_RECEIPT') : undefined;
 };
 
@@ -59,7 +58,7 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups>({
   ],
   decide: ({ id, now }, round, known) => {
     const reserve = freeReserve(known.account.state, { kind: 'orderRound', id: round.roundId });
-    const dueAt = later(now, days(requireExisting(known.association.state).rules.paymentDueDays));
+    const dueAt = later(now, days(getRules(known.association).paymentDueDays));
     const billed = { ...billingOf(round, articlesOf(known), reserve), billingId: newBillingId(id), dueAt };
     return accept<RoundEvent>(
       { type: 'RoundBilled', data: billed },

@@ -1,9 +1,8 @@
 // The supplier's invoice and credit notes. One that differs from what was agreed needs a second person.
 import { Type, type Static, type TObject } from '@sinclair/typebox';
 import { accept, Decimal, described, money, named, newIdOf, optional, quantityValueSchema } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, type AccountLookups } from '../../../authority';
+import { isNotClusterAgent, requiresRole, getRules, mayKeepBooks, type AccountLookups } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
-import { requireExisting } from '../../../framework/existing';
 import { unitPriceSchema } from '../../../framework/price';
 import { noSuch } from '../../../framework/refusals';
 import {
@@ -114,7 +113,7 @@ export const RecordRoundInvoice = roundCommand<RoundLookups & AccountLookups, ty
     const [articles, after, before] = [articlesOf(known), invoicedBy(round, data, known), round.invoices.at(-1)];
     const total = before ? -data.total.minor : data.total.minor;
     const tax = total - (netAmountOf(after) - (before ? netAmountOf(before) : 0));
-    const tolerance = requireExisting(known.association.state).rules.invoiceTolerance;
+    const tolerance = getRules(known.association).invoiceTolerance;
     const figures = {
       lines: [...after.lines],
       freight: money(after.freight, currency),
@@ -152,7 +151,7 @@ export const ApproveRoundInvoice = roundCommand<RoundLookups, typeof approval>({
   isStep: true,
   fields: approval,
   lookups: withRound,
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  allowed: mayKeepBooks,
   rules: [isProposedByAnother],
   decide: ({ data }, { invoices }) =>
     accept({ type: 'RoundInvoiceApproved', data: { ...invoices.at(-1)!.owed, ...data } }),

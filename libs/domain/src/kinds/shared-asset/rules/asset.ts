@@ -10,13 +10,12 @@ import type { Asset, Booking } from '../state/asset';
 import { isKept } from '../state/old-bookings';
 
 /** A rule about the asset itself. */
-export type AssetRule<Data, Lookups = unknown> = ActionRule<Asset, Data, Lookups>;
+export type AssetRule<Data = unknown, Lookups = unknown> = ActionRule<Asset, Data, Lookups>;
 
 /** The asset must not be retired. */
-export const isShared: AssetRule<unknown> = ({ status }) =>
-  status === 'RETIRED' ? refusal('ASSET_RETIRED') : undefined;
+export const isShared: AssetRule = ({ status }) => (status === 'RETIRED' ? refusal('ASSET_RETIRED') : undefined);
 
-export const isCommissioned: AssetRule<unknown> = ({ commissionedAt }) =>
+export const isCommissioned: AssetRule = ({ commissionedAt }) =>
   commissionedAt ? undefined : refusal('ASSET_NOT_AVAILABLE');
 
 /** The actor must be one of the asset's custodians, or a coordinator whose role is not limited to something else. */

@@ -1,15 +1,14 @@
 // What is fixed for a booking when it is requested: prices, deadlines and quotas.
 import { earliest, ifSet, later, type Command, type EnterpriseId, type Instant, type Refusal } from '@jointly/kernel';
-import { enterpriseRefusal, type MemberLookups } from '../../../authority';
+import { enterpriseRefusal, getRules, type MemberLookups } from '../../../authority';
 import { isMember } from '../../../parties/enterprise/state';
 import type { Consent } from '../../../parts/evidence';
-import { requireExisting } from '../../../framework/existing';
-import { quotaKey } from '../state/bookings';
-import { quotaParts } from './local-time';
-import { refusal } from '../refusals';
-import type { AssetRule } from './asset';
 import type { Slot } from '../events/schemas';
+import { refusal } from '../refusals';
 import type { Asset } from '../state/asset';
+import { quotaKey } from '../state/bookings';
+import type { AssetRule } from './asset';
+import { quotaParts } from './local-time';
 import { expectedCharge } from './tariffs';
 
 /** The fields of a request beside its time. */
@@ -28,7 +27,7 @@ export function bookingTerms(
   known: MemberLookups,
 ) {
   const { assetId, rules, rulesVersion, timeZone } = asset;
-  const { paymentDueDays, paymentReference: fullWeightAmount } = requireExisting(known.association.state).rules;
+  const { paymentDueDays, paymentReference: fullWeightAmount } = getRules(known.association);
   const member = isMember(known.enterprise.state);
   const parts = quotaParts(slot, rules, timeZone);
   return {

@@ -15,16 +15,15 @@ import {
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
-import { noSuch } from '../../../framework/refusals';
-import type { AssociationLookups } from '../../../authority';
-import { requireExisting } from '../../../framework/existing';
+import { getRules, type AssociationLookups } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
+import { noSuch } from '../../../framework/refusals';
 import type { SharedAssetEvent } from '../events';
-import { isUnderway } from '../state/phase';
 import { refusal } from '../refusals';
+import type { Asset, Run, RunBill } from '../state/asset';
+import { isUnderway } from '../state/phase';
 import type { AssetRule } from './asset';
 import { costRefusal } from './costs';
-import type { Asset, Run, RunBill } from '../state/asset';
 
 /** The most participants of a run, since one append lists all of them. */
 export const mostParticipants = 300;
@@ -99,7 +98,7 @@ interface StatedCost {
 /** Records the cost of a run and, if nobody has to approve it, each participant's part. */
 export function costStated(asset: Asset, run: Run, { bill, known, now }: StatedCost): SharedAssetEvent[] {
   const data = { assetId: asset.assetId, runId: run.runId, ...bill, ...replacedCost(run) };
-  const { invoiceTolerance: tolerance } = requireExisting(known.association.state).rules;
+  const { invoiceTolerance: tolerance } = getRules(known.association);
   return isAsEstimated(run, bill.cost, tolerance) && !costRefusal(asset, bill.cost, known)
     ? [{ type: 'RunCostStated', data }, ...costSharedEvents(asset, run, bill, now)]
     : [{ type: 'RunCostStated', data: { ...data, awaitsApproval: true } }];

@@ -4,12 +4,12 @@ import {
   isNotClusterAgent,
   requiresRole,
   supplierIsActive,
+  getRules,
   type AssociationLookups,
   type SupplierLookups,
   type PolicyOn,
 } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
-import { requireExisting } from '../../../../framework/existing';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withSupplier } from '../../../../framework/lookups';
@@ -27,15 +27,11 @@ import { isBestOffer } from '../../rules/compare-offers';
 import { demandPool } from '../../rules/pool';
 import { landedTotal } from '../../rules/pricing';
 import { positiveAmountRefusal, scheduleRefusal, hasDemand, type PurchaseRule } from '../../rules/purchase';
-import { inPurchaseCurrency, quotedIn } from '../../state/exchange';
-import type { Offer, Purchase } from '../../state/purchase';
+import { inPurchaseCurrency, offerCurrency } from '../../state/exchange';
+import type { Purchase } from '../../state/purchase';
 import { areBidsSealed, needsNoSealedBid, bidsAreNotSealed, undercutsNoKnownBid } from '../../tender/rules';
 import { purchaseCommand, purchaseApproval } from '../purchase-command';
 
-const offer = {
-  ...offerFields,
-  evidence: described(evidenceSchema, 'The offer as it was received.'),
-};
 interface OfferInput {
   readonly tiers: readonly Tier[];
   readonly charges: readonly OfferCharge[];
@@ -48,14 +44,14 @@ interface OfferInput {
 /** The id of the offer that this command records. */
 export const newOfferId = newIdOf('offer');
 
-export const demandIsClosed: PurchaseRule<unknown> = ({ demandClosed }) =>
+export const demandIsClosed: PurchaseRule = ({ demandClosed }) =>
   demandClosed ? undefined : refusal('DEMAND_STILL_OPEN');
 
-export const baselineIsVerified: PurchaseRule<unknown> = ({ baselines }) =>
+export const baselineIsVerified: PurchaseRule = ({ baselines }) =>
   baselines.some(({ status }) => status === 'VERIFIED') ? undefined : refusal('NO_BASELINE');
 
 /** An award does not count if its offer expired before everybody needed had approved it. */
-export const nothingAwarded: PurchaseRule<unknown> = ({ award, offers }) =>
+export const nothingAwarded: PurchaseRule = ({ award, offers }) =>
   !award || (award.approvalsOutstanding > 0 && getOrThrow(offers, award.offerId).expired)
     ? undefined
     : refusal('ALREADY_AWARDED');
@@ -65,7 +61,7 @@ export const nothingAwarded: PurchaseRule<unknown> = ({ award, offers }) =>
  * limit, so that all sums stay exact.
  */
 export const isAnOffer: PurchaseRule<OfferInput> = (purchase, { data, now }) => {
-  const inSupplierCurrency = { ...purchase, currency: quotedIn(data, purchase) };
+  const inSupplierCurrency = { ...purchase, currency: offerCurrency(data, purchase) };
   return (
     scheduleRefusal(inSupplierCurrency, data.tiers, 'tiers') ??
     quantityRefusal(purchase, data.minimumOrder, 'minimumOrder') ??
@@ -94,7 +90,7 @@ export const RecordOffer = purchaseCommand({
   type: 'RecordOffer',
   description:
     'A coordinator records a supplier’s offer on the pooled quantity. When sealed bids are opened, it is a bid on paper, which another person has to confirm.',
-  fields: offer,
+  fields: { ...offerFields, evidence: described(evidenceSchema, 'The offer as it was received.') },
   lookups: withSupplier,
   allowed: mayRecordOffers,
   rules: [
@@ -117,13 +113,13 @@ export const RecordOffer = purchaseCommand({
 });
 
 const isValidOffer: PurchaseRule<{ readonly offerId: string }> = (purchase, { data }) =>
-  offerRefusal(purchase, purchase.offers.get(data.offerId));
+  offerRefusal(purchase, data.offerId);
 
-function offerRefusal({ termsVersion }: Purchase, found: Offer | undefined): Refusal | undefined {
-  if (!found) return noSuch('offer', 'offerId');
-  if (found.termsVersion !== termsVersion) return refusal('OFFER_VOID');
-  if (!found.expired) return undefined;
-  return refusal('OFFER_EXPIRED');
+function offerRefusal({ offers, termsVersion }: Purchase, offerId: string): Refusal | undefined {
+  const offer = offers.get(offerId);
+  if (!offer) return noSuch('offer', 'offerId');
+  if (offer.termsVersion !== termsVersion) return refusal('OFFER_VOID');
+  return offer.expired ? refusal('OFFER_EXPIRED') : undefined;
 }
 
 export const awardValue = (purchase: Purchase, offerId: string): Money =>
@@ -168,7 +164,7 @@ export function awardProposedEvent(
   { association, owner }: AssociationLookups,
   reason = 'It costs the least, with freight and all charges.',
 ) {
-  const { directAwardLimit, awardApprovals } = requireExisting(association.state).rules;
+  const { directAwardLimit, awardApprovals } = getRules(association);
   const { purchaseId } = purchase;
   const { supplierId } = getOrThrow(purchase.offers, offerId);
   const estimatedValue = awardValue(purchase, offerId);
@@ -185,12 +181,11 @@ export function awardProposedEvent(
 const isTheNamedAward: PurchaseRule<{ readonly offerId?: string }> = ({ award }, { data }) =>
   data.offerId === undefined || data.offerId === award!.offerId ? undefined : refusal('NOT_AWARDED');
 
-const isNotApprovedByActor: PurchaseRule<unknown> = ({ award }, { actor }) =>
+const isNotApprovedByActor: PurchaseRule = ({ award }, { actor }) =>
   award!.approvedBy.some((person) => person === actor) ? refusal('ALREADY_APPROVED') : undefined;
 
 /** The offer may have expired, or the terms may have changed, since the award was proposed. */
-const isOfferStillValid: PurchaseRule<unknown> = (purchase) =>
-  offerRefusal(purchase, purchase.offers.get(purchase.award!.offerId));
+const isOfferStillValid: PurchaseRule = (purchase) => offerRefusal(purchase, purchase.award!.offerId);
 
 /** The last approval accepts the offer, which then no longer expires. */
 export const [ApproveAward, RejectAward] = purchaseApproval({
@@ -207,11 +202,11 @@ export const [ApproveAward, RejectAward] = purchaseApproval({
     type: 'ApproveAward',
     description: 'A person other than the proposer approves the award. After the last approval, members can commit.',
     rules: [isTheNamedAward, isNotApprovedByActor, isOfferStillValid],
-    decide: ({ data: { purchaseId } }, { award }) => {
-      const { offerId, approvalsOutstanding } = award!;
-      const approvalsLeft = approvalsOutstanding - 1;
-      return accept({ type: 'AwardApproved', data: { purchaseId, offerId, approvalsOutstanding: approvalsLeft } });
-    },
+    decide: ({ data }, { award }) =>
+      accept({
+        type: 'AwardApproved',
+        data: { ...data, offerId: award!.offerId, approvalsOutstanding: award!.approvalsOutstanding - 1 },
+      }),
   },
   reject: {
     type: 'RejectAward',

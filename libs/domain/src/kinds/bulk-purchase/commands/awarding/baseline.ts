@@ -47,8 +47,7 @@ interface Declaration {
 }
 
 /** A person who has seen an offer could choose a baseline that makes it look good. */
-const noOfferYet: PurchaseRule<unknown> = ({ offers }) =>
-  offers.isEmpty() ? undefined : refusal('BASELINES_ARE_FIXED');
+const noOfferYet: PurchaseRule = ({ offers }) => (offers.isEmpty() ? undefined : refusal('BASELINES_ARE_FIXED'));
 
 /** Prices change, so a reliable comparison needs a price from the time of the purchase. */
 const isRecentEnough: PurchaseRule<{ readonly basis: BaselineBasis; readonly quotedAt: Instant }> = (

@@ -13,7 +13,7 @@ import { type PurchaseRule } from '../../rules/purchase';
 import { awardProposedEvent, awardValue } from './award';
 import { purchaseCommand } from '../purchase-command';
 
-const isNotOrdered: PurchaseRule<unknown> = (purchase) => {
+const isNotOrdered: PurchaseRule = (purchase) => {
   if (purchase.confirmation) return refusal('ALREADY_CONFIRMED');
   return awardedOffer(purchase) ? undefined : refusal('NOT_AWARDED');
 };

@@ -1,11 +1,12 @@
 // Members state what they intend to buy, until demand closes.
-import { accept, quantityOf, quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
+import { accept, quantityOf, quantityToDecimal, type Quantity } from '@jointly/kernel';
 import { requiresMembership, requiresRole } from '../../../../authority';
+import type { ByEnterprise } from '../../../../framework/lookups';
 import type { UnitPrice } from '../../../../framework/price';
 import { demandFields } from '../../events';
+import { refusal } from '../../refusals';
 import { memberQuantityRefusal } from '../../rules/packs';
 import { demandPool } from '../../rules/pool';
-import { refusal } from '../../refusals';
 import {
   currencyRefusal,
   demandIsOpen,
@@ -21,9 +22,6 @@ interface DemandInput {
   readonly quantity: Quantity;
   readonly flexibleMaximum?: Quantity;
   readonly maximumUnitPrice?: UnitPrice;
-}
-interface ByEnterprise {
-  readonly enterpriseId: EnterpriseId;
 }
 
 const hasRightUnits: PurchaseRule<DemandInput> = (purchase, { data }) =>

@@ -2,17 +2,17 @@
 import { Type } from '@sinclair/typebox';
 import { accept, described, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../../../authority';
-import { isMember, type EnterpriseState } from '../../../../parties/enterprise/state';
-import { withAssociation } from '../../../../framework/lookups';
+import { withAssociation, type ByEnterprise } from '../../../../framework/lookups';
 import { enterpriseIdSchema } from '../../../../framework/schemas';
-import { mostMembers } from '../../rules/bounds';
 import { enterpriseStream } from '../../../../framework/streams';
-import { refusal } from '../../refusals';
-import { isInvited, type PurchaseRule } from '../../rules/purchase';
-import type { BulkPurchaseEvent } from '../../events';
-import { awardedOffer } from '../../rules/pool';
-import { memberPurchaseCommand, purchaseCommand } from '../purchase-command';
+import { isMember, type EnterpriseState } from '../../../../parties/enterprise/state';
 import { declineReasonSchema } from '../../../../parts/decline-reason';
+import type { BulkPurchaseEvent } from '../../events';
+import { refusal } from '../../refusals';
+import { mostMembers } from '../../rules/bounds';
+import { awardedOffer } from '../../rules/pool';
+import { isInvited, type PurchaseRule } from '../../rules/purchase';
+import { memberPurchaseCommand, purchaseCommand } from '../purchase-command';
 
 /** Limits the invitations in one command, since each enterprise is looked up before the decision. */
 export const mostInvitedAtOnce = 50;
@@ -40,7 +40,7 @@ const areNotTooMany: PurchaseRule<Enterprises> = ({ invitations }, { data }) =>
     : refusal('TOO_MANY_INVITED', { most: mostMembers });
 
 /** `thresholdMet` is present once commitments are closed. */
-const canStillJoin: PurchaseRule<unknown> = ({ thresholdMet }) =>
+const canStillJoin: PurchaseRule = ({ thresholdMet }) =>
   thresholdMet === undefined ? undefined : refusal('COMMITMENTS_CLOSED');
 
 export const InviteEnterprises = purchaseCommand({
@@ -71,7 +71,7 @@ export const InviteEnterprises = purchaseCommand({
 });
 
 /** Once an offer is awarded, demands bind nobody, and a member can decline that offer. */
-const takesNoPart: PurchaseRule<{ readonly enterpriseId: EnterpriseId }> = (purchase, { data }) => {
+const takesNoPart: PurchaseRule<ByEnterprise> = (purchase, { data }) => {
   const { demands, commitments } = purchase;
   const hasOpenDemand = demands.has(data.enterpriseId) && !awardedOffer(purchase);
   return hasOpenDemand || commitments.has(data.enterpriseId) ? refusal('DEMAND_STANDS') : undefined;

@@ -76,10 +76,10 @@ const change = {
   terms: described(termsSchema, 'All terms, in their new version.'),
 };
 
-const noAwardYet: PurchaseRule<unknown> = ({ award }) => (award ? refusal('ALREADY_AWARDED') : undefined);
+const noAwardYet: PurchaseRule = ({ award }) => (award ? refusal('ALREADY_AWARDED') : undefined);
 
 /** If an award was withdrawn, the members stay committed. */
-const nobodyIsCommitted: PurchaseRule<unknown> = ({ commitments }) =>
+const nobodyIsCommitted: PurchaseRule = ({ commitments }) =>
   commitments.isEmpty() ? undefined : refusal('MEMBERS_ARE_COMMITTED');
 
 export const ChangeTerms = purchaseCommand({
@@ -106,12 +106,12 @@ function prepaymentRefusal({ prepayment, commitmentsCloseAt, confirmationDays }:
   return isInTime ? undefined : refusal('PREPAYMENT_OUT_OF_TIME', { days: daysToAnswer });
 }
 
-const packIn = ({ unit }: Item, { packSize: value }: Terms) => (value === undefined ? undefined : { value, unit });
+const agreedPack = ({ unit }: Item, { packSize: value }: Terms) => (value === undefined ? undefined : { value, unit });
 
 export function termsRefusal(item: Item, terms: Terms, now: Instant): Refusal | undefined {
   return (
     quantityRefusal({ item }, terms.minimumQuantity, 'terms.minimumQuantity') ??
-    quantityRefusal({ item }, packIn(item, terms), 'terms.packSize') ??
+    quantityRefusal({ item }, agreedPack(item, terms), 'terms.packSize') ??
     // If goods were shared equally, some members would pay more than their maximum, and others far less than their
     // goods are worth.
     (terms.allocation.GOODS === 'EQUAL' ? refusal('GOODS_BY_HEAD') : undefined) ??

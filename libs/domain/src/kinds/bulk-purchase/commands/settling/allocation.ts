@@ -2,14 +2,14 @@
 import { Type } from '@sinclair/typebox';
 import { accept, money, newIdOf, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../../accounts/state/balances';
-import { isNotClusterAgent, requiresRole, type AccountLookups, type AssociationLookups } from '../../../../authority';
+import { getRules, mayKeepBooks, type AccountLookups, type AssociationLookups } from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
-import { requireExisting } from '../../../../framework/existing';
+import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { bookOfCommand, withAssociation } from '../../../../framework/lookups';
 import { ownAccountStream } from '../../../../framework/streams';
 import { refusal } from '../../refusals';
-import { allocationOf } from '../../rules/allocation';
+import { allocateInvoices } from '../../rules/allocation';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
 import { costAllocationEvents, approvedInvoices, isAsAgreed, waitsForHandOut } from '../../rules/share-costs';
 import type { Purchase } from '../../state/purchase';
@@ -18,31 +18,31 @@ import { purchaseCommand } from '../purchase-command';
 export const newAllocationId = newIdOf('allocation');
 
 /** `accepted` is present once the delivery is complete. After a cancellation, no more goods are awaited. */
-const isDelivered: PurchaseRule<unknown> = ({ accepted, status }) =>
+const isDelivered: PurchaseRule = ({ accepted, status }) =>
   accepted || status === 'CANCELLED' ? undefined : refusal('DELIVERY_INCOMPLETE');
 
-const waitsForNoHandOut: PurchaseRule<unknown> = (purchase) =>
+const waitsForNoHandOut: PurchaseRule = (purchase) =>
   waitsForHandOut(purchase) ? refusal('HAND_OUT_WAITS') : undefined;
 
 const invoicesCanBeShared: PurchaseRule<unknown, AssociationLookups> = (purchase, _command, { association }) => {
   const toAllocate = approvedInvoices(purchase);
   if (toAllocate.length === 0) return refusal('NOTHING_TO_ALLOCATE');
-  return isAsAgreed(purchase, toAllocate, requireExisting(association.state).rules.invoiceTolerance)
+  return isAsAgreed(purchase, toAllocate, getRules(association).invoiceTolerance)
     ? undefined
     : refusal('ABOVE_CONTRACT');
 };
 
-const invoicesAreRecordedByOthers: PurchaseRule<unknown> = (purchase, { actor }) =>
-  approvedInvoices(purchase)
-    .map((id) => secondPersonRefusal(actor, { by: getOrThrow(purchase.invoices, id).recordedBy }))
-    .find((refusal) => refusal !== undefined);
+const invoicesAreRecordedByOthers: PurchaseRule = (purchase, { actor }) =>
+  firstRefusalIn(approvedInvoices(purchase), (id) =>
+    secondPersonRefusal(actor, { by: getOrThrow(purchase.invoices, id).recordedBy }),
+  );
 
 /** The free reserve in minor units, without what this purchase added to it. */
 const reserveFor = ({ purchaseId: id }: Purchase, { account }: AccountLookups): number =>
   Math.max(0, freeReserve(account.state, { kind: 'bulkPurchase', id }));
 
 const reserveSuffices: PurchaseRule<{ readonly asLoss?: boolean }, AccountLookups> = (purchase, { data }, known) => {
-  const { excess } = allocationOf(purchase, approvedInvoices(purchase));
+  const { excess } = allocateInvoices(purchase, approvedInvoices(purchase));
   const reserve = reserveFor(purchase, known);
   if (data.asLoss || excess.minor <= reserve) return undefined;
   return refusal('RESERVE_SHORT', { reserve: money(reserve, excess.currency), excess });
@@ -65,7 +65,7 @@ export const AbsorbExcessCost = purchaseCommand<AssociationLookups & AccountLook
     ...withAssociation({ association, data }),
     account: ownAccountStream(association, bookOfCommand(data)),
   }),
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  allowed: mayKeepBooks,
   rules: [
     isDelivered,
     everyMemberIsRecorded,
@@ -76,7 +76,7 @@ export const AbsorbExcessCost = purchaseCommand<AssociationLookups & AccountLook
   ],
   allowedWhenClosed: true,
   decide: ({ id, now }, purchase, known) => {
-    const { rules } = requireExisting(known.association.state);
+    const rules = getRules(known.association);
     const allocating = { allocationId: newAllocationId(id), now, ...rules, reserve: reserveFor(purchase, known) };
     return accept(...costAllocationEvents(purchase, approvedInvoices(purchase), allocating));
   },

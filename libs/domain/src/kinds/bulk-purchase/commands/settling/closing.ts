@@ -13,7 +13,7 @@ import type { BulkPurchaseEvent } from '../../events';
 import { closingEvents } from '../../rules/closing';
 import { refusal } from '../../refusals';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
-import { acceptedIn } from '../../rules/sharing';
+import { totalAccepted } from '../../rules/sharing';
 import { withSettlement } from '../../state/evolve/settlement';
 import { purchaseCommand } from '../purchase-command';
 
@@ -40,8 +40,8 @@ export const RecordSettlement = purchaseCommand({
   },
 });
 
-const nothingIsOwed: PurchaseRule<unknown> = (purchase) =>
-  acceptedIn(purchase).isZero() && purchase.invoices.every(({ voided }) => voided === true)
+const nothingIsOwed: PurchaseRule = (purchase) =>
+  totalAccepted(purchase).isZero() && purchase.invoices.every(({ voided }) => voided === true)
     ? undefined
     : refusal('GOODS_ACCEPTED');
 

@@ -24,7 +24,7 @@ import { refusal } from '../../refusals';
 import { closingEvents } from '../../rules/closing';
 import { sumQuantities } from '../../rules/pricing';
 import { everyMemberIsRecorded, isNotCalledOff, isOrdered, type PurchaseRule } from '../../rules/purchase';
-import { acceptedIn, deliveryEvents, surplusOf } from '../../rules/sharing';
+import { totalAccepted, deliveryEvents, surplusGoods } from '../../rules/sharing';
 import { withoutAcceptedGoods } from '../../state/evolve/settlement';
 import type { Delivery, Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
@@ -118,7 +118,7 @@ export const InspectDelivery = purchaseCommand({
     const isLast = !deliveries.some(isUninspected) && arrived.gte(quantity.value);
     return accept<BulkPurchaseEvent>(
       { type: 'DeliveryInspected', data: { ...data, supplierId } },
-      ...(isLast ? deliveryCompleted({ ...purchase, deliveries }, 'LAST_INSPECTION') : []),
+      ...(isLast ? deliveryCompletedEvents({ ...purchase, deliveries }, 'LAST_INSPECTION') : []),
     );
   },
 });
@@ -152,9 +152,9 @@ export const WithdrawInspection = purchaseCommand({
 const isUninspected = ({ inspection }: Delivery): boolean => inspection === undefined;
 
 /** `accepted` contains the members' quantities. It exists once the delivery is complete. */
-const isIncomplete: PurchaseRule<unknown> = ({ accepted }) => (accepted ? refusal('DELIVERY_COMPLETE') : undefined);
+const isIncomplete: PurchaseRule = ({ accepted }) => (accepted ? refusal('DELIVERY_COMPLETE') : undefined);
 
-const nothingWaitsForInspection: PurchaseRule<unknown> = ({ deliveries }) =>
+const nothingWaitsForInspection: PurchaseRule = ({ deliveries }) =>
   deliveries.some(isUninspected) ? refusal('UNINSPECTED_DELIVERY') : undefined;
 
 export const DeclareDeliveryComplete = purchaseCommand({
@@ -163,21 +163,18 @@ export const DeclareDeliveryComplete = purchaseCommand({
     'A coordinator completes a delivery although some goods are missing. What arrived is shared by the shortage rule.',
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
   rules: [isOrdered, isIncomplete, nothingWaitsForInspection],
-  decide: (_command, purchase) => accept(...deliveryCompleted(purchase, 'COORDINATOR')),
+  decide: (_command, purchase) => accept(...deliveryCompletedEvents(purchase, 'COORDINATOR')),
 });
 
 /**
  * Shares the accepted goods among the members, with one event for each. An append has a limited size, so
  * `ContinuePurchase` records the events that do not fit; `parts` is the number of appends.
  */
-function deliveryCompleted(purchase: Purchase, by: 'LAST_INSPECTION' | 'COORDINATOR'): BulkPurchaseEvent[] {
+function deliveryCompletedEvents(purchase: Purchase, by: 'LAST_INSPECTION' | 'COORDINATOR'): BulkPurchaseEvent[] {
   const { purchaseId, item } = purchase;
-  const accepted = acceptedIn(purchase);
+  const accepted = totalAccepted(purchase);
   const members = deliveryEvents(purchase, accepted);
-  const quantities = {
-    accepted: quantityOf(accepted, item.unit),
-    surplus: surplusOf(purchase, accepted),
-  };
+  const quantities = { accepted: quantityOf(accepted, item.unit), surplus: surplusGoods(purchase, accepted) };
   const data = { purchaseId, by, ...quantities, members: members.length, parts: appendCount(members) };
   return [{ type: 'DeliveryCompleted', data }, ...members.slice(0, maxMembersPerAppend())];
 }

@@ -1,11 +1,10 @@
-// Invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+// Records invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
+import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import {
   accept,
   days,
   Decimal,
-  ifSet,
   later,
   money,
   newIdOf,
@@ -18,19 +17,16 @@ import {
 import {
   isNotClusterAgent,
   requiresRole,
+  getRules,
   type AccountLookups,
   type AssociationLookups,
   type SupplierLookups,
   type PolicyOn,
 } from '../../../../authority';
-import { spendingRefusal } from '../../../../book-owner/spending';
-import { secondPersonRefusal } from '../../../../framework/approval';
-import { requireExisting } from '../../../../framework/existing';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
-import { getOrThrow } from '../../../../framework/get-or-throw';
 import { bookOfCommand, withSupplier } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';
-import { amountSchema, idSchema, instantSchema, nameSchema, reasonSchema } from '../../../../framework/schemas';
+import { amountSchema, idSchema, instantSchema, nameSchema } from '../../../../framework/schemas';
 import { accountStream, associationBook } from '../../../../framework/streams';
 import { moneyRefusal } from '../../../../parts/amounts';
 import { evidenceSchema } from '../../../../parts/evidence';
@@ -39,11 +35,12 @@ import { newInvoiceLineSchema, type InvoiceLine } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { amountRefusal } from '../../rules/bounds';
 import { isAboveContract } from '../../rules/contract';
+import { findCreditNotes } from '../../rules/corrected-invoices';
 import { dueByOffer } from '../../rules/due-date';
-import { convertedInvoice, invoicedIn } from '../../rules/foreign-invoice';
-import { everyMemberIsRecorded, isOrdered, positiveAmountRefusal, type PurchaseRule } from '../../rules/purchase';
+import { convertedInvoice, invoiceCurrency } from '../../rules/foreign-invoice';
+import { isOrdered, positiveAmountRefusal, type PurchaseRule } from '../../rules/purchase';
 import { mostLines } from '../../rules/share-costs';
-import { withTotal, grossOfAll, netOfAll, outputTax, roundingOf } from '../../rules/tax';
+import { withTotal, grossOfAll, netOfAll, outputTax, allowedRounding } from '../../rules/tax';
 import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 
@@ -96,24 +93,22 @@ const goodsAreFromAwardedSupplier: PurchaseRule<InvoiceInput> = (purchase, { dat
 
 /** Together with other credit notes, it must not exceed the invoice. */
 const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
-  const [{ invoices }, data] = [purchase, convertedInvoice(purchase, command.data)];
+  const { invoices } = purchase;
+  const data = convertedInvoice(purchase, command.data);
   if (data.credits === undefined) return undefined;
   const original = invoices.get(data.credits);
   if (!original || original.voided || original.total.minor < 0 || original.supplierId !== data.supplierId)
     return noSuch('invoice', 'credits');
-  const left = original.total.minor + sumBy(creditsOf(invoices, data.credits), ({ total }) => total.minor);
+  const left = original.total.minor + sumBy(findCreditNotes(invoices, data.credits), ({ total }) => total.minor);
   const total = data.total ?? grossOfAll(data.lines, original.total.currency);
   return total.minor <= left ? undefined : refusal('ABOVE_INVOICE');
 };
-
-const creditsOf = (invoices: Purchase['invoices'], id: string) =>
-  [...invoices.values()].filter(({ credits, voided }) => credits === id && !voided);
 
 const isNotInFuture: PurchaseRule<InvoiceInput> = (_purchase, { data: { invoicedAt }, now }) =>
   invoicedAt && invoicedAt > now ? refusal('OCCURRED_IN_THE_FUTURE', { field: 'invoicedAt' }) : undefined;
 
 const hasAmounts: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
-  const stated = { ...purchase, currency: invoicedIn(purchase, data) };
+  const stated = { ...purchase, currency: invoiceCurrency(purchase, data) };
   return firstRefusalIn(data.lines, ({ amount }, at) => positiveAmountRefusal(stated, amount, `lines.${at}.amount`));
 };
 
@@ -121,8 +116,8 @@ const hasAmounts: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
 const totalMatchesLines: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
   const { total, lines } = data;
   if (!total) return undefined;
-  const sum = grossOfAll(lines, invoicedIn(purchase, data));
-  const isRounded = Math.abs(total.minor - sum.minor) <= roundingOf(lines);
+  const sum = grossOfAll(lines, invoiceCurrency(purchase, data));
+  const isRounded = Math.abs(total.minor - sum.minor) <= allowedRounding(lines);
   return moneyRefusal(sum, total, 'total') ?? (isRounded ? undefined : refusal('WRONG_TOTAL', { sum }));
 };
 
@@ -180,14 +175,16 @@ export const RecordInvoice = purchaseCommand({
   allowedWhenClosed: true,
   decide: ({ id, now, data: stated }, purchase, { association }) => {
     const data = convertedInvoice(purchase, stated);
-    const { rules } = requireExisting(association.state);
+    const rules = getRules(association);
     const { paymentDueDays, invoiceTolerance } = rules;
     const sign = data.credits === undefined ? 1 : -1;
     const { currency } = purchase;
-    const signed = ({ minor }: Money): Money => money(sign * minor, currency);
-    const unrounded = data.lines.map((line, index) => {
-      return { lineId: `line_${index + 1}`, ...line, amount: signed(line.amount) };
-    });
+    const signed = (amount: Money): Money => money(sign * amount.minor, amount.currency);
+    const unrounded = data.lines.map((line, index) => ({
+      lineId: `line_${index + 1}`,
+      ...line,
+      amount: signed(line.amount),
+    }));
     const lines = data.total ? withTotal(unrounded, signed(data.total)) : unrounded;
     const [total, net] = [grossOfAll(lines, currency), netOfAll(lines, currency)];
     const tax = subtractMoney(total, net);
@@ -198,89 +195,8 @@ export const RecordInvoice = purchaseCommand({
     const waits = awaitsApproval(purchase, data.supplierId, net, invoiceTolerance) && {
       awaitsApproval: true as const,
     };
-    const foreign = data.foreignAmount && {
-      foreignAmount: money(sign * data.foreignAmount.minor, data.foreignAmount.currency),
-    };
+    const foreign = data.foreignAmount && { foreignAmount: signed(data.foreignAmount) };
     const recorded = { ...data, ...foreign, ...waits, invoiceId: newInvoiceId(id), lines, total, ...recovered, dueAt };
     return accept({ type: 'InvoiceRecorded', data: recorded });
-  },
-});
-
-const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
-type OnInvoice = Static<TObject<typeof anInvoice>>;
-
-const isProposedByAnother: PurchaseRule<OnInvoice> = ({ invoices }, { actor, data }) => {
-  const invoice = invoices.get(data.invoiceId);
-  if (!invoice) return noSuch('invoice', 'invoiceId');
-  if (invoice.voided) return refusal('INVOICE_VOIDED');
-  if (invoice.approval === 'GIVEN') return refusal('ALREADY_APPROVED');
-  return secondPersonRefusal(actor, { by: invoice.recordedBy });
-};
-
-/**
- * In the book of a consortium, its members decide how much the purchase may cost. This counts the order, or the awarded
- * supplier's invoices if they are higher, and all invoices of other suppliers.
- */
-const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase, { data }, known) => {
-  const { purchaseId, currency, confirmation, invoices } = purchase;
-  const approved = invoices.filter((one, id) => !one.voided && (one.approval !== 'AWAITED' || id === data.invoiceId));
-  // `partition` returns the invoices that do not meet the condition first.
-  const [fromOthers, fromAwarded] = approved.partition(({ supplierId }) => supplierId === confirmation!.supplierId);
-  const netTotal = (of: typeof approved) =>
-    netOfAll(
-      [...of.values()].flatMap(({ lines }) => lines),
-      currency,
-    ).minor;
-  const total = money(Math.max(netTotal(fromAwarded), confirmation!.landedCost.minor) + netTotal(fromOthers), currency);
-  return spendingRefusal(known, { on: purchaseId, total });
-};
-
-export const ApproveInvoice = purchaseCommand({
-  type: 'ApproveInvoice',
-  description:
-    'Another person approves an invoice that does not match the agreement. It is then owed and shared among the members.',
-  isStep: true,
-  fields: { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.') },
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
-  rules: [isProposedByAnother, isApprovedByOwner],
-  allowedWhenClosed: true,
-  decide: ({ data }, { invoices }) => {
-    const { supplierId, number, total, foreignAmount, recovered, invoicedAt, dueAt } = getOrThrow(
-      invoices,
-      data.invoiceId,
-    );
-    const owed = {
-      supplierId,
-      number,
-      total,
-      ...ifSet({ foreignAmount, recovered, invoicedAt }),
-      dueAt,
-    };
-    return accept({ type: 'InvoiceApproved', data: { ...data, ...owed } });
-  },
-});
-
-const canBeVoided: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {
-  const recorded = invoices.get(data.invoiceId);
-  if (!recorded) return noSuch('invoice', 'invoiceId');
-  if (recorded.voided) return refusal('INVOICE_VOIDED');
-  return creditsOf(invoices, data.invoiceId).length > 0 ? refusal('CREDITED') : undefined;
-};
-
-/** Set in the event if nobody had approved the invoice, so that it was never owed to the supplier. */
-const neverOwed = { awaitsApproval: true as const };
-
-export const VoidInvoice = purchaseCommand({
-  type: 'VoidInvoice',
-  description:
-    'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one.',
-  fields: { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') },
-  allowed: [requiresRole('TREASURER'), isNotClusterAgent],
-  rules: [canBeVoided, everyMemberIsRecorded],
-  allowedWhenClosed: true,
-  decide: ({ data }, { invoices }) => {
-    const { supplierId, total, recovered, invoicedAt, approval } = getOrThrow(invoices, data.invoiceId);
-    const owed = { supplierId, total, ...ifSet({ recovered }), ...(approval === 'AWAITED' && neverOwed) };
-    return accept({ type: 'InvoiceVoided', data: { ...data, ...owed, ...ifSet({ invoicedAt }) } });
   },
 });

@@ -10,12 +10,12 @@ import { maxMembersPerAppend } from '../../../../parts/appends';
 import { isUndecided } from '../confirmation';
 import { purchaseCommand } from '../purchase-command';
 
-const hadTimeToPay: PurchaseRule<unknown> = ({ terms: { prepayment } }, { now }) =>
+const hadTimeToPay: PurchaseRule = ({ terms: { prepayment } }, { now }) =>
   prepayment && now < prepayment.dueAt
     ? refusal('STILL_TIME_TO_PREPAY', { day: prepayment.dueAt.slice(0, 10) })
     : undefined;
 
-const somebodyHasNotPaid: PurchaseRule<unknown> = (purchase) =>
+const somebodyHasNotPaid: PurchaseRule = (purchase) =>
   unpaidMembers(purchase).length > 0 ? undefined : refusal('EVERYBODY_PREPAID');
 
 /** This does not happen at a deadline, since a payment of the last day may reach the bank's list days later. */

@@ -2,7 +2,7 @@
 import { ifSet, type EventOf } from '@jointly/kernel';
 import { updateOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
-import { inPurchaseCurrency, quotedIn } from '../exchange';
+import { inPurchaseCurrency, offerCurrency } from '../exchange';
 import { withBidOnRecord } from '../../tender/state';
 import type { BulkPurchaseState, Offer, Purchase } from '../purchase';
 import type * as awardEvents from '../../events/award';
@@ -14,7 +14,7 @@ function withOffer(
   { purchaseId: _, evidence: _evidence, paper: _paper, ...offer }: Recorded['data'],
   status: Pick<Offer, 'expired' | 'enteredBy'>,
 ): Purchase {
-  const foreign = offer.exchange && { quotedCurrency: quotedIn(offer, purchase) };
+  const foreign = offer.exchange && { quotedCurrency: offerCurrency(offer, purchase) };
   const offers = purchase.offers.set(offer.offerId, { ...inPurchaseCurrency(offer, purchase), ...foreign, ...status });
   return { ...purchase, offers };
 }
@@ -37,7 +37,7 @@ export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents
   BaselineRejected: (purchase, { data }) => ({ ...purchase, baselines: purchase.baselines.delete(data.baselineId) }),
   // Bids count as sealed until each invited supplier's bid, or the lack of one, is in the log.
   OfferRecorded: (purchase, { data }) =>
-    withBidOnRecord(data.supplierId)(withOffer(purchase, data, { expired: false })),
+    withBidOnRecord(withOffer(purchase, data, { expired: false }), data.supplierId),
   // An offer that is `expired` can't be chosen. A bid on paper can be once another person has confirmed it.
   PaperBidEntered: (purchase, { data, metadata }) =>
     withOffer(purchase, data, { expired: true, enteredBy: metadata.actor }),

@@ -32,7 +32,7 @@ export const withCostsToShareAgain = (purchase: Purchase): Purchase => ({
 });
 
 /** A hand-out ends if another quantity is accepted later, since it says nothing about who gets the difference. */
-export function withHandOutOf(purchase: Purchase, accepted: Quantity): Purchase {
+export function withoutOutdatedHandOut(purchase: Purchase, accepted: Quantity): Purchase {
   const { handOut, ...without } = purchase;
   return !handOut || handOut.of.value === accepted.value ? purchase : withCostsToShareAgain(without);
 }

@@ -8,7 +8,7 @@ import type { FoldTable } from '../../../../framework/fold-table';
 import type { RecordedBulkPurchaseEvent } from '../../events';
 import type { BulkPurchaseState, Invoice, MemberCost, Purchase } from '../purchase';
 import type * as settlementEvents from '../../events/settlement';
-import { withHandOutOf } from './hand-out';
+import { withoutOutdatedHandOut } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 
 export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settlementEvents>> = {
@@ -27,7 +27,7 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
     return { ...withoutAcceptedGoods(purchase), deliveries: purchase.deliveries.set(deliveryId, delivery) };
   },
   DeliveryCompleted: (purchase, { data: { accepted, surplus, members } }) =>
-    withPendingEvents({ ...withHandOutOf(purchase, accepted), accepted: Map(), surplus }, 'DELIVERY', members),
+    withPendingEvents({ ...withoutOutdatedHandOut(purchase, accepted), accepted: Map(), surplus }, 'DELIVERY', members),
   MemberDeliveryShared: (purchase, { data: { enterpriseId, quantity } }) =>
     withoutOnePending({ ...purchase, accepted: (purchase.accepted ?? Map()).set(enterpriseId, quantity) }),
   InvoiceRecorded: (purchase, { data, metadata }) => {
@@ -46,18 +46,9 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
     };
     return { ...purchase, invoices: purchase.invoices.set(invoiceId, invoice) };
   },
-  InvoiceApproved: (purchase, { data }) => ({
-    ...purchase,
-    invoices: updateOrThrow(purchase.invoices, data.invoiceId, { approval: 'GIVEN' }),
-  }),
-  InvoiceQuestioned: (purchase, { data }) => ({
-    ...purchase,
-    invoices: updateOrThrow(purchase.invoices, data.invoiceId, { approval: 'ASKED' }),
-  }),
-  InvoiceVoided: (purchase, { data }) => ({
-    ...purchase,
-    invoices: updateOrThrow(purchase.invoices, data.invoiceId, { voided: true }),
-  }),
+  InvoiceApproved: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { approval: 'GIVEN' }),
+  InvoiceQuestioned: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { approval: 'ASKED' }),
+  InvoiceVoided: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { voided: true }),
   CostsAllocated: (purchase, { data }) => {
     const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, invoiced, fromReserve: added } = data;
     const { accepted, surplus } = purchase;
@@ -70,14 +61,7 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
         all.set(id, invoice.voided ? invoice : { ...invoice, allocationId: first, firstAllocationId: first, sharedBy });
       }
     });
-    const taxed = taxRate !== undefined && { taxRate };
-    const allocation = {
-      invoiceIds,
-      dueAt,
-      ...ifSet({ undoes }),
-      ...taxed,
-      ...ifSet({ invoiced }),
-    };
+    const allocation = { invoiceIds, dueAt, ...ifSet({ undoes, taxRate, invoiced }) };
     const fromReserve = purchase.fromReserve + (added?.minor ?? 0);
     const allocations = purchase.allocations.set(allocationId, allocation);
     return withPendingEvents({ ...purchase, invoices, allocations, fromReserve }, { allocationId }, members);
@@ -108,11 +92,16 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
 
 /** The members' quantities are unknown while more goods may have to be inspected. A waiting hand-out lapses. */
 export const withoutAcceptedGoods = ({
-  accepted: _,
-  surplus: __,
-  recordedHandOut: ___,
+  accepted: _accepted,
+  surplus: _surplus,
+  recordedHandOut: _handOut,
   ...purchase
 }: Purchase): Purchase => purchase;
+
+const withInvoice = (purchase: Purchase, id: string, change: Partial<Invoice>): Purchase => ({
+  ...purchase,
+  invoices: updateOrThrow(purchase.invoices, id, change),
+});
 
 /** Notes that an invoice or a member's charge was settled, or is open again. */
 export const withSettlement = (
@@ -120,7 +109,7 @@ export const withSettlement = (
   { itemId, enterpriseId, settled }: Omit<RecordedBulkPurchaseEvent<'SettlementRecorded'>['data'], 'purchaseId'>,
 ): Purchase =>
   enterpriseId === undefined
-    ? { ...purchase, invoices: updateOrThrow(purchase.invoices, itemId, { settled }) }
+    ? withInvoice(purchase, itemId, { settled })
     : { ...purchase, charges: updateOrThrow(purchase.charges, itemId, { settled }) };
 
 /**

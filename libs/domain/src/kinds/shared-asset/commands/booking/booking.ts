@@ -36,7 +36,7 @@ export const requestFields = {
 export const slotOf = ({ start, end }: Slot): Slot => ({ start, end });
 
 /** If others decide on bookings, an enterprise can't hold a time or confirm a booking by itself. */
-const needsNoApproval: AssetRule<unknown> = ({ rules }) =>
+const needsNoApproval: AssetRule = ({ rules }) =>
   rules.approval === 'REQUIRED' ? refusal('APPROVAL_REQUIRED') : undefined;
 
 interface NewBooking {

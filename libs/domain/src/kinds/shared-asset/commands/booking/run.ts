@@ -10,9 +10,8 @@ import {
   recordAs,
   type EnterpriseId,
 } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../../../authority';
+import { isNotClusterAgent, requiresRole, getRules, type AssociationLookups } from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
-import { requireExisting } from '../../../../framework/existing';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { amountSchema, enterpriseIdSchema, idSchema } from '../../../../framework/schemas';
 import { areValidAmounts } from '../../../../parts/amounts';
@@ -66,7 +65,7 @@ export const ScheduleRun = assetCommand({
     (asset, { data, now }) => runRefusal(asset, data, now),
   ],
   decide: ({ data, id }, _asset, { association }) => {
-    const { paymentDueDays, paymentReference } = requireExisting(association.state).rules;
+    const { paymentDueDays, paymentReference } = getRules(association);
     const run = { runId: newRunId(id), ...data, paymentDueDays, reference: paymentReference };
     return accept({ type: 'RunScheduled', data: run });
   },

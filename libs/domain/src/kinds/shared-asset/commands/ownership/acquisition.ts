@@ -1,8 +1,7 @@
 // How an asset is acquired, put into service and, in the end, retired.
 import { accept, ifSet, instant, optional, described, recordAs, type Instant, type Money } from '@jointly/kernel';
-import { isNotClusterAgent, bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
+import { bookOwnerCanAct, requiresRole, getRules, mayKeepBooks, type AssociationLookups } from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
-import { requireExisting } from '../../../../framework/existing';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withAssociation } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';
@@ -65,7 +64,7 @@ export const RecordAcquisition = assetCommand({
     const isDateGiven = command.occurredAt !== command.now;
     const acquiredAt = acquisition && !isDateGiven ? acquisition.acquiredAt : command.occurredAt;
     const data = { ...acquired, ...supplierDebt(command, known), ...ownedByOthers, acquiredAt };
-    const { costLimit } = requireExisting(known.association.state).rules;
+    const { costLimit } = getRules(known.association);
     // A price above the limit was approved by another person, so nobody can lower it alone either.
     const highestPrice = Math.max(...[acquired, acquisition ?? acquired].map((one) => priceOf(one).minor));
     const needsApproval = !ownedByOthers && highestPrice > costLimit.minor;
@@ -94,7 +93,7 @@ function acquisitionEvents(
 }
 
 /** `recorded` is a price that waits for approval. */
-const isProposedByAnother: AssetRule<unknown> = ({ recorded }, { actor }) =>
+const isProposedByAnother: AssetRule = ({ recorded }, { actor }) =>
   secondPersonRefusal(actor, recorded ?? noSuch('proposal', 'assetId'));
 
 /** Other costs may have been approved since the price was recorded. */
@@ -106,7 +105,7 @@ export const ApproveAssetPrice = assetCommand({
   description:
     'Another person approves an asset’s price that is above the association’s limit. The asset then counts as acquired.',
   isStep: true,
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  allowed: mayKeepBooks,
   rules: [isProposedByAnother, isStillApprovedByOwner],
   decide: ({ now }, asset) => {
     const { by: _, ...data } = asset.recorded!;
@@ -114,7 +113,7 @@ export const ApproveAssetPrice = assetCommand({
   },
 });
 
-const isAcquiredAndNew: AssetRule<unknown> = ({ acquisition, commissionedAt }) => {
+const isAcquiredAndNew: AssetRule = ({ acquisition, commissionedAt }) => {
   if (!acquisition) return refusal('NOT_ACQUIRED');
   return commissionedAt ? refusal('ALREADY_COMMISSIONED') : undefined;
 };
@@ -143,7 +142,7 @@ const waitlistEnded = (asset: Asset): SharedAssetEvent[] =>
   }));
 
 /** One append can't hold the events of too many displaced bookings. */
-const displacesFew: AssetRule<unknown> = (asset, { now }) =>
+const displacesFew: AssetRule = (asset, { now }) =>
   displacementRefusal(
     asset,
     { start: now, end: endOfTime },

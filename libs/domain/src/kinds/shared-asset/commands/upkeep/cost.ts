@@ -1,18 +1,17 @@
 // Costs of keeping and running an asset. A large one needs a second person.
 import { accept, newIdOf, optional, described, type Money } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../../../authority';
-import { evidenceSchema } from '../../../../parts/evidence';
-import { requireExisting } from '../../../../framework/existing';
+import { mayKeepBooks, getRules, type AssociationLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { reasonSchema } from '../../../../framework/schemas';
+import { moneyRefusal } from '../../../../parts/amounts';
+import { costStands, isProposedByAnother, costIdField } from '../../../../parts/cost';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
+import { evidenceSchema } from '../../../../parts/evidence';
 import { AssetCostRecorded } from '../../events';
 import { refusal } from '../../refusals';
 import type { AssetRule } from '../../rules/asset';
 import { costRefusal } from '../../rules/costs';
 import { assetCommand } from '../asset-command';
-import { moneyRefusal } from '../../../../parts/amounts';
-import { costStands, isProposedByAnother, costIdField } from '../../../../parts/cost';
-import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
 
 const { category, variable, amount } = AssetCostRecorded.schema.properties;
 
@@ -34,12 +33,12 @@ export const RecordAssetCost = assetCommand({
     evidence: optional(evidenceSchema, 'The invoice or receipt.'),
   },
   lookups: withCreditor,
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent, supplierIsKnown],
+  allowed: [...mayKeepBooks, supplierIsKnown],
   rules: [isValidAmount],
   allowedWhenClosed: true,
   decide: (command, asset, known) => {
     const { id, occurredAt, data: cost } = command;
-    const { costLimit } = requireExisting(known.association.state).rules;
+    const { costLimit } = getRules(known.association);
     // If a consortium owns the asset, the cost may be more than its members have approved. It is recorded all the same,
     // and can be approved once they have decided on it.
     const exceedsOwnersDecision = costRefusal(asset, cost.amount, known) !== undefined;
@@ -64,7 +63,7 @@ export const ApproveAssetCost = assetCommand({
   description: 'Another person approves a cost that is above the association’s limit. From then on it counts.',
   isStep: true,
   fields: costIdField,
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  allowed: mayKeepBooks,
   rules: [isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ data }, { costs }) => {
@@ -78,7 +77,7 @@ export const VoidAssetCost = assetCommand({
   description:
     'A treasurer or coordinator voids a wrong cost. The correct one is recorded as a new cost. What was paid for the wrong one pays that, or the supplier owes it back.',
   fields: { ...costIdField, reason: described(reasonSchema, 'What is wrong with it.') },
-  allowed: [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent],
+  allowed: mayKeepBooks,
   rules: [costStands],
   allowedWhenClosed: true,
   decide: ({ actor, data }, { costs }) => {

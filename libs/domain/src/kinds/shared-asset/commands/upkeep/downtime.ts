@@ -87,7 +87,7 @@ export const ReportDowntime = assetCommand({
   },
 });
 
-const isDown: AssetRule<unknown> = ({ downtime }) => (downtime ? undefined : refusal('NOT_OUT_OF_SERVICE'));
+const isDown: AssetRule = ({ downtime }) => (downtime ? undefined : refusal('NOT_OUT_OF_SERVICE'));
 
 /** Enterprises that wait for the rest of this time are promoted. */
 export const EndDowntime = assetCommand({

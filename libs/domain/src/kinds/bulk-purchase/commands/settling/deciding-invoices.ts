@@ -1,0 +1,85 @@
+// A second person approves an invoice that differs from the agreement, and a treasurer voids a wrong one.
+import type { Static, TObject } from '@sinclair/typebox';
+import { pick } from 'es-toolkit';
+import { described, money, optional, accept } from '@jointly/kernel';
+import { mayKeepBooks, requiresRole, isNotClusterAgent, type AssociationLookups } from '../../../../authority';
+import { spendingRefusal } from '../../../../book-owner/spending';
+import { secondPersonRefusal } from '../../../../framework/approval';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { noSuch } from '../../../../framework/refusals';
+import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { refusal } from '../../refusals';
+import { findCreditNotes } from '../../rules/corrected-invoices';
+import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
+import { netOfAll } from '../../rules/tax';
+import { purchaseCommand } from '../purchase-command';
+
+const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
+
+type OnInvoice = Static<TObject<typeof anInvoice>>;
+
+const isProposedByAnother: PurchaseRule<OnInvoice> = ({ invoices }, { actor, data }) => {
+  const invoice = invoices.get(data.invoiceId);
+  if (!invoice) return noSuch('invoice', 'invoiceId');
+  if (invoice.voided) return refusal('INVOICE_VOIDED');
+  if (invoice.approval === 'GIVEN') return refusal('ALREADY_APPROVED');
+  return secondPersonRefusal(actor, { by: invoice.recordedBy });
+};
+
+/**
+ * In the book of a consortium, its members decide how much the purchase may cost. This counts the order, or the awarded
+ * supplier's invoices if they are higher, and all invoices of other suppliers.
+ */
+const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase, { data }, known) => {
+  const { purchaseId, currency, confirmation, invoices } = purchase;
+  const approved = invoices.filter((one, id) => !one.voided && (one.approval !== 'AWAITED' || id === data.invoiceId));
+  // `partition` returns the invoices that do not meet the condition first.
+  const [fromOthers, fromAwarded] = approved.partition(({ supplierId }) => supplierId === confirmation!.supplierId);
+  const netTotal = (of: typeof approved) =>
+    netOfAll(
+      [...of.values()].flatMap(({ lines }) => lines),
+      currency,
+    ).minor;
+  const total = money(Math.max(netTotal(fromAwarded), confirmation!.landedCost.minor) + netTotal(fromOthers), currency);
+  return spendingRefusal(known, { on: purchaseId, total });
+};
+
+export const ApproveInvoice = purchaseCommand({
+  type: 'ApproveInvoice',
+  description:
+    'Another person approves an invoice that does not match the agreement. It is then owed and shared among the members.',
+  isStep: true,
+  fields: { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.') },
+  allowed: mayKeepBooks,
+  rules: [isProposedByAnother, isApprovedByOwner],
+  allowedWhenClosed: true,
+  decide: ({ data }, { invoices }) => {
+    const invoice = getOrThrow(invoices, data.invoiceId);
+    const owed = pick(invoice, ['supplierId', 'number', 'total', 'foreignAmount', 'recovered', 'invoicedAt', 'dueAt']);
+    return accept({ type: 'InvoiceApproved', data: { ...data, ...owed } });
+  },
+});
+
+const canBeVoided: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {
+  const recorded = invoices.get(data.invoiceId);
+  if (!recorded) return noSuch('invoice', 'invoiceId');
+  if (recorded.voided) return refusal('INVOICE_VOIDED');
+  return findCreditNotes(invoices, data.invoiceId).length > 0 ? refusal('CREDITED') : undefined;
+};
+
+export const VoidInvoice = purchaseCommand({
+  type: 'VoidInvoice',
+  description:
+    'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one.',
+  fields: { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') },
+  allowed: [requiresRole('TREASURER'), isNotClusterAgent],
+  rules: [canBeVoided, everyMemberIsRecorded],
+  allowedWhenClosed: true,
+  decide: ({ data }, { invoices }) => {
+    const invoice = getOrThrow(invoices, data.invoiceId);
+    const owed = pick(invoice, ['supplierId', 'total', 'recovered', 'invoicedAt']);
+    // An invoice that nobody had approved was never owed to the supplier.
+    const neverOwed = invoice.approval === 'AWAITED' && { awaitsApproval: true as const };
+    return accept({ type: 'InvoiceVoided', data: { ...data, ...owed, ...neverOwed } });
+  },
+});
