@@ -7,7 +7,8 @@ import { envelope, type Envelope } from '../graphql/types/mutation-payload';
 import { payloadType } from './payload';
 import { defineField, type Instances } from '../fields/define-field';
 import type { FieldRequest, Provided } from '../fields/resolver';
-import { Mutations, type Answer, type MutationHandler, type RunOptions } from './mutations.service';
+import type { Answer, MutationHandler, RunOptions } from './handler';
+import { Mutations } from './mutations.service';
 
 interface MutationRequest extends FieldRequest {
   /** Carries out the commands that `handle` sends. A mutation about a list calls it once for each entry. */

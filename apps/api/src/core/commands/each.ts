@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { maxBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { Envelope } from '../graphql/types/mutation-payload';
-import type { Answer } from './mutations.service';
+import type { Answer } from './handler';
 
 interface List<Item> {
   /** The input field with the list. */

@@ -10,14 +10,14 @@ import { payloadType, type PayloadField } from './payload';
 import type { Ask } from '../queries/query';
 import { findFollowingFields, reportedForPart, resolvePart, type NamedPart, type Part } from './parts';
 import { defineMutation } from './define-mutation';
-import type { Answer, MutationHandler, RunOptions } from './mutations.service';
+import type { Answer, CreatedId, MutationHandler, RunOptions } from './handler';
 
 /** `founds` is the input field with the id of the association that the mutation founds. */
 export interface MutationOptions extends Pick<RunOptions, 'founds'> {
   /** The things that clients can ask for in the payload. */
   readonly returns?: readonly PayloadField[];
   /** The payload's field with the id of the created thing, and how that id is derived from the command's. */
-  readonly creates?: readonly [field: string, id: NonNullable<RunOptions['created']>];
+  readonly creates?: readonly [field: string, id: CreatedId];
   /** The part that the input names, such as a delivery. It does not ask for what follows, such as the purchase. */
   readonly part?: Part;
   /** Fields of the command that the input leaves out, since `handle` finds their values. */
@@ -31,7 +31,7 @@ export interface MutationOptions extends Pick<RunOptions, 'founds'> {
 }
 
 /** The id of a created thing that has a stream of its own. */
-export const idOfStream: NonNullable<RunOptions['created']> = (_command, stream) => parseStreamId(stream).id;
+export const idOfStream: CreatedId = (_command, stream) => parseStreamId(stream).id;
 
 const commandsWithMutation = new Set<string>();
 
@@ -44,22 +44,20 @@ export const hasMutation = (command: string): boolean => commandsWithMutation.ha
  */
 export function mutation(
   command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input' | 'mayBeRecordedLater'>,
-  { returns, creates, part: about, omit: omitted, add, handle, founds, normalize }: MutationOptions = {},
+  options: MutationOptions = {},
 ): Type<object> {
-  const { type } = command;
-  const schema =
-    omitted || add ? Schema.Object({ ...omit(command.input.properties, omitted ?? []), ...add }) : command.input;
-  commandsWithMutation.add(type);
-  const part = about && resolvePart(schema, about);
-  const sendCommand: MutationHandler = ({ send }, data) => send(command, data);
-  const handleComplete = handle || normalize ? checkedFirst(schema, handle ?? sendCommand, normalize) : sendCommand;
+  const { returns, creates, founds } = options;
+  commandsWithMutation.add(command.type);
+  const schema = changeFields(command.input, options);
+  const part = options.part && resolvePart(schema, options.part);
+  const handleComplete = createHandler(command, schema, options);
   const handleInput = part ? addingIds(part, handleComplete) : handleComplete;
   const { properties } = part?.asked ?? schema;
   const input = Schema.Object({ ...(command.mayBeRecordedLater && occurredAtField), ...properties });
   return defineMutation(
     { ...command, input },
     {
-      type: payloadType({ name: type, returns, created: creates?.[0] }),
+      type: payloadType({ name: command.type, returns, created: creates?.[0] }),
       async resolve(given: Envelope, { run }): Promise<Answer> {
         const answer = await run(given, domainData(schema, given), handleInput, { created: creates?.[1], founds });
         return part
@@ -68,6 +66,19 @@ export function mutation(
       },
     },
   );
+}
+
+const changeFields = (schema: TObject, { omit: omitted, add }: MutationOptions): TObject =>
+  omitted || add ? Schema.Object({ ...omit(schema.properties, omitted ?? []), ...add }) : schema;
+
+/** Without options, the input is sent as the command, which checks it. */
+function createHandler(
+  command: Pick<AnyCommandDefinition, 'type'>,
+  schema: TObject,
+  { handle, normalize }: MutationOptions,
+): MutationHandler {
+  const sendCommand: MutationHandler = ({ send }, data) => send(command, data);
+  return handle || normalize ? checkedFirst(schema, handle ?? sendCommand, normalize) : sendCommand;
 }
 
 /** Adds the ids that the command needs and the input leaves out, since they follow from the part that it names. */

@@ -1,5 +1,6 @@
 import type { RequestContext } from '../graphql/context';
-import { Mutations, type MutationHandler } from './mutations.service';
+import type { MutationHandler } from './handler';
+import { Mutations } from './mutations.service';
 
 it('The consistency token of a mutation covers all its commands, also if it returns the result of an earlier one', async () => {
   let position = 0n;

@@ -2,101 +2,34 @@
 import { CommandBus } from '@nestjs/cqrs';
 import { Inject, Injectable } from '@nestjs/common';
 import {
-  NamedError,
   parseStreamId,
   platform,
   inputRefusals,
-  type AnyCommandDefinition,
   type AssociationId,
   type CommandId,
   type JsonObject,
-  type PersonId,
   type Refusal,
-  type StreamId,
 } from '@jointly/kernel';
 import { MalformedCommand, type CommandRequest, type Outcome, type Position } from '@jointly/event-store';
 import { isOnlyUnconfirmed } from '@jointly/domain';
-import type { Keys } from '@jointly/privacy';
-import type { TokenHolder, Installation } from '@jointly/installation';
+import type { Installation } from '@jointly/installation';
 import { Viewers, type AssociationPerson } from '../auth/viewers.service';
 import { domainData } from '../graphql/types/input';
-import { envelope, userError, type Envelope, type UserError } from '../graphql/types/mutation-payload';
+import { envelope, userError, type Envelope } from '../graphql/types/mutation-payload';
 import type { RequestContext } from '../graphql/context';
 import { Metrics } from '../http/metrics.service';
 import { Queries } from '../queries/queries.service';
 import { INSTALLATION } from '../installation/tokens';
-import type { Ask } from '../queries/query';
 import { DomainCommand } from './command';
-
-/**
- * What a mutation's resolver returns to GraphQL. The things in the payload are read only if the client asks for them.
- */
-export interface Answer {
-  readonly consistencyToken: string | null;
-  readonly userErrors: UserError[];
-  /** The id of the created thing; null if the mutation was refused or creates nothing. */
-  readonly createdId: string | null;
-  /** The end of the log after the mutation; absent if no command was decided. */
-  readonly position?: Position;
-  /** Where to find the thing that the command was about; absent if no command was decided. */
-  readonly subject?: ChangedEntity;
-  /** The commands whose proposals the answer can show. */
-  readonly commands?: readonly CommandId[];
-  /** For mutations about several things: the proposals that it made or decided on. */
-  readonly decidedOn?: readonly string[];
-}
-
-export interface ChangedEntity {
-  /** The id in the name of the last command's stream. */
-  readonly id: string;
-  /** The id of the last command. */
-  readonly command: CommandId;
-  /** The mutation's input as commands need it. */
-  readonly data: JsonObject;
-  /** The id of the created thing; null if the mutation was refused or creates nothing. */
-  readonly created: string | null;
-  /** The reason if it was refused. */
-  readonly refusal?: Refusal | undefined;
-  /** The state after the command, from which an answer can be computed. */
-  readonly state: unknown;
-}
-
-/** Runs one command of a mutation. `part` distinguishes several commands of the same type. */
-export type SendCommand = (definition: Named, data: JsonObject, part?: string) => Promise<Outcome>;
-
-/** A command definition; only its name is needed here. */
-type Named = Pick<AnyCommandDefinition, 'type'>;
-/** Returns the id of the created thing, derived from the command's id or from its stream. */
-type IdOf = (command: CommandId, stream: StreamId) => string;
-
-/**
- * What a mutation does with its input. `data` is the input as commands need it, for example with amounts in minor units.
- * Resolves to the last outcome; undefined if there was nothing to do.
- */
-export type MutationHandler = (work: MutationContext, data: JsonObject) => Promise<Outcome | undefined>;
-
-/** What the steps of a mutation can use. */
-export interface MutationContext {
-  readonly send: SendCommand;
-  readonly ask: Ask;
-  readonly association: AssociationId;
-  readonly actor: PersonId;
-  /** The login of the actor. */
-  readonly holder: TokenHolder;
-  readonly idempotencyKey: string;
-  /** For values that the log stores hashed or sealed. */
-  readonly keys: Keys;
-  /** Returns the same with a `send` that only decides commands and records nothing. */
-  rehearsed(): MutationContext;
-}
-
-/** Runs all steps or none: if the last one is refused, the earlier ones are not recorded either. */
-export const allOrNothing =
-  (steps: MutationHandler): MutationHandler =>
-  async (work, data) => {
-    await steps(work.rehearsed(), data);
-    return steps(work, data);
-  };
+import {
+  CommandRefused,
+  type Answer,
+  type CreatedId,
+  type MutationContext,
+  type MutationHandler,
+  type RunOptions,
+  type SendCommand,
+} from './handler';
 
 /** What every mutation does: check the input, find the person, send the commands, and return the result. */
 @Injectable()
@@ -185,7 +118,7 @@ export class Mutations {
     association: AssociationId,
     outcome: Outcome,
     data: JsonObject,
-    toCreatedId?: IdOf,
+    toCreatedId?: CreatedId,
     within?: string,
   ): Answer {
     const { commandId: command, stream, refusal, state } = outcome;
@@ -231,22 +164,6 @@ const toCommandRequest = (
   asOf: asOf && (asOf > written ? asOf : written),
   ...(occurredAt && { occurredAt }),
 });
-
-export interface RunOptions {
-  /** The id of the thing that the last command created. */
-  readonly created?: IdOf | undefined;
-  /** For operators: the input field with the id of the association that the mutation founds. */
-  readonly founds?: string | undefined;
-  /** The path of this part in a larger input. */
-  readonly within?: string | undefined;
-}
-
-/** Thrown by a refused step, so that later steps do not run. */
-export class CommandRefused extends NamedError {
-  constructor(readonly outcome: Outcome) {
-    super(outcome.refusal!.message);
-  }
-}
 
 const refused = (refusals: readonly Refusal[], within?: string): Answer => ({
   consistencyToken: null,

@@ -1,5 +1,6 @@
 // Completes commands about a part, such as a booking, with the ids that follow from it.
 import { Type, type TObject } from '@sinclair/typebox';
+import { omit } from 'es-toolkit';
 import { MalformedCommand } from '@jointly/event-store';
 import { refusal } from '@jointly/domain';
 import type { JsonObject } from '@jointly/kernel';
@@ -17,8 +18,8 @@ export interface Part {
   /** The fields of commands that follow from it. No input has to repeat them. */
   readonly follows: readonly string[];
   /**
-   * The part's shape, if it is an entity. A person who may not see it gets the same answer as for an unknown id. The fields are
-   * read from the entity, or else from the first event that names the part.
+   * The part's shape, if it is an entity. A person who may not see it gets the same answer as for an unknown id. The
+   * fields are read from the entity, or else from the first event that names the part.
    */
   readonly entity?: TObject;
   /** Set if the entity does not contain the fields as commands need them. */
@@ -38,8 +39,7 @@ export function resolvePart(schema: TObject, part: Part): NamedPart {
   const follows = part.follows.filter((key) => key in schema.properties);
   if (!schema.required?.includes(part.field) || follows.length === 0)
     throw new TypeError(`A command about this part needs ${part.field} and one of ${part.follows.join(', ')}.`);
-  const rest = Object.entries(schema.properties).filter(([name]) => !follows.includes(name));
-  return { ...part, follows, asked: Type.Object(Object.fromEntries(rest)) };
+  return { ...part, follows, asked: Type.Object(omit(schema.properties, follows)) };
 }
 
 /** The fields that follow from a part. @throws MalformedCommand if the person sees no such part */

@@ -1,13 +1,13 @@
 // Makes the types that mutations return.
 import type { Type } from '@nestjs/common';
 import { Field, ID, ObjectType } from '@nestjs/graphql';
-import type { Answer, ChangedEntity } from './mutations.service';
 import { getEntityQuery, typeName, type EntityShape } from '../entities/entity-registry';
 import { defineField, derivedFields } from '../fields/define-field';
 import type { Ask } from '../queries/query';
 import { fieldName } from '../graphql/types/field-name';
 import { MutationPayload } from '../graphql/types/mutation-payload';
 import type { FieldType } from '../graphql/types/output';
+import type { Answer, ChangedEntity } from './handler';
 
 /** A payload's field for something that the mutation changed. */
 export interface PayloadField {

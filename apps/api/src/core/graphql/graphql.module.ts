@@ -10,7 +10,7 @@ import { SchemaDriver } from './execution/driver';
 import { graphqlOptions } from './execution/options';
 import { WorkBudget } from './limits/work-budget';
 
-/** Serves the resolvers of all features at /graphql, within each person's work budget. */
+/** Serves the fields of all features at /graphql, within each person's work budget. */
 @Global()
 @Module({
   imports: [

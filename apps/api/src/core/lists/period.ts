@@ -5,7 +5,7 @@ import { days, earliest, instant, type Instant } from '@jointly/kernel';
 import { badInput } from '../http/fault';
 
 /** The period from `start` until before `end`, with a maximum number of days. @throws Fault BAD_USER_INPUT */
-export function periodIn({ start: from, end: until }: Slot, maxDays: number): Period {
+export function requirePeriod({ start: from, end: until }: Slot, maxDays: number): Period {
   if (from >= until) throw badInput('end must be after start.', { field: 'end' });
   if (Date.parse(until) - Date.parse(from) > days(maxDays))
     throw badInput(`start and end may be ${maxDays} days apart at most. Ask for less at once.`, { field: 'end' });
@@ -18,20 +18,20 @@ export function periodIn({ start: from, end: until }: Slot, maxDays: number): Pe
  */
 export function wholeMonths(period: Period, timeZone: string, now: Instant): Period {
   const { from, until } = period;
-  if (until <= now && [from, until].every((at) => isMonthsBegin(at, timeZone))) return period;
+  if (until <= now && [from, until].every((at) => isStartOfMonth(at, timeZone))) return period;
   throw badInput(
     `You may ask for whole months that are over, by the clock of ${timeZone}: start and end are the first moments of months.`,
     { field: 'start' },
   );
 }
 
-function isMonthsBegin(at: Instant, timeZone: string): boolean {
+function isStartOfMonth(at: Instant, timeZone: string): boolean {
   const local = localTime(at, timeZone);
   return local.day === 1 && local.equals(local.startOfDay());
 }
 
 /** The end of each month within the period, and the end of the period. */
-export function* monthEndsIn(from: Instant, until: Instant, timeZone: string): Generator<Instant> {
+export function* listMonthEnds(from: Instant, until: Instant, timeZone: string): Generator<Instant> {
   const first = localTime(from, timeZone).with({ day: 1 }).startOfDay();
   for (let months = 1; ; months++) {
     const end = instant(first.add({ months }).epochMilliseconds);

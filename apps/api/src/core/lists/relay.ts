@@ -17,7 +17,7 @@ export async function relayPage<Args extends PageArgs>(
   if (first) {
     const found = await read(args as Args);
     const page = found && between(found, after, before);
-    return page && last && page.edges.length > last ? lastOf(page, last) : page;
+    return page && last && page.edges.length > last ? keepLast(page, last) : page;
   }
   if (!last) throw badInput('Give first or last, from 1 to 100.', { field: 'first' });
   const found = await read({ ...args, first: last, after: before, backward: true } as Args);
@@ -31,7 +31,7 @@ function between(page: Page, from?: string | null, until?: string | null): Page 
   return { ...cut, pageInfo: { ...pageInfo, hasPreviousPage: Boolean(from) } };
 }
 
-const lastOf = (page: Page, count: number): Page =>
+const keepLast = (page: Page, count: number): Page =>
   withEdges(page, page.edges.slice(-count), { hasPreviousPage: true });
 
 function reversed(page: Page): Page {

@@ -18,7 +18,7 @@ import { asSignedList } from '@jointly/papers';
 import { proposalOn } from '@jointly/read-models';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { carryOutEach } from '../../core/commands/each';
-import type { Answer, MutationHandler } from '../../core/commands/mutations.service';
+import type { Answer, MutationHandler } from '../../core/commands/handler';
 import { domainData } from '../../core/graphql/types/input';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
 import type { FieldRequest } from '../../core/fields/resolver';

@@ -1,5 +1,5 @@
 import { uniq } from 'es-toolkit';
-import { isOfNamedActions, type VisibleScope } from '@jointly/audit';
+import type { VisibleScope } from '@jointly/audit';
 import {
   associationStream,
   describeEvent,
@@ -13,7 +13,7 @@ import { systemActor } from '@jointly/kernel';
 import type { HistoryEntry } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { eventAt, type NumberedEvent } from '../../core/queries/event-at';
-import { eventNumbered } from './log-entries';
+import { eventNumbered, isCovered } from './log-entries';
 
 /**
  * Events by their numbers, each with its actor, their right to act, its cause and its consequences. What an auditor's
@@ -43,12 +43,10 @@ export async function entriesAt(
   const details = ({ event }: NumberedEvent): string =>
     rules && isAboutRules(event) ? ` ${describeRules(event, rules.state)}` : '';
   const describeLinked = ({ event }: NumberedEvent): string =>
-    isWithin(visibleScope, event.recordedAt) && isOfNamedActions(event, visibleScope)
-      ? describeEvent(event, nameOf)
-      : 'This is outside your permit.';
+    isCovered(event, visibleScope) ? describeEvent(event, nameOf) : 'This is outside your permit.';
   // A withdrawn commitment may have been replaced at once.
   const withNext = (sequence: number, { type }: NumberedEvent['event']) =>
-    type === 'CommitmentWithdrawn' ? eventNumbered(sequence + 1, { association, models }) : undefined;
+    type === 'CommitmentWithdrawn' ? eventNumbered(sequence + 1, models) : undefined;
   return events.map(({ sequence, event }) => {
     const { eventId: id, type, recordedAt, occurredAt, metadata } = event;
     // Pages are sorted by `since`.

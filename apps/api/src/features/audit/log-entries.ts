@@ -3,15 +3,7 @@ import { mapAsync } from 'es-toolkit';
 import { actionsOf, isOfNamedActions, type VisibleScope } from '@jointly/audit';
 import { allEvents, associationStream, isWithin, type ActiveAssociation } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import {
-  EventRegistry,
-  indexBy,
-  readLeafBody,
-  sealedAt,
-  systemActor,
-  type AssociationId,
-  type RecordedEvent,
-} from '@jointly/kernel';
+import { EventRegistry, indexBy, readLeafBody, sealedAt, systemActor, type RecordedEvent } from '@jointly/kernel';
 import { papersIn, topicOf } from '@jointly/read-models';
 import { decisionsAround } from './decisions';
 import { findAmount, happenedAt, listEventFields, summarize } from './event-content';
@@ -24,14 +16,13 @@ const mostDetails = 200;
 
 /** One association's log, as far as somebody may read it. */
 export interface VisibleLog {
-  readonly association: AssociationId;
   readonly scope: VisibleScope;
   readonly models: ReadModels;
 }
 
 /** An event in its current schema version. Undefined beyond the end of the log. */
-export function eventNumbered(sequence: number, { association, models }: Omit<VisibleLog, 'scope'>) {
-  const [row] = models.log.rows(association, sequence, sequence);
+export function eventNumbered(sequence: number, { association, log }: ReadModels) {
+  const [row] = log.rows(association, sequence, sequence);
   return row && registry.upcast(readLeafBody(row.body));
 }
 
@@ -40,23 +31,23 @@ export const isCovered = (event: RecordedEvent, scope: VisibleScope): boolean =>
 
 /** The entries of these events, without those that the permit does not cover. */
 export async function logEntriesAt(sequences: readonly number[], log: VisibleLog): Promise<LogEntry[]> {
-  const { association, scope, models } = log;
+  const { scope, models } = log;
   const events = sequences
-    .map((sequence) => ({ sequence, event: eventNumbered(sequence, log)! }))
+    .map((sequence) => ({ sequence, event: eventNumbered(sequence, models)! }))
     .filter(({ event }) => isCovered(event, scope));
   const named = events.map(({ event }) => [event.data, actionsOf(event)]);
   const causeIds = events.map(({ event }) => event.metadata.causationId);
   const [names, causes, { state }] = await Promise.all([
     loadNames(named, scope, models),
     models.history.mentions('EVENT', causeIds),
-    models.load<ActiveAssociation>(associationStream(association)),
+    models.load<ActiveAssociation>(associationStream(models.association)),
   ]);
   return mapAsync(events, async ({ sequence, event }) => ({
     ...describeContent(event, names, log),
     ...(await findDecisionsAndPapers(sequence, event, log)),
     sequence,
     since: sequence,
-    summary: summarize(event, { names, association: state, next: () => eventNumbered(sequence + 1, log) }),
+    summary: summarize(event, { names, association: state, next: () => eventNumbered(sequence + 1, models) }),
     // An event that follows from a deadline names itself as its cause.
     causedBy: causes.find((one) => one.id === event.metadata.causationId && one.sequence < sequence)?.sequence ?? null,
   }));
@@ -98,7 +89,7 @@ const stepNames = {
 
 async function findDecisionsAndPapers(sequence: number, event: RecordedEvent, log: VisibleLog) {
   const steps = (await decisionsAround({ sequence, event }, log.models))
-    .map((step) => ({ ...step, event: eventNumbered(step.sequence, log)! }))
+    .map((step) => ({ ...step, event: eventNumbered(step.sequence, log.models)! }))
     .filter((step) => isCovered(step.event, log.scope));
   const citing = [event, ...steps.filter(({ as }) => as === 'OPENS').map((step) => step.event)];
   const papers = citing

@@ -74,12 +74,11 @@ export const logEntries = defineField('Query', 'logEntries', {
   cost: 3_000,
   waitsFor,
   async answer(viewer, args, models) {
-    const { association } = viewer;
     const scope = await inspectOnce(viewer, { at: 'HISTORY', about: args.aboutId }, models);
     const filter = toEventFilter(args, scope);
     const request = { ...pageRequest(args), backward: Boolean(args.latestFirst) !== Boolean(args.backward) };
     const { entries: sequences, hasNextPage } = await models.history.events.find(filter, request);
-    const entries = await logEntriesAt(sequences, { association, scope, models });
+    const entries = await logEntriesAt(sequences, { scope, models });
     const total = args.after ? null : await models.history.events.count(filter);
     return connectionOf({ entries, hasNextPage, total });
   },
@@ -99,8 +98,8 @@ export const logEntry = defineField('Query', 'logEntry', {
   cost: 600,
   waitsFor,
   async answer(viewer, { sequence }, models) {
-    const log = { association: viewer.association, scope: permittedScope(viewer), models };
-    const event = eventNumbered(sequence, log);
+    const log = { scope: permittedScope(viewer), models };
+    const event = eventNumbered(sequence, models);
     if (!event || !isCovered(event, log.scope)) throw notFound('event');
     const [entry] = await logEntriesAt([sequence], log);
     const about = log.scope.actions?.find((id) => JSON.stringify([actionsOf(event), event.data]).includes(id));

@@ -18,7 +18,7 @@ import {
   type PageRequest,
   type RecordedFact,
 } from '@jointly/read-models';
-import { Fault } from '../../core/http/fault';
+import { badInput, Fault } from '../../core/http/fault';
 import { eventNumbered, type VisibleLog } from './log-entries';
 
 /** Something whose state follows from some events of the log. */
@@ -34,7 +34,7 @@ const foldedAtOnce = 500;
 
 function tooLong(): Fault {
   const message = `More than ${mostFolded} events or facts lead to this moment. Choose an earlier one or the indicators of one member, or replay an export with \`jointly audit\`.`;
-  return new Fault('BAD_USER_INPUT', message, 200, { field: 'sequence' });
+  return badInput(message, { field: 'sequence' });
 }
 
 /** Other requests are answered meanwhile. @throws Fault BAD_USER_INPUT for a stream that is too long */
@@ -45,7 +45,7 @@ async function foldStream(stream: StreamId, upTo: number, log: VisibleLog) {
   const history = new History();
   let states: ReturnType<History['add']> = { before: {}, after: {} };
   for (const [place, sequence] of found.entries.toReversed().entries()) {
-    const event = eventNumbered(sequence, log)!;
+    const event = eventNumbered(sequence, log.models)!;
     // Other streams, such as that of a joint action's funding, can have the same id.
     states = event.stream === stream ? history.add(event) : { before: states.after, after: states.after };
     if (place % foldedAtOnce === 0) await nextTurn();
@@ -102,7 +102,8 @@ const factKinds = Object.values(factsOfFigure).flat();
 
 /** Participation, savings and reliability of all members, or of one. */
 export function indicators(log: VisibleLog, enterpriseId?: string | null): Replayed {
-  const { association, models } = log;
+  const { models } = log;
+  const { association } = models;
   const only = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
   return {
     events: (page) => models.indicators.sources(factKinds, only, page),
@@ -115,7 +116,7 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
         if ('obligation' in fact) obligations.push(fact);
       };
       const stateNow = () => ({
-        ...totalsOf(past.at(asOf)),
+        ...sumUpFigures(past.at(asOf)),
         reliability: reliabilityRows(
           reliability.view(foldFacts(folds.reliability, obligations), asOf, reliabilityRules(rules)),
         ),
@@ -144,7 +145,7 @@ async function factsUpTo(sequence: number, pages: AsyncIterable<readonly Recorde
   return facts;
 }
 
-function totalsOf({ participation, savings }: ReturnType<PastFigures['at']>) {
+function sumUpFigures({ participation, savings }: ReturnType<PastFigures['at']>) {
   const { members } = participation;
   const rows = savings.map(({ basis, class: proof, currency, ...stages }) => {
     const names = ['estimated', 'contracted', 'realised', 'verified'] as const;

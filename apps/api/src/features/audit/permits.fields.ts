@@ -2,11 +2,12 @@
 import { Type } from '@sinclair/typebox';
 import { mapAsync } from 'es-toolkit';
 import { associationStream, idSchema, instantSchema, type ActiveAssociation, type Permit } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
 import { described, nullable, sealedAt, type SealedField } from '@jointly/kernel';
 import { defineDocument, sealedText } from '@jointly/read-models';
 import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { eventNumbered, type VisibleLog } from './log-entries';
+import { eventNumbered } from './log-entries';
 import { waitsFor } from './log.fields';
 
 const permitShape = defineDocument('AuditPermit', 'What an auditor may read, and until when.', {
@@ -20,11 +21,11 @@ const permitShape = defineDocument('AuditPermit', 'What an auditor may read, and
 });
 
 /** A sealed text opens only with the event that contains it, which the state does not name. */
-async function findSealedPurpose({ personId, scope: { purpose } }: Permit, log: Omit<VisibleLog, 'scope'>) {
+async function findSealedPurpose({ personId, scope: { purpose } }: Permit, models: ReadModels) {
   const filter = { about: personId, type: ['RoleGranted'] };
-  const { entries } = await log.models.history.events.find(filter, { first: 100, backward: true });
+  const { entries } = await models.history.events.find(filter, { first: 100, backward: true });
   const granted = entries
-    .map((sequence) => eventNumbered(sequence, log)!)
+    .map((sequence) => eventNumbered(sequence, models)!)
     .find(({ data }) => JSON.stringify(data).includes((purpose as SealedField).ciphertext));
   return granted && sealedAt(purpose, granted);
 }
@@ -37,13 +38,12 @@ export const permits = defineField('Query', 'auditPermits', {
   async answer(viewer, _args, models) {
     if (!viewer.isCoordinatorOrTreasurer)
       throw forbidden('Only coordinators and treasurers see the permits of auditors.');
-    const { association } = viewer;
-    const { state } = await models.load<ActiveAssociation>(associationStream(association));
+    const { state } = await models.load<ActiveAssociation>(associationStream(models.association));
     const all = state.grants.filter((grant): grant is Permit => grant.scope !== undefined);
     return mapAsync(all.toReversed(), async (permit) => {
       const { personId, scope, end: expiresAt, awaits } = permit;
       const limits = { start: scope.start, end: scope.end, actionIds: scope.actions ?? [] };
-      const purpose = await findSealedPurpose(permit, { association, models });
+      const purpose = await findSealedPurpose(permit, models);
       return { personId, purpose, ...limits, expiresAt, awaitsConfirmation: awaits !== undefined };
     });
   },

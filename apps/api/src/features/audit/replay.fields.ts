@@ -63,7 +63,7 @@ const shifted = (at: Instant, milliseconds: number): Instant => instant(Date.par
 /** The moment as a time and as the number of the last event until then, both inside the permit. */
 async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
   const { scope, models } = log;
-  const asked = (sequence ? eventNumbered(sequence, log)?.recordedAt : asOf) ?? models.clock.now();
+  const asked = (sequence ? eventNumbered(sequence, models)?.recordedAt : asOf) ?? models.clock.now();
   const at = [models.clock.now(), scope.end && shifted(scope.end, -1)].reduce<Instant>(
     (one, limit) => (limit ? earliest(one, limit) : one),
     asked,
@@ -87,7 +87,7 @@ async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
     lastEntry: sequence ? (await logEntriesAt([sequence], log))[0] : null,
     changes: shownFields(changes, names),
     previous,
-    next: next && isWithin(log.scope, eventNumbered(next, log)!.recordedAt) ? next : null,
+    next: next && isWithin(log.scope, eventNumbered(next, log.models)!.recordedAt) ? next : null,
   };
 }
 
@@ -99,13 +99,12 @@ export const replayAction = defineField('Query', 'replayAction', {
   cost: 5_000,
   waitsFor,
   async answer(viewer, args, models) {
-    const { association } = viewer;
     const scope = await inspectOnce(viewer, { at: 'RECORDS', view: 'REPLAY', about: args.actionId }, models);
     const [action] = (await models.history.events.titledById([args.actionId])).filter(isJointAction);
     if (!action) throw notFound('joint action');
     if (!isWithin(scope, action.openedAt))
       throw forbidden('This joint action began outside the period of your permit. Read its history.');
-    const log = { association, scope, models };
+    const log = { scope, models };
     return replay(jointAction(action.stream, log), args, log);
   },
 });
@@ -119,7 +118,7 @@ const replayOfAll = (
     waitsFor: [...waitsFor, readModel],
     async answer(viewer: Viewer, args: IndicatorArgs, models: ReadModels) {
       await inspectAll(viewer, { at, view: 'REPLAY', about: args.enterpriseId }, models);
-      const log = { association: viewer.association, scope: {}, models };
+      const log = { scope: {}, models };
       return replay(subjectOf(log, args.enterpriseId), args, log);
     },
   });

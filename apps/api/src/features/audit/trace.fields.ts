@@ -102,12 +102,11 @@ export const savingTrace = defineField('Query', 'savingTrace', {
   cost: 8_000,
   waitsFor: [...waitsFor, facts],
   async answer(viewer, { actionId, enterpriseId }, models) {
-    const { association } = viewer;
     const look = { at: 'FIGURES', view: 'TRACE', about: actionId } as const;
     const scope = actionId
       ? await inspectOnce(viewer, look, models)
       : await inspectAll(viewer, look, models).then(() => ({}));
-    const log = { association, scope, models };
+    const log = { scope, models };
     const action = actionId ? await coveredAction(actionId, log) : undefined;
     const state = await models.indicators.state('savings', action ? { action: action.id } : {});
     const lines = Object.values(state).filter(
@@ -127,7 +126,8 @@ async function coveredAction(id: string, log: VisibleLog): Promise<TitledDocumen
   const [action] = (await events.titledById([id])).filter(isJointAction);
   if (!action) throw notFound('joint action');
   const [last] = (await events.find({ owner: id }, { first: 1, backward: true })).entries;
-  if ([action.openedAt, eventNumbered(last!, log)!.recordedAt].every((at) => isWithin(log.scope, at))) return action;
+  if ([action.openedAt, eventNumbered(last!, log.models)!.recordedAt].every((at) => isWithin(log.scope, at)))
+    return action;
   throw forbidden('A part of this joint action is outside the period of your permit. Read its history.');
 }
 
@@ -164,10 +164,10 @@ async function findSources(action: TitledDocument, forMember: string | null, log
 
 /** The event with the version of the supply agreement that a round orders from. Empty for other joint actions. */
 async function termsOfRound({ since }: TitledDocument, log: VisibleLog): Promise<number[]> {
-  const { agreementId, version } = eventNumbered(since, log)!.data;
+  const { agreementId, version } = eventNumbered(since, log.models)!.data;
   if (typeof agreementId !== 'string') return [];
   const filter = { owner: agreementId, type: ['SupplyTermsProposed'] };
   const page = { first: mostSources, after: since, backward: true };
   const { entries } = await log.models.history.events.find(filter, page);
-  return entries.filter((sequence) => eventNumbered(sequence, log)!.data['version'] === version).slice(0, 1);
+  return entries.filter((sequence) => eventNumbered(sequence, log.models)!.data['version'] === version).slice(0, 1);
 }

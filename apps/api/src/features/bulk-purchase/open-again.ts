@@ -11,7 +11,7 @@ import {
   type EnterpriseState,
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import type { MutationHandler } from '../../core/commands/mutations.service';
+import type { MutationHandler } from '../../core/commands/handler';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 

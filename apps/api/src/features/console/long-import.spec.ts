@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import fastify from 'fastify';
 import type { FieldReader, Server } from '@jointly/console-contract';
-import type { MutationContext } from '../../core/commands/mutations.service';
+import type { MutationContext } from '../../core/commands/handler';
 import { inTurn } from '../parties/member-list/progress.fields';
 import { answeringEarly } from './long-import';
 

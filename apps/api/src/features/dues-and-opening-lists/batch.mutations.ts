@@ -3,7 +3,6 @@ import {
   associationBook,
   bookOf,
   newBatchId,
-  objectSchema,
   ProposeDues,
   ProposeOpeningList,
   refusal,
@@ -13,20 +12,15 @@ import {
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
-import { omit } from 'es-toolkit';
+import type { CreatedId } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
-import type { RunOptions } from '../../core/commands/mutations.service';
 import { defineQuery } from '../../core/queries/query';
 import { keepsBook } from '../accounts/book-rights';
 import { duesOfMembers } from './dues-preview.fields';
 
 /** The stream of a book's batches has the id of the book. */
-const createdId: NonNullable<RunOptions['created']> = (command, stream) =>
-  newBatchId(command, parseStreamId(stream).id);
+const createdId: CreatedId = (command, stream) => newBatchId(command, parseStreamId(stream).id);
 const creates = ['batchId', createdId] as const;
-
-/** The server finds out what each member owes. */
-const terms = omit(ProposeDues.input.properties, ['charges']);
 
 interface List {
   readonly book?: string;
@@ -52,21 +46,17 @@ const lineOfUnknownParty = defineQuery({
   },
 });
 
-/** The book follows from the id of the batch. */
-const reversal = omit(ReverseBatch.input.properties, ['book']);
-
 /** Another person decides on each of these, with the mutation `decide`. */
 export const batchMutations = [
-  mutation(
-    { ...ProposeDues, input: objectSchema(terms) },
-    {
-      creates,
-      handle: async ({ send, ask }, data) => {
-        const found = await ask(duesOfMembers, data as unknown as DuesTerms);
-        return send(ProposeDues, { ...data, charges: found.flatMap(({ charges }) => charges) });
-      },
+  mutation(ProposeDues, {
+    // The server finds out what each member owes.
+    omit: ['charges'],
+    creates,
+    handle: async ({ send, ask }, data) => {
+      const found = await ask(duesOfMembers, data as unknown as DuesTerms);
+      return send(ProposeDues, { ...data, charges: found.flatMap(({ charges }) => charges) });
     },
-  ),
+  }),
   mutation(ProposeOpeningList, {
     creates,
     handle: async ({ send, ask }, data) => {
@@ -77,13 +67,12 @@ export const batchMutations = [
       ]);
     },
   }),
-  mutation(
-    { ...ReverseBatch, input: objectSchema(reversal) },
-    {
-      handle: ({ send }, data) => {
-        const book = bookOf(data['batchId'] as string);
-        return send(ReverseBatch, { ...data, ...(book !== associationBook && { book }) });
-      },
+  mutation(ReverseBatch, {
+    // The book follows from the id of the batch.
+    omit: ['book'],
+    handle: ({ send }, data) => {
+      const book = bookOf(data['batchId'] as string);
+      return send(ReverseBatch, { ...data, ...(book !== associationBook && { book }) });
     },
-  ),
+  }),
 ];

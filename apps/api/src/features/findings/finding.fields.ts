@@ -102,7 +102,7 @@ export const isUnknownFinding = defineQuery({
 const eventsOfFinding = defineQuery({
   waitsFor: logEntry.waitsFor,
   answer: (viewer, { sequences }: Pick<Finding, 'sequences'>, models) =>
-    logEntriesAt(sequences, { association: viewer.association, scope: permittedScope(viewer), models }),
+    logEntriesAt(sequences, { scope: permittedScope(viewer), models }),
 });
 
 type Waiting = Pick<ProposalDocument, 'kind' | 'since'> & { readonly purchaseId: string };

@@ -1,6 +1,7 @@
 // The association's own record, which every member may see.
 import { ArgsType, Int } from '@nestjs/graphql';
 import { Max, Min } from 'class-validator';
+import { uniq } from 'es-toolkit';
 import { localTime } from '@jointly/domain';
 import {
   associationRecordShape,
@@ -38,7 +39,7 @@ async function findCases(period: Period, models: ReadModels): Promise<Observed[]
   const items = await promptness.cases(period);
   const invoices = items.filter(({ of }) => of === 'suppliersPaid');
   const membersOf = await associationRecord.committedMembers(invoices.flatMap(({ actionId }) => actionId ?? []));
-  const parties = [...new Set(items.map(({ partyId }) => partyId))];
+  const parties = uniq(items.map(({ partyId }) => partyId));
   const members = new Set<string>((await models.directory.enterprisesById(parties)).map((one) => one.id));
   return [
     ...invoices.map((one) => ({ ...one, members: membersOf(one.actionId ?? '') })),
@@ -64,7 +65,7 @@ export const record = defineField('Query', 'associationRecord', {
   args: YearArgs,
   cost: 3_000,
   waitsFor: [facts, accounts, directory],
-  answer: async (viewer, asked, models): Promise<AssociationRecord> => {
+  async answer(viewer, asked, models): Promise<AssociationRecord> {
     // An auditor gets the quarters within the permit's period.
     const { start, end } = viewer.isAuditing ? await inspect(viewer, { at: 'FIGURES' }, models) : {};
     const { timeZone } = await association.answer(viewer, {}, models);

@@ -14,7 +14,7 @@ const ofEnterprise = <Figure, Shown>(
 ) =>
   defineQuery({
     waitsFor,
-    answer: async (viewer, { id: enterpriseId }: { readonly id: string }, models): Promise<Shown | null> => {
+    async answer(viewer, { id: enterpriseId }: { readonly id: string }, models): Promise<Shown | null> {
       if (!(await viewer.sees(enterpriseId))) return null;
       return shown(await answer(viewer, { enterpriseId }, models)) ?? null;
     },

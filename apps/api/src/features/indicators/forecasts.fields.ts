@@ -1,6 +1,6 @@
 import { forecastCheckShape } from '@jointly/indicators';
 import { facts } from '@jointly/read-models';
-import { Fault } from '../../core/http/fault';
+import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 
 export const forecasts = defineField('Query', 'reliabilityForecasts', {
@@ -9,9 +9,8 @@ export const forecasts = defineField('Query', 'reliabilityForecasts', {
   type: forecastCheckShape,
   cost: 5_000,
   waitsFor: [facts],
-  answer: async (viewer, _args, models) => {
-    if (!viewer.seesTotals)
-      throw new Fault('FORBIDDEN', 'Only people with a role can see the figures of all members together.');
+  async answer(viewer, _args, models) {
+    if (!viewer.seesTotals) throw forbidden('Only people with a role can see the figures of all members together.');
     return models.records.forecasts();
   },
 });

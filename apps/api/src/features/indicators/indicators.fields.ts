@@ -30,7 +30,7 @@ export const participation = defineField('Query', 'participation', {
   args: ScopeArgs,
   cost: 300,
   waitsFor,
-  answer: async (viewer, args, models): Promise<Participation & LogTime> => {
+  async answer(viewer, args, models): Promise<Participation & LogTime> {
     const scope = await requireScope(viewer, args, models);
     const asOf = permittedMoment(viewer, args);
     // `time` names the last event that the figure includes, and when it was recorded.
@@ -58,7 +58,7 @@ export const participationRate = defineField('Query', 'participationRate', {
   args: RateArgs,
   cost: 300,
   waitsFor,
-  answer: async (viewer, { start, end, clusterId }, models): Promise<Ratio> => {
+  async answer(viewer, { start, end, clusterId }, models): Promise<Ratio> {
     // Auditors get the rate of the part of the period that their permit covers.
     const permitted = await requireScope(viewer, { clusterId: clusterId ?? null }, models);
     const from = permitted.start ? latest(start, permitted.start) : start;
@@ -75,7 +75,7 @@ export const savings = defineField('Query', 'savings', {
   args: ScopeArgs,
   cost: 400,
   waitsFor,
-  answer: async (viewer, args, models) => {
+  async answer(viewer, args, models) {
     const scope = await requireScope(viewer, args, models);
     const { figure, ...time } = await models.indicators.savings(scope, permittedMoment(viewer, args));
     const { formulaVersion } = savingsIndicator;
@@ -103,7 +103,7 @@ export const savingsInAction = defineField(JointAction, 'savings', {
   args: SavingsArgs,
   cost: 50,
   waitsFor,
-  answer: async (viewer, { id: actionId, ...asked }, models) => {
+  async answer(viewer, { id: actionId, ...asked }, models) {
     if (!asked.enterpriseId && viewer.seesTotals) return savings.answer(viewer, { actionId }, models);
     const enterpriseId = asked.enterpriseId ?? (await viewer.ownEnterprises(models.directory))[0];
     if (!enterpriseId || !(await viewer.sees(enterpriseId))) return null;
@@ -129,7 +129,7 @@ export const reliability = defineField('Query', 'reliability', {
   args: ReliabilityArgs,
   cost: 100,
   waitsFor,
-  answer: async (viewer, { enterpriseId, asOf }, models): Promise<Reliability & LogTime> => {
+  async answer(viewer, { enterpriseId, asOf }, models): Promise<Reliability & LogTime> {
     if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
     if (asOf) return (await models.records.overTime(enterpriseId as EnterpriseId, [asOf]))[0]!;
     const { figure, ...time } = await models.indicators.reliability(enterpriseId as EnterpriseId);
@@ -139,7 +139,7 @@ export const reliability = defineField('Query', 'reliability', {
 
 export const record = defineQuery({
   waitsFor,
-  answer: async (viewer, { enterpriseId }: { readonly enterpriseId: string }, models) => {
+  async answer(viewer, { enterpriseId }: { readonly enterpriseId: string }, models) {
     if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
     return models.records.record(enterpriseId as EnterpriseId);
   },

@@ -8,7 +8,7 @@ import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { association } from '../parties/association.fields';
 import { defineField } from '../../core/fields/define-field';
-import { periodIn, monthEndsIn } from '../../core/lists/period';
+import { listMonthEnds, requirePeriod } from '../../core/lists/period';
 import { participation } from './indicators.fields';
 import { permittedMoment, requireScope, visibleFigure } from './permitted-scope';
 import { SubjectArgs } from './scope.args';
@@ -47,11 +47,11 @@ export const figuresByMonth = defineField('Query', 'figuresByMonth', {
   args: MonthsArgs,
   cost: 2_000,
   waitsFor: participation.waitsFor,
-  answer: async (viewer, { start, end, ...asked }, models) => {
-    const period = periodIn({ start, end }, maxMonths * 31);
+  async answer(viewer, { start, end, ...asked }, models) {
+    const period = requirePeriod({ start, end }, maxMonths * 31);
     const scope = await requireScope(viewer, asked, models);
     const { timeZone } = await association.answer(viewer, {}, models);
-    const ends = [...monthEndsIn(period.from, permittedMoment(viewer, { asOf: end })!, timeZone)];
+    const ends = [...listMonthEnds(period.from, permittedMoment(viewer, { asOf: end })!, timeZone)];
     const { formulaVersion } = savingsIndicator;
     const { enterprise, ...narrower } = scope;
     const isWholeRecord =

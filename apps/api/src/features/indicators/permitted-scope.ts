@@ -4,10 +4,10 @@ import { earliest, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Scope } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { inspect } from '../../core/rights/inspect';
-import { Fault, notFound } from '../../core/http/fault';
+import { forbidden, notFound } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
 import { requireCluster, findClusterScope } from '../programme/cluster-actions';
-import { type ScopeArgs } from './scope.args';
+import type { ScopeArgs } from './scope.args';
 
 /**
  * The figures of one enterprise are for viewers who may see it. Those of all members together are for people with a
@@ -30,10 +30,7 @@ export async function requireScope(person: Viewer, args: ScopeArgs, models: Read
   }
   if (enterpriseId && !(await viewer.sees(enterpriseId))) throw notFound('enterprise');
   if (!enterpriseId && !viewer.seesTotals)
-    throw new Fault(
-      'FORBIDDEN',
-      'Only people with a role can see the figures of all members together. Name your enterprise.',
-    );
+    throw forbidden('Only people with a role can see the figures of all members together. Name your enterprise.');
   return scope;
 }
 

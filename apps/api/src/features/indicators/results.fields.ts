@@ -5,9 +5,9 @@ import type { Instant } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { Fault } from '../../core/http/fault';
+import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { monthEndsIn, periodIn } from '../../core/lists/period';
+import { listMonthEnds, requirePeriod } from '../../core/lists/period';
 import { association } from '../parties/association.fields';
 import { requireCluster, findClusterScope } from '../programme/cluster-actions';
 import { participation } from './indicators.fields';
@@ -34,12 +34,12 @@ export const results = defineField('Query', 'results', {
   args: ResultsArgs,
   cost: 2_000,
   waitsFor: participation.waitsFor,
-  answer: async (person, { clusterId, start, end }, models): Promise<PeriodResults> => {
+  async answer(person, { clusterId, start, end }, models): Promise<PeriodResults> {
     // Roles that are limited to other clusters do not count. Without a cluster, no limited role counts.
     const viewer = await person.within(clusterId ?? '');
-    if (!viewer.holds('COORDINATOR', 'TREASURER'))
-      throw new Fault('FORBIDDEN', 'Only coordinators and treasurers can see the results of a period.');
-    const period = periodIn({ start, end }, maxYears * 366);
+    if (!viewer.isCoordinatorOrTreasurer)
+      throw forbidden('Only coordinators and treasurers can see the results of a period.');
+    const period = requirePeriod({ start, end }, maxYears * 366);
     if (clusterId) await requireCluster(clusterId, models);
     const { timeZone, currency } = await association.answer(viewer, {}, models);
     const { entries } = await models.directory.enterprises(wholeList, clusterId ? { clusterId } : {});
@@ -49,7 +49,7 @@ export const results = defineField('Query', 'results', {
       )
       .map(({ id }) => id);
     const scope = clusterId ? await findClusterScope(viewer, clusterId, models) : {};
-    const monthEnds = [...monthEndsIn(start, end, timeZone)];
+    const monthEnds = [...listMonthEnds(start, end, timeZone)];
     return models.periods.results(scope, period, { monthEnds, currency, members });
   },
 });

@@ -25,7 +25,7 @@ import {
   type ListedArticle,
   type PriceListProblem,
 } from '@jointly/tables';
-import type { MutationHandler } from '../../core/commands/mutations.service';
+import type { MutationHandler } from '../../core/commands/handler';
 import { listChoicesSchema } from '../../core/fields/list-choices';
 import type { PayloadField } from '../../core/commands/payload';
 import { defineQuery } from '../../core/queries/query';

@@ -2,7 +2,7 @@
 import { ProposeSupplyTerms, roundRefusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { orderRounds } from '@jointly/read-models';
-import type { MutationHandler } from '../../core/commands/mutations.service';
+import type { MutationHandler } from '../../core/commands/handler';
 import { defineQuery } from '../../core/queries/query';
 
 type Proposed = { readonly code: string; readonly supplierId: string };

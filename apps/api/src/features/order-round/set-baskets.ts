@@ -11,7 +11,7 @@ import {
 } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import { described, named, optional } from '@jointly/kernel';
-import { allOrNothing, CommandRefused } from '../../core/commands/mutations.service';
+import { allOrNothing, CommandRefused } from '../../core/commands/handler';
 
 const listedBasket = named(
   'ListedBasket',

@@ -1,6 +1,5 @@
 import {
   AdmitMember,
-  ChangeClusterStage,
   ChangeRules,
   CreateCluster,
   DeactivateSupplier,
@@ -19,8 +18,8 @@ import {
 } from '@jointly/domain';
 import { optional } from '@jointly/kernel';
 import { associationShape, clusterShape, enterpriseShape, supplierShape } from '@jointly/read-models';
+import { allOrNothing, type MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
-import { allOrNothing, type MutationHandler } from '../../core/commands/mutations.service';
 import { changedEntity, type PayloadField } from '../../core/commands/payload';
 import type { Part } from '../../core/commands/parts';
 import { association } from './association.fields';
@@ -65,7 +64,6 @@ export const associationMutations = [
   mutation(RevokeRole, { returns: [theAssociation] }),
 
   mutation(CreateCluster, { returns: [theCluster], creates: ['clusterId', newClusterId] }),
-  mutation(ChangeClusterStage, { returns: [theCluster] }),
 
   mutation(AdmitMember, { returns: [theEnterprise] }),
   mutation(EndMembership, { returns: [theEnterprise] }),

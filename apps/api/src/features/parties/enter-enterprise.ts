@@ -8,7 +8,7 @@ import {
   type LegalIdentityState,
 } from '@jointly/domain';
 import { commandId, newId, type EnterpriseId, type JsonObject } from '@jointly/kernel';
-import type { MutationContext, MutationHandler } from '../../core/commands/mutations.service';
+import type { MutationContext, MutationHandler } from '../../core/commands/handler';
 import { firstCluster } from './first-cluster.mutations';
 import { memberNumberFor } from './member-numbers.queries';
 import { enterPerson, hashLogin, type PersonData } from './people';

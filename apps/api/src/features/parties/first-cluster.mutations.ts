@@ -3,8 +3,8 @@ import type { Type } from '@nestjs/common';
 import { clusterIdSchema, CreateCluster, newClusterId } from '@jointly/domain';
 import { optional, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
+import { allOrNothing, type MutationContext } from '../../core/commands/handler';
 import { mutation, type MutationOptions } from '../../core/commands/mutation';
-import { allOrNothing, type MutationContext } from '../../core/commands/mutations.service';
 import { defineQuery } from '../../core/queries/query';
 
 const firstClusterAndName = defineQuery({

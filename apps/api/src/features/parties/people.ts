@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { LinkIdentity, newPersonId, RegisterPerson, textSchema } from '@jointly/domain';
 import { named, optional, described, type JsonObject } from '@jointly/kernel';
 import type { Outcome } from '@jointly/event-store';
-import type { MutationContext } from '../../core/commands/mutations.service';
+import type { MutationContext } from '../../core/commands/handler';
 
 export const login = named(
   'Login',

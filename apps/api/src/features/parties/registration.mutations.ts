@@ -18,8 +18,8 @@ import {
   textSchema,
 } from '@jointly/domain';
 import { consortia, enterpriseShape, personShape } from '@jointly/read-models';
+import { allOrNothing, type MutationHandler } from '../../core/commands/handler';
 import { idOfStream, mutation } from '../../core/commands/mutation';
-import { allOrNothing, type MutationHandler } from '../../core/commands/mutations.service';
 import { Node } from '../../core/graphql/types/interfaces';
 import { changedEntity } from '../../core/commands/payload';
 import { defineQuery } from '../../core/queries/query';

@@ -1,4 +1,5 @@
 // Finds the joint actions in which somebody acted as development agent.
+import { uniq } from 'es-toolkit';
 import { covers, placeOf, titledStream } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { readLeafBody } from '@jointly/kernel';
@@ -22,6 +23,6 @@ export async function withoutAgents(ties: readonly Tie[], models: ReadModels): P
   const { agents } = (await models.directory.association())!;
   const hadAgent = async (actionId: string) =>
     (await filterAsync(agents, (term) => hasActed(actionId, term, models))).length > 0;
-  const withAgent = new Set(await filterAsync([...new Set(ties.map(({ actionId }) => actionId))], hadAgent));
+  const withAgent = new Set(await filterAsync(uniq(ties.map(({ actionId }) => actionId)), hadAgent));
   return ties.filter(({ actionId }) => !withAgent.has(actionId));
 }

@@ -1,5 +1,6 @@
 // The API of firms' reports, and of their totals.
 import { ArgsType, Int } from '@nestjs/graphql';
+import { mapAsync } from 'es-toolkit';
 import { clusterShape, directory, firmReportShape } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
@@ -19,7 +20,7 @@ export const reports = defineField(clusterShape, 'firmReports', {
   args: YearArgs,
   cost: 300,
   waitsFor: [directory],
-  answer: async (viewer, { id, year }, models) => {
+  async answer(viewer, { id, year }, models) {
     const all = await models.directory.firmReports(id, year);
     const own = viewer.seesMembers ? undefined : await viewer.ownEnterprises(models.directory);
     return all.filter(({ enterpriseId }) => !own || own.includes(enterpriseId));
@@ -32,11 +33,11 @@ export const totals = defineField(clusterShape, 'firmTotals', {
   type: [firmTotalsShape],
   cost: 500,
   waitsFor: [directory],
-  answer: async (_viewer, { id }, models) => {
+  async answer(_viewer, { id }, models) {
     const { currency } = (await models.directory.association())!;
     const years = (await requireCluster(id, models)).publishedYears.toSorted((one, other) => other - one);
-    return Promise.all(
-      years.map(async (year) => sumFirmReports(year, await models.directory.firmReports(id, year), currency)),
+    return mapAsync(years, async (year) =>
+      sumFirmReports(year, await models.directory.firmReports(id, year), currency),
     );
   },
 });

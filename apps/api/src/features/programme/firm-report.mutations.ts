@@ -1,8 +1,8 @@
 import { programmeRefusal, PublishFirmTotals, ReportFirmFigures, WithdrawFirmReport } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { clusterShape, directory } from '@jointly/read-models';
+import type { MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
-import type { MutationHandler } from '../../core/commands/mutations.service';
 import { changedEntity } from '../../core/commands/payload';
 import { defineQuery } from '../../core/queries/query';
 import type { YearArgs } from './firm-report.fields';

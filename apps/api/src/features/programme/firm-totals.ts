@@ -31,7 +31,7 @@ export const firmTotalsShape = defineDocument(
     ),
   },
 );
-export type FirmTotals = Static<typeof firmTotalsShape>;
+type FirmTotals = Static<typeof firmTotalsShape>;
 
 /** A sum in which only one or two firms have a part would be their own figure. */
 function sumUnlessFew(values: readonly (number | undefined)[]): number | null {

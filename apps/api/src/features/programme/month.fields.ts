@@ -10,7 +10,7 @@ import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { association } from '../parties/association.fields';
-import { periodIn, monthEndsIn } from '../../core/lists/period';
+import { listMonthEnds, requirePeriod } from '../../core/lists/period';
 import { targetResults } from './programme.fields';
 import { nullIfHidden } from './period.args';
 import { membersOverTime, ties } from './tie.fields';
@@ -66,11 +66,11 @@ export const months = defineField(clusterShape, 'months', {
   args: MonthsArgs,
   cost: 2_000,
   waitsFor: [...targetResults.waitsFor, ...ties.waitsFor],
-  answer: async (viewer, { id, ...asked }, models): Promise<Static<typeof monthShape>[] | null> => {
+  async answer(viewer, { id, ...asked }, models): Promise<Static<typeof monthShape>[] | null> {
     if (!viewer.seesTotals) return null;
-    const { from, until } = periodIn(asked, maxDays);
+    const { from, until } = requirePeriod(asked, maxDays);
     const { timeZone, currency } = await association.answer(viewer, {}, models);
-    const ends = [...monthEndsIn(from, until, timeZone)];
+    const ends = [...listMonthEnds(from, until, timeZone)];
     const { plans, minutes } = await requireCluster(id, models);
     const trainings = await models.directory.trainings(id);
     const memberCounts = await membersOverTime(id, ends, models);

@@ -2,6 +2,7 @@
 import { ArgsType, Int } from '@nestjs/graphql';
 import type { Static } from '@sinclair/typebox';
 import { IsInt, Min } from 'class-validator';
+import { mapAsync } from 'es-toolkit';
 import { declineCountShape, type Participation } from '@jointly/indicators';
 import { targetSchema } from '@jointly/domain';
 import { nullable, quantityValueSchema } from '@jointly/kernel';
@@ -41,7 +42,7 @@ export const targetResults = defineField(clusterShape, 'targets', {
   cost: 2_000,
   // `facts` holds what `indicators` and `ties` read.
   waitsFor: [facts, directory, ...jointActions.waitsFor],
-  answer: async (viewer, { id, version, start, end }, models): Promise<TargetResult[] | null> => {
+  async answer(viewer, { id, version, start, end }, models): Promise<TargetResult[] | null> {
     if (!viewer.seesTotals) return null;
     const cluster = await requireCluster(id, models);
     // The requested version of the plan, or the latest one that was adopted before the end of the period.
@@ -52,8 +53,8 @@ export const targetResults = defineField(clusterShape, 'targets', {
     if (!plan) return [];
     const scope = await findClusterScope(viewer, id, models);
     const until = end ?? cluster.plans[planIndex + 1]?.adoptedAt;
-    const [figureAtStart, latestFigure] = await Promise.all(
-      [start ?? plan.startsAt, until].map((asOf) => figuresAt(cluster, scope, models, asOf)),
+    const [figureAtStart, latestFigure] = await mapAsync([start ?? plan.startsAt, until], (asOf) =>
+      figuresAt(cluster, scope, models, asOf),
     );
     return plan.targets.map((target) => ({ ...target, first: figureAtStart!(target), reached: latestFigure!(target) }));
   },
@@ -65,7 +66,7 @@ export const declines = defineField(clusterShape, 'declined', {
   nullable: true,
   cost: 300,
   waitsFor: targetResults.waitsFor,
-  answer: async (viewer, { id }, models): Promise<Participation['declined'] | null> => {
+  async answer(viewer, { id }, models): Promise<Participation['declined'] | null> {
     if (!viewer.seesTotals) return null;
     const scope = await findClusterScope(viewer, id, models);
     const { figure } = await models.indicators.participation(scope);

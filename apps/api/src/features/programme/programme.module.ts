@@ -1,11 +1,13 @@
 import { Module } from '@nestjs/common';
+import { cluster } from '@jointly/domain';
 import { directory } from '@jointly/read-models';
+import { RegisterCommands } from '../../core/commands/register-commands';
 import { collectFields } from '../../core/fields/define-field';
 import { RegisterTasks } from '../joint-actions/to-do.queries';
 import { firmReportMutations } from './firm-report.mutations';
 import * as firmReportFields from './firm-report.fields';
 import * as monthFields from './month.fields';
-import { programmeMutations } from './programme.mutations';
+import { programmeMutations, returns } from './programme.mutations';
 import * as programmeFields from './programme.fields';
 import * as readinessFields from './readiness.fields';
 import * as resultFields from './result.fields';
@@ -37,5 +39,6 @@ import * as trainingFields from './training.fields';
     ),
   ],
 })
+@RegisterCommands(cluster, returns)
 @RegisterTasks([directory], findProgrammeTasks)
 export class ProgrammeModule {}

@@ -24,7 +24,7 @@ export const readiness = defineField(clusterShape, 'readiness', {
   type: [readinessShape],
   cost: 100,
   waitsFor: [directory],
-  answer: async (viewer, { id }, models): Promise<Static<typeof readinessShape>[]> => {
+  async answer(viewer, { id }, models): Promise<Static<typeof readinessShape>[]> {
     const { ready: all, plans } = await requireCluster(id, models);
     const planned = new Set(plans.at(-1)?.activities.map(({ name }) => name));
     const ready = all.filter(({ activity }) => planned.has(activity));

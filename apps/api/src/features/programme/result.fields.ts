@@ -23,7 +23,7 @@ export const results = defineField(clusterShape, 'results', {
   args: SomePeriodArgs,
   cost: 2_000,
   waitsFor: targetResults.waitsFor,
-  answer: async (viewer, { id, start, end }, models): Promise<Static<typeof resultShape>[] | null> => {
+  async answer(viewer, { id, start, end }, models): Promise<Static<typeof resultShape>[] | null> {
     if (!viewer.seesTotals) return null;
     const { currency } = (await models.directory.association())!;
     const found = (await listClusterActions(viewer, id, models)).map(async (actionId) => {

@@ -75,7 +75,7 @@ export const selection = defineField('Query', 'clusterSelection', {
   type: selectionShape,
   cost: 100,
   waitsFor: [],
-  answer: async (viewer, _args, models) => {
+  async answer(viewer, _args, models) {
     if (!seesAll(viewer)) return null;
     const programme = await loadProgramme(models);
     const { criteria, decision } = programme;
@@ -90,7 +90,7 @@ export const strategy = defineField('Query', 'programmeStrategy', {
   type: strategyShape,
   cost: 10_000,
   waitsFor: targetResults.waitsFor,
-  answer: async (viewer, _args, models): Promise<Static<typeof strategyShape> | null> => {
+  async answer(viewer, _args, models): Promise<Static<typeof strategyShape> | null> {
     const { strategy: adopted } = await loadProgramme(models);
     if (!adopted || !viewer.seesTotals) return null;
     const { entries } = await models.directory.clusters({ first: maxClusters });

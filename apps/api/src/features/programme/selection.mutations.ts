@@ -2,5 +2,8 @@ import { AdoptProgrammeStrategy, MarkCandidate, SelectClusters, SetSelectionCrit
 import { mutation } from '../../core/commands/mutation';
 
 export const selectionMutations = [
-  ...[SetSelectionCriteria, MarkCandidate, SelectClusters, AdoptProgrammeStrategy].map((command) => mutation(command)),
+  mutation(SetSelectionCriteria),
+  mutation(MarkCandidate),
+  mutation(SelectClusters),
+  mutation(AdoptProgrammeStrategy),
 ];

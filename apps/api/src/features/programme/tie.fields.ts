@@ -56,7 +56,7 @@ export const ties = defineField(clusterShape, 'ties', {
   args: SomePeriodArgs,
   cost: 500,
   waitsFor: [facts, directory, history, accounts],
-  answer: async (viewer, { id, start, end }, models): Promise<Static<typeof tiesShape> | null> => {
+  async answer(viewer, { id, start, end }, models): Promise<Static<typeof tiesShape> | null> {
     if (!viewer.seesTotals) return null;
     const { entries } = await models.directory.enterprises(wholeList, { clusterId: id, membership: 'MEMBER' });
     const ids = entries.map((one) => one.id);

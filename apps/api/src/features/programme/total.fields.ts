@@ -38,7 +38,7 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
   args: QuarterArgs,
   cost: 1_000,
   waitsFor: [facts, directory],
-  answer: async (viewer, { at }, models): Promise<Static<typeof totalsShape> | null> => {
+  async answer(viewer, { at }, models): Promise<Static<typeof totalsShape> | null> {
     const { timeZone, currency } = await association.answer(viewer, {}, models);
     const local = localTime(at, timeZone);
     const first = local.with({ month: local.month - ((local.month - 1) % 3), day: 1 }).startOfDay();

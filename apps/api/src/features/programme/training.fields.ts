@@ -61,7 +61,7 @@ export const trainings = defineField(clusterShape, 'trainings', {
   type: [attendedShape],
   cost: 100,
   waitsFor: [directory],
-  answer: async (viewer, { id }, models) => {
+  async answer(viewer, { id }, models) {
     const held = await models.directory.trainings(id);
     if (!viewer.seesTotals) return held.map(withoutWhoCame);
     const count = await attendanceCounter(viewer, held, models);
@@ -76,7 +76,7 @@ export const attendance = defineField(clusterShape, 'attendance', {
   args: SomePeriodArgs,
   cost: 100,
   waitsFor: [directory],
-  answer: async (viewer, { id, start, end }, models): Promise<Attendance | null> => {
+  async answer(viewer, { id, start, end }, models): Promise<Attendance | null> {
     if (!viewer.seesTotals) return null;
     const held = await models.directory.trainings(id);
     const count = await attendanceCounter(viewer, held, models);

@@ -1,5 +1,5 @@
 // Records trainings together with the trainers and workers who are not entered yet.
-import { Type, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import {
   CorrectTraining,
   guestSchema,
@@ -11,8 +11,8 @@ import {
 } from '@jointly/domain';
 import { named, optional, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 import { clusterShape } from '@jointly/read-models';
-import { mutation } from '../../core/commands/mutation';
-import { allOrNothing } from '../../core/commands/mutations.service';
+import { allOrNothing } from '../../core/commands/handler';
+import { mutation, type MutationOptions } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
 
 const newGuests = optional(
@@ -22,15 +22,14 @@ const newGuests = optional(
   'Trainers and workers who came and are not entered yet. They are entered as people, and added to `guestIds`.',
 );
 
-const withGuests = (command: AnyCommandDefinition, options: Parameters<typeof mutation>[1] = {}) => {
-  const input: TObject = Type.Object({ ...command.input.properties, newGuests });
+const withGuests = (command: AnyCommandDefinition, options: MutationOptions = {}) => {
   const handle = allOrNothing(async ({ send }, { newGuests: people = [], ...training }) => {
     const guestIds = [...((training['guestIds'] ?? []) as readonly string[])];
     for (const [place, person] of (people as readonly JsonObject[]).entries())
       guestIds.push(newPersonId((await send(RegisterGuest, person, String(place))).commandId));
     return send(command, { ...training, ...(guestIds.length > 0 && { guestIds }) });
   });
-  return mutation({ ...command, input }, { returns: [changedEntity(clusterShape)], handle, ...options });
+  return mutation(command, { add: { newGuests }, returns: [changedEntity(clusterShape)], handle, ...options });
 };
 
 export const trainingMutations = [

@@ -15,7 +15,7 @@ import { seesContacts } from '../parties/association.fields';
 import { requireNoHistory } from '../parties/duplicates.mutations';
 import { hashLogin, login } from '../parties/people';
 import { carryOutEach } from '../../core/commands/each';
-import type { Answer, MutationContext, MutationHandler } from '../../core/commands/mutations.service';
+import type { Answer, MutationContext, MutationHandler } from '../../core/commands/handler';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
 import type { Ask } from '../../core/queries/query';
 import { proposalsById } from './proposal.fields';

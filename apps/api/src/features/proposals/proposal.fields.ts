@@ -12,7 +12,7 @@ import {
   type ProposalDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import type { Answer } from '../../core/commands/mutations.service';
+import type { Answer } from '../../core/commands/handler';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { MutationPayload } from '../../core/graphql/types/mutation-payload';
 import { JointAction } from '../../core/graphql/types/interfaces';

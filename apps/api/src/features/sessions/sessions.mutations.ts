@@ -1,7 +1,7 @@
 import { EndSession, refusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { defineMutation } from '../../core/commands/define-mutation';
-import type { Answer } from '../../core/commands/mutations.service';
+import type { Answer } from '../../core/commands/handler';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
 import { Sessions } from './sessions.service';
 

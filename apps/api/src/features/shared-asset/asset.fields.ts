@@ -33,7 +33,7 @@ import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { SharedAssetsArgs } from './asset.args';
-import { periodIn, wholeMonths } from '../../core/lists/period';
+import { requirePeriod, wholeMonths } from '../../core/lists/period';
 import { actionFundings } from '../funding/funding.queries';
 import { actionDistributions } from '../sharing-out/sharing-out.queries';
 import { findVisibility, managesAsset, type AssetVisibility } from './visibility';
@@ -90,7 +90,7 @@ export const assetStatement = defineField(assetShape, 'statement', {
   cost: 1_500,
   waitsFor: [...readsMandates, facts],
   async answer(viewer, { id, ...asked }, models): Promise<AssetStatement | null> {
-    const requestedPeriod = periodIn(asked, maxDays);
+    const requestedPeriod = requirePeriod(asked, maxDays);
     const { all, totals } = await assetVisibility(viewer, id, models);
     if (!totals) return null;
     const { timeZone } = await knownAsset(viewer, id, models);

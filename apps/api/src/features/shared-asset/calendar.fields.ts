@@ -19,7 +19,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { DateArgs, FreeSlotsArgs } from './asset.args';
 import { knownAsset, assetVisibility } from './asset.fields';
 import { firstYear, lastYear, localDay, localWeek, type LocalDay } from './local-days';
-import { periodIn } from '../../core/lists/period';
+import { requirePeriod } from '../../core/lists/period';
 import { SpanArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 
@@ -37,7 +37,7 @@ export const assetCalendar = defineField(assetShape, 'calendar', {
   cost: 300,
   waitsFor,
   async answer(viewer, { id, ...asked }, models): Promise<Entries> {
-    const period = periodIn(asked, maxDays);
+    const period = requirePeriod(asked, maxDays);
     return listEntries(viewer, await knownAsset(viewer, id, models), period, models);
   },
 });
@@ -78,7 +78,7 @@ export const assetFreeSlots = defineField(assetShape, 'freeSlots', {
   cost: 300,
   waitsFor,
   async answer(viewer, { id, minutes, first, ...asked }, models): Promise<Slot[]> {
-    const search = { ...periodIn(asked, maxDays), minutes, count: first, now: models.clock.now() };
+    const search = { ...requirePeriod(asked, maxDays), minutes, count: first, now: models.clock.now() };
     await knownAsset(viewer, id, models);
     return models.sharedAssets.freeSlots(id, search);
   },
@@ -92,7 +92,7 @@ export const assetFreeSpans = defineField(assetShape, 'freeSpans', {
   cost: 300,
   waitsFor,
   async answer(viewer, { id, ...asked }, models): Promise<Slot[]> {
-    const search = { ...periodIn(asked, maxDays), now: models.clock.now() };
+    const search = { ...requirePeriod(asked, maxDays), now: models.clock.now() };
     await knownAsset(viewer, id, models);
     return models.sharedAssets.freeSpans(id, search);
   },

@@ -1,8 +1,8 @@
 // Sign-in for people who have no login with an identity provider.
 import { GiveOwnSignInCode, newSheetId, PrepareSignInSheet, refusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
+import type { MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
-import type { MutationHandler } from '../../core/commands/mutations.service';
 import type { PayloadField } from '../../core/commands/payload';
 import { sheetShape, signInSheets } from './sheet.fields';
 

@@ -9,8 +9,8 @@ import {
 } from '@jointly/domain';
 import { platform, systemActor, wallClock, type AnyCommandDefinition } from '@jointly/kernel';
 import { personShape } from '@jointly/read-models';
+import type { MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
-import type { MutationHandler } from '../../core/commands/mutations.service';
 import { changedEntity, type PayloadField } from '../../core/commands/payload';
 import { defineQuery } from '../../core/queries/query';
 import { inputToDecide, lostPhones, lostPhoneShape } from './lost-phone.fields';

@@ -8,8 +8,8 @@ import {
   type Purchase,
 } from '@jointly/domain';
 import { bulkPurchaseShape } from '@jointly/read-models';
+import type { MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
-import type { MutationHandler } from '../../core/commands/mutations.service';
 import { changedEntity } from '../../core/commands/payload';
 import { sealedBids } from './tender.fields';
 

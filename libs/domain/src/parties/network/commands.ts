@@ -199,6 +199,7 @@ const nothingWaits = noSuch('proposal');
 export const ConfirmNetwork = networkCommand({
   type: 'ConfirmNetwork',
   description: 'Another person confirms signed lists: the enterprises of a network, and whom it elected.',
+  isStep: true,
   fields: confirmationFields,
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),

@@ -14,13 +14,13 @@ import {
 import { optional, described, parseStreamId, type Refusal } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { asSignedList } from '@jointly/papers';
-import { mutation } from '../../../core/commands/mutation';
 import {
   CommandRefused,
-  type SendCommand,
-  type MutationHandler,
   type MutationContext,
-} from '../../../core/commands/mutations.service';
+  type MutationHandler,
+  type SendCommand,
+} from '../../../core/commands/handler';
+import { mutation } from '../../../core/commands/mutation';
 import type { PayloadField } from '../../../core/commands/payload';
 import { firstCluster } from '../first-cluster.mutations';
 import { membersSchema, tidied } from './listed-member';

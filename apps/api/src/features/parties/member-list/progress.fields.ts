@@ -5,7 +5,7 @@ import { LRUCache } from 'lru-cache';
 import type { Position } from '@jointly/event-store';
 import { described, enumSchema } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';
-import type { MutationContext } from '../../../core/commands/mutations.service';
+import type { MutationContext } from '../../../core/commands/handler';
 import { forbidden } from '../../../core/http/fault';
 import { defineField } from '../../../core/fields/define-field';
 

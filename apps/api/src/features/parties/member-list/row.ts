@@ -9,7 +9,7 @@ import {
   type Evidence,
 } from '@jointly/domain';
 import type { JsonObject } from '@jointly/kernel';
-import type { MutationContext } from '../../../core/commands/mutations.service';
+import type { MutationContext } from '../../../core/commands/handler';
 import { enterEnterprise, hashLegalIdentity } from '../enter-enterprise';
 import { enterPerson, hashLogin } from '../people';
 import { defined, listedPerson } from './differences';
