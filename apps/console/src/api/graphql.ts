@@ -1,5 +1,6 @@
 // Gives GraphQL documents types from the API's schema.
 import type { graphql as typed, ResultOf } from 'gql.tada';
+import { uniq } from 'es-toolkit';
 
 declare module 'gql.tada' {
   interface setupSchema {
@@ -17,7 +18,7 @@ const partsOf = new Map<string, readonly string[]>();
 /** A GraphQL document with types from the schema. At run time it is its text, with the text of its fragments. */
 export const graphql = ((text: string, fragments: readonly string[] = []) => {
   // Two fragments may both contain a third one.
-  const parts = [...new Set([text, ...fragments.flatMap((fragment) => partsOf.get(fragment)!)])];
+  const parts = uniq([text, ...fragments.flatMap((fragment) => partsOf.get(fragment)!)]);
   const document = parts.join('\n');
   partsOf.set(document, parts);
   documents.push(document);

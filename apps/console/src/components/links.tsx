@@ -1,4 +1,5 @@
 // The picture of who works with whom: members stand on a ring, and lines link regular partners.
+import { orderBy, sortBy } from 'es-toolkit';
 import { useVisit } from '../visit';
 import { AsTable } from './chart';
 
@@ -17,14 +18,14 @@ export function actionsOfEach(members: number, actions: Actions): Set<number>[] 
 
 /** The pairs that shared the most joint actions, and how many they shared at least. Equal pairs are all in or all out. */
 export function regularPairs(each: readonly ReadonlySet<number>[]) {
-  const pairs = each
+  const linked = each
     .flatMap((own, one) =>
       each
         .slice(0, one)
         .map((theirs, other) => ({ one, other, shared: [...own].filter((action) => theirs.has(action)).length })),
     )
-    .filter(({ shared }) => shared > 0)
-    .sort((a, b) => b.shared - a.shared);
+    .filter(({ shared }) => shared > 0);
+  const pairs = orderBy(linked, ['shared'], ['desc']);
   const above = pairs[mostLines]?.shared ?? 0;
   const least = Math.min(above + 1, pairs[0]?.shared ?? 1);
   return { least, pairs: pairs.filter(({ shared }) => shared >= least) };
@@ -66,9 +67,8 @@ function Partners({
   readonly dots: readonly Dot[];
   readonly height: number;
 }) {
-  const drawn = of
-    .toSorted((a, b) => b.places.size - a.places.size)
-    .slice(0, Math.min(mostPartners, Math.floor(height / 40)));
+  const most = Math.min(mostPartners, Math.floor(height / 40));
+  const drawn = orderBy(of, [({ places }) => places.size], ['desc']).slice(0, most);
   const [x, yOf] = [width / 2, (row: number) => Math.round(((row + 1) * height) / (drawn.length + 1))];
   const lines = drawn.flatMap(({ places }, row) =>
     dots.filter(({ place }) => places.has(place)).map((dot) => `M${x} ${yOf(row)}L${dot.x} ${dot.y}`),
@@ -98,10 +98,8 @@ interface LinksProps {
 export function Links({ names, actions, partners = [] }: LinksProps) {
   const { t, format } = useVisit();
   const all = actionsOfEach(names.length, actions).map((own, place) => ({ own, place, name: names[place] }));
-  const members = all
-    .sort((a, b) => b.own.size - a.own.size)
-    .slice(0, mostDots)
-    .sort((a, b) => a.place - b.place);
+  const mostActive = orderBy(all, [({ own }) => own.size], ['desc']).slice(0, mostDots);
+  const members = sortBy(mostActive, ['place']);
   const { least, pairs } = regularPairs(members.map(({ own }) => own));
   const rows = Math.ceil(members.length / 2);
   const height = Math.max(rows * rowHeight, 200);

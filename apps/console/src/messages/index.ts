@@ -1,4 +1,5 @@
 // Writes the messages that people get.
+import { mapValues } from 'es-toolkit';
 import { oneLine } from '@jointly/kernel';
 import { translatorFor, type Key, type Values } from '@jointly/languages';
 import type { Asker, MessageInput, BidReminderParts, CodeParts } from '@jointly/console-contract';
@@ -59,7 +60,7 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
 
 /** A name with a line break could pass for a line that the association wrote. */
 const inLines = <Parts extends Readonly<Record<string, string>>>(parts: Parts): Parts =>
-  Object.fromEntries(Object.entries(parts).map(([name, text]) => [name, oneLine(text)])) as Parts;
+  mapValues(parts, oneLine) as Parts;
 
 /** The message with a code to sign in. */
 export function codeMessage(requestedLanguage: string, given: CodeParts): Letter {

@@ -1,8 +1,9 @@
 // Applies the rules to the part of the log that a reader may see.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { sql } from 'kysely';
+import { orderBy } from 'es-toolkit';
 import { isWithin, type Permit } from '@jointly/domain';
-import { groupBy, partId } from '@jointly/kernel';
+import { groupBy, indexBy, partId } from '@jointly/kernel';
 import { parseDocument } from '../documents';
 import type { Reader } from '../reader';
 import type { Finding, FindingNote, FindingRule } from './documents';
@@ -40,12 +41,12 @@ export class FindingQueries {
 
   private async find(names: FindingRule[], parts: readonly Observed[], limits: Limits) {
     const answers = await this.reader.find('notes');
-    const notes = new Map(answers.map((one) => [one.findingId, one]));
+    const notes = indexBy(answers, 'findingId');
     const all: Finding[][] = [];
     for (const rule of names) {
       const found = parts.flatMap(rules[rule]).filter(({ steps }) => steps.every(({ at }) => isWithin(limits, at)));
       const shown = found.map((one) => toFinding(rule, one, notes));
-      all.push(shown.sort((one, other) => other.sequences.at(-1)! - one.sequences.at(-1)!));
+      all.push(orderBy(shown, [(one) => one.sequences.at(-1)!], ['desc']));
       await nextTurn();
     }
     return all.flat();

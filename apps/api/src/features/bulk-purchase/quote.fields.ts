@@ -17,7 +17,7 @@ import {
   type Quote,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { money, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
+import { ifSet, money, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
 import { bulkPurchases, commitmentShape } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DecimalText } from '../../core/graphql/types/scalars';
@@ -85,7 +85,7 @@ async function expectedPrepayment(
     terms.prepayment.waivedForGoodRecord &&
     (await load<AccountState>(accountStream(viewer.association, member, bookOf(purchaseId))));
   const waiver = account ? waiverOf(account, estimatedCost, purchaseId, clock.now(), viewer.rules) : undefined;
-  const minor = prepaymentFor(purchase, { estimatedCost, ...(waiver && { waiver }) });
+  const minor = prepaymentFor(purchase, { estimatedCost, ...ifSet({ waiver }) });
   return {
     amount: money(minor, purchase.currency),
     dueAt: terms.prepayment.dueAt,

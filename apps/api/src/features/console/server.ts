@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { holderOfSession } from '@jointly/installation';
-import type { Clock } from '@jointly/kernel';
+import { ifSet, type Clock } from '@jointly/kernel';
 import type { SessionGrant } from '@jointly/privacy';
 import { UnreadableTable, readTableInThread, readTextInThread } from '@jointly/tables';
 import type { Answer, Server } from '@jointly/console-contract';
@@ -77,7 +77,7 @@ export async function serverFor(
       cookies.forget();
       if (grant) await sessions.leave(grant);
     },
-    ...(messages && { messages }),
+    ...ifSet({ messages }),
     invitation: (link) => bidding.invitation({ ...link, address: request.ip }),
     bid: sendingBids(http.graphql.schema, (link, ...bid) => bidding.send({ ...link, address: request.ip }, ...bid)),
   };

@@ -1,5 +1,5 @@
 import { AddDisputeStatement, OpenDispute, ProposeDisputeOutcome, WithdrawDispute } from '@jointly/domain';
-import type { EnterpriseId } from '@jointly/kernel';
+import { ifSet, type EnterpriseId } from '@jointly/kernel';
 import { disputeShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import type { Part } from '../../core/commands/parts';
@@ -21,7 +21,7 @@ export const disputeMutations = [
     handle: async ({ send, ask }, data) => {
       const { enterpriseId, lineId } = data as { enterpriseId: EnterpriseId; lineId: string };
       const line = await ask(disputableLine, { enterpriseId, lineId });
-      return send(OpenDispute, { ...data, ...(line && { line }) });
+      return send(OpenDispute, { ...data, ...ifSet({ line }) });
     },
   }),
   mutation(AddDisputeStatement, { returns, part: dispute }),

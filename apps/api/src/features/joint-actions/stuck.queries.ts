@@ -1,5 +1,5 @@
 // What waits for other people with a role.
-import { mapAsync, uniq } from 'es-toolkit';
+import { mapAsync, sortBy, uniq } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -36,7 +36,7 @@ export const stuck = defineQuery({
       beganAt: all[0]!.dueAt ?? (await findLastChange(all[0]!.subjectId, models)),
       personIds: all.map(({ personId }) => personId),
     }));
-    return (await Promise.all(found)).sort((one, other) => (one.beganAt < other.beganAt ? -1 : 1));
+    return sortBy(await Promise.all(found), ['beganAt']);
   },
 });
 

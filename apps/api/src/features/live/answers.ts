@@ -1,5 +1,6 @@
 // Answers a subscription once, with the rights that its subscriber has now.
 import { execute, GraphQLError, type ExecutionArgs } from 'graphql';
+import { ifSet } from '@jointly/kernel';
 import type { RequestContext } from '../../core/graphql/context';
 import { Fault, readKnown, type FaultCode } from '../../core/http/fault';
 import type { Read } from './watch';
@@ -27,5 +28,5 @@ export async function answerOnce(args: ExecutionArgs, context: RequestContext): 
   // Errors come in the order in which they happen, which may differ between two equal answers.
   withheld.sort((a, b) => String(a.path).localeCompare(String(b.path)));
   const result = { data: data ?? null, ...(withheld.length > 0 && { extensions: { withheld } }) };
-  return { result, ...(context.progress && { progress: context.progress }) };
+  return { result, ...ifSet({ progress: context.progress }) };
 }

@@ -1,4 +1,5 @@
 // Knows who is connected, and tells their subscriptions when they may be outdated.
+import { sumBy } from 'es-toolkit';
 import type { Installation, TokenHolder } from '@jointly/installation';
 import type { AssociationId } from '@jointly/kernel';
 import { limits } from '../../core/graphql/execution/options';
@@ -52,7 +53,7 @@ export class Subscribers {
   /** @throws Fault RATE_LIMITED */
   requireRoom({ association, id }: Subscriber, cost: number): void {
     const own = [...(this.audiences.get(association)?.byId.get(id) ?? [])].flatMap(({ watches }) => [...watches]);
-    if (own.length < most.subscriptions && own.reduce((sum, watch) => sum + watch.cost, cost) <= most.cost) return;
+    if (own.length < most.subscriptions && cost + sumBy(own, (watch) => watch.cost) <= most.cost) return;
     const limit = `${most.subscriptions} subscriptions that cost ${most.cost} together`;
     throw new Fault('RATE_LIMITED', `You can have ${limit}. End one, or select fewer fields.`, 429);
   }

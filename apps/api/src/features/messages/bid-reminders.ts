@@ -13,7 +13,7 @@ import {
   type BulkPurchaseState,
   type Contact,
 } from '@jointly/domain';
-import { systemActor, type AssociationId, type JsonObject } from '@jointly/kernel';
+import { ifSet, systemActor, type AssociationId, type JsonObject } from '@jointly/kernel';
 import type { ActionDocument, AssociationDocument, SupplierDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
 import type { Installation, ReadModels } from '@jointly/installation';
@@ -114,7 +114,7 @@ async function purchasesWithTender({ bulkPurchases }: ReadModels): Promise<Actio
   const found: ActionDocument[] = [];
   for (let isMore = true; isMore;) {
     const after = found.at(-1)?.since;
-    const page = { first: 100, ...(after !== undefined && { after }) };
+    const page = { first: 100, ...ifSet({ after }) };
     const { entries, hasNextPage } = await bulkPurchases.actions(page, {
       phases: ['POOLED', 'TENDERING'],
     });

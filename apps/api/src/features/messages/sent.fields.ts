@@ -1,6 +1,6 @@
 // The API’s query for the newest message to each person, and why messages do not reach somebody.
 import { Type, type Static } from '@sinclair/typebox';
-import { mapAsync, uniq } from 'es-toolkit';
+import { mapAsync, sortBy, uniq } from 'es-toolkit';
 import { idSchema, instantSchema, personIdSchema, type Contact, type Message } from '@jointly/domain';
 import { nullable, described, enumSchema } from '@jointly/kernel';
 import { directory, defineDocument, type PersonDocument } from '@jointly/read-models';
@@ -79,6 +79,6 @@ export const messages = defineField('Query', 'messages', {
         subjectIds: uniq(written?.about.map((task) => task.split(' ')[0]!) ?? []),
       };
     });
-    return found.sort((one, other) => Number(one.isReached) - Number(other.isReached));
+    return sortBy(found, ['isReached']);
   },
 });

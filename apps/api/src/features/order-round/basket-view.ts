@@ -1,4 +1,5 @@
 // Computes what is shown of a basket from the state of its round.
+import { sumBy } from 'es-toolkit';
 import {
   allottedTo,
   basketValue,
@@ -8,7 +9,6 @@ import {
   membersPrices,
   minorAt,
   plannedFor,
-  sumOfMinor,
   takenBy,
   type Basket,
   type BasketLine,
@@ -68,12 +68,12 @@ function contentWith(loaded: LoadedRound, wanted: readonly BasketLine[], priced:
     amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency),
   }));
   const compared = lines.filter(({ article }) => article.priceAlone);
-  const saved = sumOfMinor(
+  const saved = sumBy(
     compared,
     (line) => minorAt(line.article.priceAlone!, line.taken ?? line.quantity) - line.amount.minor,
   );
   const goods = money(
-    sumOfMinor(lines, ({ amount }) => amount.minor),
+    sumBy(lines, ({ amount }) => amount.minor),
     currency,
   );
   return {

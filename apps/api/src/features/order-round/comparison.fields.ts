@@ -1,16 +1,7 @@
 // Compares what the same goods cost by several price lists.
 import { Type } from '@sinclair/typebox';
-import { mapAsync } from 'es-toolkit';
-import {
-  agreementIdOf,
-  freightFor,
-  idSchema,
-  listPriceOf,
-  minorAt,
-  sumOfMinor,
-  unitPriceAt,
-  type Articles,
-} from '@jointly/domain';
+import { mapAsync, sumBy } from 'es-toolkit';
+import { agreementIdOf, freightFor, idSchema, listPriceOf, minorAt, unitPriceAt, type Articles } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, described, money, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, orderRounds, type PriceListDocument } from '@jointly/read-models';
@@ -69,7 +60,7 @@ export async function priceByLists(
   const costs = lists.map(async (list, index) => {
     const [articles, { terms }] = [all[index]!, await versionsFor(list, models)];
     const { currency } = listPriceOf(articles.first()!);
-    const goods = sumOfMinor(common, ({ article, quantity }) =>
+    const goods = sumBy(common, ({ article, quantity }) =>
       minorAt(unitPriceAt(articles.get(article)!.tiers, new Decimal(quantity))!, quantity),
     );
     if (goods > 1e15) throw badInput('The quantities are too large to compare.', { field: 'lines' });

@@ -1,7 +1,7 @@
 // How a price list differs from the one that it replaces, by the codes of their articles.
 import { ArgsType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { mapAsync, uniq } from 'es-toolkit';
+import { mapAsync, sortBy, uniq } from 'es-toolkit';
 import { agreementIdOf, articleSchema, idSchema, listPriceOf, type Article } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { canonicalJson, Decimal, described, enumSchema, nullable } from '@jointly/kernel';
@@ -53,7 +53,7 @@ export async function findListChanges(id: string, models: ReadModels) {
   return {
     list,
     replaced,
-    changes: changes.sort((one, other) => changeKinds.indexOf(one.kind) - changeKinds.indexOf(other.kind)),
+    changes: sortBy(changes, [(one) => changeKinds.indexOf(one.kind)]),
   };
 }
 

@@ -1,5 +1,6 @@
 // The order of a round beside what arrived and was invoiced, and the figures of its billing.
 import { Type } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import {
   agreedInvoice,
   articleSchema,
@@ -15,7 +16,6 @@ import {
   receivedOf,
   requireExisting,
   standingInvoice,
-  sumOfMinor,
   supplyAgreementStream,
   takenInAll,
   unitPriceSchema,
@@ -142,7 +142,7 @@ export const order = defineField(orderRoundShape, 'order', {
     const refusal = round.order ? undefined : orderRefusal(round, figures, requireExisting(state), models.clock.now());
     const [lines, { goods, freight, total }] = [listOrderLines({ round, articles }, demands, figures), figures];
     const compared = lines.filter(({ article }) => article.priceAlone);
-    const saved = sumOfMinor(
+    const saved = sumBy(
       compared,
       ({ article, quantity, amount }) => minorAt(article.priceAlone!, quantity) - amount.minor,
     );

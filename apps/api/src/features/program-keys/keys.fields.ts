@@ -1,5 +1,5 @@
 // Lists an association's keys.
-import { mapAsync } from 'es-toolkit';
+import { mapAsync, sortBy } from 'es-toolkit';
 import {
   feedReaderStream,
   hasKeyEnded,
@@ -40,9 +40,7 @@ export const programKeys = defineField('Query', 'programKeys', {
     const { association, permit } = viewer;
     if (!permit && !viewer.isCoordinatorOrTreasurer)
       throw forbidden('Only coordinators, treasurers and auditors can see the keys of programs.');
-    const keys = (await loadKeys(models))
-      .toReversed()
-      .toSorted((one, other) => Number(hasKeyEnded(one.status)) - Number(hasKeyEnded(other.status)));
+    const keys = sortBy((await loadKeys(models)).toReversed(), [(one) => hasKeyEnded(one.status)]);
     return mapAsync(keys.slice(0, mostKeys), async ({ programKeyId: id, madeBy: madeById, approval, ...key }) => {
       const { lastLookAt } = (await models.load<FeedReaderState>(feedReaderStream(association, id))).state;
       return { ...key, id, madeById, approvedById: approval?.by, lastUsedAt: lastLookAt };

@@ -2,7 +2,7 @@
 import { mapAsync } from 'es-toolkit';
 import { allCommands, offices } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { indexBy, type JsonObject } from '@jointly/kernel';
+import { ifSet, indexBy, type JsonObject } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 import { refusalNow } from '../../core/queries/refusal';
@@ -53,7 +53,7 @@ export async function addInvolvement(
   if (kind === 'DISPUTE')
     return { ...proposal, data: { ...(await findInvolvement(subjectId, viewer, models)), ...data } };
   const [memberId] = await viewer.ownEnterprises(models.directory);
-  return { ...proposal, data: { ...(memberId !== undefined && { memberId }), ...data } };
+  return { ...proposal, data: { ...ifSet({ memberId }), ...data } };
 }
 
 /** For people without an office: without the phone numbers of others, and without documents that name other members. */

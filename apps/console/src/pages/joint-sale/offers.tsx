@@ -1,3 +1,4 @@
+import { orderBy } from 'es-toolkit';
 import { Badge, present, Table, type Column } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { describeRate } from '../../parts/money/exchange';
@@ -28,9 +29,10 @@ function buildRows(visit: MemberVisit, { offers, contract, gatePrices, currency 
   return present<Row>([
     // A later offer of the same buyer does not change the contract.
     contract && { ...rowOf(contract), isContract: true },
-    ...offers
-      .toSorted((a, b) => Number(b.value?.amount ?? 0) - Number(a.value?.amount ?? 0))
-      .map((offer) => ({ ...rowOf(offer, offer.expiresAt), value: offer.value })),
+    ...orderBy(offers, [(one) => Number(one.value?.amount ?? 0)], ['desc']).map((offer) => ({
+      ...rowOf(offer, offer.expiresAt),
+      value: offer.value,
+    })),
     alone && { name: t('sale.alone'), note: format.day(alone.notedAt), prices: alone.prices },
   ]);
 }

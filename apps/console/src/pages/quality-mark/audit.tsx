@@ -1,3 +1,4 @@
+import { uniq } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Checkbox, FoldedForm, Input } from '../../components';
 import { useVisit } from '../../visit';
@@ -8,7 +9,7 @@ export function Audit({ mark }: { readonly mark: Mark }) {
   const { t } = useVisit();
   // Members that wait for a decision on their application come first in the list.
   const applied = mark.holders.filter(({ application }) => application);
-  const holders = [...new Set([...applied, ...mark.holders])].flatMap(({ enterprise }) => enterprise ?? []);
+  const holders = uniq([...applied, ...mark.holders]).flatMap(({ enterprise }) => enterprise ?? []);
   if (holders.length === 0 || !maySend(mark, 'recordMarkAudit')) return null;
   return (
     <FoldedForm

@@ -1,5 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { renderSVG } from 'uqr';
+import { indexBy } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { Card, EmptyState, Input, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
@@ -276,5 +277,5 @@ function needingCodes(visit: MemberVisit, data: Data, sheets: readonly Sheet[]):
   const found = all.flatMap(({ person, ...of }) =>
     person && !excludedIds.has(person.id) ? [{ id: person.id, name: format.name(person), ...of }] : [],
   );
-  return [...new Map(found.map((one) => [one.id, one])).values()];
+  return [...indexBy(found, 'id').values()];
 }

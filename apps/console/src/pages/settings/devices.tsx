@@ -1,4 +1,5 @@
 // The browsers and apps in which a person is signed in.
+import { orderBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { Badge, Card, MutationForm, Row, Table } from '../../components';
 import type { Page } from '../../page';
@@ -29,7 +30,7 @@ export const devices: Page = async (visit) => {
     <>
       <Table
         name={title}
-        rows={(sessions ?? []).toSorted((one, other) => Number(other.isCurrent) - Number(one.isCurrent))}
+        rows={orderBy(sessions ?? [], ['isCurrent'], ['desc'])}
         columns={{
           device: {
             label: t('devices.device'),

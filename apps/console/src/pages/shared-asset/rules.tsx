@@ -1,4 +1,5 @@
 // The rules by which members book an asset, in the forms that propose it and change them.
+import { uniq } from 'es-toolkit';
 import { CheckboxWithFields, Input, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import type { Asset } from './asset.query';
@@ -43,7 +44,7 @@ export function otherRules({ openingHours: _hours, quota, ...all }: Rules) {
 /** Asks who can book an asset, on which days, and for how long. */
 export function RulesFields({ rules }: { readonly rules: Rules }) {
   const { t, format } = useVisit();
-  const hours = [...new Set([2, 4, 8, 24, 72, 168, rules.maximumMinutes / 60])].sort((one, other) => one - other);
+  const hours = uniq([2, 4, 8, 24, 72, 168, rules.maximumMinutes / 60]).sort((one, other) => one - other);
   const days = weekdays.flatMap((weekday, place) => {
     const openings = rules.openingHours.filter((one) => one.weekday === weekday);
     return (openings.length > 0 ? openings : [undefined]).map((opening) => ({ weekday, place, opening }));

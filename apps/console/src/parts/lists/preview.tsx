@@ -1,6 +1,8 @@
 // The parts that the previews of member lists, bank statements and price lists share.
 import type { ComponentChildren } from 'preact';
+import { uniq } from 'es-toolkit';
 import type { Hidden as HiddenRows } from '@jointly/tables';
+import { indexBy } from '@jointly/kernel';
 import { Card, Field, FieldGroup, Hidden, Notice, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import { useVisit } from '../../visit';
@@ -83,11 +85,11 @@ export function ListCells({
 }) {
   const { t } = useVisit();
   const corrected = new Map(choices.cells.map(({ cell, text }) => [cell, text]));
-  const problems = new Map(wrong.slice(0, mostCells).map((one) => [one.cell, one]));
+  const problems = indexBy(wrong.slice(0, mostCells), 'cell');
   const title = wrong.length > 0 ? t('list.problemCount', { count: wrong.length }) : t('list.cells');
   return (
     <Card title={title} note={t('list.cellsHelp')} footer={<UpdateButton />}>
-      {[...new Set([...problems.keys(), ...corrected.keys()])].map((cell) => {
+      {uniq([...problems.keys(), ...corrected.keys()]).map((cell) => {
         const { holds, problem = t('list.corrected') } = problems.get(cell) ?? {};
         // A field of one line drops line breaks, and would then count as corrected.
         const value = (corrected.get(cell) ?? holds ?? '').replace(/\s+/g, ' ');

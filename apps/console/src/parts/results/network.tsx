@@ -1,5 +1,6 @@
 // Who works with whom in a cluster, and who is not linked yet.
 import type { ResultOf } from 'gql.tada';
+import { orderBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { Card, Columns, Facts, Stack, type WithChildren } from '../../components';
 import { actionsOfEach, Links } from '../../components/links';
@@ -59,7 +60,8 @@ export function Network({ of, children }: NetworkProps) {
     link: <a href={linkTo('members', id)}>{format.name(name)}</a>,
     count: shared[place]!.size,
   }));
-  const mostActive = members.filter(({ count }) => count > 0).sort((one, other) => other.count - one.count);
+  const active = members.filter(({ count }) => count > 0);
+  const mostActive = orderBy(active, ['count'], ['desc']);
   const alone = members.filter(({ count }) => count === 0);
   const partners = of.partners.map(({ role, supplier, actions: own }) => ({
     name: format.name(supplier),

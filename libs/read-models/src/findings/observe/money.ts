@@ -1,4 +1,5 @@
 // Keeps late payments, payments that follow a change of account or contact, write-offs and excuses.
+import { uniq } from 'es-toolkit';
 import {
   absoluteAmount,
   type AccountEvent,
@@ -9,7 +10,7 @@ import {
   type SharedAssetEvent,
   type SupplierEvent,
 } from '@jointly/domain';
-import { days, later, money, type Money } from '@jointly/kernel';
+import { days, indexBy, later, money, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { toStep, withStep, type Change, type Payments, type Step } from '../observed';
 import { observation, type Proposed, type Tables } from '../tables';
@@ -45,7 +46,7 @@ function noteIfAfterChange(event: Posted, { by, paidAt = event.recordedAt }: Pro
   const isToAccount = against !== 'cash' && book === undefined;
   const concerned = amount.minor > 0 ? [party.id, by, event.metadata.actor] : isToAccount ? [payTo] : [];
   const changes = concerned.flatMap((id) => tables.changes.get(id)?.change ?? []);
-  for (const change of new Map(changes.map((one) => [one.sequence, one])).values()) {
+  for (const change of indexBy(changes, 'sequence').values()) {
     // People often give only the day of a payment, which is stored as its first moment.
     if (paidAt <= later(change.at, -days(1)) || paidAt > later(change.at, days(daysAfterChange))) continue;
     const { known, put } = observation(tables, 'change', `${change.sequence}/${amount.currency}`);
@@ -67,7 +68,7 @@ export function observeChanges(event: PartyEvent, { changes, delegates }: Tables
     changes.put(id, { change: { ...toStep(event), ...about } });
   if (event.type === 'DelegateAppointed' || event.type === 'MandateMoved') {
     const { personId, enterpriseId } = event.data;
-    delegates.put(personId, { enterpriseIds: [...new Set([...enterprisesOf(personId), enterpriseId])] });
+    delegates.put(personId, { enterpriseIds: uniq([...enterprisesOf(personId), enterpriseId]) });
   }
   // The first account replaces none.
   if (event.type === 'PaymentAccountConfirmed') return changes.get(payTo) ? changed(payTo, {}) : changes.put(payTo, {});

@@ -1,4 +1,5 @@
 // Keeps what the rules need to know of purchases and order rounds.
+import { orderBy } from 'es-toolkit';
 import {
   compareOffers,
   isBestOffer,
@@ -11,7 +12,7 @@ import {
   type RecordedBulkPurchaseEvent,
   type RoundEvent,
 } from '@jointly/domain';
-import { canonicalJson, money, parseStreamId, type Money } from '@jointly/kernel';
+import { canonicalJson, ifSet, money, parseStreamId, type Money } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
 import { withSealPlaces } from '../../documents';
 import { toStep, type Award, type LimitsKept, type Purchase, type Step } from '../observed';
@@ -65,7 +66,7 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
 /** A baseline counts with its highest price. */
 function toBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineDeclared'>, step: Step) {
   const prices = [...(data.schedule ?? []), ...(data.memberPrices ?? [])].map(({ unitPrice }) => unitPrice);
-  const [price] = prices.sort((one, other) => Number(other.amount) - Number(one.amount));
+  const [price] = orderBy(prices, [(one) => Number(one.amount)], ['desc']);
   return price ? [{ ...step, baselineId: data.baselineId, price }] : [];
 }
 
@@ -83,7 +84,7 @@ function toAward(
   );
   const rules = tables.associations.get(wholeAssociation)?.rules;
   const sealedBids = !state.tender && rules && limitsKept(value, rules).SEALED_BIDS;
-  const limits = { ...(sealedBids && { SEALED_BIDS: sealedBids }), ...(limit && { APPROVALS: limit }) };
+  const limits = { ...(sealedBids && { SEALED_BIDS: sealedBids }), ...ifSet({ APPROVALS: limit }) };
   const isCheapest = isBestOffer(state, offerId);
   return { ...toStep(event), offerId, supplierId, value, limits, reason, compared, isCheapest };
 }

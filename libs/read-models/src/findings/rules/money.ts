@@ -1,5 +1,6 @@
 // Rules on payments, write-offs and excuses.
-import { days, groupBy, later } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
+import { days, groupBy, ifSet, later } from '@jointly/kernel';
 import { inPeriods, type Rule } from './rule';
 
 const gathering = { least: 3, share: 0.5, days: 365 };
@@ -23,7 +24,7 @@ export const changeBeforePayment: Rule = ({ change: changes = [] }) =>
       count,
       amount: total,
       ...(personId && { personIds: [personId] }),
-      ...(supplierId && { supplierId }),
+      ...ifSet({ supplierId }),
     };
   });
 
@@ -35,7 +36,7 @@ export const reliefForOneMember: Rule = ({ relief = [] }) => {
       if (steps.length < gathering.least) return undefined;
       const { at: start, sequence: key } = steps[0]!;
       const end = later(start, days(gathering.days));
-      const outOf = all.reduce((count, { at }) => count + Number(start <= at && at <= end), 0);
+      const outOf = sumBy(all, ({ at }) => Number(start <= at && at <= end));
       const found = { key, steps, enterpriseId, count: steps.length, outOf };
       return steps.length >= gathering.share * outOf ? found : undefined;
     }),

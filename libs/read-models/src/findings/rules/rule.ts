@@ -1,4 +1,5 @@
 // What all rules have in common.
+import { sortBy } from 'es-toolkit';
 import { days, later } from '@jointly/kernel';
 import type { Finding } from '../documents';
 import type { Observed, Purchase, Step } from '../observed';
@@ -13,8 +14,7 @@ export interface Found extends Partial<Details> {
 
 export type Rule = (observed: Observed) => readonly Found[];
 
-export const inOrder = <One extends Step>(steps: readonly One[]): One[] =>
-  steps.toSorted((one, other) => one.sequence - other.sequence);
+export const inOrder = <One extends Step>(steps: readonly One[]): One[] => sortBy(steps, ['sequence']);
 
 /** Nothing was bought in a purchase that failed or was cancelled. */
 export const standingPurchases = ({ purchase = [] }: Observed) => purchase.filter(({ isCalledOff }) => !isCalledOff);

@@ -1,5 +1,5 @@
 import { groupBy, money, type Money } from '@jointly/kernel';
-import { sumBy } from 'es-toolkit';
+import { orderBy, sumBy } from 'es-toolkit';
 import type { LimitsKept, Observed, Step } from '../observed';
 import { likeGoods } from './goods';
 import { inPeriods, toPart, standingPurchases, type Found, type Rule } from './rule';
@@ -44,7 +44,8 @@ function passingLimit(period: readonly Piece[]): Found | undefined {
   for (const variant of ['SEALED_BIDS', 'APPROVALS'] as const) {
     const pieces = period.filter(({ limits }) => limits[variant]);
     if (pieces.length < 2 || pieces[0] !== period[0]) continue;
-    const [limit] = pieces.map(({ limits }) => limits[variant]!).sort((one, other) => other.minor - one.minor);
+    const applicable = pieces.map(({ limits }) => limits[variant]!);
+    const [limit] = orderBy(applicable, ['minor'], ['desc']);
     const amount = totalValue(pieces);
     if (amount.minor <= limit!.minor) continue;
     const { sequence, goods, supplierId } = pieces[0]!;

@@ -1,4 +1,5 @@
 // Tells a member that its payment was received, and that it has a new invoice.
+import { sumBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { formatMoney, money, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { MemberInvoiceDocument } from '@jointly/read-models';
@@ -47,6 +48,6 @@ async function arePaid(
 ): Promise<boolean> {
   const only = { party, actionId: invoices[0]!.actionId, kinds: ['CHARGE'] } as const;
   const { entries } = await accounts.items({ first: most }, only);
-  const settled = entries.reduce((sum, { amount, open }) => sum + amount.minor - open.minor, 0);
-  return settled >= invoices.reduce((sum, { total }) => sum + total.minor, 0);
+  const settled = sumBy(entries, ({ amount, open }) => amount.minor - open.minor);
+  return settled >= sumBy(invoices, ({ total }) => total.minor);
 }

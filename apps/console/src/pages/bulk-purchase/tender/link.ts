@@ -1,3 +1,5 @@
+import { uniq } from 'es-toolkit';
+
 /** A browser keeps the halves for 120 days, the most between the invitation and the award. */
 const secondsKept = 120 * 86_400;
 
@@ -10,7 +12,7 @@ export function readHalves({ searchParams }: URL, half: string, cookies: string 
   const [, knownHalves = ''] = new RegExp(`(?:^|; )bid-${whose}=([\\w.-]+)`).exec(cookies ?? '') ?? [];
   // A half has twenty characters and is the last part of a link's path.
   const pastedHalf = /([\w-]{20})(?:\?.*)?$/.exec(searchParams.get('other')?.trim() ?? '')?.[1];
-  const halves = [...new Set([half, pastedHalf ?? [], knownHalves.split('.').filter(Boolean)].flat())].slice(0, 2);
+  const halves = uniq([half, pastedHalf ?? [], knownHalves.split('.').filter(Boolean)].flat()).slice(0, 2);
   const cookie = `bid-${whose}=${halves.join('.')}; Path=/enter/bid; Max-Age=${secondsKept}; HttpOnly; SameSite=Lax`;
   return { halves, cookie };
 }

@@ -1,5 +1,6 @@
 // Reads members from the rows of a spreadsheet.
-import { emailPattern } from '@jointly/kernel';
+import { sortBy, uniq } from 'es-toolkit';
+import { emailPattern, ifSet } from '@jointly/kernel';
 import { phonesIn, type CountryCode, type PhoneFault } from '@jointly/contacts';
 import {
   chosenTable,
@@ -78,7 +79,7 @@ export function readMembers(
     const withPhones = table.totals.filter(({ cells }) =>
       cells.some((cell) => phonesIn(String(cell), country).phones.length > 0),
     );
-    const lines = [...table.lines, ...withPhones].sort((one, other) => one.row - other.row);
+    const lines = sortBy([...table.lines, ...withPhones], ['row']);
     const members = reader.hasNames ? lines.flatMap((line) => reader.read(line) ?? []) : [];
     return { members, wrong: reader.wrong, columns: describeColumns(table, (column) => reader.meaningOf(column)) };
   });
@@ -206,7 +207,7 @@ class Reader {
     return {
       phones: this.phonesIn(line),
       ...(isEmail.test(email) && { email }),
-      ...(sex && { sex }),
+      ...ifSet({ sex }),
       ...(yearOfBirth && { yearOfBirth }),
       ...(village && { village }),
     };
@@ -219,7 +220,7 @@ class Reader {
       if (fault) this.report(line, column, fault);
       return phones;
     });
-    return [...new Set(found)];
+    return uniq(found);
   }
 
   /** The text in the first of these columns that is not empty. */
@@ -235,7 +236,7 @@ class Reader {
 
   private report({ row, cells }: Line, column: number, why: WrongCell['why'], sameAs?: number): undefined {
     const cell = `${columnName(column)}${row + this.place.start}`;
-    this.wrong.push({ cell, holds: String(cells[column] ?? ''), why, ...(sameAs !== undefined && { sameAs }) });
+    this.wrong.push({ cell, holds: String(cells[column] ?? ''), why, ...ifSet({ sameAs }) });
   }
 }
 

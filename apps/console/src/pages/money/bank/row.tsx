@@ -1,3 +1,4 @@
+import { ifSet } from '@jointly/kernel';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { joinWithCommas } from '../../../texts/join';
 import type { Row } from './bank.query';
@@ -77,7 +78,7 @@ function partyAndItem(book: Book, row: Row, ...[item, ...further]: readonly Item
   return new URLSearchParams({
     'party.kind': getPartyKind(party),
     'party.id': party?.id ?? (row.direction === 'OUT' ? book.id : 'association'),
-    ...(item && { obligationId: item.id }),
+    ...ifSet({ obligationId: item?.id }),
     ...Object.fromEntries(further.map(({ id }, place) => [`furtherObligationIds.${place}`, id])),
   }).toString();
 }

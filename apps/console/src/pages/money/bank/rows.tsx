@@ -1,4 +1,5 @@
 // The rows of a bank's list, a page at a time, in the form that enters them.
+import { sortBy, sumBy } from 'es-toolkit';
 import type { Translate } from '@jointly/languages';
 import { Card, Input, MutationForm, Row as Buttons } from '../../../components';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
@@ -36,7 +37,7 @@ function slicePage({ form }: MemberVisit, all: readonly Row[]) {
   const last = Math.ceil(all.length / pageSize) - 1;
   const page = Math.max(0, Math.min(last, Math.trunc(Number(form?.get('ask') ?? form?.get('page'))) || 0));
   const rank = (row: Row): number => groups.indexOf(chooseGroup(row));
-  const sorted = [...all.entries()].sort(([, one], [, other]) => rank(one) - rank(other));
+  const sorted = sortBy([...all.entries()], [([, one]) => rank(one)]);
   return { page, last, shown: sorted.slice(page * pageSize, (page + 1) * pageSize) };
 }
 
@@ -82,10 +83,7 @@ export function Rows({ book, values, rows: all, parties }: RowsProps) {
   const rows = shown.map(([, row]) => row);
   const certainRows = rows.filter(({ certainty }) => certainty === 'SURE');
   const canChoose = rows.some(({ certainty }) => certainty === 'CHOOSE' || certainty === 'UNKNOWN');
-  const total = certainRows.reduce(
-    (sum, { amount, direction }) => sum + Number(amount.amount) * (direction === 'OUT' ? -1 : 1),
-    0,
-  );
+  const total = sumBy(certainRows, ({ amount, direction }) => Number(amount.amount) * (direction === 'OUT' ? -1 : 1));
   return (
     <MutationForm
       mutation="enterPayments"

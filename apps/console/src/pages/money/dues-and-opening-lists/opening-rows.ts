@@ -1,4 +1,5 @@
 // Reads a list of what members and suppliers owe and are owed, as a treasurer kept it before.
+import { sortBy } from 'es-toolkit';
 import { AmbiguousList, dayReader, figureReader } from '@jointly/bank-statements';
 import { currencyDigits, groupBy, isCurrency } from '@jointly/kernel';
 import {
@@ -166,7 +167,7 @@ export function readOpenRows(cells: readonly (readonly Cell[])[], known: Known, 
   const byName = partiesByName(known.parties);
   // A supplier may be called "Total Energy".
   const named = table.totals.filter((line) => byName.has(wordsOf(`${cellsOf(line)('name')}`)));
-  const lines = [...table.lines, ...named].sort((one, other) => one.row - other.row);
+  const lines = sortBy([...table.lines, ...named], ['row']);
   const hasBalance = placeOf('balance') !== undefined;
   const counted = hasBalance ? (['balance'] as const) : amountColumns;
   const read = rowReader(lines.map(cellsOf), byName, known, hasBalance);

@@ -1,5 +1,6 @@
 // Baskets from a meeting, as a table of members and articles. A basket replaces the one before it, and the table has
 // only some articles. So it lists only the members that have not answered.
+import { uniq } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import {
   EmptyState,
@@ -170,7 +171,7 @@ export async function meetingPage(visit: MemberVisit, round: StaffRound): Promis
   const { t, format, address, query } = visit;
   if (round.phase !== 'OPEN' && !visit.refused) return undefined;
   const isShort = round.articles.nodes.length <= mostColumns;
-  const named = [...new Set(address.searchParams.get('columns')?.split(/\r?\n/).filter(Boolean))].slice(0, mostColumns);
+  const named = uniq(address.searchParams.get('columns')?.split(/\r?\n/).filter(Boolean) ?? []).slice(0, mostColumns);
   const chosen = (isShort ? round.articles.nodes.map(({ code }) => code) : named).map((article) => ({
     article,
     quantity: '0',

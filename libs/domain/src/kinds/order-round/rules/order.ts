@@ -98,5 +98,3 @@ export function limitWithTax(round: Round, articles: Articles, lines: readonly B
 
 /** Whether members pay ahead, and their allowances count as paid. */
 export const isWaivedByRecord = ({ terms }: Round): boolean => terms.paidAhead && terms.waivedForGoodRecord === true;
-
-export const sumOfMinor = sumBy;
