@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
 import { classes, Icon, type IconName } from './icon';
-import { present, type Some, type WithChildren } from './layout';
+import { Card, present, type CardProps, type Some, type WithChildren } from './layout';
 
 /** Green is fine, blue waits, and red needs attention. A colour always comes with a word. */
 export type Tone = 'good' | 'wait' | 'bad';
@@ -125,6 +125,13 @@ export const Task = ({ title, href, note, icon, tone, children }: TaskProps) => 
 
 /** Rows of `Task`, for a card that `isFlush`. */
 export const Tasks = ({ children }: WithChildren) => <ul>{children}</ul>;
+
+/** A card that consists of rows of `Task`. */
+export const TaskCard = ({ children, ...card }: CardProps) => (
+  <Card {...card} isFlush>
+    <Tasks>{children}</Tasks>
+  </Card>
+);
 
 interface Moment {
   readonly text: ComponentChildren;

@@ -110,3 +110,13 @@ it('A deadline is not called the last day once it has passed', () => {
   const said = ends.map((end) => translatorFor('en')('common.daysLeft', { days: english.daysLeft(end) }));
   expect(said).toEqual(['last day', 'deadline passed', 'deadline passed']);
 });
+
+it('name says in the reader’s language that a name was erased', () => {
+  expect([{ name: 'Hawi' }, 'Hawi', { name: null }].map(english.name)).toEqual(['Hawi', 'Hawi', '(name erased)']);
+  expect(french.inZone('UTC').name(null)).toBe('(nom effacé)');
+});
+
+it('deadline names midnight by the day before, and any other moment with its time', () => {
+  expect(english.deadline('2026-02-09T21:00:00.000Z')).toBe('9 February');
+  expect(english.deadline('2026-02-09T14:00:00.000Z')).toBe('9 February, 17:00');
+});

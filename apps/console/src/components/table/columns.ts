@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import type { SheetCell } from '../../download';
 import { countDecimals } from '../../texts/decimals';
 import type { Formatter, Money, Quantity } from '../../texts/formatter';
+import type { Tone } from '../status';
 
 /** `{ at }` is a day. */
 export type Value = string | number | Money | Quantity | { readonly at: string } | null | undefined;
@@ -13,6 +14,8 @@ export interface Column<Row> {
   /** What is sorted, searched, added up and downloaded. It is also shown, unless there is a `cell`. */
   readonly value?: (row: Row) => Value;
   readonly cell?: (row: Row) => ComponentChildren;
+  /** With it, the value or the cell is shown as a `Badge`. */
+  readonly tone?: (row: Row) => Tone | undefined;
   readonly href?: (row: Row) => string | null | false | undefined;
   /** A small second line. */
   readonly note?: (row: Row) => ComponentChildren;

@@ -4,7 +4,7 @@ import { Checkbox } from '../choices';
 import { MutationForm } from '../form';
 import { classes, Icon } from '../icon';
 import { Card } from '../layout';
-import { EmptyState } from '../status';
+import { Badge, EmptyState } from '../status';
 import { sumValues, written } from './columns';
 import { Pages, Toolbar } from './controls';
 import { buildList, buildSheet, type List, type ShownColumn, type TableProps } from './list';
@@ -178,9 +178,16 @@ function Cell<Row>({
   );
 }
 
-function Content<Row>({ column: { cell, value, href, note, currency }, row }: { column: ShownColumn<Row>; row: Row }) {
+function Content<Row>({
+  column: { cell, value, tone, href, note, currency },
+  row,
+}: {
+  column: ShownColumn<Row>;
+  row: Row;
+}) {
   const { format } = useVisit();
-  const shown = cell ? cell(row) : written(value?.(row), format, currency);
+  const content = cell ? cell(row) : written(value?.(row), format, currency);
+  const shown = tone ? <Badge tone={tone(row)}>{content}</Badge> : content;
   const [link, secondLine] = [href?.(row), note?.(row)];
   return (
     <>

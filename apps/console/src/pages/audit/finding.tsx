@@ -1,6 +1,6 @@
 // One finding, with its events and its notes.
 import { graphql } from '../../api/graphql';
-import { Card, Columns, Form, Input, Notice, Stack, Task, Tasks, Timeline } from '../../components';
+import { Card, Columns, Form, Input, Notice, Stack, Task, TaskCard, Timeline } from '../../components';
 import { keepsBooks, useMemberVisit } from '../../visit';
 import { entryFields, linkToEntry, Papers, describeDecisions, describeEntry, type Entry } from './entry-parts';
 import { findingFields, findingInWords, type Finding } from '../../parts/approvals/findings';
@@ -71,16 +71,11 @@ export async function oneFinding(visit: AuditVisit, id: string) {
           <Timeline entries={entries} />
         </Card>
         {actions.length > 0 && (
-          <Card title={t('audit.permit.actions')} isFlush>
-            <Tasks>
-              {actions.map((one) => (
-                <Task
-                  title={one.name}
-                  href={linkTo(one.__typename === 'OrderRound' ? 'rounds' : 'purchases', one.id)}
-                />
-              ))}
-            </Tasks>
-          </Card>
+          <TaskCard title={t('audit.permit.actions')}>
+            {actions.map((one) => (
+              <Task title={one.name} href={linkTo(one.__typename === 'OrderRound' ? 'rounds' : 'purchases', one.id)} />
+            ))}
+          </TaskCard>
         )}
       </Stack>
     </Columns>,

@@ -1,6 +1,6 @@
 // The first page of an audit: what the permit covers, and a way into each part.
 import { graphql } from '../../api/graphql';
-import { Card, Columns, Facts, Figure, LinkButton, Stack, Task, Tasks, Timeline } from '../../components';
+import { Card, Columns, Facts, Figure, LinkButton, Stack, Task, TaskCard, Timeline } from '../../components';
 import { linkToEntry, describeDecisions, describeEntry } from './entry-parts';
 import { FindingsCard, loadFindings } from './findings';
 import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
@@ -74,22 +74,16 @@ async function savings(visit: AuditVisit, { actions }: Subjects) {
   const realised = totals.flatMap((total) => (total.realised ? { ...total, ...total.realised } : []));
   const href = linkTo('audit', 'savings');
   return (
-    <Card title={t('audit.savings.title')} note={t('audit.savings.about')} isFlush>
-      <Tasks>
-        {realised.map((total) => (
-          <Task
-            title={describeBasis(visit, total)}
-            note={total.class === 'SOFT' && t('audit.savings.soft')}
-            href={href}
-          >
-            <Figure value={total.saving} />
-          </Task>
-        ))}
-        {realised.length === 0 &&
-          actions.slice(0, 8).map(({ id, name }) => <Task title={name} href={linkTo('audit', 'savings', id)} />)}
-        {realised.length + actions.length === 0 && <Task title={t('audit.savings.none')} />}
-      </Tasks>
-    </Card>
+    <TaskCard title={t('audit.savings.title')} note={t('audit.savings.about')}>
+      {realised.map((total) => (
+        <Task title={describeBasis(visit, total)} note={total.class === 'SOFT' && t('audit.savings.soft')} href={href}>
+          <Figure value={total.saving} />
+        </Task>
+      ))}
+      {realised.length === 0 &&
+        actions.slice(0, 8).map(({ id, name }) => <Task title={name} href={linkTo('audit', 'savings', id)} />)}
+      {realised.length + actions.length === 0 && <Task title={t('audit.savings.none')} />}
+    </TaskCard>
   );
 }
 

@@ -1,7 +1,7 @@
 // From the association's saving to joint actions, to members, and to the papers.
 import { graphql, type ResultField } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, EmptyState, Figure, LinkButton, Notice, Row, Table, Task, Tasks } from '../../components';
+import { Card, EmptyState, Figure, LinkButton, Notice, Row, Table, Task, TaskCard } from '../../components';
 import { useMemberVisit, type Visit } from '../../visit';
 import {
   entryFields,
@@ -103,13 +103,11 @@ async function permittedActions(visit: AuditVisit) {
   const { t, linkTo } = visit;
   const { actions } = await subjectsFor(visit);
   return (
-    <Card title={t('audit.permit.actions')} note={t('audit.savings.limited')} isFlush>
-      <Tasks>
-        {actions.map(({ id, name }) => (
-          <Task title={name} href={linkTo('audit', 'savings', id)} />
-        ))}
-      </Tasks>
-    </Card>
+    <TaskCard title={t('audit.permit.actions')} note={t('audit.savings.limited')}>
+      {actions.map(({ id, name }) => (
+        <Task title={name} href={linkTo('audit', 'savings', id)} />
+      ))}
+    </TaskCard>
   );
 }
 

@@ -1,6 +1,6 @@
 // The costs of a campaign, and what members sold because of it.
 import { maySend } from '../../api/mutations';
-import { Badge, Card, Form, Input, Table } from '../../components';
+import { Card, Form, Input, Table } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import { PartLink } from '../../parts/funding/part-link';
 import type { Campaign } from './query';
@@ -20,7 +20,8 @@ export function Costs({ campaign }: { readonly campaign: Campaign }) {
         line: { label: t('campaign.line'), value: (cost) => cost.line, note: (cost) => cost.supplier?.name },
         status: {
           label: t('funding.status'),
-          cell: ({ status }) => <Badge tone={tones[status]}>{t(`campaign.costStatuses.${status}`)}</Badge>,
+          cell: ({ status }) => t(`campaign.costStatuses.${status}`),
+          tone: ({ status }) => tones[status],
         },
         amount: { label: t('common.amount'), value: (cost) => cost.amount, place: 'key' },
         actions: maySend(campaign, 'recordCampaignCost') && {
@@ -52,11 +53,8 @@ export function Sales({ campaign: { sales, salesRule } }: { readonly campaign: C
         member: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
         status: {
           label: t('funding.status'),
-          cell: ({ isVerified }) => (
-            <Badge tone={isVerified ? 'good' : 'wait'}>
-              {t(isVerified ? 'campaign.verified' : 'campaign.notVerified')}
-            </Badge>
-          ),
+          cell: ({ isVerified }) => t(isVerified ? 'campaign.verified' : 'campaign.notVerified'),
+          tone: ({ isVerified }) => (isVerified ? 'good' : 'wait'),
         },
         amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },
       }}

@@ -2,6 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Card, Facts, Form, Input, Steps } from '../../components';
+import type { Named } from '../../parts/pickers/parties';
 import { keepsBooks, useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
 
@@ -44,20 +45,19 @@ export const foundingFields = graphql(`
 `);
 
 export type Founding = ResultOf<typeof foundingFields>;
-type Members = Awaited<ReturnType<typeof membersByName>>;
 
 /**
  * The members whose signature a coordinator can record from a paper, while statutes are signed. Empty if the viewer
  * acts for an enterprise, which is `visit.firm`.
  */
-export const signersFor = async (visit: MemberVisit, { phase }: Founding): Promise<Members> =>
+export const signersFor = async (visit: MemberVisit, { phase }: Founding): Promise<Named[]> =>
   isSigning(phase) && !visit.firm && isCoordinator(visit) ? membersByName(visit) : [];
 
 const isSigning = (phase: Founding['phase']): boolean => phase === 'PROPOSED' || phase === 'SIGNING';
 
 interface FoundingProps {
   readonly of: Founding;
-  readonly members: Members;
+  readonly members: readonly Named[];
 }
 
 const stages: Partial<Record<Founding['phase'], number>> = { PROPOSED: 0, SIGNING: 0, FOUNDED: 1, REGISTERED: 2 };
@@ -70,7 +70,8 @@ export function FoundingStages({ of: { phase } }: Pick<FoundingProps, 'of'>) {
 
 /** The forms to sign the statutes, to found the consortium and to register it. */
 export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { readonly holdsShares: boolean }) {
-  const { t, who, firm } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, firm } = visit;
   // Later, an enterprise signs in order to be admitted.
   const mayJoin = firm && !holdsShares && maySend(of, 'signStatutes');
   return (
@@ -80,7 +81,7 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
           <Form mutation="foundConsortium" values={{ consortiumId: of.id }} submit={t('step.foundConsortium.submit')} />
         </Card>
       )}
-      {of.phase === 'FOUNDED' && who.me?.roles.includes('COORDINATOR') && <Register id={of.id} />}
+      {of.phase === 'FOUNDED' && isCoordinator(visit) && <Register id={of.id} />}
       {(isSigning(of.phase) || mayJoin) && <Sign of={of} members={members} />}
     </>
   );

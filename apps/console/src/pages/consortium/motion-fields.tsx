@@ -1,5 +1,6 @@
 // The fields of a motion, for an agenda and for a decision of officers.
 import { Field, Input } from '../../components';
+import type { Named } from '../../parts/pickers/parties';
 import { useVisit, type Visit } from '../../visit';
 import type { MeetingCallData } from './call.query';
 import { ruleValue } from './statutes';
@@ -31,15 +32,13 @@ export interface Motion {
   readonly fields: readonly FieldName[];
 }
 
-type Things = readonly { readonly id: string; readonly name: string | null }[];
-
 /** The things to choose from in each field. The `book` of an asset or a purchase is the consortium that owns it. */
 function listChoices({
   consortium,
   sharedAssets,
   bulkPurchases,
   suppliers,
-}: MeetingCallData): Partial<Record<FieldName, Things>> {
+}: MeetingCallData): Partial<Record<FieldName, readonly Named[]>> {
   const ownThings = (things: MeetingCallData['sharedAssets']) =>
     (things?.nodes ?? []).flatMap(({ id, title, book }) => (book?.id === consortium!.id ? { id, name: title } : []));
   return {
@@ -71,7 +70,7 @@ const general = [
 export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion[] {
   const { signatures, officers } = data.consortium!;
   const choices = listChoices(data);
-  const about = (subject: 'ADMIT' | 'TRANSFER' | 'DISMISS', field: string, one: Things[number] | null): Motion => ({
+  const about = (subject: 'ADMIT' | 'TRANSFER' | 'DISMISS', field: string, one: Named | null): Motion => ({
     label: t(`meeting.subjectsAbout.${subject}`, { who: format.name(one) }),
     values: { subject, [field]: one?.id ?? '' },
     fields: [],

@@ -18,6 +18,12 @@ export function onWall(
   const item = items[place - 1]!;
   // `standing` is the turnout while the vote is open.
   const { standing, result } = item;
+  const count = result ?? standing;
+  const whyNoCount = isCancelled
+    ? t('meeting.cancelled')
+    : waitsForOthers(item)
+      ? t('meeting.countAwaitingOthers')
+      : t('meeting.voteBegins', { day: format.day(startsAt), time: format.time(startsAt) });
   return {
     title,
     isForWall: true,
@@ -34,25 +40,12 @@ export function onWall(
           }
         />
         <Card>
-          {(result ?? standing) && (
-            <Figure value={result ? t(`meeting.outcomes.${result.outcome}`) : t('meeting.voteOpen')} />
-          )}
-          {result ? (
-            <Why result={result} />
-          ) : (
-            !standing && (
-              <p>
-                {isCancelled
-                  ? t('meeting.cancelled')
-                  : waitsForOthers(item)
-                    ? t('meeting.countAwaitingOthers')
-                    : t('meeting.voteBegins', { day: format.day(startsAt), time: format.time(startsAt) })}
-              </p>
-            )
-          )}
+          {count && <Figure value={result ? t(`meeting.outcomes.${result.outcome}`) : t('meeting.voteOpen')} />}
+          {result && <Why result={result} />}
+          {!count && <p>{whyNoCount}</p>}
         </Card>
         <Columns>
-          {(result ?? standing)?.present ? <Presence of={(result ?? standing)!} /> : null}
+          {count?.present ? <Presence of={count} /> : null}
           {result && result.outcome !== 'NO_QUORUM' && <Votes result={result} />}
         </Columns>
         {result && <SignedList of={item} />}

@@ -1,6 +1,6 @@
 import { graphql } from '../../api/graphql';
-import { Card, Task, Tasks } from '../../components';
-import { useVisit, type MemberVisit } from '../../visit';
+import { Task, TaskCard } from '../../components';
+import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 
 /** What the association has already. */
 const document = graphql(`
@@ -42,8 +42,9 @@ interface Step {
  * What a coordinator still has to set up in a new association. Each step links to its page, and disappears when it is
  * done.
  */
-export async function firstSteps({ t, linkTo, query, who }: MemberVisit): Promise<readonly Step[]> {
-  if (!who.me?.roles.includes('COORDINATOR')) return [];
+export async function firstSteps(visit: MemberVisit): Promise<readonly Step[]> {
+  const { t, linkTo, query, who } = visit;
+  if (!isCoordinator(visit)) return [];
   const has = await query(document);
   // A role has no effect as long as it waits for a second person.
   const officers = new Set(
@@ -75,12 +76,10 @@ export function FirstSteps({ steps }: { readonly steps: readonly Step[] }) {
   const { t } = useVisit();
   if (steps.length === 0) return null;
   return (
-    <Card title={t('firstSteps.title')} count={steps.length} isFlush>
-      <Tasks>
-        {steps.map(({ title, href }) => (
-          <Task title={title} href={href} icon="add" />
-        ))}
-      </Tasks>
-    </Card>
+    <TaskCard title={t('firstSteps.title')} count={steps.length}>
+      {steps.map(({ title, href }) => (
+        <Task title={title} href={href} icon="add" />
+      ))}
+    </TaskCard>
   );
 }

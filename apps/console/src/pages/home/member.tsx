@@ -1,13 +1,11 @@
 // A member's home: what to do, what it owes, what it saved, and its record.
-import { Decimal } from 'decimal.js';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Figure, LinkButton, Meter, Row } from '../../components';
 import type { PageContent } from '../../frame';
-import { countDecimals } from '../../texts/decimals';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
-import { isOtherGain, provenSaving, splitSavings, stageFields } from '../../parts/money/gain';
+import { provenByBuying, splitSavings, stageFields } from '../../parts/money/gain';
 import { RecordCard, loadRecord } from '../../parts/members/record';
 import { ownTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
@@ -15,7 +13,7 @@ import type { Waiting } from '../../parts/tasks/to-do.query';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 import { withHeader } from '../../parts/page-content';
-import { isAboveZero } from '../../parts/money/amounts';
+import { isAboveZero, plus } from '../../parts/money/amounts';
 
 const document = graphql(
   `
@@ -120,12 +118,11 @@ function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Wait
     !command && subject?.__typename === 'AccountItem' && !subject.book && enterprise?.id === firm.id ? [subject] : [],
   );
   if (bills.length === 0) return null;
-  const { amount, currency } = bills[0]!.open;
-  const sum = Decimal.sum(...bills.map(({ open }) => open.amount)).toFixed(countDecimals(amount));
+  const amount = bills.map(({ open }) => open.amount).reduce(plus);
   return (
     <>
       <Card title={t('money.youOwe')}>
-        <Figure value={{ amount: sum, currency }} />
+        <Figure value={{ amount, currency: bills[0]!.open.currency }} />
         <Row>
           <LinkButton href={linkAs(firm.id, 'money')}>{t('home.seeBills', { count: bills.length })}</LinkButton>
         </Row>
@@ -141,12 +138,10 @@ const pagesWithSaving: Readonly<Record<string, string>> = { Campaign: 'campaigns
 /** What was saved by buying together. Other gains have a line each and are never added to it. */
 function Saved({ firm, data }: Props) {
   const { t, format, linkAs } = useMemberVisit();
-  const proven = <Figure extends { basis: string; class: string }>(all: readonly Figure[] | null | undefined) =>
-    provenSaving(all?.filter(({ basis }) => !isOtherGain(basis)));
-  const total = proven(data.enterprise?.savings)?.realised;
+  const total = provenByBuying(data.enterprise?.savings)?.realised;
   const { others } = splitSavings(t, data.enterprise?.savings);
   const byAction = (data.jointActions?.nodes ?? []).flatMap(({ __typename, id, title, savings }) => {
-    const saving = proven(savings)?.realised?.saving;
+    const saving = provenByBuying(savings)?.realised?.saving;
     const href = linkAs(firm.id, pagesWithSaving[__typename] ?? 'why', id);
     return saving && isAboveZero(saving) ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
   });

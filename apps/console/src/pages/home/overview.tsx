@@ -17,7 +17,7 @@ import {
 } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithDots } from '../../texts/join';
-import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { balanceFields } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
 import { ownTasks } from '../../parts/tasks/own';
@@ -57,7 +57,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     firstSteps(visit),
     keepsBooks(visit) && loadAchievements(visit),
   ]);
-  const start = who.me?.roles.includes('COORDINATOR') && steps.length === 0 && (
+  const start = isCoordinator(visit) && steps.length === 0 && (
     <LinkButton href={linkTo('purchases', 'new')} look="primary" icon="add">
       {t('jointActions.start.purchases')}
     </LinkButton>

@@ -1,5 +1,5 @@
 import Decimal from 'decimal.js';
-import { Badge, Table } from '../../components';
+import { Table } from '../../components';
 import type { Quantity } from '../../texts/formatter';
 import type { OfSale, StaffSale } from './staff.query';
 import { useMemberVisit } from '../../visit';
@@ -54,7 +54,7 @@ export function Members({ sale }: OfSale) {
         status: hasContract && {
           label: t('purchase.status.label'),
           value: ({ status }) => t(`sale.status.${status}`),
-          cell: ({ status }) => <Badge tone={tones[status]}>{t(`sale.status.${status}`)}</Badge>,
+          tone: ({ status }) => tones[status],
           place: 'key',
         },
         promised: { label: t('sale.promisedTotal'), value: ({ owed }) => owed, total: true, place: 'brief' },

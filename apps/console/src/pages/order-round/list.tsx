@@ -1,6 +1,6 @@
 // All order rounds, and the next one of each supplier.
 import { graphql } from '../../api/graphql';
-import { Card, EmptyState, LinkButton, PageHeader, loadPage, Table, Tabs, Task, Tasks } from '../../components';
+import { EmptyState, LinkButton, PageHeader, loadPage, Table, Tabs, Task, TaskCard } from '../../components';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
 import { isStaff, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
@@ -116,29 +116,27 @@ export async function roundList(visit: MemberVisit): Promise<PageContent> {
     <>
       <RoundsHeader isFirst={agreements.length === 0} />
       {next.length > 0 && (
-        <Card title={t('round.list.next')} isFlush>
-          <Tasks>
-            {next.map((agreement) => (
-              <Task
-                icon="basket"
-                title={format.name(agreement.supplier)}
-                note={
-                  <>
-                    {joinWithDots(
-                      t('round.closes', { time: format.shortDayAndTime(agreement.nextRound.closesAt) }),
-                      agreement.nextRound.cluster?.name,
-                      agreement.nextRound.pickUp,
-                    )}
-                    {' · '}
-                    <a href={linkTo('rounds', agreement.id, 'open')}>{t('round.open.edit')}</a>
-                  </>
-                }
-              >
-                <OpenAsUsual agreement={agreement} />
-              </Task>
-            ))}
-          </Tasks>
-        </Card>
+        <TaskCard title={t('round.list.next')}>
+          {next.map((agreement) => (
+            <Task
+              icon="basket"
+              title={format.name(agreement.supplier)}
+              note={
+                <>
+                  {joinWithDots(
+                    t('round.closes', { time: format.shortDayAndTime(agreement.nextRound.closesAt) }),
+                    agreement.nextRound.cluster?.name,
+                    agreement.nextRound.pickUp,
+                  )}
+                  {' · '}
+                  <a href={linkTo('rounds', agreement.id, 'open')}>{t('round.open.edit')}</a>
+                </>
+              }
+            >
+              <OpenAsUsual agreement={agreement} />
+            </Task>
+          ))}
+        </TaskCard>
       )}
       {await roundsTable(visit)}
     </>

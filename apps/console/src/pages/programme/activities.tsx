@@ -1,4 +1,4 @@
-import { Badge, Card, Checks, Task, Tasks } from '../../components';
+import { Badge, Card, Checks, Task, TaskCard } from '../../components';
 import { folders } from '../../parts/joint-actions/folders';
 import type { Action, Cluster, Plan, Training } from './query';
 import { Ready } from './ready';
@@ -42,7 +42,7 @@ export function Activities({ clusterId, cluster, plan, actions, trainings }: Act
         </Card>
       )}
       {activities.map((activity) => (
-        <Card
+        <TaskCard
           title={activity.name}
           note={joinWithDots(
             activity.responsible,
@@ -50,18 +50,13 @@ export function Activities({ clusterId, cluster, plan, actions, trainings }: Act
           )}
           // Members say whether they would take part only in the current plan, which is the last one.
           action={cluster && plan === cluster.plans.at(-1) && <Ready cluster={cluster} activity={activity.name} />}
-          isFlush
         >
-          <Tasks>
-            {actions.filter(({ id }) => activity.actions.some((one) => one.id === id)).map(row)}
-            {trainingRows((name) => name === activity.name)}
-          </Tasks>
-        </Card>
+          {actions.filter(({ id }) => activity.actions.some((one) => one.id === id)).map(row)}
+          {trainingRows((name) => name === activity.name)}
+        </TaskCard>
       ))}
       {others.length > 0 && (
-        <Card title={t(plan ? 'programme.unplanned' : 'programme.levels.ACTIVITY')} isFlush>
-          <Tasks>{others}</Tasks>
-        </Card>
+        <TaskCard title={t(plan ? 'programme.unplanned' : 'programme.levels.ACTIVITY')}>{others}</TaskCard>
       )}
     </>
   );

@@ -86,11 +86,7 @@ function Ties({ ties }: { readonly ties: NonNullable<Cluster['ties']> }) {
     <Network of={ties}>
       <Checks
         of={[
-          {
-            text: t('programme.cycle.density', {
-              share: format.wholePercent(ties.density),
-            }),
-          },
+          { text: t('programme.cycle.density', { share: format.wholePercent(ties.density) }) },
           { text: t('programme.cycle.withoutAgent', { linked: format.number(ties.withoutAgent), members }) },
           { text: t('programme.cycle.withoutFirst', { linked: format.number(ties.withoutFirst), members }) },
         ]}

@@ -1,4 +1,4 @@
-import { Badge, Card, FoldedForm, Input, Task, Tasks } from '../../components';
+import { Badge, FoldedForm, Input, Task, TaskCard } from '../../components';
 import { PaperLink } from './paper-link';
 import type { Programme } from './query';
 import { useVisit } from '../../visit';
@@ -47,18 +47,16 @@ export function Duties({ data: { cluster, suppliers }, isPlanner }: DutiesProps)
     </FoldedForm>
   );
   return (
-    <Card title={t('programme.duties.title')} footer={add} isFlush>
-      <Tasks>
-        {duties.map(({ id, supplier, task, dueAt, outcome, evidence }) => (
-          <Task
-            title={<PaperLink evidence={evidence}>{task}</PaperLink>}
-            note={`${format.name(supplier)} · ${t('programme.deadline', { day: format.lastDay(dueAt) })}`}
-          >
-            <Badge tone={tones[outcome]}>{t(`programme.duties.outcomes.${outcome}`)}</Badge>
-            {isPlanner && settle(id, outcome)}
-          </Task>
-        ))}
-      </Tasks>
-    </Card>
+    <TaskCard title={t('programme.duties.title')} footer={add}>
+      {duties.map(({ id, supplier, task, dueAt, outcome, evidence }) => (
+        <Task
+          title={<PaperLink evidence={evidence}>{task}</PaperLink>}
+          note={`${format.name(supplier)} · ${t('programme.deadline', { day: format.lastDay(dueAt) })}`}
+        >
+          <Badge tone={tones[outcome]}>{t(`programme.duties.outcomes.${outcome}`)}</Badge>
+          {isPlanner && settle(id, outcome)}
+        </Task>
+      ))}
+    </TaskCard>
   );
 }

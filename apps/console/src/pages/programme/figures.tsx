@@ -17,7 +17,7 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
   const own = (plan?.targets ?? []).filter(
     ({ indicator, reporter }) => !indicator && (figures ?? (reporter && reporter.id === who.me?.person?.id)),
   );
-  const names = own.map(({ name }) => [name, name]);
+  const names = own.map(({ name }) => [name, name] as const);
   if (!figures && names.length === 0) return null;
   return (
     <Card title={t('programme.figures.title')} note={t('programme.figures.about')}>
@@ -40,11 +40,7 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
         submit={t('programme.figures.submit')}
       >
         {names.length > 0 ? (
-          <Input
-            name="name"
-            label={t('programme.figures.name')}
-            options={Object.fromEntries(names) as Record<string, string>}
-          />
+          <Input name="name" label={t('programme.figures.name')} options={Object.fromEntries(names)} />
         ) : (
           <Input name="name" label={t('programme.figures.name')} />
         )}

@@ -6,10 +6,8 @@ import { membersByName } from '../../parts/pickers/members-by-name';
 import { firmsDocument, type FirmReport, type FirmTotals } from './firms.query';
 import { ClusterHeader, mayPlan, type Chosen } from './header';
 
-const [people, amounts] = [
-  ['jobs', 'women', 'young'],
-  ['sales', 'exports'],
-] as const;
+const people = ['jobs', 'women', 'young'] as const;
+const amounts = ['sales', 'exports'] as const;
 const practices = [
   'WRITTEN_CONTRACTS',
   'SOCIAL_INSURANCE',
@@ -84,10 +82,8 @@ interface YearProps {
 
 function OwnReport({ values: ofYear, reports, enterpriseId }: YearProps & { readonly enterpriseId: string }) {
   const { t } = useVisit();
-  const [values, report] = [
-    { ...ofYear, enterpriseId },
-    reports.find(({ enterprise }) => enterprise?.id === enterpriseId),
-  ];
+  const values = { ...ofYear, enterpriseId };
+  const report = reports.find(({ enterprise }) => enterprise?.id === enterpriseId);
   return (
     <Card title={t('programme.firms.yours', { year: String(values.year) })} note={t('programme.firms.whoSees')}>
       <Form mutation="reportFirmFigures" values={values} submit={t('programme.firms.send')}>
@@ -129,11 +125,9 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
     firmTotals,
     firmReports: reports,
   } = (await visit.query(firmsDocument, { id: cluster.id, year })).cluster!;
-  const [values, seesTotals, totals] = [
-    { clusterId: cluster.id, year },
-    declined !== null,
-    firmTotals.find((one) => one.year === year),
-  ];
+  const values = { clusterId: cluster.id, year };
+  const seesTotals = declined !== null;
+  const totals = firmTotals.find((one) => one.year === year);
   const members = !totals && isCoordinator(visit) ? await membersByName(visit, cluster.id) : undefined;
   const tabs = years.map((one) => ({
     href: withParameter(visit, 'year', String(one)),

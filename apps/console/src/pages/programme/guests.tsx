@@ -1,12 +1,8 @@
 // The fields for trainers and workers who came to a training, and for who led it.
 import { graphql } from '../../api/graphql';
 import { Checkbox, Input, showsNextRow } from '../../components';
+import type { Named } from '../../parts/pickers/parties';
 import { useVisit, type MemberVisit } from '../../visit';
-
-interface Person {
-  readonly id: string;
-  readonly name: string | null;
-}
 
 const document = graphql(`
   query TrainedPeople {
@@ -28,7 +24,7 @@ const document = graphql(`
 `);
 
 /** Whoever was trained in any cluster can come again, or lead a later training. */
-export async function trainedPeople(visit: MemberVisit): Promise<Person[]> {
+export async function trainedPeople(visit: MemberVisit): Promise<Named[]> {
   const trainings = (await visit.query(document)).clusters?.nodes.flatMap((cluster) => cluster.trainings) ?? [];
   const all = trainings.flatMap(({ guests, trainer }) => [...(guests ?? []), ...(trainer ? [trainer] : [])]);
   const { compare } = new Intl.Collator(visit.format.language);
@@ -40,8 +36,8 @@ export async function trainedPeople(visit: MemberVisit): Promise<Person[]> {
 const newRows = 30;
 
 interface Props {
-  readonly known: readonly Person[];
-  readonly training: { readonly guests: readonly Person[] | null; readonly trainer: Person | null } | undefined;
+  readonly known: readonly Named[];
+  readonly training: { readonly guests: readonly Named[] | null; readonly trainer: Named | null } | undefined;
 }
 
 export function GuestFields({ known, training }: Props) {

@@ -1,4 +1,4 @@
-import { Badge, Card, Columns, EmptyState, LinkButton, Notice, Row, Stack, Task, Tasks } from '../../components';
+import { Badge, Card, Columns, EmptyState, LinkButton, Notice, Row, Stack, Task, TaskCard } from '../../components';
 import type { Page } from '../../page';
 import { withParameter, useMemberVisit } from '../../visit';
 import { parties, type Named } from '../../parts/pickers/parties';
@@ -71,16 +71,14 @@ function PlanTab({
           {plan && <Targets targets={plan.targets} results={targets} />}
           {version === null && <Figures clusterId={id} plan={plan} figures={isPlanner ? figures : null} />}
           {others.length > 0 && (
-            <Card title={t('programme.versions')} isFlush>
-              <Tasks>
-                {others.map((one) => (
-                  <Task
-                    title={t('programme.earlierPlan', { day: format.day(one.adoptedAt) })}
-                    href={`${linkTo('clusters', id).split('?')[0]}?version=${one.version}`}
-                  />
-                ))}
-              </Tasks>
-            </Card>
+            <TaskCard title={t('programme.versions')}>
+              {others.map((one) => (
+                <Task
+                  title={t('programme.earlierPlan', { day: format.day(one.adoptedAt) })}
+                  href={`${linkTo('clusters', id).split('?')[0]}?version=${one.version}`}
+                />
+              ))}
+            </TaskCard>
           )}
         </Stack>
       </Columns>
@@ -114,10 +112,8 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
   if (askedId === 'all') return part === 'selection' ? selectionPage(visit, all) : overviewPage(visit);
   const found = askedId === undefined ? all[0] : all.find((one) => one.id === askedId);
   if (!found) return undefined;
-  const [{ id }, cluster] = [
-    found,
-    { ...found, others: all.filter((one) => one !== found), seesAll: listed.clusterSelection !== null },
-  ];
+  const { id } = found;
+  const cluster = { ...found, others: all.filter((one) => one !== found), seesAll: listed.clusterSelection !== null };
   if (part === 'firms') return firms(visit, cluster);
   if (part === 'cycle') return cycle(visit, cluster);
   if (part === 'report') return report(visit, cluster);

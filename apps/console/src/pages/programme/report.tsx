@@ -63,7 +63,8 @@ type Target = NonNullable<ResultField<typeof document, 'cluster'>['targets']>[nu
 
 /** A cluster’s plan, targets, trainings and joint actions in a period, to print or to save for a spreadsheet. */
 export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageContent | undefined> {
-  const [{ t, format }, { id, name }] = [visit, chosen];
+  const { t, format } = visit;
+  const { id, name } = chosen;
   const { start, end } = readPeriod(visit);
   const { cluster, checkpoint } = await visit.query(document, { id, start, end });
   const { targets, results, attendance } = cluster!;

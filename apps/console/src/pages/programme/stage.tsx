@@ -1,7 +1,7 @@
 import { Card, FoldedForm, Input, Notice } from '../../components';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
-import { useMemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit } from '../../visit';
 
 const stages = ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'] as const;
 
@@ -11,7 +11,8 @@ interface StageProps {
 
 /** The stage of a cluster, and the form by which a coordinator proposes another with its evidence. */
 export function Stage({ cluster: { id: clusterId, stage, stageEvidence, proposedStage } }: StageProps) {
-  const { t, who } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t } = visit;
   const options = t.labels(
     'code',
     stages.filter((one) => one !== stage),
@@ -24,7 +25,7 @@ export function Stage({ cluster: { id: clusterId, stage, stageEvidence, proposed
       {proposedStage && (
         <Notice tone="wait">{t('programme.stage.waiting', { stage: t(`code.${proposedStage}`) })}</Notice>
       )}
-      {who.me?.roles.includes('COORDINATOR') && (
+      {isCoordinator(visit) && (
         <FoldedForm
           title={t('programme.changeStage')}
           mutation="changeClusterStage"

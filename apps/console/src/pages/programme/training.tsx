@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Checkbox, Form, FormWithReason, Input, PageHeader, Task } from '../../components';
 import type { PageContent } from '../../frame';
+import type { Named } from '../../parts/pickers/parties';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { GuestFields, trainedPeople } from './guests';
 import type { Attendance, Training } from './query';
@@ -12,10 +13,7 @@ import { joinWithDots } from '../../texts/join';
 /** Counts with their words, such as "Members: 12, Women: 7". Groups of which nobody came are left out. */
 export const describeAttendance = ({ t, format }: MemberVisit, came: Attendance): string =>
   (['members', 'guests', 'women', 'men', 'sexUnknown', 'under35'] as const)
-    .flatMap((one) => {
-      const count = came[one];
-      return !count ? [] : `${t(`programme.training.counts.${one}`)}: ${format.number(count)}`;
-    })
+    .flatMap((one) => (came[one] ? `${t(`programme.training.counts.${one}`)}: ${format.number(came[one])}` : []))
     .join(', ');
 
 interface RowProps {
@@ -120,7 +118,7 @@ interface TrainingFormProps {
   readonly cluster: RecordedCluster;
   /** The training to correct. Absent for a new one. */
   readonly training: RecordedCluster['trainings'][number] | undefined;
-  readonly members: Awaited<ReturnType<typeof membersByName>>;
+  readonly members: readonly Named[];
   readonly children: ComponentChildren;
 }
 

@@ -62,7 +62,9 @@ function Twin({
       <h3>{joinWithDots(name, territory)}</h3>
       {results.map(({ id: resultId, kind, title, happenedAt, participants, evidence }) => (
         <div>
-          <p>{evidence ? <PaperLink evidence={evidence}>{title}</PaperLink> : title}</p>
+          <p>
+            <PaperLink evidence={evidence}>{title}</PaperLink>
+          </p>
           <small>
             {joinWithDots(
               t(`programme.twins.kinds.${kind}`),

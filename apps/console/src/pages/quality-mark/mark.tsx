@@ -3,7 +3,7 @@ import { Badge, EmptyState, LinkButton, MoreActions, Row, Table } from '../../co
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
-import { useVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { Apply } from './apply';
@@ -13,7 +13,7 @@ import { withHeader } from '../../parts/page-content';
 
 /** A quality mark: who has it and until when, with the forms to apply for it, to check products, and to give it up. */
 export async function mark(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { t, linkTo, firm, who } = visit;
+  const { t, linkTo, firm } = visit;
   const ask = (after: string | null) => visit.query(markDocument, { id, firm: firm?.id ?? null, after });
   const { qualityMark, proposals } = await ask(null);
   if (!qualityMark) return undefined;
@@ -21,7 +21,7 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
   const found = { ...qualityMark, holders };
   const { requirements, evidence } = found.criteria.at(-1)!;
   // Coordinators can apply for any member that signed a paper.
-  const members = !firm && who.me?.roles.includes('COORDINATOR') ? await membersByName(visit) : [];
+  const members = !firm && isCoordinator(visit) ? await membersByName(visit) : [];
   const actions = (
     <>
       {evidence.path && (

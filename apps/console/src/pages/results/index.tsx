@@ -1,7 +1,7 @@
 import { campaignSales, groupBy } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, EmptyState, Notice, Task, Tasks, Download } from '../../components';
+import { Card, EmptyState, Notice, Task, TaskCard, Download } from '../../components';
 import type { Page } from '../../page';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
@@ -124,13 +124,11 @@ async function loadNetwork(visit: MemberVisit, period: Period, clusters: Cluster
   const { t, linkTo } = visit;
   if (clusters.length > 1)
     return (
-      <Card title={t('results.network')} isFlush>
-        <Tasks>
-          {clusters.map(({ id, name }) => (
-            <Task icon="share" title={name} href={`${withParameter(visit, 'cluster', id)}#network`} />
-          ))}
-        </Tasks>
-      </Card>
+      <TaskCard title={t('results.network')}>
+        {clusters.map(({ id, name }) => (
+          <Task icon="share" title={name} href={`${withParameter(visit, 'cluster', id)}#network`} />
+        ))}
+      </TaskCard>
     );
   const id = clusters[0]?.id;
   const data = id ? await visit.query(networkDocument, { id, ...period }) : undefined;

@@ -1,7 +1,6 @@
 // The keys with which other programs read the association's events.
 import { graphql, type ResultRow } from '../../api/graphql';
 import {
-  Badge,
   Card,
   Checkbox,
   EmptyState,
@@ -100,7 +99,7 @@ function Keys({ keys }: { readonly keys: readonly Key[] }) {
           label: t('common.status'),
           place: 'key',
           value: ({ status }) => t(`keys.statuses.${status}`),
-          cell: ({ status }) => <Badge tone={tones[status]}>{t(`keys.statuses.${status}`)}</Badge>,
+          tone: ({ status }) => tones[status],
         },
         maker: { label: t('keys.madeBy'), value: ({ madeBy }) => format.name(madeBy) },
         used: {

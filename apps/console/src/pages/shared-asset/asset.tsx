@@ -1,3 +1,4 @@
+import { days } from '@jointly/kernel';
 import type { PageContent } from '../../frame';
 import { shift } from '../../texts/moments';
 import { firmShown, isStaff, type MemberVisit } from '../../visit';
@@ -11,8 +12,6 @@ import { fundingTab, settingsTab, setUpTab } from './set-up';
 import { upkeepTab } from './upkeep';
 import { AssetContext } from './asset-visit';
 
-const week = 7 * 86_400_000;
-
 const tabs = { finances: financesTab, upkeep: upkeepTab, runs: runsTab, funding: fundingTab, settings: settingsTab };
 
 /** `/equipment/<id>/…`: an asset's free times and bookings, or the steps before it is in use, or one of its other tabs. */
@@ -21,7 +20,7 @@ export async function asset(member: MemberVisit, id: string, tab?: string): Prom
   const firm = firmShown(member);
   // How many weeks later than now the shown week begins.
   const later = Math.min(12, Math.max(0, Number(member.address.searchParams.get('later')) || 0));
-  const inWeeks = (count: number): string => shift(member.format.now, count * week);
+  const inWeeks = (count: number): string => shift(member.format.now, days(7 * count));
   const from = inWeeks(later);
   const data = await member.query(assetDocument, {
     id,

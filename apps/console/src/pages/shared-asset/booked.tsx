@@ -1,5 +1,5 @@
 import { loadAll } from '../../api/all';
-import { Badge, Card, EmptyState, FoldedForm, Form, Input, Row, Stack, Table, Task, Tasks } from '../../components';
+import { EmptyState, FoldedForm, Form, Input, Row, Stack, Table, Task, TaskCard } from '../../components';
 import { isStaff, isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { bookingsDocument, type Asset, type AssetProps, type Booking } from './asset.query';
 import { buildChoice } from './hours';
@@ -26,10 +26,6 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
   const { t, format, firm } = visit;
   const rows = bookings.filter(({ status }) => status !== 'DISPLACED');
   if (rows.length === 0 && !isStaff(visit)) return null;
-  const statusOf = (one: Booking) =>
-    t(
-      `equipment.statuses.${needsApproval(asset, one) ? 'REQUESTED' : (one.status as 'HELD' | 'CONFIRMED' | 'WAITLISTED')}`,
-    );
   const isOwn = ({ enterprise }: Booking) => firm !== undefined && enterprise?.id === firm.id;
   const showsOthers = !rows.every(isOwn);
   return (
@@ -53,8 +49,8 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
         },
         status: {
           label: t('funding.status'),
-          value: statusOf,
-          cell: (one) => <Badge tone={one.status === 'CONFIRMED' ? 'good' : 'wait'}>{statusOf(one)}</Badge>,
+          value: (one) => t(`equipment.statuses.${needsApproval(asset, one) ? 'REQUESTED' : (one.status as 'HELD')}`),
+          tone: (one) => (one.status === 'CONFIRMED' ? 'good' : 'wait'),
           place: 'key',
         },
         cost: rows.some((one) => one.expectedCharge) && {
@@ -82,16 +78,14 @@ export function Displaced({ bookings }: Listed) {
   const displaced = bookings.filter(({ status }) => status === 'DISPLACED');
   if (displaced.length === 0) return null;
   return (
-    <Card title={t('equipment.displaced.title')} note={t('equipment.displaced.help')} isFlush>
-      <Tasks>
-        {displaced.map(({ enterprise, ...booked }) => (
-          <Task
-            title={`${format.weekday(booked.start)}, ${format.span(booked)}`}
-            note={enterprise?.id !== firm?.id && format.name(enterprise)}
-          />
-        ))}
-      </Tasks>
-    </Card>
+    <TaskCard title={t('equipment.displaced.title')} note={t('equipment.displaced.help')}>
+      {displaced.map(({ enterprise, ...booked }) => (
+        <Task
+          title={`${format.weekday(booked.start)}, ${format.span(booked)}`}
+          note={enterprise?.id !== firm?.id && format.name(enterprise)}
+        />
+      ))}
+    </TaskCard>
   );
 }
 

@@ -1,4 +1,5 @@
 import { Columns, Stack } from '../../components';
+import { isOpen } from '../../parts/funding/steps';
 import { isStaff, isCoordinator, VisitContext, type MemberVisit } from '../../visit';
 import { Contribution } from '../../parts/funding/contribution';
 import { Gain, provenSaving } from '../../parts/money/gain';
@@ -54,7 +55,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
   );
   const aside = (
     <>
-      {firm && asset.fundings.at(-1)?.outcome === null && <Contribution firm={firm} action={asset} />}
+      {firm && isOpen(asset) && <Contribution firm={firm} action={asset} />}
       {firm && (
         <Gain
           of={provenSaving(data.savings)?.realised}

@@ -1,3 +1,4 @@
+import { days } from '@jointly/kernel';
 import { Card, Facts, Form, Input, LinkButton, Stack } from '../../components';
 import { shift } from '../../texts/moments';
 import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
@@ -9,7 +10,6 @@ import { useAssetVisit } from './asset-visit';
 type Day = Asset['week']['days'][number];
 
 const daysShown = 7;
-const dayLength = 86_400_000;
 
 interface ShownDay {
   readonly day: Day;
@@ -24,7 +24,7 @@ function listDays({ format }: MemberVisit, asset: Asset, from: string): ShownDay
   // A booking can go on into the next day, so free times of several days are joined.
   const freeTimes = joined(ahead.flatMap((day) => day.free));
   // Nobody can book later than this.
-  const horizon = shift(format.now, asset.rules.horizonDays * dayLength);
+  const horizon = shift(format.now, days(asset.rules.horizonDays));
   return ahead.slice(0, daysShown).flatMap((day) => {
     const choices = listChoices(day.free, freeTimes, asset);
     if (choices.length > 0) return { day, choices, isFull: false };
@@ -48,11 +48,11 @@ interface DaysProps extends AssetProps {
 export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
   const visit = useAssetVisit();
   const { t, format } = visit;
-  const days = listDays(visit, asset, from);
+  const shown = listDays(visit, asset, from);
   const refusedStart = visit.refused?.form.get('start');
   return (
     <Card
-      title={t(days.some(({ isFull }) => !isFull) ? 'equipment.booking.freeTimes' : 'equipment.booking.noFreeTimes')}
+      title={t(shown.some(({ isFull }) => !isFull) ? 'equipment.booking.freeTimes' : 'equipment.booking.noFreeTimes')}
       action={
         <LinkButton href={withParameter(visit, 'later', `${later + 1}`)} look="quiet">
           {t('equipment.booking.laterDays')}
@@ -61,7 +61,7 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
     >
       {!firm && (
         <Facts
-          of={days.map((one) => [
+          of={shown.map((one) => [
             format.weekday(one.day.span.start),
             one.choices.map((choice) => describeTime(visit, one, choice)).join(', '),
           ])}
@@ -69,7 +69,7 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
       )}
       {firm && (
         <Stack isTight>
-          {days.flatMap((one) =>
+          {shown.flatMap((one) =>
             one.choices.map((choice) => (
               <details name="free" open={choice.starts.some((start) => start === refusedStart)}>
                 <summary>

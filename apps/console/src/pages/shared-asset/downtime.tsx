@@ -36,11 +36,11 @@ export function Downtime({ asset }: DowntimeProps) {
   const visit = useAssetVisit();
   const { t } = visit;
   const fields = {
-    reportDowntime: () => (
+    reportDowntime: (
       <>
         <Input
           name="cause"
-          label={visit.t('common.reason')}
+          label={t('common.reason')}
           options={t.labels('equipment.causes', ['BREAKDOWN', 'MAINTENANCE', 'INSPECTION', 'OTHER'])}
         />
         <WhenField asset={asset} />
@@ -52,14 +52,14 @@ export function Downtime({ asset }: DowntimeProps) {
         <Input name="note" label={t('equipment.damageNote')} />
       </>
     ),
-    endDowntime: () => <WhenField asset={asset} />,
+    endDowntime: <WhenField asset={asset} />,
   };
   return (
     <NextSteps
       steps={(['endDowntime'] as const).filter((step) => maySend(asset, step))}
       also={(['reportDowntime'] as const).filter((step) => maySend(asset, step))}
       values={{ assetId: asset.id }}
-      fieldsOf={(step) => fields[step]()}
+      fieldsOf={(step) => fields[step]}
     />
   );
 }

@@ -1,8 +1,8 @@
 // What an asset earns and costs, and how much it is used.
+import { days } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { maySend } from '../../api/mutations';
 import {
-  Badge,
   Card,
   Columns,
   EmptyState,
@@ -15,6 +15,7 @@ import {
   Stats,
   Table,
 } from '../../components';
+import { shift } from '../../texts/moments';
 import { useVisit, type MemberVisit } from '../../visit';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { PartLink } from '../../parts/funding/part-link';
@@ -25,12 +26,10 @@ import { suppliersFor } from './set-up';
 import { rateInWords } from './tariff';
 import { withoutSign, isZero } from '../../parts/money/amounts';
 
-const year = 365 * 86_400_000;
-
 /** The last twelve months, including this moment. */
 export async function loadStatement(visit: MemberVisit, { id }: Asset) {
-  const now = Date.parse(visit.format.now) + 1;
-  const [start, end] = [new Date(now - year).toISOString(), new Date(now).toISOString()];
+  const end = shift(visit.format.now, 1);
+  const start = shift(end, -days(365));
   return (await visit.query(statementDocument, { id, start, end })).sharedAsset?.statement;
 }
 
@@ -99,10 +98,7 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
                   t('equipment.figures.downtime'),
                   format.number(utilisation.downtimeHours, { maximumFractionDigits: 1 }),
                 ],
-                [
-                  t('equipment.figures.noShows'),
-                  t('equipment.figures.some', { k: utilisation.noShows.k, n: utilisation.noShows.n }),
-                ],
+                [t('equipment.figures.noShows'), t('equipment.figures.some', utilisation.noShows)],
               ]}
             />
           </Card>
@@ -119,7 +115,7 @@ function Costs({ asset, rows }: AssetProps & { readonly rows: readonly Cost[] })
   const statusOf = ({ voidedAt, awaitsApproval }: Cost) =>
     voidedAt ? 'VOIDED' : awaitsApproval ? 'WAITING' : 'COUNTED';
   const tones = { COUNTED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
-  const status = (cost: Cost) => t(`campaign.costStatuses.${statusOf(cost)}`);
+
   return (
     <Table
       title={t('equipment.runningCosts')}
@@ -136,8 +132,8 @@ function Costs({ asset, rows }: AssetProps & { readonly rows: readonly Cost[] })
         day: { label: t('common.date'), value: (one) => ({ at: one.incurredAt }) },
         status: {
           label: t('funding.status'),
-          value: status,
-          cell: (one) => <Badge tone={tones[statusOf(one)]}>{status(one)}</Badge>,
+          value: (one) => t(`campaign.costStatuses.${statusOf(one)}`),
+          tone: (one) => tones[statusOf(one)],
         },
         amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
         actions: maySend(asset, 'recordAssetCost') && {

@@ -4,7 +4,7 @@ import { isStaff, useVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { OutOfService } from './downtime';
 import { priceWaits } from './steps';
-import { currentTariff, rateInWords } from './tariff';
+import { memberRateInWords } from './tariff';
 import { useAssetVisit } from './asset-visit';
 
 const tones = {
@@ -37,9 +37,9 @@ export const isBeingSetUp = ({ phase }: Asset): boolean => ['PROPOSED', 'FUNDING
 /** The name, price and state of an asset, and the tabs of its pages. */
 export function Header({ asset }: AssetProps) {
   const visit = useAssetVisit();
-  const { t, format, linkTo, who } = visit;
+  const { t, linkTo, who } = visit;
   const { id, title, phase, fundings, custodians } = asset;
-  const tariff = currentTariff(asset, format.now);
+
   const tab = (name: 'finances' | 'upkeep' | 'runs' | 'funding' | 'settings') => ({
     href: linkTo('equipment', id, name),
     label: t(`equipment.tabs.${name}`),
@@ -62,7 +62,7 @@ export function Header({ asset }: AssetProps) {
         title={title}
         badge={<PhaseBadge of={asset} />}
         actions={<MoreActions of={asset} />}
-        note={tariff && rateInWords(visit, asset, tariff.member, tariff.basis)}
+        note={memberRateInWords(visit, asset)}
       />
       {!isUsed && (
         <Steps

@@ -5,7 +5,7 @@ import { addMachine } from './add';
 import { asset } from './asset';
 import { PhaseBadge, getPhase } from './header';
 import { isCoordinator, type MemberVisit } from '../../visit';
-import { currentTariff, rateInWords } from './tariff';
+import { memberRateInWords } from './tariff';
 import { withHeader } from '../../parts/page-content';
 import { route, forCoordinators } from '../../page';
 import type { PageContent } from '../../frame';
@@ -42,7 +42,7 @@ const document = graphql(`
 export const equipment = route({ '': assetList, new: forCoordinators(addMachine) }, asset);
 
 async function assetList(visit: MemberVisit): Promise<PageContent> {
-  const { t, format, linkTo } = visit;
+  const { t, linkTo } = visit;
   const rows = await loadAll(async (after) => (await visit.query(document, { after })).sharedAssets);
   const title = t('equipment.title');
   const add = isCoordinator(visit) && (
@@ -50,10 +50,7 @@ async function assetList(visit: MemberVisit): Promise<PageContent> {
       {t('equipment.add')}
     </LinkButton>
   );
-  const priceOf = (one: (typeof rows)[number]) => {
-    const tariff = currentTariff(one, format.now);
-    return tariff && rateInWords(visit, one, tariff.member, tariff.basis);
-  };
+
   return withHeader(
     { title, actions: rows.length > 0 && add },
     <Table
@@ -67,7 +64,7 @@ async function assetList(visit: MemberVisit): Promise<PageContent> {
       }
       columns={{
         name: { label: t('common.name'), value: (one) => one.title, href: (one) => linkTo('equipment', one.id) },
-        price: { label: t('equipment.prices.member'), value: priceOf, place: 'full' },
+        price: { label: t('equipment.prices.member'), value: (one) => memberRateInWords(visit, one), place: 'full' },
         status: {
           label: t('funding.status'),
           value: (one) => t(`equipment.phases.${getPhase(one)}`),

@@ -1,4 +1,5 @@
-import { Badge, Card, Field, LinkButton, Row, Task, Tasks } from '../../components';
+import { Badge, Field, LinkButton, Row, Task, TaskCard } from '../../components';
+import type { Named } from '../../parts/pickers/parties';
 import { withParameter, isCoordinator, type Firm, type MemberVisit } from '../../visit';
 import { termsInWords } from '../../parts/approvals/decisions';
 import { membersByName } from '../../parts/pickers/members-by-name';
@@ -6,7 +7,7 @@ import type { Asset } from './asset.query';
 import { useAssetVisit } from './asset-visit';
 
 interface ChoiceProps {
-  readonly members: readonly { readonly id: string; readonly name: string | null }[] | undefined;
+  readonly members: readonly Named[] | undefined;
 }
 
 /**
@@ -17,10 +18,7 @@ export const membersToBookFor = async (visit: MemberVisit): Promise<ChoiceProps[
   visit.address.searchParams.has('member') && isCoordinator(visit) ? membersByName(visit) : undefined;
 
 /** The chosen member. */
-export function findChosenMember(
-  visit: MemberVisit,
-  members: readonly { readonly id: string; readonly name: string | null }[] | undefined,
-): Firm | undefined {
+export function findChosenMember(visit: MemberVisit, members: ChoiceProps['members']): Firm | undefined {
   const found = members?.find(({ id }) => id === visit.address.searchParams.get('member'));
   return found && { id: found.id, name: visit.format.name(found) };
 }
@@ -58,14 +56,12 @@ export function WaitingOnPaper({ asset, toDecide }: WaitingProps) {
   );
   if (waiting.length === 0) return null;
   return (
-    <Card isFlush>
-      <Tasks>
-        {waiting.map(({ enterprise, terms }) => (
-          <Task title={format.name(enterprise)} note={termsInWords(visit, terms)}>
-            <Badge tone="wait">{t('equipment.statuses.REQUESTED')}</Badge>
-          </Task>
-        ))}
-      </Tasks>
-    </Card>
+    <TaskCard>
+      {waiting.map(({ enterprise, terms }) => (
+        <Task title={format.name(enterprise)} note={termsInWords(visit, terms)}>
+          <Badge tone="wait">{t('equipment.statuses.REQUESTED')}</Badge>
+        </Task>
+      ))}
+    </TaskCard>
   );
 }

@@ -1,6 +1,6 @@
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Badge, EmptyState, LinkButton, loadPage, Row, Table } from '../../components';
+import { EmptyState, LinkButton, loadPage, Row, Table } from '../../components';
 import { PartLink } from '../../parts/funding/part-link';
 import type { Asset } from './asset.query';
 import type { MemberVisit } from '../../visit';
@@ -90,7 +90,8 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
         },
         status: {
           label: t('funding.status'),
-          cell: ({ status }) => <Badge tone={tones[status]}>{t(`equipment.runs.${status}`)}</Badge>,
+          cell: ({ status }) => t(`equipment.runs.${status}`),
+          tone: ({ status }) => tones[status],
           place: 'key',
         },
         own: firm && { label: firm.name, value: (run) => ownPart(run)?.quantity },

@@ -20,13 +20,16 @@ export const priceWaits = (asset: Asset): boolean =>
 
 type Step = keyof ReturnType<typeof fieldsFor>;
 
-interface StepsProps extends AssetProps {
+interface PurchaseProps extends AssetProps {
   readonly suppliers?: Suppliers | undefined;
+}
+
+interface StepsProps extends PurchaseProps {
   readonly next?: readonly Step[];
   readonly also?: readonly Step[];
 }
 
-const fieldsFor = ({ t }: MemberVisit, { asset, suppliers }: AssetProps & Pick<StepsProps, 'suppliers'>) => ({
+const fieldsFor = ({ t }: MemberVisit, { asset, suppliers }: PurchaseProps) => ({
   recordAcquisition: <PurchaseFields asset={asset} suppliers={suppliers} />,
   setTariff: <TariffFields asset={asset} />,
   declareHireBaseline: <HirePriceFields asset={asset} />,
@@ -75,7 +78,7 @@ export const stepsBeforeService = (asset: Asset): Step[] =>
     declareHireBaseline: asset.phase === 'ACQUIRED' && asset.hireBaselines.length === 0,
   });
 
-function PurchaseFields({ asset: { currency, fundings }, suppliers }: Pick<StepsProps, 'asset' | 'suppliers'>) {
+function PurchaseFields({ asset: { currency, fundings }, suppliers }: PurchaseProps) {
   const { t } = useVisit();
   const granted = fundings.findLast(({ outcome }) => outcome === 'REACHED')?.granted;
   const hasGrants = isAboveZero(granted);

@@ -2,12 +2,13 @@ import { Card, Facts, Hidden, Input } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { shift } from '../../texts/moments';
 import { useVisit, type Visit } from '../../visit';
-import type { Asset } from './asset.query';
+import type { Asset, AssetProps } from './asset.query';
 
-const amounts = ['nonMember', 'minimumCharge', 'noShowFee', 'lateReleaseFee'] as const;
+const fees = ['minimumCharge', 'noShowFee', 'lateReleaseFee'] as const;
+const amounts = ['nonMember', ...fees] as const;
 
 /** A new tariff replaces the whole of the last one. So the form shows all of that, and begins with its values. */
-export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }: { readonly asset: Asset }) {
+export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }: AssetProps) {
   const { t, format } = useVisit();
   const last = tariffs.at(-1);
   // Members with bookings first get time to give them back for nothing: the hours until the cut-off and one day. One
@@ -57,50 +58,49 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
   );
 }
 
+type Per = 'HOUR' | 'METER' | 'BOOKING';
+
 /** "120.00 ETB per hour" */
 export const rateInWords = (
   { t, format }: Visit,
   { meterUnit }: Pick<Asset, 'meterUnit'>,
   rate: Money,
-  per: 'HOUR' | 'METER' | 'BOOKING',
+  per: Per,
 ): string => `${format.quoted(rate)} ${rate.currency} ${t(`equipment.per.${per}`, { unit: meterUnit ?? '' })}`;
 
-export const currentTariff = <Tariff extends { readonly startsAt: string }>(
-  { tariffs }: { readonly tariffs: readonly Tariff[] },
-  now: string,
-) => tariffs.findLast(({ startsAt }) => startsAt <= now);
+type Tariff = Pick<Asset['tariffs'][number], 'startsAt' | 'member' | 'basis'>;
+
+const findCurrent = <One extends Tariff>(tariffs: readonly One[], now: string) =>
+  tariffs.findLast(({ startsAt }) => startsAt <= now);
+
+/** What members pay now; undefined if nothing. */
+export function memberRateInWords(visit: Visit, asset: Pick<Asset, 'meterUnit'> & { tariffs: readonly Tariff[] }) {
+  const tariff = findCurrent(asset.tariffs, visit.format.now);
+  return tariff && rateInWords(visit, asset, tariff.member, tariff.basis);
+}
 
 /** What use costs now, the price that comes next, and the price of hiring elsewhere. */
-export function Prices({ asset }: { readonly asset: Asset }) {
+export function Prices({ asset }: AssetProps) {
   const visit = useVisit();
   const { t, format } = visit;
-  const [tariff, hire] = [currentTariff(asset, format.now), asset.hireBaselines.at(-1)];
+  const [tariff, hire] = [findCurrent(asset.tariffs, format.now), asset.hireBaselines.at(-1)];
+  const rate = (amount: Money, per: Per) => rateInWords(visit, asset, amount, per);
   const coming = asset.tariffs.filter(({ startsAt }) => startsAt > format.now);
-  const fees = amounts.slice(1) as Exclude<(typeof amounts)[number], 'nonMember'>[];
+
   return (
     <Card title={t('equipment.prices.title')}>
       <Facts
         of={[
-          [
-            t('equipment.prices.member'),
-            tariff ? rateInWords(visit, asset, tariff.member, tariff.basis) : t('equipment.prices.free'),
-          ],
-          tariff &&
-            asset.rules.nonMembers && [
-              t('equipment.prices.nonMember'),
-              rateInWords(visit, asset, tariff.nonMember, tariff.basis),
-            ],
+          [t('equipment.prices.member'), memberRateInWords(visit, asset) ?? t('equipment.prices.free')],
+          tariff && asset.rules.nonMembers && [t('equipment.prices.nonMember'), rate(tariff.nonMember, tariff.basis)],
           ...fees.map((name) => [t(`equipment.prices.${name}`), tariff?.[name] && format.money(tariff[name])] as const),
           ...coming.map(
             ({ startsAt, member, basis }) =>
-              [
-                t('equipment.priceFrom', { day: format.shortDay(startsAt) }),
-                rateInWords(visit, asset, member, basis),
-              ] as const,
+              [t('equipment.priceFrom', { day: format.shortDay(startsAt) }), rate(member, basis)] as const,
           ),
           hire && [
             t(hire.verifiedAt ? 'equipment.prices.hire' : 'equipment.prices.hireUnverified'),
-            rateInWords(visit, asset, hire.rate, hire.per),
+            rate(hire.rate, hire.per),
           ],
         ]}
       />
@@ -109,7 +109,7 @@ export function Prices({ asset }: { readonly asset: Asset }) {
 }
 
 /** What hiring such an asset costs elsewhere. Members' savings are measured against it. */
-export function HirePriceFields({ asset: { currency, meterUnit, tariffs } }: { readonly asset: Asset }) {
+export function HirePriceFields({ asset: { currency, meterUnit, tariffs } }: AssetProps) {
   const { t, format } = useVisit();
   const units = meterUnit ? (['HOUR', 'METER'] as const) : (['HOUR'] as const);
   return (

@@ -1,4 +1,4 @@
-import { Card, Task, Tasks } from '../../components';
+import { Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
@@ -11,12 +11,10 @@ export function choiceOfFirm(
   if (firm || !me || me.roles.length > 0 || me.enterprises.length === 0) return undefined;
   return withHeader(
     { title: t('frame.chooseFirm'), isNarrow: true },
-    <Card isFlush>
-      <Tasks>
-        {me.enterprises.map(({ id, name }) => (
-          <Task title={format.name(name)} href={linkAs(id, ...path)} />
-        ))}
-      </Tasks>
-    </Card>,
+    <TaskCard>
+      {me.enterprises.map(({ id, name }) => (
+        <Task title={format.name(name)} href={linkAs(id, ...path)} />
+      ))}
+    </TaskCard>,
   );
 }

@@ -1,4 +1,5 @@
 // What one person entered about people, for the second person to check.
+import { partition } from 'es-toolkit';
 import { unlessWithheld } from '../../api/withheld';
 import { Form } from '../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
@@ -48,7 +49,7 @@ export function ApprovePeople({ all, sheets }: PeopleProps) {
 function ownHandoverLast({ who }: MemberVisit, all: readonly Waiting[]): Waiting[] {
   const replacesViewer = ({ changes }: Waiting): boolean =>
     changes?.find(({ field }) => field === 'predecessorId')?.after[0]?.text === who.me?.person?.name;
-  return [...all.filter((one) => !replacesViewer(one)), ...all.filter(replacesViewer)];
+  return partition(all, (one) => !replacesViewer(one)).flat();
 }
 
 /**

@@ -1,6 +1,6 @@
 // Requests that no longer wait, the latest first.
 import { graphql } from '../../api/graphql';
-import { Badge, loadPage, Table } from '../../components';
+import { loadPage, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 import { getQuestion } from '../../parts/approvals/decisions';
@@ -46,9 +46,11 @@ const tones = { ACCEPTED: 'good', REJECTED: 'bad', LAPSED: undefined, OPEN: 'wai
 
 export async function decidedRequests(visit: MemberVisit) {
   const { t, format, linkTo } = visit;
-  const rows = await loadPage(visit, async ({ first, after }, { show }) => {
-    return (await visit.query(document, { first, after, mine: show === 'mine' })).allProposals;
-  });
+  const rows = await loadPage(
+    visit,
+    async ({ first, after }, { show }) =>
+      (await visit.query(document, { first, after, mine: show === 'mine' })).allProposals,
+  );
   return (
     <Table
       name={t('tasks.done')}
@@ -66,7 +68,8 @@ export async function decidedRequests(visit: MemberVisit) {
         amount: { label: t('change.field.amount'), value: (one) => one.amount },
         status: {
           label: t('change.field.outcome'),
-          cell: ({ status }) => <Badge tone={tones[status]}>{t(`tasks.statuses.${status}`)}</Badge>,
+          cell: ({ status }) => t(`tasks.statuses.${status}`),
+          tone: ({ status }) => tones[status],
           place: 'key',
         },
       }}

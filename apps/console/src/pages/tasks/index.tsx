@@ -140,11 +140,11 @@ interface AboutProps {
 function About({ proposal, waiting }: AboutProps) {
   const { t, linkTo } = useMemberVisit();
   const task = waiting.find(({ subject }) => subject?.id === proposal.id)?.subject;
-  const path = task?.__typename === 'Proposal' ? getDecisionPath(task) : [];
+  const about = task?.__typename === 'Proposal' && getDecisionPath(task).length > 1 && task;
   return (
     <>
-      {task?.__typename === 'Proposal' && path.length > 1 && (
-        <LinkButton href={linkTo(...path)}>{titleAbout(task) ?? t('tasks.open')}</LinkButton>
+      {about && (
+        <LinkButton href={linkTo(...getDecisionPath(about))}>{titleAbout(about) ?? t('tasks.open')}</LinkButton>
       )}
       <SupplierRecord of={proposal.supplier} />
     </>

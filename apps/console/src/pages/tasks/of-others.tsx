@@ -1,5 +1,6 @@
 // What other officers have to do, since when, and whom to call.
 import type { ResultOf } from 'gql.tada';
+import { uniqBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import { EmptyState, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
@@ -23,14 +24,14 @@ export const othersTaskFields = graphql(
 );
 
 /** Payments that wait are one task, which began with the first of them. */
-export const listOthersTasks = (visit: MemberVisit, all: readonly ResultOf<typeof othersTaskFields>[] | null) =>
-  (all ?? [])
-    .flatMap((task) => listToDos(visit, [task]).map((toDo) => ({ ...task, ...toDo })))
-    .filter(
-      (one, place, rows) => rows.findIndex(({ title, href }) => title === one.title && href === one.href) === place,
-    )
+export function listOthersTasks(visit: MemberVisit, all: readonly ResultOf<typeof othersTaskFields>[] | null) {
+  const rows = (all ?? []).flatMap((task) => listToDos(visit, [task]).map((toDo) => ({ ...task, ...toDo })));
+  return uniqBy(rows, ({ title, href }) => `${href} ${title}`).map((one) => ({
+    ...one,
     // Only people who keep the accounts can open the pages on which payments are entered.
-    .map((one) => ({ ...one, href: one.command !== 'enterPayments' || keepsBooks(visit) ? one.href : undefined }));
+    href: one.command !== 'enterPayments' || keepsBooks(visit) ? one.href : undefined,
+  }));
+}
 
 type Row = ReturnType<typeof listOthersTasks>[number] & { readonly association?: string | undefined };
 

@@ -72,7 +72,8 @@ export function valueInWords(visit: Visit, value: Value): string | undefined {
   const { t, format } = visit;
   const { field, type, text, at, money, unitPrice, quantity } = value;
   if (at) return momentInWords(visit, field, at);
-  if (money ?? unitPrice) return format.money((money ?? unitPrice)!);
+  const amount = money ?? unitPrice;
+  if (amount) return format.money(amount);
   if (quantity) return format.quantity(quantity);
   if (text === null) return type === 'TEXT' || namesParty.test(field) ? t('common.erasedName') : undefined;
   if (type === 'CODE' || type === 'FLAG') return codeInWords(visit, field, text);

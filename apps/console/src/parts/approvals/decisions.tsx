@@ -55,10 +55,7 @@ export function ApproveTogether<One extends Listed>({ all, title, progress, chil
   const { t, format } = useVisit();
   const nameOf = (one: One) => format.name(props.nameOf(one));
   const { proposedBy, proposedAt, evidence } = all[0]!;
-  const from = t('decision.from', {
-    name: format.name(proposedBy),
-    day: format.shortDay(proposedAt),
-  });
+  const from = t('decision.from', { name: format.name(proposedBy), day: format.shortDay(proposedAt) });
   const names = Object.fromEntries(all.map((one) => [one.id, nameOf(one)]));
   return (
     <Card

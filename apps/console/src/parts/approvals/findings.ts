@@ -1,5 +1,6 @@
 // What an auditor finds, as a sentence with its figures.
 import type { ResultOf } from 'gql.tada';
+import { compact } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import type { Visit } from '../../visit';
 
@@ -70,9 +71,7 @@ type Figures = Pick<Finding, 'rule' | 'variant'> &
 export function findingInWords({ t, format }: Visit, finding: Figures): string {
   const { rule, variant, parts, subject, amount, limit, price, usualPrice, hours, supplier, enterprise } = finding;
   const priceOf = (one: Finding['price'] | undefined) => (one ? `${format.price(one)} ${one.currency}` : '');
-  const names = [supplier, enterprise, ...(finding.persons ?? [])].flatMap((party) =>
-    party ? format.name(party) : [],
-  );
+  const names = compact([supplier, enterprise, ...(finding.persons ?? [])]).map(format.name);
   const values = {
     variant: variant ?? '',
     title: parts[0]?.title ?? '',

@@ -1,6 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Task, Tasks } from '../../components';
+import { Task, TaskCard } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import { termsInWords } from './decisions';
 import { useMemberVisit } from '../../visit';
@@ -34,17 +34,15 @@ export function RejectedPapers({ of: { rejectedPapers } }: RejectedPapersProps) 
   const { t, format } = visit;
   if (rejectedPapers.length === 0) return null;
   return (
-    <Card title={t('approval.rejectedPapers')} isFlush>
-      <Tasks>
-        {rejectedPapers.map(({ proposedAt, reason, enterprise, supplier, terms }) => (
-          <Task
-            icon="cross"
-            tone="bad"
-            title={joinWithCommas(format.name(enterprise ?? supplier), termsInWords(visit, terms))}
-            note={joinWithCommas(format.day(proposedAt), reason)}
-          />
-        ))}
-      </Tasks>
-    </Card>
+    <TaskCard title={t('approval.rejectedPapers')}>
+      {rejectedPapers.map(({ proposedAt, reason, enterprise, supplier, terms }) => (
+        <Task
+          icon="cross"
+          tone="bad"
+          title={joinWithCommas(format.name(enterprise ?? supplier), termsInWords(visit, terms))}
+          note={joinWithCommas(format.day(proposedAt), reason)}
+        />
+      ))}
+    </TaskCard>
   );
 }

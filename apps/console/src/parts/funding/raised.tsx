@@ -78,7 +78,7 @@ export function Contributors({ action }: { readonly action: Funded }) {
         status: {
           label: t('funding.status'),
           value: (one) => t(`funding.statuses.${one.status}`),
-          cell: (one) => <Badge tone={statusTones[one.status]}>{t(`funding.statuses.${one.status}`)}</Badge>,
+          tone: (one) => statusTones[one.status],
         },
         pledged: { label: t('funding.statuses.PLEDGED'), value: (one) => one.pledged, total: true, place: 'key' },
         share: rows.some(({ share }) => share) && { label: t('funding.share'), value: (one) => one.share, total: true },

@@ -1,6 +1,7 @@
 import { maySend } from '../../api/mutations';
 import { Input } from '../../components';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
+import type { Named } from '../pickers/parties';
 import { NextSteps } from '../tasks/next-steps';
 import { membersByName } from '../pickers/members-by-name';
 import type { Funded } from './query';
@@ -17,7 +18,7 @@ export const membersToPledgeFor = async (visit: MemberVisit, action: Funded) =>
 
 interface FundingStepsProps {
   readonly action: Funded;
-  readonly members: Awaited<ReturnType<typeof membersToPledgeFor>>;
+  readonly members: readonly Named[];
   /** Whether asking for money is the next step. */
   readonly needsMoney: boolean;
   /** The target that is suggested. */

@@ -1,8 +1,8 @@
 // The lists of purchases, sales, campaigns and consortia.
-import { Badge, EmptyState, LinkButton, Table, type IconName } from '../../components';
+import { EmptyState, LinkButton, Table, type IconName } from '../../components';
 import type { PageContent } from '../../frame';
 import type { StageProgress } from './progress';
-import type { MemberVisit } from '../../visit';
+import { isCoordinator, type MemberVisit } from '../../visit';
 import { PeriodForm, readPeriod } from '../pickers/period';
 import { withHeader } from '../page-content';
 
@@ -37,9 +37,9 @@ type Kind = 'purchases' | 'sales' | 'campaigns' | 'consortia';
 
 /** All joint actions of one kind. Those that are running come first. */
 export function jointActionList(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly Listed[]): PageContent {
-  const { t, linkTo, who } = visit;
+  const { t, linkTo } = visit;
   const title = t(`navigation.to.${kind}`);
-  const start = who.me?.roles.includes('COORDINATOR') && (
+  const start = isCoordinator(visit) && (
     <LinkButton href={linkTo(kind, 'new')} look="primary" icon="add">
       {t(`jointActions.start.${kind}`)}
     </LinkButton>
@@ -82,7 +82,7 @@ export function jointActionList(visit: MemberVisit, kind: Kind, icon: IconName, 
           stage: {
             label: t('print.columns.stage'),
             value: (one) => one.stage,
-            cell: (one) => <Badge tone={one.isOver ? undefined : 'good'}>{one.stage}</Badge>,
+            tone: (one) => (one.isOver ? undefined : 'good'),
             place: 'key',
           },
         }}

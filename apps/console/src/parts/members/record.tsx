@@ -1,7 +1,7 @@
 // A member's record: what it kept, what was late or broken, and what would raise its reliability.
-import { graphql, type ResultField } from '../../api/graphql';
+import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Badge, Card, Checks, Facts, LineChart, Table, Ticks, type WithChildren } from '../../components';
+import { Card, Checks, Facts, LineChart, Table, Ticks, type WithChildren } from '../../components';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../joint-actions/folders';
 import { lastTwelveMonths, monthNames } from '../results/months';
@@ -81,7 +81,6 @@ export async function loadRecord(visit: MemberVisit, id: string, { hasTrend }: {
 }
 
 type MemberRecord = NonNullable<Awaited<ReturnType<typeof loadRecord>>>;
-type Entry = NonNullable<ResultField<typeof document, 'enterprise'>['record']>['notKept'][number];
 
 interface RecordProps extends WithChildren {
   readonly of: MemberRecord;
@@ -158,7 +157,7 @@ function adviceFor(visit: Visit, { outlook, reliability, kept }: MemberRecord): 
 
 function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
   const { t, linkTo } = useMemberVisit();
-  const result = ({ result: what, daysLate }: Entry) => t(`memberRecord.results.${what}`, { days: daysLate ?? 0 });
+
   return (
     <Table
       id="notKept"
@@ -176,7 +175,8 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
         due: { label: t('memberRecord.due'), value: ({ dueAt }) => ({ at: dueAt }) },
         result: {
           label: t('memberRecord.result'),
-          cell: (entry) => <Badge tone={entry.result === 'LATE' ? undefined : 'bad'}>{result(entry)}</Badge>,
+          cell: ({ result, daysLate }) => t(`memberRecord.results.${result}`, { days: daysLate ?? 0 }),
+          tone: ({ result }) => (result === 'LATE' ? undefined : 'bad'),
           note: ({ isDisputed }) => isDisputed && t('memberRecord.disputed'),
           place: 'key',
         },

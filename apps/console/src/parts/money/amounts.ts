@@ -6,7 +6,7 @@ import type { Money } from '../../texts/formatter';
 
 /** A result with all decimals of the amounts that it was computed from. */
 const keepDecimals = (result: Decimal, ...amounts: readonly string[]): string =>
-  result.toFixed(Math.max(...amounts.map((text) => countDecimals(text))));
+  result.toFixed(Math.max(...amounts.map(countDecimals)));
 
 export const plus = (amount: string, other: string): string =>
   keepDecimals(new Decimal(amount).plus(other), amount, other);

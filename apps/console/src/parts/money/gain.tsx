@@ -4,6 +4,7 @@ import { graphql } from '../../api/graphql';
 import { Card, Figure, Meter } from '../../components';
 import { useVisit } from '../../visit';
 import { isAboveZero } from './amounts';
+import type { Money } from '../../texts/formatter';
 
 /** What something costs or brings alone and together. */
 export const stageFields = graphql(`
@@ -59,7 +60,7 @@ export const provenSaving = <One extends { readonly class: string }>(all: readon
 interface Savings {
   readonly basis: string;
   readonly class: string;
-  readonly realised: { readonly saving: { readonly amount: string; readonly currency: string } } | null;
+  readonly realised: { readonly saving: Money } | null;
 }
 
 const otherGains = ['HIRE_RATE', 'GATE_PRICE', 'CAMPAIGN_SALES'] as const;
@@ -67,6 +68,10 @@ const otherGains = ['HIRE_RATE', 'GATE_PRICE', 'CAMPAIGN_SALES'] as const;
 /** Whether a figure with this basis is another advantage than a saving by buying together. */
 export const isOtherGain = (basis: string): basis is (typeof otherGains)[number] =>
   otherGains.some((one) => one === basis);
+
+/** The proven saving by buying together. */
+export const provenByBuying = <One extends Pick<Savings, 'basis' | 'class'>>(all: readonly One[] | null | undefined) =>
+  provenSaving(all?.filter(({ basis }) => !isOtherGain(basis)));
 
 /**
  * What an enterprise saved by buying together, and its other advantages, such as what it gained by selling together. These
@@ -77,7 +82,7 @@ export function splitSavings(t: Translate, all: readonly Savings[] | null | unde
     const what = isOtherGain(basis) && t(`home.otherGains.${basis}`);
     return what && realised && isAboveZero(realised.saving) ? [{ what, saving: realised.saving }] : [];
   });
-  return { total: provenSaving(all?.filter(({ basis }) => !isOtherGain(basis)))?.realised?.saving, others };
+  return { total: provenByBuying(all)?.realised?.saving, others };
 }
 
 export function OtherAdvantages({ others }: Pick<ReturnType<typeof splitSavings>, 'others'>) {

@@ -1,9 +1,11 @@
 import type { ResultOf } from 'gql.tada';
+import { days } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Notice } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import { useVisit, useMemberVisit } from '../../visit';
 import { billFor, type Bill } from './bill';
+import type { Money } from '../../texts/formatter';
 
 /** The officers who take cash. */
 export const cashierFields = graphql(`
@@ -19,11 +21,11 @@ export const cashierFields = graphql(`
 `);
 
 /** Members are told for 60 days that the account was changed. */
-const newFor = 60 * 86_400_000;
+const newFor = days(60);
 
 interface BillToPay extends Bill {
   readonly paymentReference: string | null;
-  readonly open: { readonly amount: string; readonly currency: string };
+  readonly open: Money;
 }
 
 interface PayToProps {

@@ -1,3 +1,4 @@
+import { compact } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
 import { loadAll } from '../../api/all';
@@ -92,12 +93,7 @@ export async function people(visit: MemberVisit): Promise<Named[]> {
     return enterprises;
   });
   const delegates = firms.flatMap(({ mandates }) => mandates.filter((one) => !one.endedAt).map(({ person }) => person));
-  return [officers, delegates].flatMap((all) =>
-    sortedByName(
-      visit,
-      all.filter((one) => one !== null),
-    ),
-  );
+  return [officers, delegates].flatMap((all) => sortedByName(visit, compact(all)));
 }
 
 /** Parties of the association, by the name of the field that takes their id. */

@@ -1,5 +1,6 @@
 // Everything that the viewer has to do: the API's tasks, lost phones, and codes to sign in.
 import type { ResultOf } from 'gql.tada';
+import { days } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { isStaff, keepsBooks, type MemberVisit } from '../../visit';
 import { isSupplyTerms } from '../approvals/proposal';
@@ -38,7 +39,7 @@ const document = graphql(
 );
 
 /** Many members never sign in, and answer on paper. So codes that ran out are a task for a week only. */
-const renewalMs = 7 * 86_400_000;
+const renewalMs = days(7);
 
 /** The navigation and the page both need the tasks, and ask only once in a request. */
 const asked = new WeakMap<MemberVisit['who'], Promise<ResultOf<typeof document>>>();

@@ -1,37 +1,22 @@
 // Where a proposal belongs.
 import type { ResultOf } from 'gql.tada';
-import { isSupplyTerms } from '../approvals/proposal';
+import { folders } from '../joint-actions/folders';
 import type { proposalTaskFields } from './to-do.query';
 
 type Proposal = ResultOf<typeof proposalTaskFields>;
 
 /** The joint action or quality mark that a proposal is about. */
-export const titleAbout = ({ purchase, round, sale, consortium, campaign, asset, mark }: Proposal) =>
-  (purchase ?? round ?? sale ?? consortium ?? campaign ?? asset ?? mark)?.title;
+const findAction = ({ purchase, round, sale, consortium, campaign, asset, mark }: Proposal) =>
+  purchase ?? round ?? sale ?? consortium ?? campaign ?? asset ?? mark;
+
+export const titleAbout = (proposal: Proposal) => findAction(proposal)?.title;
 
 /** The path of the page on which a proposal is decided: of its joint action, mark or dispute, or else `tasks`. */
-export function getDecisionPath({
-  kind,
-  purchase,
-  round,
-  sale,
-  consortium,
-  campaign,
-  asset,
-  mark,
-  subject,
-}: Proposal): readonly string[] {
+export function getDecisionPath(proposal: Proposal): readonly string[] {
+  const { kind, subject } = proposal;
   if (subject?.__typename === 'Batch') return ['money', 'batches', subject.id];
-  const subjectsByPage = {
-    purchases: purchase,
-    rounds: round ?? (isSupplyTerms({ subject }) ? subject : null),
-    sales: sale,
-    consortia: consortium,
-    campaigns: campaign,
-    marks: mark,
-    equipment: asset,
-    disputes: kind === 'DISPUTE' ? subject : null,
-  };
-  const [path = ['tasks']] = Object.entries(subjectsByPage).flatMap(([page, one]) => (one ? [[page, one.id]] : []));
-  return path;
+  const action = findAction(proposal);
+  if (action) return [folders[action.__typename], action.id];
+  if (subject?.__typename === 'SupplyAgreement') return ['rounds', subject.id];
+  return subject && kind === 'DISPUTE' ? ['disputes', subject.id] : ['tasks'];
 }

@@ -14,30 +14,37 @@ export const proposalTaskFields = graphql(`
       id
     }
     purchase {
+      __typename
       id
       title
     }
     round {
+      __typename
       id
       title
     }
     sale {
+      __typename
       id
       title
     }
     consortium {
+      __typename
       id
       title
     }
     campaign {
+      __typename
       id
       title
     }
     asset {
+      __typename
       id
       title
     }
     mark {
+      __typename
       id
       title
     }

@@ -1,6 +1,6 @@
 // The members of a purchase, with their answers and payments.
 import { groupBy } from '@jointly/kernel';
-import { Badge, Table, type Tone } from '../../../components';
+import { Table, type Tone } from '../../../components';
 import { plus, isAboveZero } from '../../../parts/money/amounts';
 import { InvoiceLinks } from '../invoice-links';
 import type { MemberInvoice } from '../outcome.query';
@@ -101,7 +101,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
         status: {
           label: t('purchase.status.label'),
           value: ({ status }) => t(`purchase.status.${status}`),
-          cell: ({ status }) => <Badge tone={tones[status]}>{t(`purchase.status.${status}`)}</Badge>,
+          tone: ({ status }) => tones[status],
           place: 'key',
         },
         invoices: invoices.length > 0 && {

@@ -9,7 +9,7 @@ import {
   Notice,
   PageHeader,
   Task,
-  Tasks,
+  TaskCard,
 } from '../../../components';
 import { renderPage, type PageContent } from '../../../frame';
 import { useVisit, type Visit } from '../../../visit';
@@ -120,13 +120,11 @@ function Wanted({ invitation }: { readonly invitation: Invitation }) {
 }
 
 export const Answers = ({ all }: { readonly all: Invitation['answers'] }) => (
-  <Card title={useVisit().t('tender.questions')} isFlush>
-    <Tasks>
-      {all.map(({ question, answer }) => (
-        <Task title={question} note={answer} />
-      ))}
-    </Tasks>
-  </Card>
+  <TaskCard title={useVisit().t('tender.questions')}>
+    {all.map(({ question, answer }) => (
+      <Task title={question} note={answer} />
+    ))}
+  </TaskCard>
 );
 
 function Bid({ invitation: { currency: buyersCurrency, currencies = [], item } }: { readonly invitation: Invitation }) {

@@ -1,5 +1,5 @@
 import { maySend } from '../../../api/mutations';
-import { Card, Notice, Task, Tasks } from '../../../components';
+import { Notice, Task, TaskCard } from '../../../components';
 import type { OfPurchase } from '../staff/data';
 import { Send } from '../../../parts/members/send';
 import { Answers } from './bid';
@@ -41,25 +41,22 @@ export function Invited({ purchase }: OfPurchase) {
       {otherSenders.length > 0 && (
         <Notice tone="wait">{t('tender.linksNotSent', { names: format.list(otherSenders.map(format.name)) })}</Notice>
       )}
-      <Card
+      <TaskCard
         title={tender.approvedBy ? t('tender.deadline', { time: closes }) : t('tender.awaitingApproval')}
         note={canSendLinks && `${t('tender.sendLinksHelp')} ${t('tender.biddersHidden')}`}
-        isFlush
       >
-        <Tasks>
-          {tender.invited.map(({ supplier, link, ...contacts }) => (
-            <Task title={format.name(supplier)}>
-              {canSendLinks && link && (
-                <Send
-                  to={contacts}
-                  text={`${t(tender.restoredAt ? 'tender.restored.message' : message, about)} ${address.origin}${link}`}
-                  subject={title}
-                />
-              )}
-            </Task>
-          ))}
-        </Tasks>
-      </Card>
+        {tender.invited.map(({ supplier, link, ...contacts }) => (
+          <Task title={format.name(supplier)}>
+            {canSendLinks && link && (
+              <Send
+                to={contacts}
+                text={`${t(tender.restoredAt ? 'tender.restored.message' : message, about)} ${address.origin}${link}`}
+                subject={title}
+              />
+            )}
+          </Task>
+        ))}
+      </TaskCard>
       {tender.answers.length > 0 && <Answers all={tender.answers} />}
     </>
   );

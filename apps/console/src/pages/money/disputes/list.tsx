@@ -1,6 +1,6 @@
 import { loadAll } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
-import { Badge, EmptyState, Table } from '../../../components';
+import { EmptyState, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { seesMoney, type MemberVisit } from '../../../visit';
 import { withHeader } from '../../../parts/page-content';
@@ -77,7 +77,7 @@ export async function disputes(visit: MemberVisit): Promise<PageContent> {
     .concat(await aboutBatches(visit))
     .sort((a, b) => (a.openedAt < b.openedAt ? 1 : -1));
   const title = t('dispute.list.title');
-  const statusOf = ({ status }: Listed) => t(`dispute.list.statuses.${status}`);
+
   return withHeader(
     { back: seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined, title },
     <Table
@@ -97,10 +97,8 @@ export async function disputes(visit: MemberVisit): Promise<PageContent> {
         amount: { label: t('change.field.amount'), value: (one) => one.amount },
         status: {
           label: t('common.status'),
-          value: statusOf,
-          cell: (one) => (
-            <Badge tone={['OPENED', 'MEDIATION'].includes(one.status) ? 'wait' : undefined}>{statusOf(one)}</Badge>
-          ),
+          value: ({ status }) => t(`dispute.list.statuses.${status}`),
+          tone: ({ status }) => (status === 'OPENED' || status === 'MEDIATION' ? 'wait' : undefined),
           place: 'full',
         },
       }}

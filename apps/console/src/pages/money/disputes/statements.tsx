@@ -1,6 +1,6 @@
 import { Card, Notice, Timeline } from '../../../components';
 import type { Dispute } from './query';
-import { useMemberVisit } from '../../../visit';
+import { isCoordinator, useMemberVisit } from '../../../visit';
 
 interface StatementsProps {
   readonly dispute: Dispute;
@@ -8,7 +8,8 @@ interface StatementsProps {
 
 /** The status of a dispute, and all statements, the latest first. */
 export function Statements({ dispute }: StatementsProps) {
-  const { t, format, linkTo, who } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format, linkTo } = visit;
   const { status, reason, endsAt, statements, outcomes } = dispute;
   // Without an amount or an excuse, the disputed item stays as it was.
   const result = ({ amount, excused }: Dispute['outcomes'][number]): string =>
@@ -41,7 +42,7 @@ export function Statements({ dispute }: StatementsProps) {
       title={t(`dispute.reasons.${reason}`)}
       note={t(`dispute.statuses.${status}`, { until: format.lastDay(endsAt) })}
     >
-      {status === 'OPENED' && dispute.mediators.length === 0 && who.me?.roles.includes('COORDINATOR') && (
+      {status === 'OPENED' && dispute.mediators.length === 0 && isCoordinator(visit) && (
         <Notice tone="bad">
           {t('dispute.noMediators')} <a href={linkTo('people')}>{t('people.officers.title')}</a>
         </Notice>

@@ -1,7 +1,7 @@
 // Closing a year: what is unfinished, the cash count, and the second person's approval.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import { Card, Form, Input, Notice, Task, Tasks } from '../../../components';
+import { Card, Form, Input, Notice, Task, TaskCard } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -91,19 +91,17 @@ function Unfinished({ book, all }: InBook & { readonly all: NonNullable<Figures[
   };
   if (all.length === 0) return <Notice tone="good">{t('year.close.nothingUnfinished')}</Notice>;
   return (
-    <Card title={t('year.close.unfinished')} note={t('year.close.unfinishedHelp')} isFlush>
-      <Tasks>
-        {all.map(({ kind, count, amount }) => (
-          <Task
-            icon="warning"
-            tone="wait"
-            href={places[kind]}
-            title={t(`year.unfinished.${kind}`, { count })}
-            note={amount && format.money(amount)}
-          />
-        ))}
-      </Tasks>
-    </Card>
+    <TaskCard title={t('year.close.unfinished')} note={t('year.close.unfinishedHelp')}>
+      {all.map(({ kind, count, amount }) => (
+        <Task
+          icon="warning"
+          tone="wait"
+          href={places[kind]}
+          title={t(`year.unfinished.${kind}`, { count })}
+          note={amount && format.money(amount)}
+        />
+      ))}
+    </TaskCard>
   );
 }
 

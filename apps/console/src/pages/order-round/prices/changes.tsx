@@ -1,6 +1,6 @@
 // What a price list changes against the approved one.
 import { graphql, type ResultField } from '../../../api/graphql';
-import { Badge, BeforeAndAfter, loadPage, Table } from '../../../components';
+import { BeforeAndAfter, loadPage, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
 import { joinWithDots } from '../../../texts/join';
@@ -146,7 +146,7 @@ export async function changesTable(visit: MemberVisit, id: string) {
         kind: {
           label: t('round.changes.kind'),
           value: ({ kind }) => t(`round.change.${kind}`),
-          cell: ({ kind }) => <Badge tone={tones[kind]}>{t(`round.change.${kind}`)}</Badge>,
+          tone: ({ kind }) => tones[kind],
           place: 'key',
         },
         before: side(t('round.changes.before'), 'before'),

@@ -1,7 +1,7 @@
 // The members of a round: those that have answered, and those that have not.
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
-import { Badge, Card, EmptyState, Table, type Column } from '../../../components';
+import { Card, EmptyState, Table, type Column } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { Send } from '../../../parts/members/send';
 import { subpage, tabPage } from './head';
@@ -33,7 +33,7 @@ function memberColumns(
     status: {
       label: t('common.status'),
       value: (one) => statusOf(one).text,
-      cell: (one) => <Badge tone={statusOf(one).tone}>{statusOf(one).text}</Badge>,
+      tone: (one) => statusOf(one).tone,
       place: 'brief',
     },
   };

@@ -1,6 +1,6 @@
 // What members are billed for a round, beside the supplier's invoices.
 import { maySend } from '../../../api/mutations';
-import { Badge, Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Table } from '../../../components';
+import { Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { isViewersStep, tabPage } from './head';
@@ -89,7 +89,8 @@ function SupplierInvoices({ round }: StaffProps) {
           number: { label: t('invoices.number'), value: nameOf, href: (one) => one.evidence.path ?? undefined },
           status: {
             label: t('common.status'),
-            cell: ({ status }) => <Badge tone={tones[status]}>{t(`round.invoice.status.${status}`)}</Badge>,
+            cell: ({ status }) => t(`round.invoice.status.${status}`),
+            tone: ({ status }) => tones[status],
             place: 'brief',
           },
           day: { label: t('common.date'), value: (one) => ({ at: one.invoicedAt }), place: 'brief' },

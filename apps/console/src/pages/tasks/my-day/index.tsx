@@ -1,6 +1,6 @@
 import type { Server } from '@jointly/console-contract';
 import { graphql } from '../../../api/graphql';
-import { Card, Task, Tasks } from '../../../components';
+import { Task, TaskCard } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { loadMember } from '../../../member';
 import { takesPart, type Visit } from '../../../visit';
@@ -56,17 +56,15 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
   return withHeader(
     { title: t('myDay.title') },
     <>
-      <Card title={t('myDay.associations')} action={<a href="/enter">{t('myDay.signInElsewhere')}</a>} isFlush>
-        <Tasks>
-          {groups.map(({ member, name, me }) => (
-            <Task
-              title={name}
-              href={member.linkTo()}
-              note={t('myDay.taskCount', { count: listToDos(member, me?.toDo ?? []).length })}
-            />
-          ))}
-        </Tasks>
-      </Card>
+      <TaskCard title={t('myDay.associations')} action={<a href="/enter">{t('myDay.signInElsewhere')}</a>}>
+        {groups.map(({ member, name, me }) => (
+          <Task
+            title={name}
+            href={member.linkTo()}
+            note={t('myDay.taskCount', { count: listToDos(member, me?.toDo ?? []).length })}
+          />
+        ))}
+      </TaskCard>
       <OthersTasks title={t('tasks.ofOthers')} all={ofOthers} />
       <Totals groups={groups} />
     </>,

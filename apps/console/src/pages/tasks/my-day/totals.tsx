@@ -1,3 +1,4 @@
+import { sumBy } from 'es-toolkit';
 import { Card, EmptyState, Field, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 
@@ -23,8 +24,6 @@ export function readDay({ address, format }: Visit): string {
   return format.field(last.toISOString());
 }
 
-const addUp = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0);
-
 /** The totals of several associations side by side, and added up in one currency at rates that the person states. */
 export function Totals({ groups }: { readonly groups: readonly Group[] }) {
   const visit = useVisit();
@@ -37,7 +36,7 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
   const typedRate = (currency: string) => address.searchParams.get(`rate-${currency}`) ?? '';
   const rateOf = (currency: string) =>
     currency === commonCurrency ? 1 : Number(format.read(typedRate(currency), {}) || NaN);
-  const all = addUp(groupsWithTotals.map(({ saved }) => (saved ? Number(saved.amount) * rateOf(saved.currency) : 0)));
+  const all = sumBy(groupsWithTotals, ({ saved }) => (saved ? Number(saved.amount) * rateOf(saved.currency) : 0));
   const form = (
     <form class="inline">
       <Field type="date" name="day" label={t('totals.dayInQuarter')} value={readDay(visit)} />

@@ -1,0 +1,26 @@
+import { visitBy } from '../../shown-pages.fixture';
+import { listToDos } from './to-do';
+import type { Waiting } from './to-do.query';
+
+const sale = { __typename: 'JointSale', id: 'sale_1', title: 'Sesame' };
+const list = (...tasks: object[]) => listToDos(visitBy([]), tasks as Waiting[]);
+
+describe('listToDos', () => {
+  it('names an officer’s task after its step', () => {
+    expect(list({ command: 'sendSaleLot', subject: sale })).toMatchObject([
+      { title: 'Send a lot to the buyer', as: 'Sesame', href: 'sales/sale_1' },
+    ]);
+  });
+
+  it('names a member’s task after the joint action, and says what is asked', () => {
+    const enterprise = { id: 'enterprise_1', name: 'Hawi Farm' };
+    expect(list({ command: 'promiseToSell', subject: sale, enterprise })).toMatchObject([
+      { title: 'Sesame', go: 'Send your answer', as: 'Hawi Farm' },
+    ]);
+  });
+
+  it('shows payments to approve as one entry', () => {
+    const payment = { command: 'decide', subject: { __typename: 'Proposal', kind: 'PAYMENT', terms: [] } };
+    expect(list(payment, payment)).toMatchObject([{ title: 'Approve 2 payments', href: 'money/confirm' }]);
+  });
+});
