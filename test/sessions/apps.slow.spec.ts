@@ -28,7 +28,7 @@ beforeAll(async () => {
     JOINTLY_PORT: port,
     JOINTLY_PUBLIC_URL: `http://127.0.0.1:${port}`,
   });
-  village = await found(server, 'village', 7, ['coordinator', 'treasurer']);
+  village = await found(server, 'village', 8, ['coordinator', 'treasurer']);
   await moveClock(server, now);
 });
 afterAll(async () => {
@@ -45,7 +45,7 @@ const endSession = (id: string) =>
 
 describe('An app signs a member in', () => {
   it('with a code that is sent by message, and gets the same answer for unknown numbers', async () => {
-    await isReachedBy(village, member(0).personId, { phone: '+251911000001' });
+    await isReachedBy(village, member(7).personId, { phone: '+251911000001' });
     expect(await post(server, 'code', { to: '+251911000009' })).toEqual({ status: 202 });
     expect(await post(server, 'code', { to: '0911 00 00 01', association: 'village' })).toEqual({ status: 202 });
     const sent = () => receivers.posts.filter(({ type }) => type === 'sign_in.code');
@@ -55,7 +55,7 @@ describe('An app signs a member in', () => {
     );
     const tokens = await exchange(server, message!.parts['code']!);
     expect(tokens).toMatchObject({ status: 200, token_type: 'Bearer', expires_in: 900, association: 'village' });
-    expect(await whoHas(server, tokens)).toBe('Delegate of Presser 0');
+    expect(await whoHas(server, tokens)).toBe('Delegate of Presser 7');
   });
 
   it('with two halves in any order, as JSON, and no cache keeps the answer', async () => {

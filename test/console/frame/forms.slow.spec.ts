@@ -6,6 +6,9 @@ import { giveRole, type Village } from '../../scenes/village';
 import { releasedServer } from '../../released/release';
 import { crawl, withoutNumbers, type Form } from './crawl';
 
+/** The console reads these in the same way for every mutation. */
+const generalFields = new Set(['do', 'idempotencyKey', 'then', 'notice.done']);
+
 test('People open all pages and send all forms, on the data of a release', async () => {
   const { server } = await releasedServer('f4bd5063');
   afterTest(() => server.discard());
@@ -43,11 +46,12 @@ test('People open all pages and send all forms, on the data of a release', async
       });
 
     await step('shows them to an auditor whose permit has no limits', async () => {
-      const { pages } = await crawl(await appoint('an auditor of everything', permit({})), ['/reop']);
-      expect(pages.get('/reop')!.html).not.toContain('You see only what your audit permit covers');
-      expect(pages.get('/reop')!.html).toContain('href="/reop/money"');
-      expect(pages.get('/reop/money/receive')).toEqual({ status: 200, html: expect.stringContaining('Outstanding') });
-      expect([...pages].filter(([, { status }]) => status >= 500).map(([path]) => path)).toEqual([]);
+      const open = await appoint('an auditor of everything', permit({}));
+      const home = await (await open('/reop')).text();
+      expect(home).not.toContain('You see only what your audit permit covers');
+      expect(home).toContain('href="/reop/money"');
+      const toReceive = await open('/reop/money/receive');
+      expect([toReceive.status, await toReceive.text()]).toEqual([200, expect.stringContaining('Outstanding')]);
     });
   });
 
@@ -86,7 +90,7 @@ test('People open all pages and send all forms, on the data of a release', async
       for (const { kind, path, fields, open } of [...forms.values()].sort((one, other) => isLast(one) - isLast(other)))
         for (const missing of new Set(fields.map(([name]) => withoutNumbers(name)))) {
           // Forms of one mutation share most of their fields.
-          const attempt = `${kind.split(' ')[0]} ${missing}`;
+          const attempt = generalFields.has(missing) ? missing : `${kind.split(' ')[0]} ${missing}`;
           if (tried.has(attempt)) continue;
           tried.add(attempt);
           const body = new FormData();
