@@ -1,4 +1,5 @@
 // The project's own rules for oxlint. .oxlintrc.json says where each one applies.
+import { noHandWrittenIdiom, preferIfSet } from './lint-idioms.mjs';
 
 /** A rule that refuses the code that any of the selectors finds. */
 const refuse = (message, selectors) => ({
@@ -64,6 +65,7 @@ export default {
       ':matches(FunctionDeclaration, VariableDeclarator)[id.name=/evolve/i] SwitchCase[test=null]',
       ':matches(Property, MethodDefinition)[key.name=/evolve/i] SwitchCase[test=null]',
     ]),
+    'no-hand-written-idiom': noHandWrittenIdiom,
     'no-own-erased-name': refuse('Write format.name(party).', [
       "LogicalExpression[operator='??'][right.arguments.0.value='common.erasedName']",
     ]),
@@ -76,6 +78,7 @@ export default {
       ':matches(FunctionDeclaration, VariableDeclarator)[id.name=/^[A-Z]/] ObjectPattern > Property[key.name="visit"]',
     ]),
     'no-state-between-tests': noStateBetweenTests,
+    'prefer-if-set': preferIfSet,
     'reasoned-disable': reasonedDisable,
   },
 };

@@ -57,6 +57,26 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
         ],
       ] as const,
   ),
+  ...Object.entries({
+    sum: 'all.reduce((sum, one) => sum + one.row, 0)',
+    subtraction: 'all.toSorted((one, other) => one.row - other.row)',
+    comparison: 'all.toSorted((one, other) => (one.row < other.row ? -1 : 1))',
+    set: '[...new Set(all)]',
+  }).map(
+    ([name, code]) =>
+      [
+        code,
+        'jointly(no-hand-written-idiom)',
+        `apps/api/src/${name}.ts`,
+        `export const x = (all: { row: number }[]): unknown => ${code};`,
+      ] as const,
+  ),
+  [
+    'an optional field that is spread by hand',
+    'jointly(prefer-if-set)',
+    'apps/api/src/optional.ts',
+    'export const x = (row?: number): object => ({ ...(row !== undefined && { row }) });',
+  ],
   [
     'a default in an evolve function',
     'jointly(no-default-in-evolve)',

@@ -107,6 +107,7 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
   }
 
   *changes(): Generator<Changed<Document> & Place> {
+    // oxlint-disable-next-line jointly/no-hand-written-idiom -- a rebuild sorts every changed document, and sortBy does more work for each comparison
     const inOrder = [...this.changed].sort(([, one], [, other]) => one.sequence - other.sequence);
     for (const [key, { document, ...place }] of inOrder)
       yield { before: this.known.get(key) ?? this.read(key), after: document(), ...place };

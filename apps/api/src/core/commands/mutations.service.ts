@@ -2,6 +2,7 @@
 import { CommandBus } from '@nestjs/cqrs';
 import { Inject, Injectable } from '@nestjs/common';
 import {
+  ifSet,
   parseStreamId,
   platform,
   inputRefusals,
@@ -162,7 +163,7 @@ const toCommandRequest = (
   correlationId,
   // The command is decided on a state that includes what this request wrote before.
   asOf: asOf && (asOf > written ? asOf : written),
-  ...(occurredAt && { occurredAt }),
+  ...ifSet({ occurredAt }),
 });
 
 const refused = (refusals: readonly Refusal[], within?: string): Answer => ({

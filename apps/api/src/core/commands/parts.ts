@@ -3,7 +3,7 @@ import { Type, type TObject } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import { MalformedCommand } from '@jointly/event-store';
 import { refusal } from '@jointly/domain';
-import type { JsonObject } from '@jointly/kernel';
+import { ifSet, type JsonObject } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { UserError } from '../graphql/types/mutation-payload';
@@ -87,7 +87,7 @@ async function firstEventNaming({ id, field, follows }: PartRequest, models: Rea
     const { data } = eventAt(sequence, models).event;
     // Events name the joint action of a funding together with its kind.
     const { action } = data as { readonly action?: { readonly id: string } };
-    return { ...data, ...(action && { actionId: action.id }) };
+    return { ...data, ...ifSet({ actionId: action?.id }) };
   });
   // The id must be that of the part. If it is that of the whole, the command refuses it. An event found by another id,
   // such as a competitor's, would reveal where the competitor takes part.

@@ -1,5 +1,6 @@
 import { IntrinsicException } from '@nestjs/common';
 import { isTransient } from '@jointly/event-store';
+import { ifSet } from '@jointly/kernel';
 
 /** The codes for clients in `errors[].extensions.code`. docs/errors.md explains each one. */
 export type FaultCode =
@@ -110,7 +111,7 @@ const faultsByName: Readonly<Record<string, (error: Error & { retryAfterMs?: num
         retryAfter: seconds(retryAfterMs),
         projection,
         lagEvents,
-        ...(percent !== undefined && { percent }),
+        ...ifSet({ percent }),
       },
     );
   },

@@ -4,6 +4,7 @@ import type { VisibleScope } from '@jointly/audit';
 import { InspectLog, type auditViewSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { Static } from '@sinclair/typebox';
+import { ifSet } from '@jointly/kernel';
 import { forbidden } from '../http/fault';
 import type { Viewer } from './viewer';
 
@@ -54,9 +55,9 @@ async function recordLook(viewer: Viewer, { at, about, view }: Look, idempotency
     type: InspectLog.type,
     association,
     actor,
-    ...(signInBy && { signInBy }),
+    ...ifSet({ signInBy }),
     idempotencyKey,
-    data: { at, ...(about && { about }), ...(view && { view }) },
+    data: { at, ...(about && { about }), ...ifSet({ view }) },
   });
   if (refusal) throw forbidden(refusal.message);
   return viewer.permit?.scope ?? {};

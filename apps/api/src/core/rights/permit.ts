@@ -1,7 +1,7 @@
 // What an auditor's permit opens, and what it keeps closed.
 import { mapAsync } from 'es-toolkit';
 import { associationBook, bookOf, InspectLog, isWithin, qualityMarkStream, titledStream } from '@jointly/domain';
-import { parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
+import { ifSet, parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../graphql/types/connection';
 import { forbidden } from '../http/fault';
@@ -45,7 +45,7 @@ async function open(viewer: Viewer, id: string, models: ReadModels): Promise<boo
     type: InspectLog.type,
     association,
     actor,
-    ...(signInBy && { signInBy }),
+    ...ifSet({ signInBy }),
     // A page asks several times. Looks at the same thing within one minute are one event.
     idempotencyKey: `${id} ${models.clock.now().slice(0, 16)}`,
     data: { at: 'RECORDS', ...(id !== associationBook && { about: id }) },

@@ -1,5 +1,5 @@
 // Finds who proposed, approved or rejected what an event is about.
-import { mapAsync } from 'es-toolkit';
+import { mapAsync, sortBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { indexBy, type RecordedEvent } from '@jointly/kernel';
 import { decisionStepsOf, type DecisionStep } from '@jointly/read-models';
@@ -24,7 +24,7 @@ export async function decisionsAround(
     return earlier ? [...earlier, { as, sequence }, ...untilEnd(await next(false))] : [];
   });
   const bySequence = indexBy(found.flat(), 'sequence');
-  return [...bySequence.values()].sort((one, other) => one.sequence - other.sequence);
+  return sortBy([...bySequence.values()], ['sequence']);
 }
 
 /** Undefined if nothing waits. Many items are booked by a rule, with the same event as those that somebody approves. */

@@ -1,4 +1,5 @@
 // Finds the names of the people, parties and joint actions that some data refers to.
+import { uniq } from 'es-toolkit';
 import type { VisibleScope } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
 import type { TitledDocument } from '@jointly/read-models';
@@ -16,7 +17,7 @@ export const isNamedBy = ({ actions, end }: VisibleScope, one: TitledDocument): 
 /** The names of all ids that occur anywhere in `data`. */
 export async function loadNames(data: unknown, scope: VisibleScope, models: ReadModels) {
   const { directory, history } = models;
-  const ids = [...new Set(JSON.stringify(data).match(/\b[a-z]+_[\w-]+/g))];
+  const ids = uniq(JSON.stringify(data).match(/\b[a-z]+_[\w-]+/g) ?? []);
   const startingWith = (prefix: string) => ids.filter((id) => id.startsWith(prefix));
   const parties = await Promise.all([
     directory.enterprisesById(startingWith('enterprise_')),

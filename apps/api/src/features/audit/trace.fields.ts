@@ -1,7 +1,7 @@
 // Leads from the association's saving to joint actions, to members, and to the events and papers behind it.
 import { ArgsType, ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { mapAsync, uniq } from 'es-toolkit';
+import { mapAsync, mapValues, orderBy, uniq } from 'es-toolkit';
 import { allEvents, isWithin } from '@jointly/domain';
 import { savingOf, type SavingLine } from '@jointly/indicators';
 import { addMoney, described, enumSchema, groupBy, moneySchema, nullable } from '@jointly/kernel';
@@ -29,14 +29,18 @@ const sumLines = (lines: readonly SavingLine[]) => ({
 async function sumByComparison(lines: readonly SavingLine[], idOf: (line: SavingLine) => string, log: VisibleLog) {
   const names = await loadNames(uniq(lines.map(idOf)), log.scope, log.models);
   const comparisons = [...groupBy(lines, comparisonKey)].sort(([one], [other]) => one.localeCompare(other));
-  return comparisons.map(([, own]) => ({
-    basis: own[0]!.basis,
-    isHard: own[0]!.class === 'HARD',
-    ...sumLines(own),
-    parts: [...groupBy(own, idOf)]
-      .map(([id, part]) => ({ of: { id, name: names.get(id) ?? null }, ...sumLines(part) }))
-      .sort((one, other) => other.saving.minor - one.saving.minor),
-  }));
+  return comparisons.map(([, own]) => {
+    const parts = [...groupBy(own, idOf)].map(([id, part]) => ({
+      of: { id, name: names.get(id) ?? null },
+      ...sumLines(part),
+    }));
+    return {
+      basis: own[0]!.basis,
+      isHard: own[0]!.class === 'HARD',
+      ...sumLines(own),
+      parts: orderBy(parts, [(one) => one.saving.minor], ['desc']),
+    };
+  });
 }
 
 @ArgsType()
@@ -150,7 +154,7 @@ async function findSources(action: TitledDocument, forMember: string | null, log
   const named = Object.values(typesOfStep).flat();
   const others = { type: allEvents.map(({ type }) => type).filter((type) => !named.includes(type)), hasPaper: true };
   const filters = {
-    ...Object.fromEntries(Object.entries(typesOfStep).map(([step, type]) => [step, { type }])),
+    ...mapValues(typesOfStep, (type) => ({ type })),
     OTHER: others,
   };
   const sources = await mapAsync(Object.entries<EventFilter>(filters), async ([step, filter]) => {

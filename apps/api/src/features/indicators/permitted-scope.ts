@@ -1,6 +1,6 @@
 // Which figures a viewer may see.
 import type { Participation } from '@jointly/indicators';
-import { earliest, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { earliest, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Scope } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { inspect } from '../../core/rights/inspect';
@@ -26,7 +26,7 @@ export async function requireScope(person: Viewer, args: ScopeArgs, models: Read
   // Auditors see the period that their permit covers, and `inspect` records what they look at.
   if (viewer.isAuditing || (viewer.permit && !viewer.seesTotals)) {
     const { start } = await inspect(viewer, { at: 'FIGURES', about: actionId ?? clusterId ?? enterpriseId }, models);
-    return { ...scope, ...(start && { start }) };
+    return { ...scope, ...ifSet({ start }) };
   }
   if (enterpriseId && !(await viewer.sees(enterpriseId))) throw notFound('enterprise');
   if (!enterpriseId && !viewer.seesTotals)

@@ -11,6 +11,7 @@ import {
   type EnterpriseDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { ifSet } from '@jointly/kernel';
 import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
@@ -76,7 +77,7 @@ export const enterprises = defineField('Query', 'enterprises', {
   async answer(viewer, args, models): Promise<Connection<EnterpriseDocument>> {
     const { clusterId, membership, search, byName, orderBy, only } = args;
     if (byName || orderBy || only) return sorted(viewer, args, models);
-    const filter = { ...(clusterId && { clusterId }), ...(membership && { membership }) };
+    const filter = { ...(clusterId && { clusterId }), ...ifSet({ membership }) };
     const list = async (page: PageArgs) => connectionOf(await models.directory.enterprises(pageRequest(page), filter));
     return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
   },

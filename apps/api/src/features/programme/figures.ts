@@ -1,4 +1,5 @@
 // The figures of a cluster that its targets are compared with.
+import { sortBy } from 'es-toolkit';
 import { localTime, type ClusterIndicator } from '@jointly/domain';
 import { actedTogether, type ActedTogether } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
@@ -66,9 +67,8 @@ export async function figuresAt(
     DIAGNOSTICS: Number(isKnown(cluster.firstStudiedAt)),
     PLANS: Number(isKnown(cluster.plans[0]?.adoptedAt)),
   };
-  const reported = cluster.figures
-    .filter(({ countedAt }) => isKnown(countedAt))
-    .sort((one, other) => (one.countedAt < other.countedAt ? -1 : 1));
+  const known = cluster.figures.filter(({ countedAt }) => isKnown(countedAt));
+  const reported = sortBy(known, ['countedAt']);
   return ({ indicator, name }) => {
     const figure = indicator ? computed[indicator] : (reported.findLast((one) => one.name === name)?.value ?? null);
     return figure === null ? null : new Decimal(figure).toFixed();

@@ -3,7 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { practiceSchema, reportYearSchema } from '@jointly/domain';
 import { described, money, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, type FirmReportDocument } from '@jointly/read-models';
-import { countBy, sum } from 'es-toolkit';
+import { countBy, orderBy, sum } from 'es-toolkit';
 import { smallestGroup } from './training.fields';
 
 const unlessFew = 'Null if fewer than three firms have a part in it.';
@@ -51,10 +51,10 @@ export function sumFirmReports(year: number, reports: readonly FirmReportDocumen
     reports.flatMap(({ practices }) => practices),
     (practice) => practice,
   );
-  const practices = Object.entries(adopted)
+  const common = Object.entries(adopted)
     .map(([practice, firms]) => ({ practice: practice as keyof typeof adopted, firms }))
-    .filter(({ firms }) => firms >= smallestGroup)
-    .sort((one, other) => other.firms - one.firms);
+    .filter(({ firms }) => firms >= smallestGroup);
+  const practices = orderBy(common, ['firms'], ['desc']);
   const counted = { jobs: people('jobs'), women: people('women'), young: people('young') };
   return { year, firms: reports.length, ...counted, sales: amount('sales'), exports: amount('exports'), practices };
 }

@@ -2,7 +2,7 @@
 import { ArgsType, Int } from '@nestjs/graphql';
 import type { Static } from '@sinclair/typebox';
 import { IsInt, Min } from 'class-validator';
-import { mapAsync } from 'es-toolkit';
+import { mapAsync, orderBy } from 'es-toolkit';
 import { declineCountShape, type Participation } from '@jointly/indicators';
 import { targetSchema } from '@jointly/domain';
 import { nullable, quantityValueSchema } from '@jointly/kernel';
@@ -70,7 +70,7 @@ export const declines = defineField(clusterShape, 'declined', {
     if (!viewer.seesTotals) return null;
     const scope = await findClusterScope(viewer, id, models);
     const { figure } = await models.indicators.participation(scope);
-    return [...figure.declined].sort((one, other) => other.count - one.count);
+    return orderBy(figure.declined, ['count'], ['desc']);
   },
 });
 

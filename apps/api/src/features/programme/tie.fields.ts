@@ -14,7 +14,7 @@ import {
   type EnterpriseDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { sumBy } from 'es-toolkit';
+import { sortBy, sumBy } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import { withoutAgents } from './agents';
 import { partnerShape, findPartners } from './partners';
@@ -91,11 +91,10 @@ export const ties = defineField(clusterShape, 'ties', {
 });
 
 /** In a random order. Everybody can list the members, so a place in the usual order would reveal a member's name. */
-const shuffled = (ids: readonly EnterpriseId[]): EnterpriseId[] =>
-  ids
-    .map((id) => ({ id, at: randomUUID() }))
-    .sort((one, other) => (one.at < other.at ? -1 : 1))
-    .map(({ id }) => id);
+const shuffled = (ids: readonly EnterpriseId[]): EnterpriseId[] => {
+  const drawn = ids.map((id) => ({ id, at: randomUUID() }));
+  return sortBy(drawn, ['at']).map(({ id }) => id);
+};
 
 const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
   memberships.some(({ start, end }) => start <= at && (end === null || at < end));

@@ -10,7 +10,7 @@ import {
   type TrainingDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { uniq } from 'es-toolkit';
+import { sortBy, uniq } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
@@ -137,12 +137,12 @@ function delegatesAt(
   mandates: readonly MandateDocument[],
   consortia: ReadonlySet<string>,
 ): Map<string, PersonId> {
-  const current = mandates
+  const inForce = mandates
     .filter(
       ({ given, enterpriseId }) =>
         given === 'DELEGATE' || given === 'CONFIRMED_ON_BEHALF' || (given === 'ELECTED' && consortia.has(enterpriseId)),
     )
-    .filter(({ start, end, endedAt }) => endedAt === null && start <= now && (end === null || now < end))
-    .sort((one, other) => (`${one.start} ${one.id}` < `${other.start} ${other.id}` ? -1 : 1));
+    .filter(({ start, end, endedAt }) => endedAt === null && start <= now && (end === null || now < end));
+  const current = sortBy(inForce, [(one) => `${one.start} ${one.id}`]);
   return new Map(current.map(({ enterpriseId, personId }) => [enterpriseId, personId]));
 }

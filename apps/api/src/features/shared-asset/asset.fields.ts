@@ -23,6 +23,7 @@ import {
   type RunDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { ifSet } from '@jointly/kernel';
 import { filterAsync } from '../../core/queries/filter-async';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { notFound } from '../../core/http/fault';
@@ -60,7 +61,7 @@ export const sharedAssetList = defineField('Query', 'sharedAssets', {
   waitsFor,
   async answer(viewer, args, models): Promise<Connection<AssetDocument>> {
     const { clusterId, kind, phases } = args;
-    const only = { ...(clusterId && { clusterId }), ...(kind && { kind }), ...(phases?.length && { phases }) };
+    const only = { ...(clusterId && { clusterId }), ...ifSet({ kind }), ...(phases?.length && { phases }) };
     const page = await models.sharedAssets.assets(pageRequest(args), only);
     return connectionOf({ ...page, entries: await shownAssets(viewer, page.entries) });
   },

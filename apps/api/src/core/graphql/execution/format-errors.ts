@@ -2,6 +2,7 @@
 import { GraphQLError, type ExecutionResult } from 'graphql';
 import type { FastifyReply } from 'fastify';
 import type { MercuriusContext } from 'mercurius';
+import { ifSet } from '@jointly/kernel';
 import { Fault } from '../../http/fault';
 import { errorBody, faultHeaders, graphqlResponse, negotiate, toFault, type ErrorBody } from '../../http/respond';
 import { afterRecording, answerWithoutLists, type MutationRequest } from './recorded-mutations';
@@ -71,6 +72,5 @@ function faultInVariables(
 
 export const located = ({ locations, path }: GraphQLError, body: ErrorBody): ErrorBody => ({
   ...body,
-  ...(locations && { locations }),
-  ...(path && { path }),
+  ...ifSet({ locations, path }),
 });

@@ -2,6 +2,7 @@ import type { MercuriusDriverConfig } from '@nestjs/mercurius';
 import { GraphQLError, Location, type DocumentNode, type GraphQLSchema } from 'graphql';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { preValidationHookHandler } from 'mercurius';
+import { sumBy } from 'es-toolkit';
 import { Fault } from '../../http/fault';
 import { errorBody, graphqlResponse, negotiate, sendFault } from '../../http/respond';
 import { requestContext, type RequestContext } from '../context';
@@ -72,7 +73,7 @@ const payingForParsing =
 
 /** The length of all texts that are variables themselves, such as a bank statement. */
 const totalTextLength = (variables: object): number =>
-  Object.values(variables).reduce((sum: number, value) => sum + (typeof value === 'string' ? value.length : 0), 0);
+  sumBy(Object.values(variables), (value) => (typeof value === 'string' ? value.length : 0));
 
 /** Mercurius also accepts a syntax tree as JSON. Nobody needs it, and the validation can't handle a broken one. */
 const onlyText: preValidationHookHandler = async (_schema, document) => {

@@ -1,5 +1,6 @@
 // Makes the enums of the API.
 import { registerEnumType } from '@nestjs/graphql';
+import { mapValues } from 'es-toolkit';
 import type { WordList } from '@jointly/kernel';
 
 /** Makes an enum of the API from words of the domain. */
@@ -9,9 +10,7 @@ export function enumType<const Word extends string>(
   words: Readonly<Record<Word, string>>,
 ): { readonly [W in Word]: W } {
   const values = Object.fromEntries(Object.keys(words).map((word) => [word, word])) as { [W in Word]: W };
-  const valuesMap = Object.fromEntries(
-    Object.entries<string>(words).map(([word, text]) => [word, { description: text }]),
-  );
+  const valuesMap = mapValues(words, (text) => ({ description: text }));
   registerEnumType(values, {
     name,
     description,

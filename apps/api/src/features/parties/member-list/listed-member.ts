@@ -1,4 +1,5 @@
 import { Type, type Static } from '@sinclair/typebox';
+import { mapValues } from 'es-toolkit';
 import { emailSchema, enterpriseIdSchema, nameSchema, personDetails, phoneSchema, textSchema } from '@jointly/domain';
 import { named, optional, type JsonObject } from '@jointly/kernel';
 import { visibleText } from '@jointly/tables';
@@ -29,9 +30,7 @@ export const membersSchema = Type.Array(listedSchema, { minItems: 1, maxItems: 2
 /** Copied cells come with blanks and invisible marks around them, and with telephone numbers in any form. */
 export function tidied(data: JsonObject, ask: Ask): Promise<JsonObject> {
   const members = (data['members'] as readonly JsonObject[]).map((member) =>
-    Object.fromEntries(
-      Object.entries(member).map(([field, value]) => [field, typeof value === 'string' ? visibleText(value) : value]),
-    ),
+    mapValues(member, (value) => (typeof value === 'string' ? visibleText(value) : value)),
   );
   return withContacts({ ...data, members }, ask);
 }
