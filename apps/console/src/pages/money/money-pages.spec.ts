@@ -6,6 +6,10 @@ import { VisitContext } from '../../visit';
 import { Balance } from '../../parts/money/balance';
 import { noMore, shown, visitBy } from '../../shown-pages.fixture';
 
+/** The changes of a proposal whose new values are these codes. */
+const changesTo = (codes: Readonly<Record<string, string>>) =>
+  Object.entries(codes).map(([field, text]) => ({ field, before: [], after: [{ field, type: 'CODE', text }] }));
+
 describe('The pages for money', () => {
   const amount = { amount: '100.00', currency: 'ETB' };
 
@@ -29,8 +33,8 @@ describe('The pages for money', () => {
     };
     const changes = [{ field: 'reason', before: [], after: [{ field: 'reason', type: 'TEXT', text: 'It was 10.' }] }];
     const proposals = [
-      { ...proposal, id: 'proposal_item_1', amount, terms: [] },
-      { ...proposal, id: 'proposal_item_2', amount, terms: [{ field: 'kind', value: 'REVERSAL' }], changes },
+      { ...proposal, id: 'proposal_item_1', amount, changes: changesTo({ kind: 'PAYMENT', direction: 'IN' }) },
+      { ...proposal, id: 'proposal_item_2', amount, changes: [...changesTo({ kind: 'REVERSAL' }), ...changes] },
     ];
     const html = await shown(
       visitBy(['TREASURER'], () => ({ proposals })),
@@ -76,8 +80,8 @@ describe('The pages for money', () => {
 
   it('show whoever confirms a payment which way the money goes', async () => {
     const payment = { id: 'proposal_1', kind: 'PAYMENT', proposedAt: '2026-02-01T08:00:00Z', reference: 'X', amount };
-    const terms = [{ field: 'direction', value: 'OUT' }];
-    const answer = () => ({ proposals: [{ ...payment, terms }] });
+    const changes = changesTo({ kind: 'PAYMENT', direction: 'OUT' });
+    const answer = () => ({ proposals: [{ ...payment, changes }] });
     expect(await shown(visitBy(['TREASURER'], answer), 'money', 'confirm')).toContain('−100.00');
   });
 
@@ -87,9 +91,9 @@ describe('The pages for money', () => {
     ['fr', 'BANK', '−100,00 en banque, +100,00 en espèces'],
     // Money that was not recorded before adds to the reserve as well.
     ['en', 'RESERVE', '+100.00 in the reserve, +100.00 in cash'],
-  ])('show whoever confirms a transfer what it changes in both accounts: %s, %s', async (language, from, changes) => {
-    const terms = Object.entries({ kind: 'TRANSFER', from, to: 'CASH' }).map(([field, value]) => ({ field, value }));
-    const proposals = [{ id: 'proposal_1', kind: 'PAYMENT', proposedAt: '2026-02-01T08:00:00Z', amount, terms }];
+  ])('show whoever confirms a transfer what it changes in both accounts: %s, %s', async (language, from, expected) => {
+    const changes = changesTo({ kind: 'TRANSFER', from, to: 'CASH' });
+    const proposals = [{ id: 'proposal_1', kind: 'PAYMENT', proposedAt: '2026-02-01T08:00:00Z', amount, changes }];
     const t = translatorFor(language);
     const format = formatterFor(language, 'UTC', '2026-03-01T08:00:00Z');
     expect(
@@ -98,7 +102,7 @@ describe('The pages for money', () => {
         'money',
         'confirm',
       ),
-    ).toContain(changes);
+    ).toContain(expected);
   });
 });
 

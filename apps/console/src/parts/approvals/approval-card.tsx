@@ -6,7 +6,7 @@ import { Warnings } from './warnings';
 import { valuesInWords, type Change } from './change-words';
 import { Changes } from './changes';
 import { RecordInBrief } from '../members/record-in-brief';
-import { givesCredit, getQuestion, type Proposal } from './proposal';
+import { getNewValue, givesCredit, getQuestion, type Proposal } from './proposal';
 
 /** The texts `approval.ask.<name>` of a question, with the fields that each one states. The first that fits is used. */
 const asks: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<string, readonly string[]>>>> = {
@@ -24,9 +24,6 @@ const asks: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<strin
   SURPLUS: { surplus: ['surplus'] },
   WORD: { memberPaper: ['enterpriseId'], supplierPaper: ['supplierId'] },
 };
-
-const getNewValue = (changes: readonly Change[], name: string) =>
-  changes.find(({ field }) => field === name)?.after ?? [];
 
 const isDearer = (changes: readonly Change[]): boolean =>
   Number(getNewValue(changes, 'difference')[0]?.money?.amount) > 0;

@@ -27,8 +27,7 @@ function pageFor(phone: string | null): string {
   };
   const email = { field: 'email', type: 'TEXT', text: 'abebe@example.org' };
   const changes = [{ field: 'email', before: [], after: [email] }];
-  const terms = [{ field: 'people', value: '1' }];
-  const all = [{ id: 'proposal_1', kind: 'SIGN_IN', proposedAt: now, terms, changes }] as never;
+  const all = [{ id: 'proposal_1', kind: 'SIGN_IN', proposedAt: now, changes }] as never;
   const children = h(ApproveCodes, { all, sheets: [sheet] });
   return renderToString(h(VisitContext.Provider, { value: visit, children }));
 }

@@ -64,7 +64,7 @@ export function ApproveCodes({ all, sheets }: ApproveCodesProps) {
   return all.map((proposal) => {
     if (proposal.kind !== 'SIGN_IN') return null;
     const sheet = sheets.find((one) => one.proposal?.id === proposal.id);
-    const count = Number(proposal.terms.find(({ field }) => field === 'people')?.value);
+    const count = (proposal.changes ?? []).filter(({ field }) => field === 'people').length;
     const warning = sheet && aboutUnchecked(visit, sheet);
     return (
       <Approval

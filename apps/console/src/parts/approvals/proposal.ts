@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { warningFields } from './warnings';
-import { changeFields } from './change-words';
+import { changeFields, type Change, type Value } from './change-words';
 import { recordFields } from '../members/record-in-brief';
 
 /** What another person needs to know of a proposal to decide on it. */
@@ -54,10 +54,6 @@ export const proposalFields = graphql(
       evidence {
         path
       }
-      terms {
-        field
-        value
-      }
       ...ChangeFields
       ...WarningFields
     }
@@ -93,3 +89,6 @@ export const givesCredit = ({ kind, purchase, round }: Pick<Proposal, 'kind' | '
 /** The proposals about this joint action or dispute. */
 export const proposalsAbout = (id: string, all: readonly Proposal[] | null): Proposal[] =>
   (all ?? []).filter((one) => (getAction(one) ?? one.subject)?.id === id);
+
+export const getNewValue = (changes: readonly Change[], name: string): readonly Value[] =>
+  changes.find(({ field }) => field === name)?.after ?? [];

@@ -31,6 +31,9 @@ function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number]
   return /^\d{4}-\d\d-\d\dT/.test(value) ? format.day(value) : value;
 }
 
-/** A proposal in a few words, for lists of what waits. Whoever decides sees `Changes` instead. */
+/**
+ * A proposal in a few words, for lists of what waits or was rejected. It reads `terms`, since people who see these lists
+ * may not see `changes`. Whoever decides sees `Changes` instead.
+ */
 export const termsInWords = (visit: MemberVisit, terms: Terms): string =>
   joinWithCommas(...terms.map((term) => termInWords(visit, term, terms)));

@@ -7,6 +7,7 @@ import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
 import { useVisit, useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
+import { getNewValue } from '../../../parts/approvals/proposal';
 import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { recordFields, RecordInBrief } from '../../../parts/members/record-in-brief';
@@ -45,10 +46,6 @@ const document = graphql(
         supplier {
           name
         }
-        terms {
-          field
-          value
-        }
         ...ChangeFields
       }
     }
@@ -58,26 +55,27 @@ const document = graphql(
 
 type Payment = ResultRow<typeof document, 'proposals'>;
 
-const term = ({ terms }: Payment, name: string): string | undefined => terms.find(({ field }) => field === name)?.value;
+/** The new value of a field, as its code. Undefined if the entry has no such field. */
+const getCode = ({ changes }: Payment, field: string) => getNewValue(changes ?? [], field)[0]?.text;
 
-/**
- * The API lists every change of an account as a payment. This is the kind of a change without a payment; undefined for a
- * real payment.
- */
-const getChangeKind = (one: Payment) =>
-  term(one, 'kind') as 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL' | 'INCOME' | 'EXPENSE' | undefined;
+const hasField = ({ changes }: Payment, name: string): boolean => Boolean(changes?.some(({ field }) => field === name));
+
+/** The API lists every entry on an account as a payment. This is what the entry really is. */
+const getKind = (one: Payment) =>
+  getCode(one, 'kind') as 'PAYMENT' | 'INCOME' | 'EXPENSE' | 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL';
 
 /** Payments, income and expenses are on the bank statement or in the cash box. */
-const movesMoney = (one: Payment): boolean => !getChangeKind(one) || term(one, 'direction') !== undefined;
+const movesMoney = (one: Payment): boolean => ['PAYMENT', 'INCOME', 'EXPENSE'].includes(getKind(one));
+
+const isPaidOut = (one: Payment): boolean => movesMoney(one) && getCode(one, 'direction') === 'OUT';
 
 /** A loan or an advance names its joint action, and a refund does not. A write-off forgives credit that was given. */
 const givesCredit = (one: Payment): boolean =>
-  getChangeKind(one) === 'WRITE_OFF' ||
-  (term(one, 'direction') === 'OUT' && Boolean(one.changes?.some(({ field }) => field === 'action')));
+  getKind(one) === 'WRITE_OFF' || (isPaidOut(one) && hasField(one, 'action'));
 
 /** The amount, below zero if it is paid out. */
 const signedAmount = (one: Payment): Money | null =>
-  one.amount && term(one, 'direction') === 'OUT' ? { ...one.amount, amount: `-${one.amount.amount}` } : one.amount;
+  one.amount && isPaidOut(one) ? { ...one.amount, amount: `-${one.amount.amount}` } : one.amount;
 
 /**
  * What a transfer changes in each of its two accounts, such as "−50.00 in the bank, +50.00 in cash". The reserve is no
@@ -85,7 +83,7 @@ const signedAmount = (one: Payment): Money | null =>
  */
 function describeTransfer({ t, format }: MemberVisit, one: Payment): string {
   const changes = (['from', 'to'] as const).map((side) => {
-    const account = term(one, side);
+    const account = getCode(one, side);
     if (!account || !one.amount) return undefined;
     const isMore = (side === 'to') !== ['RESERVE', 'LOAN', 'EQUITY'].includes(account);
     const name = t.optional(`code.${account}`);
@@ -130,8 +128,10 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
 const getPartyName = ({ format, who }: MemberVisit, { enterprise, supplier }: Payment): string =>
   format.name(enterprise ?? supplier ?? who.association);
 
-const describeKind = ({ t }: MemberVisit, one: Payment): string =>
-  t(`money.entryKinds.${getChangeKind(one) ?? (term(one, 'direction') === 'OUT' ? 'PAYMENT_OUT' : 'PAYMENT_IN')}`);
+function describeKind({ t }: MemberVisit, one: Payment): string {
+  const kind = getKind(one);
+  return t(`money.entryKinds.${kind !== 'PAYMENT' ? kind : isPaidOut(one) ? 'PAYMENT_OUT' : 'PAYMENT_IN'}`);
+}
 
 function buildColumns(visit: MemberVisit): TableColumns<Payment> {
   const { t, format } = visit;
@@ -168,7 +168,7 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
 function Owed({ one }: { readonly one: Payment }) {
   const { t, format } = useVisit();
   const open = unlessWithheld(() => one.enterprise?.owed?.open);
-  const isToAssociation = one.terms.length === 0 && !one.changes?.some(({ field }) => field === 'book');
+  const isToAssociation = getKind(one) === 'PAYMENT' && !isPaidOut(one) && !hasField(one, 'book');
   if (!open || !one.amount || !isToAssociation) return null;
   const more = subtract(one.amount, open);
   return (
