@@ -1,6 +1,7 @@
 // Checkboxes, and groups of fields.
 import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
+import { listOptions, type Options } from './fields';
 
 interface TickProps {
   readonly name: string;
@@ -22,6 +23,31 @@ export function Checkbox({ name, value = 'true', checked, children }: TickProps)
       />{' '}
       <span>{children}</span>
     </label>
+  );
+}
+
+interface CheckboxListProps {
+  readonly name: string;
+  readonly label: string;
+  readonly hint?: string;
+  readonly options: Options;
+  /** The codes or things that are ticked at first. */
+  readonly ticked?: readonly (string | { readonly id: string })[] | undefined;
+}
+
+/** The field for a list of ids or codes: a checkbox for each option. */
+export function CheckboxList({ name, label, hint, options, ticked = [] }: CheckboxListProps) {
+  const tickedKeys = new Set(ticked.map((one) => (typeof one === 'string' ? one : one.id)));
+  return (
+    <fieldset>
+      <legend>{label}</legend>
+      {hint && <small>{hint}</small>}
+      {listOptions(useVisit().format, options).map(([key, text]) => (
+        <Checkbox name={name} value={key} checked={tickedKeys.has(key)}>
+          {text}
+        </Checkbox>
+      ))}
+    </fieldset>
   );
 }
 

@@ -14,7 +14,9 @@ export const reasonsId = 'why';
 export const showsNextRow = ' ';
 
 /** The texts by the values that are sent, or things that are chosen by their names. */
-type Options = Readonly<Record<string, string>> | readonly { readonly id: string; readonly name: string | null }[];
+export type Options =
+  | Readonly<Record<string, string>>
+  | readonly { readonly id: string; readonly name: string | null }[];
 
 export interface FieldProps {
   readonly name: string;
@@ -116,5 +118,5 @@ function Radios({ name, options = {}, value, required }: ControlProps) {
 
 const isList = (options: Options): options is Extract<Options, readonly unknown[]> => Array.isArray(options);
 
-const listOptions = (format: Formatter, options: Options): [key: string, text: string][] =>
+export const listOptions = (format: Formatter, options: Options): [key: string, text: string][] =>
   Object.entries(isList(options) ? format.namesById(options) : options);

@@ -82,7 +82,7 @@ const findFields = (tag: string) =>
       }));
     });
 
-const inputs = findFields('Input');
+const inputs = ['Input', 'CheckboxList'].flatMap(findFields);
 const placesOf = (all: typeof inputs): string[] => all.map(({ place }) => place);
 
 it('Every Input names a field of its mutation', () => {
@@ -97,7 +97,7 @@ it('No Field stands for a field of its mutation, where an Input belongs', () => 
 it('Every Input has a label, money has a currency, and a quantity has a unit', () => {
   const t = translatorFor('en');
   const incomplete = inputs.filter(({ field: { name = '', type = '' } = {}, has }) => {
-    if (/^(Money|UnitPrice)Input$/.test(type) && !has('currency')) return true;
+    if (/^(Money|UnitPrice)Input$/.test(type)) return !has('currency');
     if (type === 'QuantityInput' && !has('unit') && !has('unitFrom')) return true;
     return !has('label') && type !== 'EvidenceInput' && !findLabel(t, name);
   });

@@ -15,7 +15,7 @@ export const MutationContext = createContext<Mutation | undefined>(undefined);
 type Value = string | number | Pick<Money, 'amount'> | Pick<Quantity, 'value'> | null | undefined;
 
 export interface InputProps extends Omit<FieldProps, 'label' | 'value'> {
-  /** Without it, the field has the usual label of its name. */
+  /** Without it, the field has the usual label of its name. That of money names the currency. */
   readonly label?: FieldProps['label'];
   /** The value to begin with, as the API gives it. */
   readonly value?: Value;
@@ -53,7 +53,7 @@ export function Input({
   const declared = useDeclaredField(name);
   const field = {
     name,
-    label: label ?? findLabel(t, declared.name),
+    label: label ?? (currency ? t('common.amountIn', { currency }) : findLabel(t, declared.name)),
     required: required ?? (declared.isRequired && !rest.options),
     ...rest,
   };

@@ -1,7 +1,7 @@
 // The fields of a form, made from the input type of its mutation.
 import { sortBy } from 'es-toolkit';
 import type { InputField } from '../../api/input-field';
-import { Checkbox, FieldGroup, findLabel, Input, showsNextRow, Stack, type InputProps } from '../../components';
+import { CheckboxList, FieldGroup, findLabel, Input, showsNextRow, Stack, type InputProps } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
 
@@ -120,14 +120,12 @@ function List(props: PartProps) {
   const present = (value ?? []) as readonly unknown[];
   if (!fields)
     return (
-      <fieldset>
-        <legend>{field.label}</legend>
-        {Object.entries(findOptions(visit, props) ?? {}).map(([key, text]) => (
-          <Checkbox name={field.name} value={key} checked={present.includes(key)}>
-            {text}
-          </Checkbox>
-        ))}
-      </fieldset>
+      <CheckboxList
+        name={field.name}
+        label={field.label}
+        options={findOptions(visit, props) ?? {}}
+        ticked={present as string[]}
+      />
     );
   return (
     <Stack isTight>

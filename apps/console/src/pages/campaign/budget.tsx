@@ -1,5 +1,5 @@
 import { Decimal } from 'decimal.js';
-import { Badge, Checkbox, FieldGroup, Input, Meter, showsNextRow, Table } from '../../components';
+import { Badge, CheckboxList, FieldGroup, Input, Meter, showsNextRow, Table } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { useVisit } from '../../visit';
 import type { Campaign, CampaignData } from './query';
@@ -79,13 +79,7 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
             placeholder={showsNextRow}
             required={place === 0}
           />
-          <Input
-            name={`lines.${place}.amount`}
-            label={t('common.amountIn', { currency })}
-            currency={currency}
-            value={line?.amount}
-            required={place === 0}
-          />
+          <Input name={`lines.${place}.amount`} currency={currency} value={line?.amount} required={place === 0} />
           <Input
             name={`lines.${place}.alone`}
             label={t('campaign.aloneOptional')}
@@ -96,14 +90,12 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
       ))}
       <small>{t('campaign.aloneHelp')}</small>
       {bookable.size > 0 && (
-        <fieldset>
-          <legend>{t('campaign.bookable')}</legend>
-          {[...bookable].map(([id, title]) => (
-            <Checkbox name="assetIds" value={id} checked={assets.some((asset) => asset.id === id)}>
-              {title}
-            </Checkbox>
-          ))}
-        </fieldset>
+        <CheckboxList
+          name="assetIds"
+          label={t('campaign.bookable')}
+          options={Object.fromEntries(bookable)}
+          ticked={assets}
+        />
       )}
       <Input name="evidence" label={t('campaign.quotes')} />
     </>

@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { Checkbox, Input, Stack } from '../../components';
+import { CheckboxList, Input, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import { CreditorField } from '../../parts/funding/creditor';
 import { isFunded, isOpen, offered } from '../../parts/funding/steps';
@@ -62,7 +62,7 @@ function CostFields({ data }: { readonly data: CampaignData }) {
   return (
     <>
       <Input name="line" label={t('campaign.line')} options={lines} value={unspent?.id} />
-      <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} />
+      <Input name="amount" currency={currency} />
       <CreditorField suppliers={data.suppliers?.nodes} />
       <Input name="evidence" label={t('funding.invoice')} />
     </>
@@ -71,20 +71,13 @@ function CostFields({ data }: { readonly data: CampaignData }) {
 
 /** Only members who had what each would otherwise have paid for alone, such as a stand at a fair, saved something. */
 function EndFields({ campaign: { budget, fundings } }: { readonly campaign: Campaign }) {
-  const { t, format } = useVisit();
+  const { t } = useVisit();
   const called = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called));
-  const members = new Map(called.flatMap(({ enterprise }) => (enterprise ? [[enterprise.id, enterprise.name]] : [])));
+  const members = called.flatMap(({ enterprise }) => enterprise ?? []);
   return (
     <>
-      {members.size > 0 && budget?.lines.some(({ alone }) => alone) && (
-        <fieldset>
-          <legend>{t('campaign.membersWithOwnStand')}</legend>
-          {[...members].map(([id, name]) => (
-            <Checkbox name="enterpriseIds" value={id}>
-              {format.name(name)}
-            </Checkbox>
-          ))}
-        </fieldset>
+      {members.length > 0 && budget?.lines.some(({ alone }) => alone) && (
+        <CheckboxList name="enterpriseIds" label={t('campaign.membersWithOwnStand')} options={members} />
       )}
       <Input name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />
     </>

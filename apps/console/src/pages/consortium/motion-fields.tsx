@@ -97,7 +97,7 @@ export function MotionField({ field, row, of }: MotionFieldProps) {
   const name = `${row}${field}`;
   switch (field) {
     case 'amount':
-      return <Input name={name} label={t('common.amountIn', { currency })} currency={currency} />;
+      return <Input name={name} currency={currency} />;
     case 'closesAt':
     case 'dueAt':
       return <Input name={name} day="end" label={t(field === 'dueAt' ? 'meeting.call.until' : 'funding.lastDay')} />;

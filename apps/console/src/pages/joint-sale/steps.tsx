@@ -149,7 +149,7 @@ const fields = {
     return (
       <>
         <Input name="what" label={t('sale.fields.costPurpose')} />
-        <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} />
+        <Input name="amount" currency={currency} />
         <Input
           name="supplierId"
           label={t('common.owedTo')}

@@ -1,5 +1,5 @@
 // Figures by firm: a member's report of a year, the reports so far, and the published totals.
-import { Card, Checkbox, Columns, Facts, FoldedForm, Form, Input, Notice, Table, Tabs } from '../../components';
+import { Card, CheckboxList, Columns, Facts, FoldedForm, Form, Input, Notice, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, withParameter, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
@@ -36,14 +36,12 @@ function ReportFields({ report }: { readonly report?: FirmReport | undefined }) 
           value={report?.[name]}
         />
       ))}
-      <fieldset>
-        <legend>{t('programme.firms.practices')}</legend>
-        {practices.map((one) => (
-          <Checkbox name="practices" value={one} checked={report?.practices.includes(one) ?? false}>
-            {t(`programme.practices.${one}`)}
-          </Checkbox>
-        ))}
-      </fieldset>
+      <CheckboxList
+        name="practices"
+        label={t('programme.firms.practices')}
+        options={t.labels('programme.practices', practices)}
+        ticked={report?.practices}
+      />
     </>
   );
 }

@@ -1,5 +1,5 @@
 // Where a cluster stands: the section of its page, and the form for a study.
-import { Card, Checkbox, FoldedForm, Input } from '../../components';
+import { Card, CheckboxList, FoldedForm, Input } from '../../components';
 import { useVisit } from '../../visit';
 import { getDeclineReasons } from '../../parts/joint-actions/decline-reasons';
 import { AssessmentFields, Assessments } from './assessments';
@@ -74,14 +74,12 @@ function StudyForm({ clusterId, study }: StudyFormProps) {
       values={{ clusterId }}
       submit={t('programme.study.submit')}
     >
-      <fieldset>
-        <legend>{t('programme.study.hindrances')}</legend>
-        {Object.entries(getDeclineReasons(t)).map(([reason, word]) => (
-          <Checkbox name="hindrances" value={reason} checked={study?.hindrances.some((one) => one === reason) ?? false}>
-            {word}
-          </Checkbox>
-        ))}
-      </fieldset>
+      <CheckboxList
+        name="hindrances"
+        label={t('programme.study.hindrances')}
+        options={getDeclineReasons(t)}
+        ticked={study?.hindrances}
+      />
       {lists.map((list) => (
         <TextRows name={list} title={t(`programme.study.${list}`)} texts={study?.[list]} />
       ))}

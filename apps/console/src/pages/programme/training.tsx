@@ -1,7 +1,7 @@
 // Trainings and visits: their rows in the plan, and the page that records one.
 import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, Checkbox, Form, FormWithReason, Input, PageHeader, Task } from '../../components';
+import { Card, CheckboxList, Form, FormWithReason, Input, PageHeader, Task } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Named } from '../../parts/pickers/parties';
 import { useMemberVisit, type MemberVisit } from '../../visit';
@@ -126,7 +126,6 @@ interface TrainingFormProps {
 function TrainingForm({ clusterId, cluster, training, members, children }: TrainingFormProps) {
   const { t, format, linkTo } = useMemberVisit();
   const presentMembers = training?.enterprises ?? [];
-  const wasPresent = ({ id }: { readonly id: string }) => presentMembers.some((one) => one.id === id);
   // The training may belong to an activity of an earlier plan.
   const planned = cluster.plans.at(-1)?.activities.map(({ name }) => name) ?? [];
   const activityOptions = [...planned, ...(training?.activity ? [training.activity] : [])].map((name) => [name, name]);
@@ -146,14 +145,12 @@ function TrainingForm({ clusterId, cluster, training, members, children }: Train
         options={{ '': '–', ...(Object.fromEntries(activityOptions) as Record<string, string>) }}
         value={training?.activity ?? ''}
       />
-      <fieldset>
-        <legend>{t('programme.training.attendees')}</legend>
-        {[...presentMembers, ...members.filter((one) => !wasPresent(one))].map((one) => (
-          <Checkbox name="enterpriseIds" value={one.id} checked={wasPresent(one)}>
-            {format.name(one)}
-          </Checkbox>
-        ))}
-      </fieldset>
+      <CheckboxList
+        name="enterpriseIds"
+        label={t('programme.training.attendees')}
+        options={[...presentMembers, ...members]}
+        ticked={presentMembers}
+      />
       {children}
       {/* Members can't open the signed list, since it shows who else came. */}
       <input type="hidden" name="isSignedList" value="true" />

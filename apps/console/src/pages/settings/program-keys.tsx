@@ -2,7 +2,7 @@
 import { graphql, type ResultRow } from '../../api/graphql';
 import {
   Card,
-  Checkbox,
+  CheckboxList,
   EmptyState,
   Field,
   FoldedForm,
@@ -143,15 +143,13 @@ function NewKey({ isOpen }: { readonly isOpen: boolean }) {
     <Card>
       <FoldedForm title={t('keys.new')} mutation="createProgramKey" submit={t('keys.create')} isOpen={isOpen}>
         <Input name="name" label={t('keys.program')} hint={t('keys.programHint')} size={24} />
-        <fieldset>
-          <legend>{t('keys.reads')}</legend>
-          <small>{t('keys.readsHint')}</small>
-          {scopes.map((scope) => (
-            <Checkbox name="scopes" value={scope} checked={scope === 'MONEY'}>
-              {t(`code.scopes.${scope}`)}
-            </Checkbox>
-          ))}
-        </fieldset>
+        <CheckboxList
+          name="scopes"
+          label={t('keys.reads')}
+          hint={t('keys.readsHint')}
+          options={t.labels('code.scopes', scopes)}
+          ticked={['MONEY']}
+        />
         <Input name="endsAt" day="end" label={t('keys.lastDay')} hint={t('keys.endHint')} />
       </FoldedForm>
     </Card>

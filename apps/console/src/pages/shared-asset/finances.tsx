@@ -167,7 +167,7 @@ function RecordCost({ asset, suppliers }: AssetProps & { readonly suppliers: Sup
         label={t('common.type')}
         options={t.labels('equipment.costs', ['ENERGY', 'MAINTENANCE', 'OPERATOR', 'RENT', 'INSURANCE', 'OTHER'])}
       />
-      <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} />
+      <Input name="amount" currency={currency} />
       <Input
         name="variable"
         type="radio"

@@ -25,7 +25,6 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
         >
           <Input
             name="amount"
-            label={t('common.amountIn', { currency })}
             hint={t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })}
             currency={currency}
             value={own?.amount}

@@ -29,7 +29,7 @@ interface FundingStepsProps {
 export function FundingSteps({ action, members, needsMoney, target }: FundingStepsProps) {
   const { t, format } = useVisit();
   const { currency } = action;
-  const amount = <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} />;
+  const amount = <Input name="amount" currency={currency} />;
   const deadline = format.fieldInDays(14);
   const fields = {
     openFunding: (

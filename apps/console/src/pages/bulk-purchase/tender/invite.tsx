@@ -1,4 +1,4 @@
-import { Checkbox, Input, Stack } from '../../../components';
+import { Checkbox, CheckboxList, Input, Stack } from '../../../components';
 import { useVisit } from '../../../visit';
 
 interface InviteProps {
@@ -10,17 +10,10 @@ interface InviteProps {
 
 /** The fields of an invitation to sealed bids. */
 export function Invite({ data: { purchase, suppliers } }: InviteProps) {
-  const { t, format, refused } = useVisit();
+  const { t, refused } = useVisit();
   return (
     <>
-      <fieldset>
-        <legend>{t('tender.invite.suppliers')}</legend>
-        {suppliers.map(({ id, name }) => (
-          <Checkbox name="supplierIds" value={id}>
-            {format.name(name)}
-          </Checkbox>
-        ))}
-      </fieldset>
+      <CheckboxList name="supplierIds" label={t('tender.invite.suppliers')} options={suppliers} />
       <Input name="specification" label={t('tender.invite.specification')} />
       <Input name="delivery" label={t('tender.invite.delivery')} />
       <Input name="closesAt" label={t('tender.invite.closesAt')} />

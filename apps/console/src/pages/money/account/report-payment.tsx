@@ -59,7 +59,7 @@ function ReportForm({ id: itemId, name, open: { amount, currency }, paymentNotic
       submit={t('money.notice.submit')}
       done={t(paymentNotice ? 'money.notice.doneAgain' : 'money.notice.done')}
     >
-      <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} value={amount} size={14} />
+      <Input name="amount" currency={currency} value={amount} size={14} />
       <Input name="paidAt" day="start" value={format.now} />
       <TillField name="through" />
       <Input name="reference" label={t('money.referenceIfAny')} size={24} />

@@ -47,7 +47,7 @@ export const ownEntry = (kind: 'income' | 'expense' | 'shortfall') => (visit: Me
             required
           />
         )}
-        <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} size={14} />
+        <Input name="amount" currency={currency} size={14} />
         <Input name="reason" label={t(isShortfall ? 'money.reason' : 'money.own.purpose')} />
         <Input name="paidAt" day="start" label={t('common.date')} value={format.now} />
         <TillField name="through" label={t('money.transfer.account')} value={isShortfall ? 'CASH' : 'BANK'} />

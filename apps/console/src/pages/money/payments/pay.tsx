@@ -39,7 +39,7 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
     <>
       <Input
         name="payments.0.amount"
-        label={label ?? t('common.amountIn', { currency })}
+        label={label}
         hint={amount && t('money.partPaymentHelp')}
         currency={currency}
         value={amount}

@@ -26,7 +26,7 @@ export const transfer = (kind: keyof typeof fixed) => (visit: MemberVisit, book:
         cancel={book.linkTo()}
         done={t(`money.forms.${kind}.done`)}
       >
-        <Input name="amount" label={t('common.amountIn', { currency })} currency={currency} size={14} />
+        <Input name="amount" currency={currency} size={14} />
         {kind === 'transfer' ? (
           <>
             <Input name="from" label={t('money.transfer.from')} options={accounts} value="CASH" />

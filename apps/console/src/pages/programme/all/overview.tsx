@@ -1,7 +1,7 @@
 // All clusters side by side, and the strategy that adds up their figures.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import { Card, Checkbox, Facts, FoldedForm, Input, showsNextRow, Table } from '../../../components';
+import { Card, CheckboxList, Facts, FoldedForm, Input, showsNextRow, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { mayPlan, type Named } from '../header';
@@ -80,14 +80,12 @@ function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; rea
     >
       <Input name="title" label={t('programme.all.strategyTitle')} value={strategy?.title} size={32} />
       <Input name="endsAt" day="end" label={t('programme.plan.dueOn')} value={strategy?.endsAt} />
-      <fieldset>
-        <legend>{t('programme.all.covered')}</legend>
-        {clusters.map(({ id, name }) => (
-          <Checkbox name="clusterIds" value={id} checked={strategy?.clusters.some((one) => one.id === id) ?? false}>
-            {name}
-          </Checkbox>
-        ))}
-      </fieldset>
+      <CheckboxList
+        name="clusterIds"
+        label={t('programme.all.covered')}
+        options={clusters}
+        ticked={strategy?.clusters}
+      />
       {withEmptyRows(strategy?.targets, 6).map((target, row) => (
         <fieldset class="inline">
           <Input
