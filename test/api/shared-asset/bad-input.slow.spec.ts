@@ -109,7 +109,7 @@ describe('bad input about shared assets', () => {
     expect(userErrors[0]).toMatchObject({ code, path });
   });
 
-  it('of roles and mandates is refused', async () => {
+  it('from somebody without the role or mandate is refused', async () => {
     const [first, second] = village.members;
     const { coordinator, inspector, agent, treasurer } = village.by;
     expect(await first!.by.isRefused('requestBooking', wish({ enterpriseId: second!.enterpriseId }))).toBe(

@@ -31,7 +31,7 @@ test('Members and officers use the other commands of a shared asset', async () =
     return (await by.ask(statusOf, { id })).booking;
   };
 
-  await step('a booking waits for approval, which nobody gives in a matter of their own', async () => {
+  await step('a booking waits for approval by somebody who does not act for the member', async () => {
     const { coordinator, inspector } = village.by;
     const assetId = await pressInService(village, { approval: 'REQUIRED' });
     const { by, enterpriseId, personId } = village.members[0]!;

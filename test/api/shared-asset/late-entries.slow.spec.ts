@@ -60,7 +60,7 @@ test('a custodian’s late entry from paper', async () => {
     ).toEqual(['100.00']);
   });
 
-  await step('excuses who could not come, once, and gives the fee back', async () => {
+  await step('excuses a no-show once, and refunds the fee', async () => {
     const { inspector } = village.by;
     const bookingId = await books(1, 7, '09:00', '10:00');
     await moveClock(server, '2026-01-07T14:00:00.000Z');

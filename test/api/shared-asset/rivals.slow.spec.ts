@@ -46,7 +46,7 @@ test('members who share an asset and compete', async () => {
     await first!.by.does('releaseBooking', booking);
   });
 
-  await step('learn what a funding and a run come to only once nobody can change its part any more', async () => {
+  await step('see the totals of a funding or a run only once no part can change', async () => {
     const { coordinator } = village.by;
     const assetId = await pressInService(village);
     await coordinator.does('openFunding', { actionId: assetId, target: birr('500'), closesAt: '2026-02-01T00:00:00Z' });

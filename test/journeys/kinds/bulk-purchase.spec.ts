@@ -192,7 +192,7 @@ test('a bulk purchase, from its opening to what it saved', async () => {
     expect(charged.reduce((a: number, b: number) => a + b, 0)).toBeCloseTo(46_330, 2);
   });
 
-  await step('tells a member its own part of each cost, and not what all come to together', async () => {
+  await step('shows a member its own part of each cost line, and not the line’s total', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const lines = '{ allocations { lines { amount { amount } lineAmount { amount } totalWeight } } }';
     const query = `query ($id: ID!, $enterpriseId: ID!) {

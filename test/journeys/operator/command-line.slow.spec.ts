@@ -109,7 +109,7 @@ test('An operator at the command line', async () => {
     );
   });
 
-  await step('can’t found one under the name of the installation itself, and nobody is entered there', async () => {
+  await step('can’t found an association with the id "platform", and no person is registered', async () => {
     const people = async (): Promise<number> => {
       const feed = openSqliteFeed(join(directory, 'log'));
       const { events } = await deliveredAfter(feed);

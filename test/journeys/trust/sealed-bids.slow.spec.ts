@@ -113,7 +113,7 @@ test('Before the bids are opened', async () => {
     return Object.keys(one).filter((name) => JSON.stringify(one[name]) !== JSON.stringify(other[name]));
   }
 
-  await step('nobody can tell by anything whether, when or what a supplier bid', async () => {
+  await step('no role can tell from any answer or file whether, when or what a supplier bid', async () => {
     const [here, there] = servers as [SpawnedServer, SpawnedServer];
     expect(await visits(here, links, '590')).toMatch(/Your bid is sealed/);
     await visits(there, links);

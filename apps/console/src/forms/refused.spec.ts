@@ -3,7 +3,7 @@ import { renderToString } from 'preact-render-to-string';
 import { Input, MutationForm } from '../components';
 import { VisitContext, type Visit } from '../visit';
 
-it('What was refused is filled in again in its own form, and in no other', () => {
+it('A refused form is shown again with its values, and other forms on the page stay empty', () => {
   const form = new FormData();
   const written = { do: 'reportVotes', itemId: 'one', votesFor: '12' };
   for (const [name, value] of Object.entries(written)) form.append(name, value);
@@ -22,7 +22,7 @@ it.each([
   ['PROJECTION_BEHIND', true],
   ['OVERLOADED', true],
   ['NOT_PERMITTED', false],
-])('A form that comes back with %s keeps its key only if it may have been saved', (code, keepsKey) => {
+])('A form that is refused with %s keeps its idempotency key only if it may have been saved', (code, keepsKey) => {
   const form = new FormData();
   form.append('do', 'enterPayments');
   form.append('idempotencyKey', 'first-attempt');

@@ -10,7 +10,7 @@ const listOf = (rows: readonly (readonly [reference: string, choice?: string])[]
   return form;
 };
 
-it('Of a list of rows, those that are chosen are sent, fifty at a time', () => {
+it('Only the selected rows of a list are sent, fifty in each request', () => {
   const [first, ...more] = splitIntoRequests(listOf([['CASH DEPOSIT'], ['ABAY', 'party.id=abay&obligationId=item_1']]));
   expect(more).toEqual([]);
   expect(Object.fromEntries(first!)).toEqual({
@@ -23,7 +23,7 @@ it('Of a list of rows, those that are chosen are sent, fifty at a time', () => {
   expect(many.map((form) => form.get('payments.9.reference'))).toEqual(['9', '59']);
 });
 
-it('What is chosen may be no more than a value', () => {
+it('A selected row can be a single value, such as an id', () => {
   const form = new FormData();
   form.append('idempotencyKey', 'key');
   for (const place of [0, 1]) form.append(`each.enterpriseIds.${place}.`, `=firm_${place}`);
@@ -32,13 +32,13 @@ it('What is chosen may be no more than a value', () => {
   ]);
 });
 
-it('A list of which nothing is chosen is sent without it, so that somebody says what is missing', () => {
+it('A form without a selected row is still sent, so that the API names what is missing', () => {
   expect(splitIntoRequests(listOf([['CASH DEPOSIT']])).map((form) => Object.fromEntries(form))).toEqual([
     { idempotencyKey: 'key-0' },
   ]);
 });
 
-it('A long list that travels in two fields is sent as one list of rows', () => {
+it('Rows that are packed as JSON into several fields are sent as one list', () => {
   const form = new FormData();
   form.append('sector', 'Oil');
   form.append('packed.members', JSON.stringify([{ name: 'Abay', phones: ['+251911000101', '+251911000102'] }]));
@@ -54,7 +54,7 @@ it('A long list that travels in two fields is sent as one list of rows', () => {
   ]);
 });
 
-it('A field that may stay empty is sent with what the form has for it', () => {
+it('An empty field is sent with its fallback value', () => {
   const sent = (typed: string) => {
     const form = new FormData();
     form.append('payments.0.reference', typed);

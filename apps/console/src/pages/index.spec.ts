@@ -148,7 +148,7 @@ describe('The page of a purchase for officers', () => {
     return shown(visitBy(['COORDINATOR'], answer), 'purchases', 'purchase_1');
   };
 
-  it('names the end of the answers as the next step once enough is asked for', async () => {
+  it('offers "Close requests" as the next step once the demand reaches the threshold', async () => {
     const viewerActions = [{ command: 'closeDemand', refusal: null }];
     const nextStep = /Close requests[^]*>Next step</;
     const little = { members: 1, quantity: { value: '100', unit: 'kg' } };
@@ -168,7 +168,7 @@ describe('The page of a purchase for officers', () => {
     expect(html).toContain('Freight (ETB): 1,200.00\nDelivery time (days): 14');
   });
 
-  it('tells whoever confirms it of answers on paper that would be left out', async () => {
+  it('warns before confirming that an answer on paper still waits for approval', async () => {
     const viewerActions = [{ command: 'confirmPurchase', refusal: null }];
     expect(await pageOf({ waiting: [{ kind: 'WORD' }], viewerActions })).toContain(
       '1 answer on paper is still waiting for approval.',
@@ -178,7 +178,7 @@ describe('The page of a purchase for officers', () => {
   it.each([
     ['COMMITTING', 'Ask them whether they agree to at most 55.64 ETB per kg.'],
     ['FAILED', 'you can open the purchase again'],
-  ])('says whose maximum prices keep it from going ahead, and what to do: %s', async (phase, advice) => {
+  ])('says how many members’ maximum prices block the order, and what to do: %s', async (phase, advice) => {
     const price = (amount: string) => ({ amount, currency: 'ETB' });
     const commitment = { status: 'BINDING', quantity: kg.quantity, maximumLandedUnitPrice: price('55.5') };
     const enterprise = { id: 'enterprise_1', name: 'Mill' };
@@ -249,7 +249,7 @@ it('The home page asks to send codes only while somebody has not signed in', asy
   expect(await home(true, true)).not.toContain('Send your half of each code');
 });
 
-it('Officers are asked for new codes for a week when they ran out before people signed in', async () => {
+it('Officers are asked to make new sign-in codes for a week after unused ones expired', async () => {
   const expiredSignInCodes = { expiredAt: '2026-02-25T08:00:00Z', persons: [{ id: 'person_1' }, { id: 'person_2' }] };
   const visit = visitBy(['TREASURER'], () => ({ expiredSignInCodes }));
   expect(await shown(visit, 'home')).toContain('Make new codes for 2 people');

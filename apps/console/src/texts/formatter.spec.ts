@@ -5,8 +5,8 @@ import { formatterFor } from './formatter.fixture';
 const english = formatterFor('en-GB', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
 const french = formatterFor('fr-FR', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
 
-describe('Figures and days', () => {
-  it('are exact where they are owed, and rounded against the reader where they may still change', () => {
+describe('The formatter', () => {
+  it('writes amounts exactly, or rounds them up or down as asked', () => {
     const money = { amount: '20838.87', currency: 'ETB' };
     expect(english.exact(money)).toBe('20,838.87');
     expect([english.whole(money, 'ceil'), english.whole(money, 'floor')]).toEqual(['20,839', '20,838']);
@@ -16,7 +16,7 @@ describe('Figures and days', () => {
     expect(english.number('123456789012345678')).toBe('123,456,789,012,345,678');
   });
 
-  it('are read as they are written in the reader’s language, or asked', () => {
+  it('reads a typed figure by the reader’s language, and refuses an ambiguous one', () => {
     const kg = { unit: 'kg' };
     expect([english, french].map((writer) => writer.read('1,250', kg))).toEqual(['1250', '1.25']);
     expect(french.read('1.250', kg)).toMatchObject({
@@ -28,7 +28,7 @@ describe('Figures and days', () => {
     expect(english.read('5 bags', kg)).toMatchObject({ code: 'NOT_A_FIGURE' });
   });
 
-  it('use the decimal mark, the digits and the month names of any language', () => {
+  it('uses the decimal mark, the digits and the month names of any language', () => {
     const writer = (locale: string) => formatterFor(locale, 'UTC', english.now);
     expect(writer('am-ET').read('1.250', { currency: 'ETB' })).toMatchObject({ code: 'FIGURE_IN_TWO_WAYS' });
     expect(writer('ar-EG').typed('1250.5')).toBe('1,250.5');
@@ -37,35 +37,38 @@ describe('Figures and days', () => {
     expect(writer('pl').moment('9 lutego 2026', 'start')).toBe('2026-02-09T00:00:00Z');
   });
 
-  it.each(['Pacific/Kiritimati', 'Pacific/Fiji', 'Pacific/Pago_Pago'])('keep their day in %s', (timeZone) => {
-    const format = formatterFor('en-GB', timeZone, english.now);
-    expect(format.day(format.noonOf('2026-03-31'))).toBe('31 March');
-    const question = JSON.stringify(format.moment('03/04/2026', 'start'));
-    expect(question).toContain('3 April');
-    expect(question).toContain('4 March');
-  });
+  it.each(['Pacific/Kiritimati', 'Pacific/Fiji', 'Pacific/Pago_Pago'])(
+    'keeps a day unchanged in the time zone %s',
+    (timeZone) => {
+      const format = formatterFor('en-GB', timeZone, english.now);
+      expect(format.day(format.noonOf('2026-03-31'))).toBe('31 March');
+      const question = JSON.stringify(format.moment('03/04/2026', 'start'));
+      expect(question).toContain('3 April');
+      expect(question).toContain('4 March');
+    },
+  );
 
-  it('are written in refusals as elsewhere', () => {
+  it('writes figures and days in refusals as it does on pages', () => {
     const spanish = formatterFor('es-US', 'Africa/Addis_Ababa', '2026-01-28T08:00:00.000Z');
     const said = (writer: Formatter) => writer.withMoments('Until 2026-01-29T11:00:00.000Z. Wait.');
     expect(said(english)).toBe('Until 29 January, 14:00. Wait.');
     expect(said(spanish).replace(/\s/g, ' ')).toBe('Until 29 de enero, 2:00 p.m. Wait.');
   });
 
-  it('have an ordinal number in French on the first day of a month', () => {
+  it('writes the first day of a month as an ordinal number in French', () => {
     const at = (day: string): string => `2026-03-${day}T09:00:00Z`;
     expect([french.day(at('01')), french.day(at('21'))]).toEqual(['1er mars', '21 mars']);
     expect([french.weekday(at('01')), french.time(at('01'))]).toEqual(['dimanche 1er mars', '12:00']);
     expect(english.day(at('01'))).toBe('1 March');
   });
 
-  it('may be finer than the smallest coin for a price alone', () => {
+  it('accepts more decimals than the currency has only for a price', () => {
     const money = { currency: 'ETB' };
     expect(english.read('57.8858', money)).toMatchObject({ code: 'FIGURE_TOO_FINE' });
     expect(english.read('57.8858', { ...money, isPrice: true })).toBe('57.8858');
   });
 
-  it('stand in fields in a way that is read back as the same figure', () => {
+  it('writes a figure into a field so that it is read back unchanged', () => {
     for (const writer of [english, french, formatterFor('es-419', 'UTC', '2026-01-28T08:00:00.000Z')])
       for (const value of [
         '0',
@@ -84,7 +87,7 @@ describe('Figures and days', () => {
           expect(Number(writer.read(writer.typed(value), asked))).toBe(Number(value));
   });
 
-  it('may be days that were typed, where a browser has no calendar', () => {
+  it('reads a typed day, for browsers without a date picker', () => {
     expect(french.moment('9 févr. 2026', 'start')).toBe('2026-02-08T21:00:00Z');
     expect(english.moment('02/03/2026', 'start')).toMatchObject({
       code: 'DAY_IN_TWO_WAYS',
@@ -93,7 +96,7 @@ describe('Figures and days', () => {
     expect(english.moment('soon', 'end')).toMatchObject({ code: 'NOT_A_DAY' });
   });
 
-  it('end with the last day before a deadline, in the association’s own time', () => {
+  it('shows a deadline at midnight as the day before, in the association’s time zone', () => {
     const end = '2026-02-09T21:00:00.000Z';
     expect([english.lastDay(end), english.daysLeft(end)]).toEqual(['9 February', 12]);
     expect(english.daysLeft('2026-01-28T21:00:00.000Z')).toBe(0);
@@ -105,7 +108,7 @@ describe('Figures and days', () => {
   });
 });
 
-it('A deadline is not called the last day once it has passed', () => {
+it('A deadline is shown as "last day" before it passes, and as "deadline passed" afterwards', () => {
   const ends = ['2026-01-28T08:00:00.001Z', english.now, '2025-03-24T21:00:00.000Z'];
   const said = ends.map((end) => translatorFor('en')('common.daysLeft', { days: english.daysLeft(end) }));
   expect(said).toEqual(['last day', 'deadline passed', 'deadline passed']);

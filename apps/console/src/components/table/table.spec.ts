@@ -76,7 +76,7 @@ describe('A table', () => {
     expect(withAllSelected(form).getAll('ids')).toEqual(members.slice(60).map(({ id }) => id));
   });
 
-  it('offers no empty box "Select all" above rows that are all ticked', () => {
+  it('shows no unticked "Select all" box when all rows start ticked', () => {
     const { html } = shown('', { select: { name: 'ids', value: (one) => one.id, isTicked: true } });
     expect(html.match(/<input[^>]*type="checkbox"[^>]*>/g)!.filter((box) => !box.includes(' checked'))).toEqual([]);
   });

@@ -1,6 +1,6 @@
 import { shown, visitBy } from '../../shown-pages.fixture';
 
-it('A member who has not signed is not told that nobody has, since it does not see who did', async () => {
+it('Only officers read "Nobody has signed yet", since a member can’t see the other signatures', async () => {
   const consortium = {
     ...{ id: 'consortium_1', title: 'REOP plc', phase: 'SIGNING', currency: 'ETB', exchange: null, accounts: null },
     ...{ statutesVersion: 1, signatures: [], rules: [], law: [], officers: [], capTable: [], viewerActions: [] },

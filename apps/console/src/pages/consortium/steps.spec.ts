@@ -21,7 +21,7 @@ const item = (outcome: string, motion: object) => {
   return { id: `item_${outcome}`, motion, ballots: [], standing: null, result };
 };
 
-it('A meeting is called a second time once', async () => {
+it('A meeting without a quorum offers "Call a second meeting" only until that was done', async () => {
   const items = [item('NO_QUORUM', { subject: 'DISSOLVE' })];
   expect(await pageOf({ items, isCalledAgain: false })).toContain('Call a second meeting');
   expect(await pageOf({ items, isCalledAgain: true })).not.toContain('Call a second meeting');

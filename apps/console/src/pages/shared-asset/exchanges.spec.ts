@@ -46,7 +46,7 @@ describe('The bookings that were not used', () => {
     expect(page('person_1', [], '2026-02-28T08:00:00Z')).not.toContain('occurredAt.at');
   });
 
-  it('are excused if they were missed or released late, but not by somebody who acts for the member', () => {
+  it('can be excused if they were missed or released late, but not by somebody who acts for the member', () => {
     const excusable = (...own: string[]) =>
       [...page('person_1', own).matchAll(/<summary>(\w+)[^<]*<\/summary><form[^>]*>[^>]*value="excuseBooking"/g)].map(
         ([, name]) => name,
@@ -64,7 +64,7 @@ it.each([
     ['endDowntime', 'reportDowntime'],
   ],
   [['requestBooking'], []],
-])('A person who may do %s can record about the downtime: %s', (allowed, shown) => {
+])('A person who may send %s gets these forms for downtime: %s', (allowed, shown) => {
   const viewerActions = allowed.map((command) => ({ command, refusal: null }));
   const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
   const asset = { id: 'asset_1', viewerActions, meterUnit: null, timeZone: 'UTC' };

@@ -9,17 +9,17 @@ type Proposal = Parameters<typeof getAction>[0];
 const proposal = (kind: Proposal['kind'], about: object): Proposal =>
   ({ purchase: null, sale: null, consortium: null, asset: null, campaign: null, mark: null, kind, ...about }) as never;
 
-describe('A proposal that is decided on the page of what it is about', () => {
+describe('The joint action of a proposal', () => {
   it.each([
     ['a campaign', proposal('BUDGET', { campaign: { id: 'it' }, subject: { id: 'budget_1' } })],
     ['a quality mark', proposal('MARK', { mark: { id: 'it' }, subject: { id: 'enterprise_1' } })],
     ['a dispute', proposal('DISPUTE', { subject: { id: 'it' } })],
-  ])('can be about %s', (_what, one) => {
+  ])('is found if the proposal is about %s', (_what, one) => {
     expect(getAction(one)).toEqual({ id: 'it' });
     expect(proposalsAbout('it', [one])).toEqual([one]);
   });
 
-  it('is not about a person', () => {
+  it('is absent if the proposal is about a person', () => {
     expect(getAction(proposal('ROLE', { subject: { id: 'person_1' } }))).toBeFalsy();
   });
 });
@@ -120,7 +120,7 @@ describe('Whoever decides on a proposal', () => {
     expect(page(waiting('INVOICE', rows)).match(/A\d+6.00 ETB \(before: 5.00 ETB\)/g)).toHaveLength(70);
   });
 
-  it('reads them also in a list of answers from paper', () => {
+  it('reads the changes of each answer in a list of answers from paper', () => {
     const answer = waiting('WORD', [change('bill', [birr('400.00')], [birr('800.00')])]);
     const [list] = page(answer, { ...answer, id: 'another' }).split('Approve selected');
     expect(list!.match(/Bill: 400.00 ETB \(before: 800.00 ETB\)/g)).toHaveLength(2);

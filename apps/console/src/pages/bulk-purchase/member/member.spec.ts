@@ -30,7 +30,7 @@ describe('The page of a purchase for a member', () => {
   it.each([
     ['only asked for goods', {}],
     ['took its order back', order('WITHDRAWN')],
-  ])('sends nobody to collect and pay for goods who %s', async (_what, part) => {
+  ])('shows no quantity, price or place of collection to a member who %s', async (_what, part) => {
     const html = await pageOf('ORDERED', part);
     expect(html).toContain('You have no order in this purchase.');
     expect(html).not.toMatch(/350 kg|You pay at most|Store 4/);
@@ -57,7 +57,7 @@ describe('The page of a purchase for a member', () => {
     expect(html).toMatch(/You agreed to 1\.00 ETB at most[^]*28,000[^]*Change to 350 kg/);
   });
 
-  it('steps from a quantity that is no whole packages to the nearest ones that are', async () => {
+  it('offers the nearest whole numbers of packages if the quantity lies between them', async () => {
     const html = await pageOf('COMMITTING', {}, 'makeCommitment', { packSize: '100' });
     expect(html.match(/(?<=\?quantity=)\d+/g)).toEqual(['300', '400']);
   });

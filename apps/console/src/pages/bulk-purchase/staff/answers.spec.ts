@@ -51,7 +51,7 @@ describe('The members of a purchase', () => {
     expect(askedNotOrdered({ participants: [declined] } as never)).toBe(0);
   });
 
-  it('asked for what they have not ordered yet, whatever others ordered more or less than they had asked for', () => {
+  it('count as not ordered only the demands of those who have not ordered, whatever the others ordered', () => {
     const participants = [
       member('Mill', { demand: { quantity: kg('350') } }),
       member('Press', { demand: { quantity: kg('210') }, ...ordered('160') }),

@@ -9,7 +9,7 @@ const visitOf = (day: string, timeZone: string) =>
   }) as Visit;
 
 describe('The day that chooses the quarter of the totals', () => {
-  it.each(['America/Managua', 'Pacific/Fiji'])('is the day that was picked, in %s too', (timeZone) => {
+  it.each(['America/Managua', 'Pacific/Fiji'])('is the picked day, also in the time zone %s', (timeZone) => {
     expect(readDay(visitOf('2026-04-01', timeZone))).toBe('2026-04-01');
   });
 
