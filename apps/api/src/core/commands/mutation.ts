@@ -45,7 +45,7 @@ export const hasMutation = (command: string): boolean => commandsWithMutation.ha
 export function mutation(
   command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input' | 'mayBeRecordedLater'>,
   options: MutationOptions = {},
-): Type<object> {
+): Type {
   const { returns, creates, founds } = options;
   commandsWithMutation.add(command.type);
   const schema = changeFields(command.input, options);

@@ -1,5 +1,6 @@
 // Declares the fields of the API.
 import type { Type } from '@nestjs/common';
+import type { Identified } from '../entities/entity-registry';
 import { PageArgs } from './general.args';
 import type { QueryDefinition } from '../queries/query';
 import { relayPage } from '../lists/relay';
@@ -14,7 +15,7 @@ import {
 } from './resolver';
 
 /** The query of a thing's field also gets the thing's `id`. */
-type QueryArgs<Owner, Args> = Owner extends string ? Args : Args & { readonly id: string };
+type QueryArgs<Owner, Args> = Owner extends string ? Args : Args & Identified;
 
 export type Instances<Classes> = {
   [Index in keyof Classes]: Classes[Index] extends Provided<infer Instance> ? Instance : never;
@@ -65,11 +66,11 @@ function askRootQuery(query: Answered): Resolve {
 
 /** The query also uses the roles that the viewer has only for the parent. */
 function askAboutParent(query: Answered): Resolve {
-  const withinParent: QueryDefinition<{ readonly id: string }, unknown> = {
+  const withinParent: QueryDefinition<Identified, unknown> = {
     ...query,
     answer: async (viewer, args, models) => query.answer(await viewer.within(args.id), args, models),
   };
-  return (parent, args, { ask }) => ask(withinParent, { ...args, id: (parent as { readonly id: string }).id });
+  return (parent, args, { ask }) => ask(withinParent, { ...args, id: (parent as Identified).id });
 }
 
 /** A field whose arguments extend `PageArgs` answers with one page. */
