@@ -11,8 +11,8 @@ function disorder(path: string): string[] {
     readdirSync(join(path, room), { recursive: true, withFileTypes: true }).flatMap((entry) => {
       const name = relative(path, join(entry.parentPath, entry.name));
       if (drawers.includes(basename(entry.name, '.ts'))) return [`${name} is a drawer: name it after what it holds.`];
-      // What is made from the schema is read by the compiler alone.
-      if (!entry.isFile() || !/(?<!\.d)\.ts$/.test(entry.name)) return [];
+      // Nobody reads what is generated from the schema.
+      if (!entry.isFile() || !/(?<!\.d|\.generated)\.ts$/.test(entry.name)) return [];
       const lines = readFileSync(join(path, name), 'utf8').trimEnd().split('\n').length;
       return lines > longest ? [`${name} has ${lines} lines, more than ${longest}.`] : [];
     }),
