@@ -178,7 +178,7 @@ module.exports = {
     {
       name: 'components-without-parts',
       severity: 'error',
-      from: { path: '^apps/console/src/components/', pathNot: tests },
+      from: { path: '^apps/console/src/(components|forms)/', pathNot: tests },
       to: { path: '^apps/console/src/(parts|pages)/' },
     },
     {
