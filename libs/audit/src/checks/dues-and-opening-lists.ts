@@ -1,6 +1,6 @@
 // Checks runs of dues and opening lists against what was approved.
 import { canonicalJson, type RecordedEvent } from '@jointly/kernel';
-import { debitOf, isJointAction, type AccountEvent, type BatchEvent, type BatchLine } from '@jointly/domain';
+import { asDebit, isJointAction, type AccountEvent, type BatchEvent, type BatchLine } from '@jointly/domain';
 import type { Invariant } from './check';
 
 type DataOf<Type> = Extract<BatchEvent | AccountEvent, { type: Type }>['data'];
@@ -45,7 +45,7 @@ export function postedAsApproved(): Invariant {
   function postingFaults({ itemId, kind, undoes, action, party, amount }: DataOf<'ItemPosted'>): string[] {
     const line = approved.get(itemId);
     if (line) {
-      const isSame = amount.minor === debitOf(line) && (kind === 'TRANSFER' || party.id === line.party?.id);
+      const isSame = amount.minor === asDebit(line) && (kind === 'TRANSFER' || party.id === line.party?.id);
       return isSame ? [] : [`${itemId} is not posted as it was approved`];
     }
     const isNewDebt = kind === 'OBLIGATION' && undoes === undefined && /^entry_[^_]+$/.test(itemId);

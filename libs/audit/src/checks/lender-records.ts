@@ -1,9 +1,9 @@
 // Checks that a record for a lender states what the member's account held.
 import {
-  accountFiguresOf,
+  computeAccountFigures,
   accountStream,
   associationStream,
-  paymentReliabilityOf,
+  computePaymentReliability,
   type AccountState,
   type ActiveAssociation,
   type IssuedRecord,
@@ -22,8 +22,8 @@ export function lenderRecordRemarks(event: RecordedEvent, history: History): Rem
     return [harmless('the account changed while this payment record was made, so its figures were not compared')];
   const { rules, currency } = history.at(associationStream(association)).state as ActiveAssociation;
   const { reliability = null, formulaVersion, ...stated } = data.figures;
-  const computed = paymentReliabilityOf(account as AccountState, data.enterpriseId, recordedAt, rules);
-  if (canonicalJson(stated) !== canonicalJson(accountFiguresOf(account as AccountState, currency, recordedAt)))
+  const computed = computePaymentReliability(account as AccountState, data.enterpriseId, recordedAt, rules);
+  if (canonicalJson(stated) !== canonicalJson(computeAccountFigures(account as AccountState, currency, recordedAt)))
     return [fault('the payment record states other bills or totals than the member’s account holds')];
   if (formulaVersion !== computed.formulaVersion)
     return [

@@ -1,12 +1,12 @@
 // Checks members' invoices: their sums, and that their numbers have no gaps.
-import { billIn, InvoicesNumbered, invoiceTotalOf, type InvoicesNumberedEvent } from '@jointly/domain';
+import { findMemberInvoice, InvoicesNumbered, invoiceTotal, type InvoicesNumberedEvent } from '@jointly/domain';
 import type { Money, RecordedEvent, StreamId } from '@jointly/kernel';
 import type { Invariant } from './check';
 
-type Bill = NonNullable<ReturnType<typeof billIn>>;
+type Bill = NonNullable<ReturnType<typeof findMemberInvoice>>;
 
 function sumFaults({ enterpriseId, lines, taxes, total }: Bill, { type, data }: RecordedEvent): string[] {
-  const { minor } = invoiceTotalOf(lines, taxes, total.currency);
+  const { minor } = invoiceTotal(lines, taxes, total.currency);
   if (minor !== total.minor) return [`the invoice of ${enterpriseId} states ${total.minor}, and adds up to ${minor}`];
   if (type !== 'MemberCostAllocated') return [];
   const { amount, tax } = data as { amount: Money; tax?: Money };
@@ -45,7 +45,7 @@ export function numberedInvoices(): Invariant {
 
   return (event) => {
     if (event.type === InvoicesNumbered.type) return numberFaults(event as RecordedEvent<InvoicesNumberedEvent>);
-    const bill = billIn(event);
+    const bill = findMemberInvoice(event);
     return bill ? billFaults(bill, event) : [];
   };
 }

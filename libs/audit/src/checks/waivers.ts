@@ -1,5 +1,5 @@
 // Checks that a member was spared paying ahead only as far as its own account allowed.
-import { accountStream, bookOf, waiverOf } from '@jointly/domain';
+import { accountStream, bookOf, computeWaiver } from '@jointly/domain';
 import type { AccountState, ActiveAssociation, AssociationRules, Waiver } from '@jointly/domain';
 import { reliability } from '@jointly/indicators';
 import { canonicalJson, parseStreamId, type Money, type RecordedEvent, type StreamId } from '@jointly/kernel';
@@ -57,7 +57,7 @@ function differences(
   rules: AssociationRules,
 ) {
   const { estimatedCost: cost = waiver.amount } = data as unknown as Waiving;
-  const computed = waiverOf(account, cost, parseStreamId(stream).id, recordedAt, rules);
+  const computed = computeWaiver(account, cost, parseStreamId(stream).id, recordedAt, rules);
   return canonicalJson(computed) === canonicalJson(waiver)
     ? []
     : [`it states ${inWords(waiver)}, and the account gives ${inWords(computed)}`];

@@ -1,5 +1,5 @@
 // Derives the balances of closed years from the log alone.
-import { accountingDateOf, associationBook, type AccountEvent, type EntryLine, type YearEvent } from '@jointly/domain';
+import { getAccountingDate, associationBook, type AccountEvent, type EntryLine, type YearEvent } from '@jointly/domain';
 import type { Instant, RecordedEvent } from '@jointly/kernel';
 
 interface ClosedYear {
@@ -21,7 +21,7 @@ export class ClosedYears {
     const { book = associationBook } = event.data;
     const postings = this.postings.get(book) ?? [];
     this.postings.set(book, postings);
-    if (event.type === 'ItemPosted') return void postings.push([accountingDateOf(event), event.data.lines]);
+    if (event.type === 'ItemPosted') return void postings.push([getAccountingDate(event), event.data.lines]);
     const { yearEndsAt: endsAt } = event.data;
     const sums = new Map<string, number>();
     for (const [date, lines] of postings)

@@ -1,4 +1,4 @@
-import { paymentReferenceOf } from '@jointly/domain';
+import { makePaymentReference } from '@jointly/domain';
 import { referenceOf } from './entered';
 import type { BankRow } from '../list';
 import type { Known } from './known-data';
@@ -31,7 +31,7 @@ const known: Known = {
   bills: ['bill1', 'bill2', 'paid'].map((id) => ({
     id,
     partyId: id === 'bill2' ? 'guna' : 'abay',
-    paymentReference: paymentReferenceOf(id),
+    paymentReference: makePaymentReference(id),
   })),
 };
 
@@ -113,7 +113,7 @@ describe('A row of the bank', () => {
   });
 
   describe('with a payment reference', () => {
-    const bankText = (id: string): string => `CASH ${paymentReferenceOf(id).replace(' ', '-')}`;
+    const bankText = (id: string): string => `CASH ${makePaymentReference(id).replace(' ', '-')}`;
 
     it('matches that bill whoever pays and however little, before rows that match only by name', () => {
       const rows = [
@@ -142,7 +142,7 @@ describe('One transfer for several bills', () => {
     bills: amounts.map((_, place) => ({
       id: `b${place}`,
       partyId: 'abay',
-      paymentReference: paymentReferenceOf(`b${place}`),
+      paymentReference: makePaymentReference(`b${place}`),
     })),
   });
 
@@ -155,7 +155,7 @@ describe('One transfer for several bills', () => {
   it('leaves the choice to a person if two choices fit, unless the row names its bills', () => {
     const bills = owing('10', '20', '20');
     expect(matched([row('ABAY EDIBLE OIL', '30')], bills)).toEqual(['CHOOSE abay b0 b1 b2']);
-    const named = row(`${paymentReferenceOf('b0')}, ${paymentReferenceOf('b2')}`, '30');
+    const named = row(`${makePaymentReference('b0')}, ${makePaymentReference('b2')}`, '30');
     expect(matched([named], bills)).toEqual(['SURE abay b0 b2']);
   });
 });

@@ -1,6 +1,6 @@
 // Suggests what each payment on a bank's list is for.
 import { uniq } from 'es-toolkit';
-import { paymentReferencesIn } from '@jointly/domain';
+import { findPaymentReferences } from '@jointly/domain';
 import { groupBy } from '@jointly/kernel';
 import { enteredAmong } from './entered';
 import type { Bill, Known, OpenItem } from './known-data';
@@ -39,7 +39,7 @@ export function matchBankRows(rows: readonly BankRow[], known: Known): Match[] {
 
 /** The payment references in a row. The bank writes them in the text or in a column of their own. */
 export const referencesIn = ({ text, reference = '' }: BankRow): string[] =>
-  paymentReferencesIn(`${text} | ${reference}`);
+  findPaymentReferences(`${text} | ${reference}`);
 
 /**
  * Matches rows by payment reference. A match is sure if the row names one bill and pays no more than its open amount,

@@ -70,7 +70,7 @@ export const memberInvoiceId = (billingId: string, enterpriseId: string): string
   partId('memberInvoice', billingId, enterpriseId);
 
 /** The member that an event bills, and the content of the invoice. Undefined for all other events. */
-export function billIn({ data }: DomainEvent<string, object>) {
+export function findMemberInvoice({ data }: DomainEvent<string, object>) {
   const { enterpriseId, memberInvoice } = data as { enterpriseId: EnterpriseId; memberInvoice?: MemberInvoice };
   return memberInvoice && { enterpriseId, ...memberInvoice };
 }
@@ -90,5 +90,5 @@ export function computeTaxes(lines: readonly BilledLine[]): BilledTax[] {
   return sortBy(taxes, [(one) => Number(one.rate)]);
 }
 
-export const totalOf = (lines: readonly BilledLine[], taxes: readonly BilledTax[], currency: Currency): Money =>
+export const invoiceTotal = (lines: readonly BilledLine[], taxes: readonly BilledTax[], currency: Currency): Money =>
   money(sumBy(lines, ({ minor }) => minor) + sumBy(taxes, ({ tax }) => tax), currency);

@@ -2,11 +2,11 @@ export * from './billing-details';
 export {
   billedKindSchema,
   billedLineSchema,
-  billIn,
+  findMemberInvoice,
   billingCategories,
   memberInvoiceId,
   computeTaxes,
-  totalOf as invoiceTotalOf,
+  invoiceTotal,
 } from './content';
 export type { BilledLine, BilledTax, MemberInvoice } from './content';
 export * from './numbers';

@@ -1,6 +1,6 @@
 import { logStream, systemActor } from '@jointly/kernel';
 import { coordinator, Story, testAssociation } from '../testing';
-import { computeTaxes, totalOf } from './content';
+import { computeTaxes, invoiceTotal } from './content';
 import { NumberInvoices, printedNumber } from './numbers';
 
 describe('The numbers of members’ invoices', () => {
@@ -44,5 +44,5 @@ it('Tax is rounded once for each rate, halves away from zero', () => {
     { rate: '0.06', net: -25, tax: -2 },
     { rate: '0.1', net: 8, tax: 1 },
   ]);
-  expect(totalOf(lines, computeTaxes(lines), 'EUR').minor).toBe(82);
+  expect(invoiceTotal(lines, computeTaxes(lines), 'EUR').minor).toBe(82);
 });

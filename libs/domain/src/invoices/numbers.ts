@@ -22,7 +22,7 @@ import { defineProcessManager } from '../framework/process-manager';
 import { idSchema, objectSchema } from '../framework/schemas';
 import { bookOf } from '../framework/streams';
 import { systemOnly } from '../framework/system-only';
-import { billIn } from './content';
+import { findMemberInvoice } from './content';
 import type { Restores } from './restores';
 
 const category = 'invoiceNumbers';
@@ -97,7 +97,7 @@ export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoicesNumberedEvent> = 
 
 /** Asks for numbers after the last invoice of a billing. Charges of earlier versions have no invoice, and get none. */
 export const invoiceNumbersProcess = defineProcessManager('invoice-numbers', {}, (event) => {
-  const bill = billIn(event);
+  const bill = findMemberInvoice(event);
   if (bill?.lastOf === undefined) return [];
   const { category: kind, id } = parseStreamId(event.stream);
   return [{ type: NumberInvoices.type, data: { action: { kind, id }, billingId: bill.billingId, count: bill.lastOf } }];

@@ -8,7 +8,7 @@ import {
   type PersonId,
   type StreamId,
 } from '@jointly/kernel';
-import { netOf, PostObligation, type AccountState } from '../accounts';
+import { netDebt, PostObligation, type AccountState } from '../accounts';
 import * as consortia from '../kinds/consortium';
 import type { Choice, Consortium, Motion, Outcome } from '../kinds/consortium';
 import { accountStream, consortiumStream, enterpriseStream, fundingStream, personStream } from '../framework/streams';
@@ -98,7 +98,7 @@ export class ConsortiumStory extends Story<'consortiumId' | 'actionId'> {
   /** What a party owes in the association's book and in the consortium's own together. */
   override owes(id: string): number {
     const own = this.world.state<AccountState>(accountStream(testAssociation, id, this.id));
-    return super.owes(id) + (own.status === 'OPEN' ? netOf(own) : 0);
+    return super.owes(id) + (own.status === 'OPEN' ? netDebt(own) : 0);
   }
 
   /** Posts an obligation to an account, as the system does when an event of another joint action requires it. */

@@ -42,7 +42,7 @@ export class Bookkeepers {
     return {
       ...terms,
       ...this.inBook,
-      charges: batches.duesFor(terms, this.payers, state).flatMap(({ charges }) => charges),
+      charges: batches.computeDues(terms, this.payers, state).flatMap(({ charges }) => charges),
     };
   }
 

@@ -16,7 +16,7 @@ import {
   ConfirmItem,
   EnterPayment,
   EnterTransfer,
-  netOf,
+  netDebt,
   RejectItem,
   ReverseItem,
   WriteOff,
@@ -211,7 +211,7 @@ export class Story<IdField extends string = never> {
   /** The total that a party owes. Negative if the party is owed money. */
   owes(id: string): number {
     const account = this.world.state<AccountState>(accountStream(testAssociation, id));
-    return account.status === 'ABSENT' ? 0 : netOf(account);
+    return account.status === 'ABSENT' ? 0 : netDebt(account);
   }
 
   /** The open amount of each item of a party. Positive if the party owes it. */

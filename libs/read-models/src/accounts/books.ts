@@ -1,5 +1,5 @@
 // Enters postings in the books of the association and of its consortia.
-import { accountingDateOf, type AccountEvent } from '@jointly/domain';
+import { getAccountingDate, type AccountEvent } from '@jointly/domain';
 import type { Recorded } from '@jointly/projections';
 import { localDay } from './days';
 import { classifyItem } from './item-kind';
@@ -13,7 +13,7 @@ export function enterIntoBooks(event: Posted, tables: AccountTables): void {
   const { occurredAt: at, data } = event;
   // `book` is null for the association's own book.
   const { book = null, itemId, action, lines, amount } = data;
-  const { datedAt, belongsAt } = moveToOpenYear(accountingDateOf(event), event, tables);
+  const { datedAt, belongsAt } = moveToOpenYear(getAccountingDate(event), event, tables);
   const times = { at, datedAt, belongsAt, day: localDay(datedAt, tables) };
   const entry = {
     book,

@@ -1,5 +1,5 @@
 // Keeps the account items up to date: who owes what, what is still open, and who decided.
-import { accountingDateOf, paymentOfDifference, type AccountEvent } from '@jointly/domain';
+import { getAccountingDate, paymentOfDifference, type AccountEvent } from '@jointly/domain';
 import { ifSet, money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { isWriteOff, type ItemDocument } from './documents';
@@ -39,9 +39,9 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>): ItemDocument
     ...(event.data.foreignAmount && { foreignAmount: event.data.foreignAmount, worth: Math.abs(amount.minor) }),
     // No money moves with a difference.
     paidAt: (!paymentOfDifference(id) && paidAt) || null,
-    datedAt: accountingDateOf(event),
+    datedAt: getAccountingDate(event),
     belongsAt: null,
-    openedAt: accountingDateOf(event),
+    openedAt: getAccountingDate(event),
     recordedAt: event.recordedAt,
     invoiceNumber: document ?? null,
     isReserved: bound === true,
@@ -74,7 +74,7 @@ export function enterItem(event: EventOfType<'ItemEntered'>, { items }: AccountT
 export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables): void {
   const { itemId, undoes, amount, lines } = event.data;
   const entered = tables.items.get(itemId);
-  const date = accountingDateOf(event);
+  const date = getAccountingDate(event);
   // A posting without lines changes no year.
   const dates = lines.length > 0 ? moveToOpenYear(date, event, tables) : { datedAt: date };
   const item: ItemDocument = entered

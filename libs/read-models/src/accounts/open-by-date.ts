@@ -1,6 +1,6 @@
 // Keeps what is open of each item by accounting date. A payment of 31 December that settles a bill of 2 January is the
 // member's credit at the end of the year, although it was never open in the order of the log.
-import { accountingDateOf, type AccountEvent } from '@jointly/domain';
+import { getAccountingDate, type AccountEvent } from '@jointly/domain';
 import { latest, type Instant } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { isWriteOff } from './documents';
@@ -15,7 +15,7 @@ type MatchingEvent = Recorded<Extract<AccountEvent, { data: { standing: unknown 
  */
 export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): void {
   const { book = null, matches, standing } = event.data;
-  const eventDate = event.type === 'ItemPosted' ? accountingDateOf(event) : event.occurredAt;
+  const eventDate = event.type === 'ItemPosted' ? getAccountingDate(event) : event.occurredAt;
   const addToOpen = (id: string, minor: number, datedAt: Instant): void => {
     const item = tables.items.getOrThrow(id);
     // Nobody owes a write-off.

@@ -1,7 +1,7 @@
 // Puts members' invoices together: the content from the joint action, the number from the book, and both parties'
 // details as they stand in the log when the number is given.
 import {
-  billIn,
+  findMemberInvoice,
   billingCategories,
   bookOf,
   invoiceNumbers,
@@ -17,7 +17,7 @@ import { toBillingDetails, type UnissuedInvoice } from './documents';
 import { partyCategories, updateParty } from './parties';
 import { tables, type InvoiceTables } from './tables';
 
-type Bill = NonNullable<ReturnType<typeof billIn>>;
+type Bill = NonNullable<ReturnType<typeof findMemberInvoice>>;
 
 function toUnissuedInvoice(
   { billingId, corrects, lastOf: _, lines, taxes, ...bill }: Bill,
@@ -69,7 +69,7 @@ export const memberInvoices = defineProjection({
   categories: [...billingCategories, ...partyCategories, invoiceNumbers.category],
   tables,
   fold(event: Recorded, tables) {
-    const bill = billIn(event);
+    const bill = findMemberInvoice(event);
     if (bill) addInvoice(bill, event, tables);
     else if (event.type === InvoicesNumbered.type) issueInvoices(event as Recorded<InvoicesNumberedEvent>, tables);
     else updateParty(event, tables);

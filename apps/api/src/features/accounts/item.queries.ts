@@ -1,5 +1,5 @@
 // Account items as the API shows them.
-import { isPrepayment, paymentReferenceOf } from '@jointly/domain';
+import { isPrepayment, makePaymentReference } from '@jointly/domain';
 import type { CommandId, Instant } from '@jointly/kernel';
 import {
   accounts,
@@ -28,7 +28,7 @@ export const itemAt =
     ...item,
     ...openInForeignCurrency(item),
     standing: standingAt(item, now),
-    paymentReference: item.inFavourOf === 'ASSOCIATION' ? paymentReferenceOf(item.id) : null,
+    paymentReference: item.inFavourOf === 'ASSOCIATION' ? makePaymentReference(item.id) : null,
     isPrepayment: isPrepayment(item.id),
   });
 

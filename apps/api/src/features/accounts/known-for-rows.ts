@@ -1,5 +1,5 @@
 // Collects what an association knows about the payments on a bank statement.
-import { paymentReferenceOf } from '@jointly/domain';
+import { makePaymentReference } from '@jointly/domain';
 import { days, formatMoney, indexBy, instant } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -64,6 +64,6 @@ async function billsNamedBy(rows: readonly BankRow[], { accounts }: ReadModels, 
   if (named.size === 0) return [];
   const bills = await accounts.bills(book);
   return bills
-    .map((bill) => ({ ...bill, paymentReference: paymentReferenceOf(bill.id) }))
+    .map((bill) => ({ ...bill, paymentReference: makePaymentReference(bill.id) }))
     .filter(({ paymentReference }) => named.has(paymentReference));
 }

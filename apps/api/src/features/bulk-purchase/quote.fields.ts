@@ -10,7 +10,7 @@ import {
   quote,
   quoteRefusal,
   quoteShape,
-  waiverOf,
+  computeWaiver,
   type AccountState,
   type BulkPurchaseState,
   type Purchase,
@@ -84,7 +84,7 @@ async function expectedPrepayment(
   const account =
     terms.prepayment.waivedForGoodRecord &&
     (await load<AccountState>(accountStream(viewer.association, member, bookOf(purchaseId))));
-  const waiver = account ? waiverOf(account, estimatedCost, purchaseId, clock.now(), viewer.rules) : undefined;
+  const waiver = account ? computeWaiver(account, estimatedCost, purchaseId, clock.now(), viewer.rules) : undefined;
   const minor = prepaymentFor(purchase, { estimatedCost, ...ifSet({ waiver }) });
   return {
     amount: money(minor, purchase.currency),

@@ -4,7 +4,7 @@ import { Type } from '@sinclair/typebox';
 import { Allow } from 'class-validator';
 import {
   batchStream,
-  duesFor,
+  computeDues,
   duesTermsSchema,
   enterpriseIdSchema,
   type Batches,
@@ -69,11 +69,11 @@ export const duesOfMembers = defineQuery({
   async answer(viewer, { book, ...terms }: DuesTerms & { readonly book?: string | undefined }, models) {
     if (!(await keepsBook(viewer, book))) return [];
     const { state } = await models.load<Batches>(batchStream(viewer.association, book));
-    return duesFor(terms, await findPayers(book ?? null, models), state);
+    return computeDues(terms, await findPayers(book ?? null, models), state);
   },
 });
 
-function toPreview(found: ReturnType<typeof duesFor>, currency: string) {
+function toPreview(found: ReturnType<typeof computeDues>, currency: string) {
   const total = sumBy(
     found.flatMap(({ charges }) => charges),
     ({ amount }) => amount.minor,

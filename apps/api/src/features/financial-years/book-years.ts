@@ -2,7 +2,7 @@
 import {
   associationBook,
   defaultAccountNumbers,
-  financialYearOf,
+  findFinancialYear,
   groupOfAccount,
   momentBefore,
   type AccountGroup,
@@ -42,7 +42,7 @@ export async function readBook(id: string, models: ReadModels) {
   const { timeZone, rules, currency } = settings!;
   const rule = { timeZone, rules };
   const closed = standingClosings(years);
-  const yearAt = (at: Instant): FinancialYear => financialYearOf(at, rule, closed);
+  const yearAt = (at: Instant): FinancialYear => findFinancialYear(at, rule, closed);
   return { id, queries, years, closed, rule, currency, now: models.clock.now(), yearAt };
 }
 

@@ -1,5 +1,5 @@
 // What closed years add to the changes of a proposal. It follows from other streams, so no event contains it.
-import { accountingDateOf, bookOfCommand, listChanges, type FieldChange } from '@jointly/domain';
+import { getAccountingDate, bookOfCommand, listChanges, type FieldChange } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
 import { cutsOfYear, standingClosings } from '@jointly/read-models';
@@ -17,7 +17,7 @@ export async function closingFigures(event: RecordedEvent, models: ReadModels): 
 async function firstOpenDay(event: RecordedEvent, { accounts }: ReadModels): Promise<FieldChange[]> {
   const years = await accounts.yearsOfBook(toStoredBook(bookOfCommand(event.data))).years();
   const firstOpenAt = standingClosings(years).at(-1)?.endsAt;
-  return firstOpenAt && accountingDateOf(event) < firstOpenAt ? listChanges({}, { firstOpenAt }, {}) : [];
+  return firstOpenAt && getAccountingDate(event) < firstOpenAt ? listChanges({}, { firstOpenAt }, {}) : [];
 }
 
 /** The year's totals and the cash in the books, as they are now. */

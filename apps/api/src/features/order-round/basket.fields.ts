@@ -3,8 +3,8 @@ import {
   accountStream,
   basketLinesSchema,
   basketRefusal,
-  coverFor,
-  creditFor,
+  amountPaidAhead,
+  creditForAction,
   type AccountState,
   type Basket,
   type BasketLine,
@@ -41,9 +41,9 @@ async function paidAhead(
   const { state } = await load<AccountState>(accountStream(association, member));
   const [action, waived] = [{ kind: 'orderRound', id: round.roundId }, round.waivers?.get(member) ?? 0];
   return {
-    credit: money(creditFor(state, action), round.currency),
+    credit: money(creditForAction(state, action), round.currency),
     waived: waived > 0 ? money(waived, round.currency) : null,
-    isPaidAhead: coverFor(state, action, waived) >= limit.minor,
+    isPaidAhead: amountPaidAhead(state, action, waived) >= limit.minor,
   };
 }
 

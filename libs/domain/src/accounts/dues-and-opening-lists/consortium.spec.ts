@@ -13,7 +13,7 @@ import {
   testAssociation,
   treasurer,
 } from '../../testing';
-import { netOf } from '../state/balances';
+import { netDebt } from '../state/balances';
 import { duesKind } from '../chart';
 import { EnterExpense } from '../commands/own-entries';
 import { EnterTransfer } from '../commands/enter-transfer';
@@ -25,10 +25,10 @@ describe('In a consortium’s book', () => {
   it('its officers charge dues apart from the association’s, and a member can dispute them', () => {
     const story = new ConsortiumStory().seats();
     const [own, association] = [new Bookkeepers(story, story.id), new Bookkeepers(story)];
-    const owes = () => netOf(story.world.state(accountStream(testAssociation, member, story.id)));
+    const owes = () => netDebt(story.world.state(accountStream(testAssociation, member, story.id)));
     const run = own.proposeDues({ rates });
     own.approve(run);
-    expect([owes(), netOf(story.account(member)), association.proposeDues({ rates }).refusal]).toEqual([
+    expect([owes(), netDebt(story.account(member)), association.proposeDues({ rates }).refusal]).toEqual([
       100_00,
       0,
       undefined,

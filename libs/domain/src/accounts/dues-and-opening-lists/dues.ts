@@ -32,7 +32,7 @@ const rateApplies = (
 ) => size === member.size && kind === member.kind && clusterId === member.clusterId;
 
 /** What a run charges each member. `withoutDues` says why a member pays no dues in it. */
-export function duesFor(terms: DuesTerms, members: readonly DuesPayer[], state: Batches) {
+export function computeDues(terms: DuesTerms, members: readonly DuesPayer[], state: Batches) {
   const { rates, periodEndsAt, joiningFee, joinedSinceAt = terms.periodStartsAt } = terms;
   const charged = findChargedMembers(state, terms);
   const whyWithoutDues = ({ id, joinedAt }: DuesPayer, rate: Money | undefined) => {

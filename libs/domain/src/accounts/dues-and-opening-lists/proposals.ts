@@ -3,13 +3,13 @@ import { ifSet, money, type Money } from '@jointly/kernel';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { associationBook } from '../../framework/streams';
 import type { BatchEvent, BatchLine, BatchPostings } from './events';
-import { debitOf, isOfDues, totalOfLines } from './totals';
+import { asDebit, isOfDues, totalOfLines } from './totals';
 
 type Listed = Pick<BatchPostings, 'batchId' | 'book' | 'lines'>;
 
 /** The amount of an opening list is all that the book has and is owed, which is the total of its balance sheet. */
 function balanceSheetTotal(lines: readonly BatchLine[]): Money {
-  const [debits, credits] = partition(lines.map(debitOf), (minor) => minor > 0);
+  const [debits, credits] = partition(lines.map(asDebit), (minor) => minor > 0);
   return money(Math.max(sum(debits), Math.abs(sum(credits))), lines[0]!.amount.currency);
 }
 

@@ -6,7 +6,7 @@ import type { AccountEvent, Action } from '../events';
 import { postCancellation, postDebt, postTransfer } from '../settlement/postings';
 import { cancellationId, isChangeByDispute } from '../state/item-ids';
 import type { BatchEvent, BatchLine, BatchPostings } from './events';
-import { debitOf, isOfDues, totalOfLines } from './totals';
+import { asDebit, isOfDues, totalOfLines } from './totals';
 
 /** For a line on a party's account, the opposite account. For the others, the account that they open. */
 const accounts: Readonly<Record<BatchLine['kind'], string>> = {
@@ -34,7 +34,7 @@ function postLine(batch: BatchPostings, line: BatchLine): Reaction[] {
     itemId,
     action: asAction(batch),
     datedAt: batch.datedAt,
-    amount: money(debitOf(line), amount.currency),
+    amount: money(asDebit(line), amount.currency),
   };
   if (!isOnPartyAccount(line)) return postTransfer({ ...item, against: 'opening', to: accounts[kind] });
   const names = { ...(batch.title && { purpose: batch.title }), ...(document && { document }) };
@@ -48,7 +48,7 @@ function reverseLine(batch: BatchPostings, line: BatchLine): Reaction[] {
     return postCancellation(party!, { ...item, ...(batch.title && { purpose: batch.title }) });
   return postTransfer({
     ...item,
-    amount: money(-debitOf(line), amount.currency),
+    amount: money(-asDebit(line), amount.currency),
     against: 'opening',
     to: accounts[kind],
   });

@@ -7,8 +7,8 @@ type Line = Pick<BatchLine, 'kind' | 'amount'>;
 export const isOfDues = ({ kind }: Pick<BatchLine, 'kind'>): boolean => kind === 'DUES' || kind === 'JOINING_FEE';
 
 /** In minor units. Above zero for what the book has or is owed, and below zero for debts, loans and capital. */
-export const debitOf = ({ kind, amount: { minor } }: Line): number =>
+export const asDebit = ({ kind, amount: { minor } }: Line): number =>
   kind === 'PAYABLE' || kind === 'CAPITAL' || kind === 'LOAN' ? -minor : minor;
 
 /** What dues charge in total, or what an opening list leaves for the reserve. There has to be a line. */
-export const totalOfLines = (lines: readonly Line[]): Money => money(sumBy(lines, debitOf), lines[0]!.amount.currency);
+export const totalOfLines = (lines: readonly Line[]): Money => money(sumBy(lines, asDebit), lines[0]!.amount.currency);

@@ -23,9 +23,9 @@ import { objectSchema, enterpriseIdSchema, keyedHashSchema } from '../../framewo
 import { accountStream, legalIdentityStream, consortiumStream } from '../../framework/streams';
 import { actsFor } from '../../parties/enterprise/state';
 import type { LegalIdentityState } from '../../parties/legal-identity/state';
-import { paymentReliabilityOf } from '../member-record/payment-record';
+import { computePaymentReliability } from '../member-record/payment-record';
 import type { AccountState } from '../state/account';
-import { accountFiguresOf } from './figures';
+import { computeAccountFigures } from './figures';
 import { maxBills } from './schema';
 import {
   identityTextSchema,
@@ -102,9 +102,9 @@ export const IssuePaymentRecord = defineCommand<
   decide({ data, now }, record, { association, account }) {
     if (isCurrent(record, account, now)) return refuse(refusal('RECORD_IS_CURRENT'));
     const { rules, currency } = requireExisting(association.state);
-    const figures = accountFiguresOf(account.state, currency, now);
+    const figures = computeAccountFigures(account.state, currency, now);
     if (figures.bills.length > maxBills) return refuse(refusal('TOO_MANY_BILLS', { most: maxBills }));
-    const { expected, formulaVersion } = paymentReliabilityOf(account.state, data.enterpriseId, now, rules);
+    const { expected, formulaVersion } = computePaymentReliability(account.state, data.enterpriseId, now, rules);
     const reliability = { ...ifSet({ reliability: expected }), formulaVersion };
     return accept({
       type: 'PaymentRecordIssued',

@@ -105,7 +105,7 @@ const twoYears = days(731);
 
 export type AccountFigures = Omit<PaymentFigures, 'reliability' | 'formulaVersion'>;
 
-export function accountFiguresOf(account: AccountState, currency: string, now: Instant): AccountFigures {
+export function computeAccountFigures(account: AccountState, currency: string, now: Instant): AccountFigures {
   const startsAt = later(now, -twoYears);
   const bills = listBills(account, startsAt);
   const format = (minor: number): string => formatMoney(money(minor, currency));

@@ -1,4 +1,4 @@
 export { IssuePaymentRecord, ShowPaymentRecord } from './commands';
-export { accountFiguresOf } from './figures';
+export { computeAccountFigures } from './figures';
 export { paymentFiguresSchema, type PaymentFigures } from './schema';
 export { lenderRecordStream, type IssuedRecord, type LenderRecordState } from './state';

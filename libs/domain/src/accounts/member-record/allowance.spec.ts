@@ -18,7 +18,7 @@ import {
   withGoodRecord,
 } from '../../testing';
 import type { World } from '../../testing';
-import { coverFor, waiverOf } from './allowance';
+import { amountPaidAhead, computeWaiver } from './allowance';
 import type { Waiver } from '../rules/waiver';
 
 const [first, second] = [memberId(1), memberId(2)];
@@ -42,8 +42,8 @@ const waiverIn = (story: PurchaseStory, value = '100', member = first) =>
 /** What the first member could order in another purchase. */
 function allowance(story: PurchaseStory | RoundStory): number {
   const rules = { version: 1, reliability: { halfLifeDays: 365, minimumObservations: 3 } } as never;
-  return waiverOf({ state: story.account(first), revision: 0 }, etb(1), 'another', story.world.now, rules).allowance
-    .minor;
+  return computeWaiver({ state: story.account(first), revision: 0 }, etb(1), 'another', story.world.now, rules)
+    .allowance.minor;
 }
 
 describe('In a purchase that waives paying ahead for a good record', () => {
@@ -165,7 +165,7 @@ describe('In an order round that waives paying ahead for a good record', () => {
       .agreed([article('SALT', '100')], { paidAhead: true, waivedForGoodRecord: true })
       .opened();
   const cover = (story: RoundStory) =>
-    coverFor(
+    amountPaidAhead(
       story.account(first),
       { kind: 'orderRound', id: story.round.roundId },
       story.round.waivers?.get(first) ?? 0,

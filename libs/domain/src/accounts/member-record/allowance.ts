@@ -20,9 +20,9 @@ import type { Action } from '../events';
 import { paidOnTime } from '../facts';
 import { isPrepayment, type Waiver } from '../rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
-import { creditFor, openItems } from '../state/balances';
+import { creditForAction, openItems } from '../state/balances';
 import { allItems } from '../state/items';
-import { paymentReliabilityOf } from './payment-record';
+import { computePaymentReliability } from './payment-record';
 
 const purchaseKinds: ReadonlySet<string | undefined> = new Set(['bulkPurchase', 'orderRound']);
 
@@ -66,7 +66,12 @@ const isDebt = ({ minor, kind }: Item): boolean => minor > 0 && kind !== 'WRITE_
 /** The member's reliability by its account, and its allowance for a joint action in minor units. */
 function computeAllowance(account: AccountState, actionId: string, now: Instant, rules: AssociationRules) {
   if (account.status === 'ABSENT') return { expected: null, allowance: 0 };
-  const { expected, goodRecord } = paymentReliabilityOf(account, account.whose.party.id as EnterpriseId, now, rules);
+  const { expected, goodRecord } = computePaymentReliability(
+    account,
+    account.whose.party.id as EnterpriseId,
+    now,
+    rules,
+  );
   if (!goodRecord) return { expected, allowance: 0 };
   const debts = purchaseDebts(account);
   return {
@@ -76,7 +81,7 @@ function computeAllowance(account: AccountState, actionId: string, now: Instant,
 }
 
 /** How much of a cost the member need not pay ahead for, with all that `verify` needs to compute it again. */
-export function waiverOf(
+export function computeWaiver(
   { state, revision: accountRevision }: Pick<StreamState<AccountState>, 'state' | 'revision'>,
   { minor: cost, currency }: Money,
   actionId: string,
@@ -109,12 +114,12 @@ export function waiverFields(
   now: Instant,
   { account, association }: AssociationLookups & { readonly account?: StreamState<AccountState> },
 ): { readonly waiver?: Waiver } {
-  return account ? { waiver: waiverOf(account, cost, actionId, now, getRules(association)) } : {};
+  return account ? { waiver: computeWaiver(account, cost, actionId, now, getRules(association)) } : {};
 }
 
 /** What counts as paid ahead for a joint action. Debts have lowered the waiver already, so they do not count twice. */
-export function coverFor(account: AccountState, action: Pick<Action, 'kind' | 'id'>, waived: number): number {
-  const credit = creditFor(account, action);
+export function amountPaidAhead(account: AccountState, action: Pick<Action, 'kind' | 'id'>, waived: number): number {
+  const credit = creditForAction(account, action);
   if (waived === 0 || account.status === 'ABSENT') return credit;
   return waived + credit + sumBy(openItems(account).filter(isDebt), ({ open }) => open);
 }

@@ -14,7 +14,7 @@ import {
   treasurer,
 } from '../../testing';
 import { AddPaymentEvidence, ConfirmPaymentEvidence, RejectPaymentEvidence } from '../commands/evidence';
-import { listObligations, paymentReliabilityOf } from './payment-record';
+import { listObligations, computePaymentReliability } from './payment-record';
 
 const member = memberId(1);
 const party = { kind: 'MEMBER' as const, id: member };
@@ -107,7 +107,7 @@ describe('A disputed bill', () => {
   it('counts against the member until mediators excuse it, and stays overdue', () => {
     const { story, disputes, opens } = disputed();
     const { rules } = story.world.state<ActiveAssociation>(associationStream(testAssociation));
-    const figure = () => paymentReliabilityOf(story.account(member), member, story.world.now, rules);
+    const figure = () => computePaymentReliability(story.account(member), member, story.world.now, rules);
     after(story, 15);
     const opened = opens();
     expect(figure()).toMatchObject({ n: 1, disputed: 1, overdue: 1 });

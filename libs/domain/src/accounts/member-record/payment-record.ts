@@ -20,7 +20,7 @@ export function listObligations(account: AccountState): Obligations {
 }
 
 /** The same formula as for the member's reliability, without bookings, promises and the books of other owners. */
-export const paymentReliabilityOf = (
+export const computePaymentReliability = (
   account: AccountState,
   member: EnterpriseId,
   asOf: Instant,

@@ -1,14 +1,14 @@
-import { paymentReferenceOf, paymentReferencesIn } from './payment-reference';
+import { makePaymentReference, findPaymentReferences } from './payment-reference';
 
 const ids = Array.from({ length: 2_000 }, (_, index) => `charge_${index}`);
 
 describe('A payment reference', () => {
   it('never changes, since people have it on paper', () => {
-    expect(paymentReferenceOf('item_1')).toBe('7461 6263');
+    expect(makePaymentReference('item_1')).toBe('7461 6263');
   });
 
   it('has eight digits, and no leading zero that a spreadsheet drops', () => {
-    for (const id of ids) expect(paymentReferenceOf(id)).toMatch(/^[4-9]\d{3} \d{4}$/);
+    for (const id of ids) expect(makePaymentReference(id)).toMatch(/^[4-9]\d{3} \d{4}$/);
   });
 
   it.each([
@@ -19,18 +19,18 @@ describe('A payment reference', () => {
     (reference: string) => reference.replaceAll('0', 'o'),
   ])('is found in any spelling', (spelled) => {
     for (const id of ids.slice(0, 200))
-      expect(paymentReferencesIn(spelled(paymentReferenceOf(id)))).toContain(paymentReferenceOf(id));
+      expect(findPaymentReferences(spelled(makePaymentReference(id)))).toContain(makePaymentReference(id));
   });
 
   it('is not found with a wrong digit, and hardly ever with two swapped ones', () => {
     const swapped = ids.flatMap((id) => {
-      const digits = paymentReferenceOf(id).replace(' ', '');
+      const digits = makePaymentReference(id).replace(' ', '');
       for (const at of digits.split('').keys()) {
         const wrong = `${digits.slice(0, at)}${(Number(digits[at]) + 1) % 10}${digits.slice(at + 1)}`;
-        expect(paymentReferencesIn(wrong)).toEqual([]);
+        expect(findPaymentReferences(wrong)).toEqual([]);
       }
       const other = digits.replace(/(.)(.)(.)$/, '$1$3$2');
-      return other === digits ? [] : paymentReferencesIn(other);
+      return other === digits ? [] : findPaymentReferences(other);
     });
     expect(swapped.length).toBeLessThan(ids.length / 20);
   });

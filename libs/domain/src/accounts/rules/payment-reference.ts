@@ -11,7 +11,7 @@ const first = 4_000_000;
  * The reference that a payer enters for this bill, such as "4512 3397". It has digits only, which are easy to type on a
  * simple phone and to read aloud in any language. It is derived from the bill’s id and never changes.
  */
-export function paymentReferenceOf(itemId: string): string {
+export function makePaymentReference(itemId: string): string {
   // `partId` hashes the id. The reference is for the whole bill, so no part is named. The hash becomes 7 digits.
   const digits = `${first + (Number.parseInt(partId('reference', itemId, '').slice(-12), 16) % (10_000_000 - first))}`;
   return `${digits.slice(0, 4)} ${digits.slice(4)}${checkDigit(digits)}`;
@@ -23,8 +23,8 @@ function checkDigit(digits: string): number {
   return (11 - product) % 10;
 }
 
-/** All payment references that a text may name, as `paymentReferenceOf` writes them, however the text divides them. */
-export function paymentReferencesIn(text: string): string[] {
+/** All payment references that a text may name, as `makePaymentReference` writes them, however the text divides them. */
+export function findPaymentReferences(text: string): string[] {
   // Some people type the letter O for a zero, or full-width digits.
   const plain = text
     .normalize('NFKC')

@@ -20,7 +20,7 @@ const sumOpen = (account: OpenAccount, isCounted: (item: Item) => boolean): numb
 const totalDebt = (account: OpenAccount): number => sumOpen(account, ({ minor }) => minor > 0);
 
 /** What the party owes minus what it is owed, in minor units. */
-export const netOf = (account: OpenAccount): number => totalDebt(account) - totalCredit(account);
+export const netDebt = (account: OpenAccount): number => totalDebt(account) - totalCredit(account);
 
 /** The unmatched amounts in the party's favour: what it is owed, and what it paid above its debts. */
 export const totalCredit = (account: OpenAccount): number => sumOpen(account, ({ minor }) => minor < 0);
@@ -36,7 +36,7 @@ export function freeCredit(account: OpenAccount, payer?: Party): number {
 }
 
 /** The party's credit and its advances for a joint action, less its debts. */
-export const creditFor = (state: AccountState, action: Pick<Action, 'kind' | 'id'>): number =>
+export const creditForAction = (state: AccountState, action: Pick<Action, 'kind' | 'id'>): number =>
   state.status === 'ABSENT'
     ? 0
     : sumOpen(state, (item) => item.minor < 0 && (!item.bound || isOfAction(item, action))) - totalDebt(state);

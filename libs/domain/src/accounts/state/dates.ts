@@ -9,7 +9,7 @@ interface Dated {
 }
 
 /** The accounting date of an item, by the event that entered or posted it. */
-export const accountingDateOf = ({ data, occurredAt }: { data: Dated; occurredAt: Instant }): Instant =>
+export const getAccountingDate = ({ data, occurredAt }: { data: Dated; occurredAt: Instant }): Instant =>
   data.datedAt ?? data.paidAt ?? occurredAt;
 
 /** The field of a command by which a person gives the accounting date. */

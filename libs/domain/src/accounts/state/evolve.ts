@@ -16,7 +16,7 @@ import {
   type Notice,
   type OpenAccount,
 } from './account';
-import { accountingDateOf } from './dates';
+import { getAccountingDate } from './dates';
 
 export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemEntered: {
@@ -24,7 +24,7 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
       const { takesUp = [], evidence, ...item } = omit(data, ['party', 'book', 'partyId', 'reference', 'reason']);
       const account = withChangedNotices(openAccount(state, data), takesUp, { takenUpBy: data.itemId });
       // An entry keeps its date, however late it is confirmed.
-      const dated = !item.paidAt && { datedAt: accountingDateOf({ data, occurredAt }) };
+      const dated = !item.paidAt && { datedAt: getAccountingDate({ data, occurredAt }) };
       const entry = { ...item, ...dated, ...(evidence && { hasEvidence: true as const }), enteredBy: metadata.actor };
       return { ...account, entered: account.entered.set(data.itemId, entry) };
     },
@@ -32,7 +32,7 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemPosted: {
     creates: ({ data, occurredAt, recordedAt }, state) => {
       const before = openAccount(state, data);
-      const account = withPosting(before, { ...data, datedAt: accountingDateOf({ data, occurredAt }) });
+      const account = withPosting(before, { ...data, datedAt: getAccountingDate({ data, occurredAt }) });
       if (!data.bound && data.kind !== 'PAYMENT') return account;
       const { hasEvidence } = before.entered.get(data.itemId) ?? {};
       const payment = data.kind === 'PAYMENT' && { postedAt: recordedAt, ...ifSet({ hasEvidence }) };

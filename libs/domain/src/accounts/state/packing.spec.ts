@@ -4,11 +4,11 @@ import { allValues, PackedMap, unpackedOf } from '../../framework/packed-map';
 import { defaultRules } from '../../parties/association/rules';
 import { etb, idIn, memberId, morning, Story, World, type Answer } from '../../testing';
 import { account, PostObligation } from '..';
-import { waiverOf } from '../member-record/allowance';
+import { computeWaiver } from '../member-record/allowance';
 import { Histories, step } from '../any-history.fixture';
 import { totalAdvanced, freeReserve, hasDocument } from './balances';
 import { allItems } from './items';
-import { accountFiguresOf } from '../lender-record';
+import { computeAccountFigures } from '../lender-record';
 import { withPackedItems } from './packing';
 import { listObligations } from '../member-record/payment-record';
 import { beginnings, history, stepsOf } from '../settlement/any-history.fixture';
@@ -51,8 +51,8 @@ function answersOf(state: OpenAccount, { now }: World) {
         .sort(),
     ],
     obligations: listObligations(state),
-    waiver: waiverOf({ state, revision: 0 }, etb(1e9), 'another', now, { ...defaultRules('ETB'), version: 1 }),
-    forLender: accountFiguresOf(state, 'ETB', now),
+    waiver: computeWaiver({ state, revision: 0 }, etb(1e9), 'another', now, { ...defaultRules('ETB'), version: 1 }),
+    forLender: computeAccountFigures(state, 'ETB', now),
     reserve: freeReserve(state),
     documents: all.map(({ document = '' }) => hasDocument(state, document)),
     advances: actions.map((action) => [totalAdvanced(state, action), netReceived(state, action, 'advance')]),

@@ -28,7 +28,7 @@ function twelveMonthsAround(at: Instant, { timeZone, rules }: YearRule): Financi
  * shorter.
  * @param closed the closed years, the earliest first
  */
-export function financialYearOf(at: Instant, rule: YearRule, closed: readonly FinancialYear[]): FinancialYear {
+export function findFinancialYear(at: Instant, rule: YearRule, closed: readonly FinancialYear[]): FinancialYear {
   const { startsAt, endsAt } =
     closed.find((year) => year.startsAt <= at && at < year.endsAt) ?? twelveMonthsAround(at, rule);
   const [closedFrom, closedUntil] = [closed[0]?.startsAt, closed.at(-1)?.endsAt];

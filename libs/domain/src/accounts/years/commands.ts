@@ -22,7 +22,7 @@ import { financialYearsStream } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import { calendarLater } from '../../parts/time-zone';
 import { entryAmountRefusal } from '../commands/entries';
-import { financialYearOf, momentBefore } from './calendar';
+import { findFinancialYear, momentBefore } from './calendar';
 import { accountNumberSchema, type YearEvent } from './events';
 import { accountGroupSchema } from './groups';
 import { refusal } from './refusals';
@@ -50,7 +50,7 @@ const yearEndsAt = described(instantSchema, 'The year, by the first moment after
 const newYearChangeId = newIdOf('yearChange');
 
 const yearEndingAt = (end: Instant, { closed }: YearsState, { association }: AssociationLookups) =>
-  financialYearOf(momentBefore(end), requireExisting(association.state), closed);
+  findFinancialYear(momentBefore(end), requireExisting(association.state), closed);
 
 const nothingWaits: Rule = (_command, { waiting }) => waiting && refusal('YEAR_CHANGE_PENDING');
 

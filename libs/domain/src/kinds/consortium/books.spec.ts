@@ -1,6 +1,6 @@
 import { days, later, money } from '@jointly/kernel';
 import { accountStream } from '../../framework/streams';
-import { EnterTransfer, netOf, type AccountState, type OpenAccount } from '../../accounts';
+import { EnterTransfer, netDebt, type AccountState, type OpenAccount } from '../../accounts';
 import {
   AssetStory,
   ConsortiumStory,
@@ -20,7 +20,7 @@ const [first, second] = [memberId(1), memberId(2)];
 /** What a party owes in the consortium's own books; below zero it is owed that. */
 function ownBooks(story: ConsortiumStory, party: string): number {
   const account = story.world.state<AccountState>(accountStream(testAssociation, party, story.id));
-  return account.status === 'OPEN' ? netOf(account) : 0;
+  return account.status === 'OPEN' ? netDebt(account) : 0;
 }
 
 describe('The capital that founders paid', () => {

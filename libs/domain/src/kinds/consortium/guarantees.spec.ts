@@ -1,5 +1,5 @@
 import { money } from '@jointly/kernel';
-import { netOf, type AccountState } from '../../accounts';
+import { netDebt, type AccountState } from '../../accounts';
 import { accountStream, enterpriseStream } from '../../framework/streams';
 import {
   ConsortiumStory,
@@ -38,7 +38,7 @@ const idOf = (story: ConsortiumStory, place: number): string => [...story.consor
 /** What a party owes in the consortium’s own books; below zero it is owed that. */
 const ownBooks = (story: ConsortiumStory, party: string): number => {
   const account = story.world.state<AccountState>(accountStream(testAssociation, party, story.id));
-  return account.status === 'OPEN' ? netOf(account) : 0;
+  return account.status === 'OPEN' ? netDebt(account) : 0;
 };
 
 describe('A guarantee company', () => {
@@ -122,7 +122,7 @@ describe('A guarantee company', () => {
     const { supplierId: _, ...byTheAssociation } = guarantees(shoemaker, 90_000);
     story.decides(byTheAssociation);
     story.does(CallGuarantee, { guaranteeId: idOf(story, 0), debt: cfa(90_000), evidence: paper });
-    const association = (party: string) => netOf(story.account(party));
+    const association = (party: string) => netDebt(story.account(party));
     expect([association(shoemaker), association(theCompany)]).toEqual([27_000, 63_000 - 10_000_000]);
     story.wait(31);
     story.writeOff(shoemaker, 'charge_fee');

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { days, later, subtractMoney } from '@jointly/kernel';
-import { netOf, type AccountState } from '../../accounts';
+import { netDebt, type AccountState } from '../../accounts';
 import { EndMembership } from '../../parties/enterprise/commands';
 import { EraseEntry } from '../../parties/entry/commands';
 import { accountStream } from '../../framework/streams';
@@ -53,7 +53,7 @@ describe('Whoever leaves a consortium', () => {
     const owed = (member: typeof first) =>
       [undefined, story.id].map((book) => {
         const account = story.world.state<AccountState>(accountStream(testAssociation, member, book));
-        return account.status === 'OPEN' ? netOf(account) : 0;
+        return account.status === 'OPEN' ? netDebt(account) : 0;
       });
     expect([owed(first), owed(second)]).toEqual([
       [0, 0],

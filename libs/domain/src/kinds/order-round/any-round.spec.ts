@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { sumBy } from 'es-toolkit';
 import { Decimal, money } from '@jointly/kernel';
 import * as rounds from '.';
-import { billIn } from '../../invoices/content';
+import { findMemberInvoice } from '../../invoices/content';
 import { article, price, RoundStory, secondTreasurer, supplierId, treasurer } from '../../testing';
 
 const codes = ['A', 'B', 'C'];
@@ -78,7 +78,7 @@ function expectFairShares({ round, articles }: RoundStory): void {
 
 function expectBalancedBooks(story: RoundStory): void {
   const { bills, billing, salesTax, terms } = story.round;
-  const documents = story.events.flatMap((event) => billIn(event) ?? []);
+  const documents = story.events.flatMap((event) => findMemberInvoice(event) ?? []);
   for (const [member, { sums }] of bills) {
     const own = documents.filter(({ enterpriseId }) => enterpriseId === member);
     expect([story.owes(member), sumBy(own, ({ total }) => total.minor)]).toEqual([sums.total, sums.total]);

@@ -1,5 +1,5 @@
 import * as rounds from '.';
-import { billIn } from '../../invoices/content';
+import { findMemberInvoice } from '../../invoices/content';
 import {
   article,
   coordinator,
@@ -33,7 +33,7 @@ const received = (salesTax = '0.15', terms: Partial<rounds.SupplyTerms> = {}) =>
     .ordered()
     .received({ FLOUR: 7 });
 
-const documents = ({ events }: RoundStory) => events.flatMap((event) => billIn(event) ?? []);
+const documents = ({ events }: RoundStory) => events.flatMap((event) => findMemberInvoice(event) ?? []);
 const sums = ({ round }: RoundStory, member = ama) => round.bills.get(member)?.sums;
 const billing = (story: RoundStory, by = treasurer) => story.tries(rounds.BillRound, {}, by).refusal?.code;
 const flourAt = (amount: string) => [{ article: 'FLOUR', unitPrice: price(amount) }];

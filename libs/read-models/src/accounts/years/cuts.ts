@@ -1,5 +1,5 @@
 // A year's figures are the difference between two cuts through a book: one at its start, and one at its end.
-import { financialYearOf, momentBefore, type FinancialYear, type YearRule } from '@jointly/domain';
+import { findFinancialYear, momentBefore, type FinancialYear, type YearRule } from '@jointly/domain';
 import type { Instant } from '@jointly/kernel';
 import { standingClosings } from './closings';
 import type { BookYears, Closing } from './documents';
@@ -37,7 +37,7 @@ export function cutsBefore({ opening }: YearCuts, rule: YearRule, years: BookYea
     ({ sequence, endsAt }) => sequence === opening.sequence && endsAt === opening.until,
   );
   if (closing) return cutsOfClosing(closing);
-  const { startsAt } = financialYearOf(momentBefore(opening.until), rule, standingClosings(years));
+  const { startsAt } = findFinancialYear(momentBefore(opening.until), rule, standingClosings(years));
   const start = opening.sequence === null ? cutAt(startsAt, years) : { until: startsAt, sequence: opening.sequence };
   return { opening: start, closing: opening };
 }

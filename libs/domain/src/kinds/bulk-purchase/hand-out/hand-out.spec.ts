@@ -1,6 +1,6 @@
 import type { EnterpriseId, PersonId } from '@jointly/kernel';
 import fc from 'fast-check';
-import { billIn } from '../../../invoices/content';
+import { findMemberInvoice } from '../../../invoices/content';
 import { coordinator, delegateOf, idIn, inspector, memberId, PurchaseStory, treasurer } from '../../../testing';
 import type { PurchaseSetting } from '../../../testing/purchase-story';
 import { supplierId } from '../../../testing/cast';
@@ -36,7 +36,7 @@ class CheeseStory extends PurchaseStory {
   }
 
   get bills() {
-    return this.events.flatMap((event) => billIn(event) ?? []);
+    return this.events.flatMap((event) => findMemberInvoice(event) ?? []);
   }
 
   get owed(): number[] {

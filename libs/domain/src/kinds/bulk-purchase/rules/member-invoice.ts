@@ -2,7 +2,7 @@
 import { sumBy } from 'es-toolkit';
 import { currencyDigits, Decimal, type Instant, latest } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { totalOf, type BilledLine, type MemberInvoice } from '../../../invoices/content';
+import { invoiceTotal, type BilledLine, type MemberInvoice } from '../../../invoices/content';
 import { costKindSchema } from '../events/schemas';
 import type { CostAllocation, Purchase } from '../state/purchase';
 import type { MemberAllocation } from './allocation';
@@ -29,7 +29,7 @@ export function memberInvoiceMaker(
     const quantity = new Decimal(billsGoods ? member.acceptedQuantity.value : 0).minus(invoicedQuantity);
     const lines = billedLines(purchase, member, quantity).map((line) => ({ ...line, ...(taxRate && { taxRate }) }));
     const taxes = taxRate ? [{ rate: taxRate, net: member.amount.minor, tax: member.tax!.minor }] : [];
-    const total = totalOf(lines, taxes, currency);
+    const total = invoiceTotal(lines, taxes, currency);
     const corrects =
       correctedBilling(purchase, invoiceIds, billings) ?? (total.minor < 0 ? billings.at(-1) : undefined);
     return { billingId, ...(corrects && { corrects }), deliveredAt, dueAt, lines, taxes, total };

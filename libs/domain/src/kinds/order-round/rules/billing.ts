@@ -1,7 +1,7 @@
 // Bills all members of a round: shares the freight, and finds what the association bears.
 import { mapValues, sumBy } from 'es-toolkit';
 import { allocate, Decimal, ifSet, money, type EnterpriseId } from '@jointly/kernel';
-import { totalOf, type BilledLine } from '../../../invoices/content';
+import { invoiceTotal, type BilledLine } from '../../../invoices/content';
 import { firstThatFit } from '../../../parts/appends';
 import type { RoundData, RoundEvent } from '../events';
 import type { Sums } from '../events/billing';
@@ -111,7 +111,7 @@ export function memberBillEvents(round: Round, articles: Articles, taken = 0): R
     const isLast = index === next.length - 1;
     const memberInvoice = {
       ...{ billingId, deliveredAt: round.receipt!.receivedAt, dueAt, lines, taxes },
-      total: totalOf(lines, taxes, currency),
+      total: invoiceTotal(lines, taxes, currency),
       ...ifSet({ corrects: earlier?.billingId }),
       ...(isLast && isFinished && { lastOf: members.length }),
     };

@@ -1,9 +1,11 @@
-import { billIn } from '../../../../invoices/content';
+import { findMemberInvoice } from '../../../../invoices/content';
 import { memberId, PurchaseStory, treasurer, World } from '../../../../testing';
 import { VoidInvoice } from '..';
 
 const billsOf = (story: PurchaseStory) =>
-  story.events.flatMap((event) => billIn(event) ?? []).filter(({ enterpriseId }) => enterpriseId === memberId(1));
+  story.events
+    .flatMap((event) => findMemberInvoice(event) ?? [])
+    .filter(({ enterpriseId }) => enterpriseId === memberId(1));
 
 const goods = (minor: number) => [{ kind: 'GOODS' as const, minor }];
 
