@@ -17,7 +17,7 @@ import {
   type Entry,
 } from './entry-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
-import { readDay, readId, NameSearch, subjectsFor, type Subjects } from './subjects';
+import { readDay, readId, NameSearch, loadSubjects, type Subjects } from './subjects';
 import { useMemberVisit, isDownload } from '../../visit';
 
 export const entriesDocument = graphql(
@@ -79,7 +79,7 @@ const mostInFile = 2_000;
 
 export const history: AuditPage = async (visit) => {
   const { t, address, access } = visit;
-  const subjects = await subjectsFor(visit, readId(visit, 'about'));
+  const subjects = await loadSubjects(visit, readId(visit, 'about'));
   const [from, to] = [readDay(visit, 'from', 'start'), readDay(visit, 'to', 'end')];
   const type = readId(visit, 'type') ?? null;
   const topic = topics.find((one) => one === address.searchParams.get('kind'));

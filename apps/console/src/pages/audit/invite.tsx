@@ -4,7 +4,7 @@ import type { PageContent } from '../../frame';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { Search } from '../../parts/pickers/search';
 import { linkWith, type AuditVisit } from './frame';
-import { subjectsFor, type Subjects } from './subjects';
+import { loadSubjects, type Subjects } from './subjects';
 import { useVisit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
 
@@ -37,8 +37,8 @@ const document = graphql(`
 export async function invite(visit: AuditVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   const isKnown = address.searchParams.has('known') || address.searchParams.has('q');
-  const people = isKnown ? await knownPeople(visit) : undefined;
-  const { actions } = await subjectsFor(visit);
+  const people = isKnown ? await loadKnownPeople(visit) : undefined;
+  const { actions } = await loadSubjects(visit);
   const [title, back] = [t('audit.invite.title'), linkTo('audit', 'auditors')];
   const tabs = [
     { href: linkTo('audit', 'auditors', 'new'), label: t('audit.invite.newPerson'), isCurrent: !isKnown },
@@ -77,7 +77,7 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
   );
 }
 
-async function knownPeople(visit: AuditVisit): Promise<Record<string, string>> {
+async function loadKnownPeople(visit: AuditVisit): Promise<Record<string, string>> {
   const search = visit.address.searchParams.get('q');
   const { association, enterprises } = await visit.query(document, { search });
   const delegates = (enterprises?.nodes ?? []).flatMap((one) => currentMandates(visit, one));

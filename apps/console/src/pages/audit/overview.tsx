@@ -7,7 +7,7 @@ import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './fr
 import { entriesDocument, usualTopics } from './history';
 import { ReplayForm } from './replay';
 import { describeBasis } from './savings';
-import { subjectsFor, type Subjects } from './subjects';
+import { loadSubjects, type Subjects } from './subjects';
 import { useMemberVisit } from '../../visit';
 
 const totalsDocument = graphql(`
@@ -27,7 +27,7 @@ const totalsDocument = graphql(`
 
 export const overview: AuditPage = async (visit) => {
   const { t } = visit;
-  const subjects = await subjectsFor(visit);
+  const subjects = await loadSubjects(visit);
   const body = (
     <>
       <Columns>
@@ -38,8 +38,8 @@ export const overview: AuditPage = async (visit) => {
       </Columns>
       <FindingsCard of={await loadFindings(visit)} />
       <Columns>
-        <Stack>{await savings(visit, subjects)}</Stack>
-        {await latest(visit, subjects)}
+        <Stack>{await loadSavingsCard(visit, subjects)}</Stack>
+        {await loadHistoryCard(visit, subjects)}
       </Columns>
     </>
   );
@@ -68,7 +68,7 @@ function Permit({ access }: { readonly access: Access }) {
 }
 
 /** The association's totals or, under a limited permit, its latest joint actions. */
-async function savings(visit: AuditVisit, { actions }: Subjects) {
+async function loadSavingsCard(visit: AuditVisit, { actions }: Subjects) {
   const { t, access, linkTo } = visit;
   const totals = access.isFull ? ((await visit.query(totalsDocument)).savings ?? []) : [];
   const realised = totals.flatMap((total) => (total.realised ? { ...total, ...total.realised } : []));
@@ -87,7 +87,7 @@ async function savings(visit: AuditVisit, { actions }: Subjects) {
   );
 }
 
-async function latest(visit: AuditVisit, { actions }: Subjects) {
+async function loadHistoryCard(visit: AuditVisit, { actions }: Subjects) {
   const { t, access, linkTo } = visit;
   const aboutId = access.actionCount ? actions[0]?.id : null;
   if (aboutId === undefined) return null;

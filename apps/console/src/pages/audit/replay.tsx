@@ -8,7 +8,7 @@ import { QueryFailed, useMemberVisit, type MemberVisit } from '../../visit';
 import { entryFields, linkToEntry, formatMoment, Papers, describeDecisions, describeEntry } from './entry-parts';
 import { Differences, Fields, recordedFields } from './fields';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
-import { readDay, readId, NameSearch, subjectsFor, type Subjects } from './subjects';
+import { readDay, readId, NameSearch, loadSubjects, type Subjects } from './subjects';
 
 const replayFields = graphql(
   `
@@ -82,12 +82,12 @@ const buildChoices = (
 
 export const replay: AuditPage = async (visit) => {
   const { t } = visit;
-  const subjects = await subjectsFor(visit, readId(visit, 'of'));
+  const subjects = await loadSubjects(visit, readId(visit, 'of'));
   const choices = buildChoices(visit, visit.access, subjects);
   const of = readId(visit, 'of') ?? Object.keys(choices)[0];
   if (of !== undefined && !Object.hasOwn(choices, of)) return undefined;
   const day = readDay(visit, 'day', 'end');
-  const found = day.error ?? (of === undefined ? t('audit.replay.noActions') : await load(visit, of, day.at));
+  const found = day.error ?? (of === undefined ? t('audit.replay.noActions') : await loadReplay(visit, of, day.at));
   const shownDay = typeof found === 'string' ? day.typed : visit.format.field(found.asOf);
   const body = (
     <>
@@ -113,7 +113,7 @@ function ask(visit: AuditVisit, of: string, moment: { asOf: string | null; seque
 }
 
 /** The replay, or a sentence that says why there is none. */
-async function load(visit: AuditVisit, of: string, end: string | null): Promise<Replay | string> {
+async function loadReplay(visit: AuditVisit, of: string, end: string | null): Promise<Replay | string> {
   const entry = /^[1-9]\d{0,8}$/.exec(readId(visit, 'entry') ?? '')?.[0];
   const moment = { asOf: end && lastMomentBefore(end), sequence: entry ? Number(entry) : null };
   try {

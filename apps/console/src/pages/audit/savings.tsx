@@ -13,7 +13,7 @@ import {
   type Entry,
 } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
-import { subjectsFor } from './subjects';
+import { loadSubjects } from './subjects';
 
 const document = graphql(
   `
@@ -101,7 +101,7 @@ export const savings: AuditPage = async (visit, ...path) => {
 /** A limited permit does not open the association's total, so the way begins at a joint action. */
 async function permittedActions(visit: AuditVisit) {
   const { t, linkTo } = visit;
-  const { actions } = await subjectsFor(visit);
+  const { actions } = await loadSubjects(visit);
   return (
     <TaskCard title={t('audit.permit.actions')} note={t('audit.savings.limited')}>
       {actions.map(({ id, name }) => (

@@ -30,7 +30,7 @@ export type Subjects = ResultField<typeof document, 'auditSubjects'>;
 export const readId = ({ address }: Visit, name: string): string | undefined =>
   /^[\w-]{1,80}$/.exec(address.searchParams.get(name) ?? '')?.[0];
 
-export async function subjectsFor(visit: AuditVisit, chosenId?: string): Promise<Subjects> {
+export async function loadSubjects(visit: AuditVisit, chosenId?: string): Promise<Subjects> {
   const search = visit.address.searchParams.get('name')?.slice(0, 100) || null;
   return (await visit.query(document, { search, chosenId: chosenId ?? null })).auditSubjects!;
 }

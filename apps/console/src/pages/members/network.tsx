@@ -5,7 +5,7 @@ import type { PageContent } from '../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { membersByName } from '../../parts/pickers/members-by-name';
-import { allNetworks, hasLeader, describeLeadership, type Network } from './networks';
+import { loadNetworks, hasLeader, describeLeadership, type Network } from './networks';
 import { withHeader } from '../../parts/page-content';
 
 const document = graphql(`
@@ -31,7 +31,7 @@ type Members = ResultField<typeof document, 'network'>['enterprises'];
 
 export async function network(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
-  const all = await allNetworks(visit);
+  const all = await loadNetworks(visit);
   const found = all.find((one) => one.id === id);
   if (!found) return undefined;
   const members = (await visit.query(document, { id })).network?.enterprises ?? [];

@@ -31,10 +31,10 @@ const document = graphql(`
   }
 `);
 
-export const allNetworks = ({ query }: MemberVisit) =>
+export const loadNetworks = ({ query }: MemberVisit) =>
   loadAll(async (after) => (await query(document, { after })).networks);
 
-export type Network = Awaited<ReturnType<typeof allNetworks>>[number];
+export type Network = Awaited<ReturnType<typeof loadNetworks>>[number];
 
 export const hasLeader = ({ format }: MemberVisit, { leadershipEndsAt }: Network): boolean =>
   (leadershipEndsAt ?? '') > format.now;
@@ -49,7 +49,7 @@ export const describeLeadership = (visit: MemberVisit, one: Network): string =>
 
 export async function networks(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const all = await allNetworks(visit);
+  const all = await loadNetworks(visit);
   const title = t('people.networks.title');
   return membersPage(
     { title, note: t('people.networks.help') },

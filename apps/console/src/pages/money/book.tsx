@@ -37,6 +37,11 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     waitingCount: entered?.totalCount ?? 0,
     toApproveCount: proposals?.filter(({ kind }) => kind === 'PAYMENT').length ?? 0,
     linkTo: (...path: string[]) => visit.linkTo('money', ...(consortium ? [consortium] : []), ...path),
+    /** The printed account of one party, or those of all members. */
+    linkToStatement: (partyId?: string) =>
+      withQuery(partyId ? visit.linkTo('print', 'statement', partyId) : visit.linkTo('print', 'statements', 'all'), {
+        book: consortium,
+      }),
   };
 }
 
@@ -90,7 +95,7 @@ function Actions({ book }: InBook) {
         <hr />
         <a href={book.linkTo('payments')}>{t('money.tabs.payments')}</a>
         <a href={book.linkTo('ageing')}>{t('money.ageing.title')}</a>
-        <a href={withQuery(linkTo('print', 'statements', 'all'), { book: consortium })}>{t('print.allStatements')}</a>
+        <a href={book.linkToStatement()}>{t('print.allStatements')}</a>
         <a href={withQuery(linkTo('invoices'), { book: consortium })}>{t('money.memberInvoices')}</a>
         <a href={linkTo('disputes')}>{t('dispute.list.title')}</a>
         {!consortium && <a href={linkTo('people', 'suppliers')}>{t('people.suppliers.title')}</a>}

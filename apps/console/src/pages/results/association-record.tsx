@@ -65,7 +65,7 @@ const measures = [
 ] as const;
 type Measure = (typeof measures)[number];
 
-export const associationRecord = async ({ query }: MemberVisit, year?: number): Promise<YearRecord | null> =>
+export const loadAssociationRecord = async ({ query }: MemberVisit, year?: number): Promise<YearRecord | null> =>
   (await query(document, { year: year ?? null })).associationRecord;
 
 /** The measures that say something, with a column for each finished quarter. */
@@ -116,7 +116,7 @@ export function AssociationRecord({ of: { year, quarters, returning, growingStak
 export async function associationPage(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, format, address } = visit;
   const asked = Number(/^2[01]\d\d$/.exec(address.searchParams.get('year') ?? '')?.[0]);
-  const record = await associationRecord(visit, asked || undefined);
+  const record = await loadAssociationRecord(visit, asked || undefined);
   if (!record) return undefined;
   const thisYear = new Date(format.now).getUTCFullYear();
   const tabs = [thisYear - 2, thisYear - 1, thisYear].map((year) => ({

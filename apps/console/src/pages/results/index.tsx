@@ -6,9 +6,9 @@ import type { Page } from '../../page';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
 import { keepsBooks, withParameter, useMemberVisit, type MemberVisit } from '../../visit';
-import { openItems } from './open-items.query';
+import { loadOpenItems } from './open-items.query';
 import { plus, priced } from '../../parts/money/amounts';
-import { AssociationRecord, associationRecord } from './association-record';
+import { AssociationRecord, loadAssociationRecord } from './association-record';
 import { Participation, Trust } from './members';
 import { Network, networkDocument } from '../../parts/results/network';
 import { Choice, chosenPeriod } from './period';
@@ -49,7 +49,7 @@ interface Shown {
 }
 
 async function loadResults(visit: MemberVisit, period: Period, clusterId: string | undefined): Promise<Shown> {
-  const record = await associationRecord(visit);
+  const record = await loadAssociationRecord(visit);
   const [data, unpaid] = await Promise.all([
     visit.query(resultsDocument, { ...period, clusterId: clusterId ?? null }),
     loadUnpaid(visit),
@@ -69,7 +69,7 @@ async function loadResults(visit: MemberVisit, period: Period, clusterId: string
 }
 
 async function loadUnpaid(visit: MemberVisit): Promise<Unpaid> {
-  const items = (await openItems(visit)).filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
+  const items = (await loadOpenItems(visit)).filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
   const owed = groupBy(items, ({ action }) => action?.id ?? '');
   return (actionId, currency) =>
     priced({

@@ -26,5 +26,5 @@ const document = graphql(`
 `);
 
 /** All open items of the association's book. */
-export const openItems = ({ query }: MemberVisit) =>
+export const loadOpenItems = ({ query }: MemberVisit) =>
   loadAll(async (after) => (await query(document, { after })).accountItems);

@@ -1,69 +1,13 @@
-import type { ResultOf } from 'gql.tada';
 import { renderSVG } from 'uqr';
-import { indexBy } from '@jointly/kernel';
-import { graphql } from '../../api/graphql';
-import { Card, EmptyState, Input, Notice, Table } from '../../components';
+import { Card, EmptyState, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import { joinWithCommas } from '../../texts/join';
-import { keepsBooks, withParameter, useMemberVisit, type MemberVisit } from '../../visit';
-import { representedBy, sheetFields, type Sheet } from '../../parts/approvals/approve-codes';
-import { currentMandates } from '../../parts/members/current-mandates';
-import { NextNames, Search } from '../../parts/pickers/search';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { representedBy, type Sheet } from '../../parts/approvals/approve-codes';
 import { Send } from '../../parts/members/send';
 import { tellApart } from './tell-apart';
 import { settingsPage } from './header';
-
-const document = graphql(
-  `
-    query Codes($search: String, $after: String) {
-      association {
-        roles {
-          role
-          person {
-            id
-            name
-          }
-        }
-      }
-      enterprises(first: 100, after: $after, membership: MEMBER, search: $search, byName: true) {
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-        nodes {
-          name
-          memberNumber
-          mandates {
-            end
-            endedAt
-            person {
-              id
-              name
-              phone
-            }
-          }
-        }
-      }
-      signInSheets {
-        ...SheetFields
-      }
-      signInProgress {
-        persons {
-          id
-        }
-      }
-      expiredSignInCodes {
-        expiredAt
-        persons {
-          id
-        }
-      }
-    }
-  `,
-  [sheetFields],
-);
-
-type Data = ResultOf<typeof document>;
+import { codesDocument } from './codes.query';
+import { Prepare } from './prepare-codes';
 
 /**
  * Codes to sign in. A coordinator or a treasurer chooses who needs one, and another person agrees. Then each of them
@@ -71,7 +15,7 @@ type Data = ResultOf<typeof document>;
  */
 export async function codes(visit: MemberVisit): Promise<PageContent> {
   const { t, format, address, who } = visit;
-  const data = await visit.query(document, {
+  const data = await visit.query(codesDocument, {
     search: address.searchParams.get('q'),
     after: address.searchParams.get('after'),
   });
@@ -110,7 +54,7 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
-function MarkAsSent({ sheets }: Pick<PrepareProps, 'sheets'>) {
+function MarkAsSent({ sheets }: { readonly sheets: readonly Sheet[] }) {
   const { t, sentSheets = [] } = useMemberVisit();
   const ids = sheets.filter(({ codes }) => codes?.some(({ isUsed }) => !isUsed)).map(({ id }) => id);
   if (ids.length === 0) return null;
@@ -183,99 +127,4 @@ function Halves({ sheet }: { readonly sheet: Sheet }) {
       </details>
     </>
   );
-}
-
-interface PrepareProps {
-  readonly data: Data;
-  readonly sheets: readonly Sheet[];
-}
-
-/**
- * The form to ask for codes. The parameter `all` of the address offers and ticks the `people`, or only the `members`, who
- * have not signed in yet.
- */
-function Prepare({ data, sheets }: PrepareProps) {
-  const visit = useMemberVisit();
-  const { t, address } = visit;
-  const ticked = address.searchParams.get('all');
-  const signedIn = new Set(data.signInProgress?.persons.map(({ id }) => id));
-  const offered = needingCodes(visit, data, sheets).filter(({ isOfficer }) => ticked !== 'members' || !isOfficer);
-  const lacking = offered.filter(({ id }) => !signedIn.has(id));
-  const all = ticked ? lacking : offered;
-  return (
-    <>
-      <Card title={t('people.codes.choosePeople')} note={t('people.codes.twoPeopleHelp')}>
-        <Search found={all.length} />
-        {!ticked && lacking.length > 0 && (
-          <p>
-            <a href={withParameter(visit, 'all', 'people')}>
-              {t('people.codes.selectLacking', { count: lacking.length })}
-            </a>
-          </p>
-        )}
-      </Card>
-      {all.length > 0 && (
-        <Table
-          name={t('people.codes.choosePeople')}
-          rows={all}
-          pageSize={Infinity}
-          select={{ name: 'personIds', value: (one) => one.id, isTicked: ticked === 'people' || ticked === 'members' }}
-          form={{ mutation: 'prepareSignInSheet', then: address.pathname }}
-          buttons={
-            <>
-              <Input
-                name="expiresAt"
-                day="end"
-                label={t('people.codes.meeting')}
-                hint={t('people.codes.meetingHelp')}
-              />
-              <button class="primary">{t('people.codes.submit')}</button>
-            </>
-          }
-          columns={{
-            name: {
-              label: t('common.name'),
-              value: (one) => one.name,
-              note: (one) => joinWithCommas(one.as, signedIn.has(one.id) && t('people.codes.hasSignedIn')),
-            },
-          }}
-        />
-      )}
-      <NextNames page={data.enterprises} />
-    </>
-  );
-}
-
-interface Choosable {
-  readonly id: string;
-  readonly name: string;
-  /** The person's role, or what tells the delegate of a member apart from others. */
-  readonly as: string;
-  readonly isOfficer: boolean;
-}
-
-/** The people who will get a code, or have one that they have not used. */
-const withCode = ({ codes, persons }: Sheet): string[] =>
-  codes ? codes.flatMap(({ isUsed, person }) => (isUsed || !person ? [] : [person.id])) : persons.map(({ id }) => id);
-
-/** Officers and delegates of members, without the viewer and people who have a code already. */
-function needingCodes(visit: MemberVisit, data: Data, sheets: readonly Sheet[]): Choosable[] {
-  const { t, format, who, address } = visit;
-  const excludedIds = new Set([who.me?.person?.id, ...sheets.flatMap(withCode)]);
-  // The API searches only among members. So the officers are shown only without a search.
-  const officers = address.searchParams.get('q') ? [] : (data.association?.roles ?? []);
-  const all = [
-    ...officers.map(({ person, role }) => ({ person, as: t(`code.role.${role}`), isOfficer: true })),
-    ...(data.enterprises?.nodes ?? []).flatMap((firm) =>
-      currentMandates(visit, firm).map(({ person }) => ({
-        person,
-        as: tellApart(t, person, [firm]),
-        isOfficer: false,
-      })),
-    ),
-  ];
-  const found = all.flatMap(({ person, ...of }) =>
-    person && !excludedIds.has(person.id) ? [{ id: person.id, name: format.name(person), ...of }] : [],
-  );
-  return [...indexBy(found, 'id').values()];
 }

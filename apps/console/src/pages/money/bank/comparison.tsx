@@ -4,7 +4,7 @@ import { PreviewForm } from '../../../parts/lists/preview';
 import type { Money } from '../../../texts/formatter';
 import type { Compared } from './comparison.query';
 import type { Book } from '../book';
-import { wordsFor } from '../items/item-words';
+import { getItemWords } from '../items/item-words';
 import { TillField } from '../till';
 import { useVisit, useMemberVisit } from '../../../visit';
 import { isZero } from '../../../parts/money/amounts';
@@ -66,7 +66,7 @@ function Explanation({ book, of }: Pick<ComparisonProps, 'book' | 'of'>) {
     }),
     ...of.onlyInBook.map(({ item, ...line }) => {
       const href = item ? linkTo('money', 'items', item.id) : undefined;
-      return { ...line, text: item && wordsFor(visit, book, item).name, why: t('money.compare.notInList'), href };
+      return { ...line, text: item && getItemWords(visit, book, item).name, why: t('money.compare.notInList'), href };
     }),
   ];
   if (rows.length === 0) return null;

@@ -8,14 +8,14 @@ import { PeriodForm } from '../../../parts/pickers/period';
 import { BookHeader, type Book } from '../book';
 import { cashBookColumns, type Row } from './columns';
 import { loadCashBook, type Balances, type Line } from './cash-book.query';
-import { latestWaiting } from '../items/items.query';
+import { loadLatestWaiting } from '../items/items.query';
 import { plus, isZero } from '../../../parts/money/amounts';
 import { WaitingEntries } from '../payments/payments';
 import { tills } from '../till';
 
 export async function cashBook(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, who } = visit;
-  const [data, waiting] = await Promise.all([loadCashBook(visit, book), latestWaiting(visit, book)]);
+  const [data, waiting] = await Promise.all([loadCashBook(visit, book), loadLatestWaiting(visit, book)]);
   const accounts = { all: t('money.cashBook.allAccounts'), ...t.labels('money.till', tills) };
   const opening = book.mayRecord && data.isEmpty && (
     <LinkButton href={book.linkTo('opening')}>{t('opening.enter')}</LinkButton>

@@ -5,7 +5,7 @@ import { isDownload, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Balances, Line, Till } from './cash-book.query';
 import { billFor } from '../../../parts/money/bill';
-import { hasReceipt, wordsFor } from '../items/item-words';
+import { hasReceipt, getItemWords } from '../items/item-words';
 import { getReference } from '../payments/payments';
 import type { TableColumns, Column } from '../../../components';
 import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
@@ -25,7 +25,7 @@ const computeNet = ({ line }: Row) => line && (sumValues(line.movements.map(({ a
 export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readonly Till[]): TableColumns<Row> {
   const { t, linkTo } = visit;
   const isSheet = isDownload(visit);
-  const nameOf = ({ line, title }: Row) => title ?? (line?.item && wordsFor(visit, book, line.item).name);
+  const nameOf = ({ line, title }: Row) => title ?? (line?.item && getItemWords(visit, book, line.item).name);
   const purpose = (row: Row) => describePurpose(visit, book, row);
   const balances = accounts.map((till): [string, Column<Row>] => [
     till,
@@ -57,7 +57,7 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
 function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string | undefined {
   if (!line?.item) return undefined;
   const { item } = line;
-  const { name, kind, details } = wordsFor(visit, book, item);
+  const { name, kind, details } = getItemWords(visit, book, item);
   const bill = item.settles ? billFor(visit, item.settles) : details;
   const late = item.belongsAt && visit.t('year.belongsTo', { day: visit.format.dayAndYear(item.belongsAt) });
   const isPlain = bill && item.kind.startsWith('PAYMENT');

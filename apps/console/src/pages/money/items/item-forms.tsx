@@ -2,7 +2,7 @@
 import { Card, FoldedForm, Form, Input } from '../../../components';
 import type { Book } from '../book';
 import type { Item } from './items.query';
-import { isCredit, wordsFor } from './item-words';
+import { isCredit, getItemWords } from './item-words';
 import { AccountingDate, getPartyKind, PaymentFields } from '../payments/pay';
 import { useMemberVisit, useVisit } from '../../../visit';
 
@@ -42,7 +42,7 @@ export function PayForm({ book, item, then, amount }: ItemProps & { readonly amo
         <PaymentFields
           currency={open.currency}
           amount={amount}
-          owed={isOut ? undefined : { [partyId]: [wordsFor(visit, book, item).name, amount] }}
+          owed={isOut ? undefined : { [partyId]: [getItemWords(visit, book, item).name, amount] }}
         />
       </Form>
     </Card>

@@ -30,7 +30,7 @@ const getCategoryName = ({ t }: MemberVisit, { incomeCategory, expenseCategory }
       : undefined;
 
 /** The two lines that name an item. Without a party, the first is its joint action, its category or its kind. */
-export function wordsFor(visit: MemberVisit, book: Book, item: Item) {
+export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   const party = getPartyName(visit, book, item);
   const kind = entryName(visit.t, { kind: item.kind, item });
   const purpose = joinWithCommas(billFor(visit, item), item.note);

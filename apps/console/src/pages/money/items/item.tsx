@@ -11,7 +11,7 @@ import { differenceFields, factsOfDifference } from './difference';
 import { describeDays } from './entry-name';
 import { CurrencyOfPayment, ForeignPayForm } from './foreign-payment';
 import { PayForm, ReverseForm, WriteOffForm, type ItemProps } from './item-forms';
-import { DueBadge, findFlaw, hasReceipt, isCredit, wordsFor } from './item-words';
+import { DueBadge, findFlaw, hasReceipt, isCredit, getItemWords } from './item-words';
 import { EvidenceForm } from './evidence-form';
 import { itemFields } from './items.query';
 import { noticeFields } from '../account/notice.query';
@@ -69,7 +69,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const book = await loadBook(visit, node.book?.id);
   const [item = node] = book.consortium ? [] : await withCostNotes(visit, [node]);
   const waiting = waitingFor(item, await loadWaiting(visit, book.id, item.party?.id ?? book.id));
-  const { name, kind, details } = wordsFor(visit, book, item);
+  const { name, kind, details } = getItemWords(visit, book, item);
   const [flaw, isOpen] = [findFlaw(item), isAboveZero(item.open)];
   const list = item.inFavourOf === 'PARTY' ? (['pay', 'payables'] as const) : (['receive', 'receivables'] as const);
   const back = isOpen
@@ -125,11 +125,7 @@ function Papers({ book, item }: ItemProps) {
   return (
     <>
       {hasReceipt(item) && <LinkButton href={linkTo('print', 'receipt', id)}>{t('print.receiptTitle')}</LinkButton>}
-      {party && (
-        <LinkButton href={withQuery(linkTo('print', 'statement', party.id), { book: book.consortium })}>
-          {t('print.statementTitle')}
-        </LinkButton>
-      )}
+      {party && <LinkButton href={book.linkToStatement(party.id)}>{t('print.statementTitle')}</LinkButton>}
       {hasInvoice && (
         <LinkButton
           href={withQuery(linkTo('invoices', 'for', action.id), { member: party?.id, book: book.consortium })}

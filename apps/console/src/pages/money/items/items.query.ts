@@ -140,14 +140,16 @@ type Limit = 'money.tooLongToSort' | 'money.tooManyNames';
 /** The items that the address asks for: a page, all for a download, or all of the parties that a search finds. */
 export async function loadItems(visit: MemberVisit, book: Book, selection: Selection) {
   const search = visit.address.searchParams.get('q')?.trim();
-  const { rows, limit } = await (search ? found(visit, book, selection, search) : paged(visit, book, selection));
+  const { rows, limit } = await (search
+    ? searchItems(visit, book, selection, search)
+    : loadItemPage(visit, book, selection));
   // In a consortium's book, an item without a party can also be owed by the association.
   const nodes: readonly Item[] = book.consortium ? rows.nodes : await withCostNotes(visit, rows.nodes);
   return { rows: { ...rows, nodes }, limit: limit satisfies Limit | undefined };
 }
 
 /** The API sorts a few thousand items. A longer list, and every download, is in the order of recording. */
-async function paged(visit: MemberVisit, book: Book, selection: Selection) {
+async function loadItemPage(visit: MemberVisit, book: Book, selection: Selection) {
   const load = (order: Selection) =>
     loadPage(visit, async ({ first, after }) => {
       const asked = { ...selection, ...order, book: book.id, first, after };
@@ -162,7 +164,7 @@ async function paged(visit: MemberVisit, book: Book, selection: Selection) {
   }
 }
 
-async function found({ query }: MemberVisit, book: Book, selection: Selection, search: string) {
+async function searchItems({ query }: MemberVisit, book: Book, selection: Selection, search: string) {
   const { enterprises, suppliers } = await query(partiesDocument, { search });
   const parties = [enterprises, suppliers].flatMap((list) => list?.nodes ?? []);
   const asked = { ...selection, orderBy: null, descending: null, book: book.id, first: 100 };
@@ -178,7 +180,7 @@ async function found({ query }: MemberVisit, book: Book, selection: Selection, s
 }
 
 /** The few items of a book that were entered last and wait for a second person. */
-export async function latestWaiting({ query }: MemberVisit, book: Book): Promise<readonly Item[]> {
+export async function loadLatestWaiting({ query }: MemberVisit, book: Book): Promise<readonly Item[]> {
   const asked = { book: book.id, first: 5, status: 'ENTERED', orderBy: 'RECORDED', descending: true } as const;
   return (await query(document, asked)).accountItems?.nodes ?? [];
 }

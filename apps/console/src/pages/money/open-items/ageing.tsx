@@ -5,7 +5,7 @@ import { Withheld } from '../../../api/withheld';
 import { EmptyState, LinkButton, Table, type TableColumns, type Column } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { MemberVisit } from '../../../visit';
-import { withQuery, type Book } from '../book';
+import type { Book } from '../book';
 import { withHeader } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
 
@@ -55,20 +55,19 @@ type Debt = ResultRow<typeof document, 'debtsByAge'>;
 const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] as const;
 
 export async function ageing(visit: MemberVisit, book: Book): Promise<PageContent> {
-  const { t, format, query, linkTo } = visit;
+  const { t, format, query } = visit;
   const rows = await loadAll(async (after) => {
     const { debtsByAge } = await query(document, { book: book.consortium ?? null, after });
     if (!debtsByAge) throw new Withheld();
     return debtsByAge;
   });
   const title = t('money.ageing.title');
-  const statements = withQuery(linkTo('print', 'statements', 'all'), { book: book.consortium });
   return withHeader(
     {
       back: [book.linkTo('receive'), t('money.tabs.receivables')],
       title,
       note: t('money.ageing.help', { day: format.dayAndYear(format.now) }),
-      actions: <LinkButton href={statements}>{t('print.allStatements')}</LinkButton>,
+      actions: <LinkButton href={book.linkToStatement()}>{t('print.allStatements')}</LinkButton>,
     },
     <Table
       name={title}
@@ -82,7 +81,7 @@ export async function ageing(visit: MemberVisit, book: Book): Promise<PageConten
   );
 }
 
-function buildColumns({ t, format, linkTo }: MemberVisit, book: Book): TableColumns<Debt> {
+function buildColumns({ t, format }: MemberVisit, book: Book): TableColumns<Debt> {
   const byAge = ages.map((age): [string, Column<Debt>] => [
     age,
     {
@@ -97,7 +96,7 @@ function buildColumns({ t, format, linkTo }: MemberVisit, book: Book): TableColu
     name: {
       label: t('money.columns.party'),
       value: ({ party }) => (party ? format.name(party) : t('money.ageing.others')),
-      href: ({ party }) => party && withQuery(linkTo('print', 'statement', party.id), { book: book.consortium }),
+      href: ({ party }) => party && book.linkToStatement(party.id),
     },
     ...Object.fromEntries(byAge),
     total: { label: t('table.total'), value: ({ total }) => total, total: true, place: 'key' },

@@ -7,7 +7,7 @@ import type { Money } from '../../../texts/formatter';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
-import { DueBadge, dueInWords, isCredit, getPartyName, wordsFor } from '../items/item-words';
+import { DueBadge, dueInWords, isCredit, getPartyName, getItemWords } from '../items/item-words';
 import { loadItems, type Item, type Selection } from '../items/items.query';
 import { waitingFor, loadWaiting } from '../items/waiting';
 import { subtract } from '../../../parts/money/amounts';
@@ -127,8 +127,8 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | undefined):
   return {
     name: {
       label: t('money.columns.party'),
-      value: (row) => wordsFor(visit, book, row).name,
-      note: (row) => wordsFor(visit, book, row).details,
+      value: (row) => getItemWords(visit, book, row).name,
+      note: (row) => getItemWords(visit, book, row).details,
       href: pageOf,
     },
     status: {
@@ -164,7 +164,7 @@ function sheetColumns(visit: MemberVisit, book: Book): TableColumns<Row> {
   const figure = (of: (row: Row) => Money) => (row: Row) => Number(of(row).amount);
   return {
     name: { label: t('money.columns.party'), value: (row) => getPartyName(visit, book, row) },
-    purpose: { label: t('money.columns.purpose'), value: (row) => wordsFor(visit, book, row).purpose },
+    purpose: { label: t('money.columns.purpose'), value: (row) => getItemWords(visit, book, row).purpose },
     date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
     due: { label: t('money.dueOn'), value: ({ dueAt }) => dueAt && { at: lastMomentBefore(dueAt) } },
     status: {

@@ -4,7 +4,7 @@ import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
 import { withQuery, type Book } from '../book';
-import { findFlaw, hasReceipt, getPartyName, wordsFor } from '../items/item-words';
+import { findFlaw, hasReceipt, getPartyName, getItemWords } from '../items/item-words';
 import { loadItems, type Item, type Selection } from '../items/items.query';
 import { noReference } from './pay';
 import { withHeader } from '../../../parts/page-content';
@@ -81,13 +81,13 @@ export const getReference = ({ reference }: Item) => (reference === noReference 
 function buildColumns(visit: MemberVisit, book: Book, all: readonly Item[]): TableColumns<Item> {
   const { t, linkTo } = visit;
   const detailsOf = (item: Item) => {
-    const { name, kind, details } = wordsFor(visit, book, item);
+    const { name, kind, details } = getItemWords(visit, book, item);
     return joinWithCommas(name !== kind && kind, details, getReference(item), item.reason);
   };
   return {
     name: {
       label: t('common.details'),
-      value: (item) => wordsFor(visit, book, item).name,
+      value: (item) => getItemWords(visit, book, item).name,
       note: detailsOf,
       href: ({ id }) => linkTo('money', 'items', id),
     },
@@ -133,10 +133,10 @@ function sheetColumns(visit: MemberVisit, book: Book): TableColumns<Item> {
   return {
     date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
     name: { label: t('money.columns.party'), value: (item) => getPartyName(visit, book, item) },
-    kind: { label: t('common.type'), value: (item) => wordsFor(visit, book, item).kind },
+    kind: { label: t('common.type'), value: (item) => getItemWords(visit, book, item).kind },
     purpose: {
       label: t('money.columns.purpose'),
-      value: (item) => joinWithCommas(wordsFor(visit, book, item).purpose, item.reason),
+      value: (item) => joinWithCommas(getItemWords(visit, book, item).purpose, item.reason),
     },
     reference: { label: t('money.reference'), value: getReference },
     amount: { label: t('common.amount'), value: ({ amount }) => Number(amount.amount) },

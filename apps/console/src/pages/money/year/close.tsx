@@ -71,7 +71,7 @@ export async function closeYear(visit: MemberVisit, book: Book): Promise<PageCon
     <>
       {year.status !== 'CLOSED' && <Unfinished book={book} all={figures.unfinishedWork ?? []} />}
       {year.proposal
-        ? await waiting(visit, book, year.proposal.id)
+        ? await loadProposalCard(visit, book, year.proposal.id)
         : form || <Notice>{t(`year.close.not.${year.status}`)}</Notice>}
     </>,
   );
@@ -135,7 +135,7 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
 }
 
 /** The second person decides here. The proposer can take the proposal back. */
-async function waiting(visit: MemberVisit, book: Book, id: string) {
+async function loadProposalCard(visit: MemberVisit, book: Book, id: string) {
   const { t } = visit;
   const { node, proposals } = await visit.query(waitingDocument, { id });
   if (node?.__typename !== 'Proposal') return null;

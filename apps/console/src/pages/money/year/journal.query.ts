@@ -127,7 +127,7 @@ export function getEntryWords(visit: MemberVisit, { item, lines }: Entry) {
   };
 }
 
-export function describe(visit: MemberVisit, entry: Entry): string {
+export function describeEntry(visit: MemberVisit, entry: Entry): string {
   const { title, details } = getEntryWords(visit, entry);
   return joinWithCommas(title, details);
 }

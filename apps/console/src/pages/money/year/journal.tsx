@@ -9,7 +9,7 @@ import { PeriodForm, readPeriod } from '../../../parts/pickers/period';
 import type { Book } from '../book';
 import { hledgerJournal, type Transaction } from './hledger';
 import {
-  describe,
+  describeEntry,
   fitsInFile,
   loadJournal,
   mostEntriesInFile,
@@ -126,7 +126,7 @@ function buildSheet(visit: MemberVisit, name: string, entries: readonly Entry[])
     'recorded',
   ] as const;
   const rows = entries.flatMap((entry) => {
-    const text = describe(visit, entry);
+    const text = describeEntry(visit, entry);
     return entry.lines.map((line) => {
       const { name: account, of } = getAccountNames(visit, line);
       const amount = { amount: line.amount.amount.replace('-', '') };
@@ -156,7 +156,7 @@ async function loadTransactions(
     ...entries.map((entry) => ({
       day: format.field(entry.datedAt),
       code: entry.sequence,
-      description: describe(visit, entry),
+      description: describeEntry(visit, entry),
       tags: { recorded: format.field(entry.recordedAt), belongs: entry.belongsAt && format.field(entry.belongsAt) },
       postings: postingsOf(entry.lines),
     })),
