@@ -15,6 +15,7 @@ const configuration = [
   'package.json',
   'tsconfig.json',
   'scripts/lint-rules.mjs',
+  'scripts/lint-idioms.mjs',
   '.oxlintrc.json',
   '.dependency-cruiser.cjs',
 ];
