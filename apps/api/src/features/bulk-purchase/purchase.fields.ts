@@ -74,7 +74,7 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
   args: BulkPurchasesArgs,
   waitsFor,
   async answer(viewer, args, models): Promise<Connection<ActionDocument>> {
-    const cacheKey = `view  ${viewer.seesTotals} ${args.first} ${args.backward} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
+    const cacheKey = `view ${viewer.seesTotals} ${args.first} ${args.backward} ${args.after ?? ''} ${args.clusterId ?? ''} ${args.phases?.join() ?? ''}`;
     const page = await models.cache.answer(bulkPurchases.name, cacheKey, async () => {
       const { clusterId, phases } = args;
       const only = { ...(clusterId && { clusterId }), ...(phases?.length && { phases }) };
