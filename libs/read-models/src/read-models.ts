@@ -1,5 +1,4 @@
 // Opens all read models together.
-import { uniq } from 'es-toolkit';
 import {
   AnswerCache,
   openReadModel,
@@ -61,7 +60,8 @@ const queries = {
 } as const;
 
 /** All read models. */
-export const readModels: readonly AnyProjection[] = uniq(Object.values(queries).map(([model]) => model));
+// oxlint-disable-next-line jointly/no-hand-written-idiom -- this runs at every start, and es-toolkit is loaded on first use
+export const readModels: readonly AnyProjection[] = [...new Set(Object.values(queries).map(([model]) => model))];
 
 /** The queries on all read models. They answer for one association, and find nothing of another. */
 export type ReadModels = { readonly [Name in keyof typeof queries]: InstanceType<(typeof queries)[Name][1]> };

@@ -14,7 +14,6 @@ export const account: Aggregate<AccountState, AccountEvent> = {
   category: 'account',
   initial: noAccount,
   evolve: evolveAccount,
-  // The system gives the first six commands. People give the others.
   commands: collectCommands(commands),
   deadlines,
   passDeadline,

@@ -1,5 +1,4 @@
 // Finds the events and commands among the exports of modules, so that nobody has to list them.
-import { uniq } from 'es-toolkit';
 import type { AnyCommandDefinition, EventDefinitionsIn } from '@jointly/kernel';
 
 const hasField = (value: unknown, field: string): boolean =>
@@ -20,6 +19,7 @@ export function collectCommands<Module extends object>(
   module: Module,
   first: readonly (keyof Module)[] = [],
 ): AnyCommandDefinition[] {
-  const exported = uniq([...first.map((name) => module[name]), ...Object.values(module)]);
+  // oxlint-disable-next-line jointly/no-hand-written-idiom -- this runs at every start, and es-toolkit is loaded on first use
+  const exported = [...new Set([...first.map((name) => module[name]), ...Object.values(module)])];
   return exported.filter((value) => hasField(value, 'policies'));
 }

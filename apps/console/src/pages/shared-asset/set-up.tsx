@@ -40,7 +40,9 @@ async function money(visit: MemberVisit, asset: Asset) {
       {firm && <Contribution firm={firm} action={asset} />}
       {funding && <Raised funding={funding} />}
       {!firm && (
-        <FundingSteps action={asset} members={await membersToPledgeFor(visit, asset)} needsMoney={needsMoney} />
+        <VisitContext.Provider value={visit}>
+          <FundingSteps action={asset} members={await membersToPledgeFor(visit, asset)} needsMoney={needsMoney} />
+        </VisitContext.Provider>
       )}
       <Contributors action={asset} />
     </>

@@ -1,4 +1,5 @@
 // Costs of keeping and running an asset. A large one needs a second person.
+import { omit } from 'es-toolkit';
 import { accept, newIdOf, optional, described, type Money } from '@jointly/kernel';
 import { mayKeepBooks, getRules, type AssociationLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -67,7 +68,7 @@ export const ApproveAssetCost = assetCommand({
   rules: [isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ data }, { costs }) => {
-    const { by: _, awaitsApproval: __, voided: ___, ...cost } = getOrThrow(costs, data.costId);
+    const cost = omit(getOrThrow(costs, data.costId), ['by', 'awaitsApproval', 'voided']);
     return accept({ type: 'AssetCostApproved', data: { ...data, ...cost } });
   },
 });
@@ -81,7 +82,7 @@ export const VoidAssetCost = assetCommand({
   rules: [costStands],
   allowedWhenClosed: true,
   decide: ({ actor, data }, { costs }) => {
-    const { by: _, voided: __, ...cost } = getOrThrow(costs, data.costId);
+    const cost = omit(getOrThrow(costs, data.costId), ['by', 'voided']);
     return accept({ type: 'AssetCostVoided', data: { ...data, ...cost, voidedBy: actor } });
   },
 });

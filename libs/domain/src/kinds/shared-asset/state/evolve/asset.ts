@@ -1,4 +1,5 @@
 // How registration, acquisition, tariffs and prices for comparison change the state of an asset.
+import { omit } from 'es-toolkit';
 import { List, Map, Set } from 'immutable';
 import type { EventOf } from '@jointly/kernel';
 import { updateOrThrow } from '../../../../framework/get-or-throw';
@@ -25,9 +26,9 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
     recorded: { ...acquired, by },
   }),
   AssetAcquired: ({ recorded: _, ...asset }, { data }) => {
-    const { assetId: __, dueAt: ___, isOthers, replaces: ____, evidence: _____, ...acquisition } = data;
+    const acquisition = omit(data, ['assetId', 'dueAt', 'isOthers', 'replaces', 'evidence']);
     // The price and the loss in value are in the books only if the association or a consortium owns the asset.
-    const inBooks = !isOthers && { itemId: priceItemOf(data), depreciatedUntil: data.acquiredAt };
+    const inBooks = !data.isOthers && { itemId: priceItemOf(data), depreciatedUntil: data.acquiredAt };
     return { ...asset, acquisition: { ...acquisition, ...inBooks } };
   },
   AssetDepreciated: (asset, { data: { until: depreciatedUntil } }) => ({

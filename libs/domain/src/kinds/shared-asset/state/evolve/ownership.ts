@@ -1,4 +1,5 @@
 // How ownership shares and costs change the state of an asset.
+import { omit } from 'es-toolkit';
 import type { EnterpriseId, EventOf } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -9,9 +10,9 @@ export const ownershipFolds: FoldTable<SharedAssetState, EventOf<typeof ownershi
   ShareIssued: (asset, { data: { enterpriseId, shares } }) => withShares(asset, enterpriseId, shares),
   ShareTransferred: (asset, { data: { enterpriseId, to, shares } }) =>
     withShares(withShares(asset, enterpriseId, -shares), to, shares),
-  AssetCostRecorded: (asset, { data: { assetId: _, costId, evidence: __, ...cost }, metadata: { actor: by } }) => ({
+  AssetCostRecorded: (asset, { data, metadata: { actor: by } }) => ({
     ...asset,
-    costs: asset.costs.set(costId, { ...cost, by }),
+    costs: asset.costs.set(data.costId, { ...omit(data, ['assetId', 'costId', 'evidence']), by }),
   }),
   AssetCostApproved: (asset, { data: { costId } }) => {
     const { awaitsApproval: _, ...cost } = getOrThrow(asset.costs, costId);

@@ -1,4 +1,5 @@
 // How joint runs, such as one pressing for several members, change the state of an asset.
+import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import type { EventOf } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
@@ -33,7 +34,7 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
   },
   RunCostStated: (asset, { data, metadata }) => {
     const { awaitsApproval, ...cost } = data;
-    const stated = { ...billOf(cost), by: metadata.actor };
+    const stated = { ...toBill(cost), by: metadata.actor };
     return awaitsApproval ? withRun(asset, data, { stated }) : withBill(asset, cost);
   },
   RunCostApproved: (asset, { data }) => withBill(asset, data),
@@ -48,11 +49,11 @@ function withoutParticipant(asset: Asset, { data }: RecordedSharedAssetEvent<'Ru
 
 type StatedCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
 
-const billOf = ({ assetId: _, runId: __, replaces: ___, ...bill }: StatedCost): RunBill => bill;
+const toBill = (cost: StatedCost): RunBill => omit(cost, ['assetId', 'runId', 'replaces']);
 
 function withBill(asset: Asset, cost: StatedCost): Asset {
   const { stated: _, ...run } = getOrThrow(asset.runs, cost.runId);
-  return { ...asset, runs: asset.runs.set(cost.runId, { ...run, bill: billOf(cost) }) };
+  return { ...asset, runs: asset.runs.set(cost.runId, { ...run, bill: toBill(cost) }) };
 }
 
 /** Closes a run that took place or was cancelled. It no longer occupies the asset. */

@@ -1,4 +1,5 @@
 // How hand-overs, returns and bills change the state of an asset.
+import { omit } from 'es-toolkit';
 import { Set } from 'immutable';
 import { ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -14,7 +15,7 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const { bookingId, enterpriseId, at, readingId, otherDelegateIds: others } = data;
     const usage = { handedOverAt: at, ...ifSet({ outReadingId: readingId }) };
     // A booking that had counted as a no-show is in use after all.
-    const { closedAt: _, blamedBy: __, excused: ___, ...booking } = getOrThrow(asset.bookings, bookingId);
+    const booking = omit(getOrThrow(asset.bookings, bookingId), ['closedAt', 'blamedBy', 'excused']);
     const delegates = others
       ? asset.delegates.update(enterpriseId, Set(), (known) => known.union(others))
       : asset.delegates;
