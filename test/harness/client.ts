@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { inspect } from 'node:util';
 import type { SpawnedServer } from './spawned-server';
 
-export interface UserError {
+interface UserError {
   readonly code: string;
   readonly message: string;
   readonly path: string | null;

@@ -36,6 +36,7 @@ import { bidReminder, codeMessage, messageOf } from './messages';
 import { choosingLanguage, notingLanguage } from './chosen-language';
 import { waitingPage } from './waiting';
 
+/** @public The API loads this module by its path. */
 export const consoleApp: ConsoleApp = { respond, markPage, messageOf, codeMessage, bidReminder };
 
 /** The response to a request for a page, or for a file that belongs to one. */

@@ -17,7 +17,7 @@ export class QueryFailed extends Error {
 }
 
 /** A form that was refused. It is shown again as it was filled in, with the reasons. */
-export interface Refused {
+interface Refused {
   readonly form: FormData;
   readonly reasons: readonly Refusal[];
 }

@@ -22,7 +22,7 @@ const wasDueFormerly = (type: string, dueNow: string, state: unknown): boolean =
   type === 'BookingDisplaced' && dueNow === 'BookingMissed' && (state as Asset).downtime !== undefined;
 
 /** An event of the stream is hidden, so its state is unknown. */
-export class HiddenStream extends NamedError {
+class HiddenStream extends NamedError {
   constructor(stream: StreamId) {
     super(`${stream} is not shown whole in this export.`);
   }

@@ -40,7 +40,7 @@ export interface Unread extends Pick<PlacedRow, 'row'> {
 }
 
 /** `NOT_COMPLETED`: the bank reports that the payment was not carried out. */
-export type UnreadReason = 'NO_DAY' | 'NO_AMOUNT' | 'NOT_COMPLETED' | 'UNKNOWN_STATUS';
+type UnreadReason = 'NO_DAY' | 'NO_AMOUNT' | 'NOT_COMPLETED' | 'UNKNOWN_STATUS';
 
 /** What the account held at the end of a list. */
 export interface ClosingBalance {

@@ -1,10 +1,16 @@
-import { leafBody, parseStreamId } from '@jointly/kernel';
-import type { AssociationId, EventId, StoredEvent, StreamId } from '@jointly/kernel';
+import {
+  leafBody,
+  parseStreamId,
+  type AssociationId,
+  type EventId,
+  type StoredEvent,
+  type StreamId,
+} from '@jointly/kernel';
 import { AppendTooLarge, InvalidAppend } from './errors';
 import type { Append } from './port';
 
 /** The most bytes of one event's canonical text, in every adapter. */
-export const eventLimit = 256 * 1024;
+const eventLimit = 256 * 1024;
 /** The most bytes of one append, in every adapter. EventStoreDB accepts 1 MiB by default. */
 export const appendLimit = 900 * 1024;
 

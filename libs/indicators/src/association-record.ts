@@ -24,7 +24,7 @@ const quarterMeasures = {
   betweenMembers: measure('Of the obligations that fell due to another member, those that were met.'),
   declinedForTrust: measure('Of the invitations that were answered, those declined for lack of trust.'),
 };
-export type Measure = keyof typeof quarterMeasures;
+type Measure = keyof typeof quarterMeasures;
 
 const quarterShape = named(
   'QuarterRecord',

@@ -4,7 +4,7 @@ import { sumBy } from 'es-toolkit';
 const [perObject, perField] = [24, 8];
 
 /** About how many bytes a value takes in memory. What is in two places counts twice. */
-export function weightOf(value: unknown): number {
+function weightOf(value: unknown): number {
   if (typeof value === 'string') return value.length;
   if (typeof value !== 'object' || value === null) return 0;
   const parts: readonly unknown[] = value instanceof Map || value instanceof Set ? [...value] : Object.values(value);

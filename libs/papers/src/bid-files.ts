@@ -18,7 +18,7 @@ export const bidFiles = (association: AssociationId, tender: Tender | undefined)
   new Map(areBidsSealed(tender) ? tender.supplierIds.map((id) => [id, `${association}.${tender.tenderId}.${id}`]) : []);
 
 /** A file of a sealed bid is not there. */
-export class BidsMissing extends NamedError {}
+class BidsMissing extends NamedError {}
 
 /** Makes sure that no file is missing, since a bid may be lost with it. @throws BidsMissing */
 export async function requireAll(

@@ -23,7 +23,7 @@ import type { ProcessManager } from './process';
 /** The association of the stalls and purses. */
 export const village = 'village' as AssociationId;
 export const stallStream = (id: string) => streamId('stall', village, id);
-export const purseStream = (id: string) => streamId('purse', village, id);
+const purseStream = (id: string) => streamId('purse', village, id);
 /** The time at which the tests begin. */
 export const opening = instant('2026-05-01T06:00:00Z');
 

@@ -29,7 +29,7 @@ export interface TimersOptions {
 }
 
 /** The `passDeadline` of a stream returned no event for a deadline that the stream lists. */
-export class DeadlineIgnored extends NamedError {
+class DeadlineIgnored extends NamedError {
   constructor({ stream, name, due }: Timer) {
     super(`${stream} did not record that its deadline ${name} of ${due} has passed.`);
   }

@@ -120,7 +120,7 @@ export type Writers<Tables> = {
 type Place = { association: string; sequence: number };
 
 /** A stored row, as queries read it. */
-export type StoredRow<Table> =
+type StoredRow<Table> =
   Table extends DocumentTable<infer _Document, infer Column>
     ? { key: string; document: string } & Place & Record<Column, SqlValue>
     : Table extends { kind: 'rows'; __row?: infer Row }

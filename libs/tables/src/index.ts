@@ -13,4 +13,3 @@ export * from './typed-figure';
 export * from './units';
 export * from './unreadable';
 export type { Hidden } from './workbook';
-export { decodeText } from './decoded';

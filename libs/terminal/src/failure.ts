@@ -42,7 +42,7 @@ const expectedKeyFaults = new Set(
 /**
  * What to print for an error: its sentence if the error is expected, or a stack trace if it is a fault in the program.
  */
-export function messageFor(error: unknown): unknown {
+function messageFor(error: unknown): unknown {
   if (error instanceof Failure || isOfKeys(error) || expectedFaults().some((kind) => error instanceof kind))
     return `jointly: ${(error as Error).message}`;
   return isOfTheSystem(error) || log.isTransient(error) ? `jointly: The system refused it: ${error.message}.` : error;

@@ -134,7 +134,7 @@ export class BulkPurchases {
 }
 
 @ObjectType()
-export class Enterprise {
+class Enterprise {
   @Field(() => ID) id!: string;
   @Field() name!: string;
 }

@@ -35,7 +35,7 @@ export interface Element {
   selected: boolean;
 }
 
-export interface Cookie {
+interface Cookie {
   readonly key: string;
   readonly value: string;
   readonly path: string;

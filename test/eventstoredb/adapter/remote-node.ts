@@ -11,7 +11,7 @@ interface Answer {
 }
 
 /** A fault that the other process met, by its name; `Died` where it met none and is no more. */
-export class RemoteFault extends Error {}
+class RemoteFault extends Error {}
 
 /** A node of the installation in a process of its own. */
 export class RemoteNode {

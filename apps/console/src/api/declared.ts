@@ -13,7 +13,7 @@ interface Offer {
 }
 
 /** The rare commands, whose form is made from their declaration. Each has a title `command.<name>`. */
-export const declared = {
+const declared = {
   agreeOnSharing: {},
   agreeToShareTransfer: { isOwn: true, like: 'leaveConsortium' },
   bridgeGrant: { like: 'recordGrant' },

@@ -25,7 +25,7 @@ interface ChartProps {
 }
 
 /** The smallest round number that is not below this one. */
-export function roundUp(value: number): number {
+function roundUp(value: number): number {
   const power = 10 ** Math.floor(Math.log10(value));
   return [1, 2, 3, 4, 5, 10].map((step) => step * power).find((round) => round >= value)!;
 }

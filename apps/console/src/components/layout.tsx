@@ -66,7 +66,7 @@ export const Menu = ({ label, children }: WithChildren & { readonly label: strin
 export type Some<Entry> = readonly (Entry | false | null | undefined | '')[];
 export const present = <Entry,>(entries: Some<Entry>): Entry[] => entries.filter(Boolean) as Entry[];
 
-export const Count = ({ of }: { readonly of: number }) => <span class="count">{useVisit().format.number(of)}</span>;
+const Count = ({ of }: { readonly of: number }) => <span class="count">{useVisit().format.number(of)}</span>;
 
 interface Tab {
   readonly href: string;

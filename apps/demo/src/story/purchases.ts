@@ -49,7 +49,7 @@ export interface Bid {
   readonly freight: string;
 }
 
-export interface Delivery {
+interface Delivery {
   readonly share: number;
   readonly rejected: number;
   /** Why the inspector rejected it. */

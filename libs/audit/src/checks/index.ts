@@ -4,7 +4,7 @@ import { hiding } from './hiding';
 import { places } from './places';
 import { rules } from './rules';
 
-export type { Check, Remark } from './check';
+export type { Check } from './check';
 export { invariants } from './invariants';
 
 /** The checks that the log is complete and has the right format. An operator uses them after an accident. */

@@ -24,7 +24,7 @@ export class InvalidCheckpoint extends NamedError {
   }
 }
 
-export const logName = (logId: string): string => `jointly/${logId}`;
+const logName = (logId: string): string => `jointly/${logId}`;
 
 /** The key that verifies the checkpoints of a log. */
 export const checkpointKey = (logId: string, privateKey: KeyObject): NoteKey => ({

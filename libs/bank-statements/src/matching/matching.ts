@@ -8,7 +8,7 @@ import type { BankRow } from '../list';
 import { OpenItems } from './open-items';
 import { partyFinder, partyFinderByPayer } from './parties-named';
 
-export type Certainty = 'SURE' | 'CHOOSE' | 'UNKNOWN' | 'ENTERED';
+type Certainty = 'SURE' | 'CHOOSE' | 'UNKNOWN' | 'ENTERED';
 
 export interface Match {
   readonly certainty: Certainty;

@@ -4,7 +4,7 @@ import { cameIn } from './balance';
 import { AmbiguousList, type Direction, type PlacedRow } from '../list';
 
 /** A booking on the bank’s list, as its line has it. */
-export type ParsedRow = Omit<PlacedRow, 'direction'> & {
+type ParsedRow = Omit<PlacedRow, 'direction'> & {
   readonly direction?: Direction | undefined;
   /** Whether the amount has a minus. Then its direction is known. */
   readonly isNegative: boolean;

@@ -38,7 +38,7 @@ export const subjectSchema = enumSchema('DecisionSubject', 'A kind of decision o
 });
 export type Subject = Static<typeof subjectSchema>;
 
-export const ruleNameSchema = enumSchema('StatutesRuleName', 'The subject of a rule of the statutes.', {
+const ruleNameSchema = enumSchema('StatutesRuleName', 'The subject of a rule of the statutes.', {
   FEWEST_MEMBERS: 'The minimum number of members at the founding.',
   MOST_MEMBERS: 'The maximum number of members.',
   SHARE_PRICE: 'The price of a share, in the currency of the statutes.',

@@ -9,7 +9,6 @@ import { evolveDispute, type DisputeState } from './state';
 export * from './deciding';
 export * from './events';
 export { AddDisputeStatement, OpenDispute, WithdrawDispute } from './opening';
-export { disputeSettlementProcess } from './settlement';
 export type { Dispute, DisputeState } from './state';
 
 /** A disagreement between a member and the association about something in a joint action. */

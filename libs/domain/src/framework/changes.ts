@@ -50,7 +50,7 @@ export const valueTypeSchema = enumSchema('ValueType', 'The type of a value, by 
   QUANTITY: 'A quantity, in `quantity`.',
   REFERENCE: 'A person, a party or another thing, in `subject`. Its name is in `text`, if it has one.',
 });
-export type ValueType = keyof (typeof valueTypeSchema)['words'];
+type ValueType = keyof (typeof valueTypeSchema)['words'];
 
 export interface TypedValue {
   /** Its own name, which differs from the change's if it is one part of a row. */

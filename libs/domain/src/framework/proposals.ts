@@ -88,13 +88,13 @@ export interface Proposal {
 }
 
 /** An approval after which more people have to approve. */
-export interface PartlyApproved {
+interface PartlyApproved {
   /** The id of the proposal. */
   readonly partly: string;
 }
 
 /** The ids of the proposals that an event decides on or ends. */
-export type Ended = string | readonly string[] | undefined;
+type Ended = string | readonly string[] | undefined;
 
 /** A value for each type of event: the name of the field that contains it, or a function that returns it. */
 export type ByEvent<E extends DomainEvent, Answer> = {

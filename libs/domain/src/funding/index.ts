@@ -7,4 +7,4 @@ export * from './payments';
 export * from './pledges';
 export { newFundingId, OpenFunding, CloseFunding } from './opening';
 export { fundingSettlementProcess } from './settlement';
-export type { FundingHistory, Funding, FundingState } from './state';
+export type { FundingHistory, Funding } from './state';

@@ -16,7 +16,7 @@ import { updateOrThrow, getOrThrow } from '../framework/get-or-throw';
 import { evolveByType } from '../framework/fold-table';
 import type { FundingEvent, RecordedFundingEvent } from './events';
 
-export interface Contribution {
+interface Contribution {
   readonly pledgeId: string;
   readonly pledged: Money;
   /** The amount that the member was asked to pay, if any. */

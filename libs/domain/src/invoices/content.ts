@@ -22,7 +22,7 @@ export const billingCategories = ['bulkPurchase', 'orderRound'];
 
 const decimalText = Type.String({ title: 'Decimal', pattern: '^-?\\d{1,13}(\\.\\d{1,6})?$' });
 
-export const billedKindSchema = enumSchema(
+const billedKindSchema = enumSchema(
   'InvoiceLineKind',
   'The kind of goods or cost that a line of a member’s invoice bills.',
   {

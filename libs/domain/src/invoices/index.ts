@@ -1,13 +1,3 @@
 export * from './billing-details';
-export {
-  billedKindSchema,
-  billedLineSchema,
-  findMemberInvoice,
-  billingCategories,
-  memberInvoiceId,
-  computeTaxes,
-  invoiceTotal,
-} from './content';
-export type { BilledLine, BilledTax, MemberInvoice } from './content';
+export { billedLineSchema, findMemberInvoice, billingCategories, memberInvoiceId, invoiceTotal } from './content';
 export * from './numbers';
-export type { Restores } from './restores';

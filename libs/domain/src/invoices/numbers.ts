@@ -27,7 +27,7 @@ import type { Restores } from './restores';
 
 const category = 'invoiceNumbers';
 
-export const invoiceNumbersStream = (association: AssociationId, book: string): StreamId =>
+const invoiceNumbersStream = (association: AssociationId, book: string): StreamId =>
   streamId(category, association, book);
 
 const billing = {
@@ -61,7 +61,7 @@ export const printedNumber = (series: string | undefined, number: number): strin
   `${series === undefined ? '' : `${series}-`}${String(number).padStart(6, '0')}`;
 
 /** Invoices that were lost with the end of the log may be on paper. No two restores have the same epoch. */
-export const currentSeries = ({ epoch }: Restores): string | undefined =>
+const currentSeries = ({ epoch }: Restores): string | undefined =>
   epoch === 0 ? undefined : epoch.toString(36).toUpperCase();
 
 export const NumberInvoices = defineCommand<

@@ -23,7 +23,7 @@ import {
 
 const ofAction = { action: wholeActionSchema };
 
-export const sharingMethodSchema = enumSchema('SharingMethod', 'The measure by which a surplus is shared.', {
+const sharingMethodSchema = enumSchema('SharingMethod', 'The measure by which a surplus is shared.', {
   USE: 'In proportion to what each member has paid for use.',
   SHARES: 'In proportion to ownership shares.',
   EQUAL: 'The same amount for each member that has paid for use.',
@@ -31,7 +31,7 @@ export const sharingMethodSchema = enumSchema('SharingMethod', 'The measure by w
 });
 export type SharingMethod = Static<typeof sharingMethodSchema>;
 
-export const reserveSchema = named(
+const reserveSchema = named(
   'ReserveRule',
   'A reserve, which is filled before anybody gets a part of a surplus.',
   objectSchema({

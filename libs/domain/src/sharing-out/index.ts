@@ -4,6 +4,4 @@ export * from './counting';
 export * from './distributing';
 export * from './events';
 export * from './facts';
-export { unsharedSurplus } from './rules';
 export { sharingOutProcess } from './settlement';
-export type { SharingOutState } from './state';

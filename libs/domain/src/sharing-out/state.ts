@@ -18,7 +18,7 @@ export interface Taking {
 export const takingKey = (kind: TakingKind, party: Party): string => `${kind} ${party.id}`;
 
 /** The time of the last distribution, and the amounts at that time. Only later changes belong to the next one. */
-export interface Closing {
+interface Closing {
   readonly countedAt?: Instant;
   /** In minor units, by the keys of `Pool.takings`. */
   readonly counted: Map<string, number>;

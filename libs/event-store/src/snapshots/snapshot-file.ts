@@ -32,7 +32,7 @@ interface Row {
 }
 
 /** The content of the file is not what was written to it. */
-export class SnapshotsDamaged extends NamedError {
+class SnapshotsDamaged extends NamedError {
   constructor(why: string) {
     super(`The snapshots can't be used: ${why}.`);
   }

@@ -2,7 +2,7 @@ import { sumBy } from 'es-toolkit';
 import { Decimal, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 
 /** A membership from `from` until before `until`, which is null while it lasts. */
-export interface MembershipSpan {
+interface MembershipSpan {
   readonly from: Instant;
   readonly until: Instant | null;
 }

@@ -52,7 +52,7 @@ export const memberParticipationShape = named(
     ),
   }),
 );
-export type MemberParticipation = Static<typeof memberParticipationShape>;
+type MemberParticipation = Static<typeof memberParticipationShape>;
 
 export const declineCountShape = named(
   'DeclineCount',

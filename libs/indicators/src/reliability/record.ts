@@ -1,8 +1,18 @@
 // A member's record as people read it: what it kept, what was late or broken, and what would raise its reliability.
 import { Type, type Static } from '@sinclair/typebox';
 import { orderBy } from 'es-toolkit';
-import { days, described, enumSchema, groupBy, instantSchema, money, moneySchema, named } from '@jointly/kernel';
-import { nullable, type Instant } from '@jointly/kernel';
+import {
+  days,
+  described,
+  enumSchema,
+  groupBy,
+  instantSchema,
+  money,
+  moneySchema,
+  named,
+  nullable,
+  type Instant,
+} from '@jointly/kernel';
 import { count, ratioShape } from '../figure';
 import { hasWeight, isOverdue, type Obligation, type Obligations } from './obligations';
 import { outlookOf, outlookShape } from './outlook';
@@ -39,7 +49,7 @@ const entryShape = named(
     isInFigure: described(Type.Boolean(), 'Whether it can enter the reliability. Dues and what has no value do not.'),
   }),
 );
-export type RecordEntry = Static<typeof entryShape>;
+type RecordEntry = Static<typeof entryShape>;
 
 export const kindCountShape = named(
   'CommitmentsOfKind',

@@ -13,7 +13,7 @@ import {
 } from '@jointly/kernel';
 import type { Indicator } from '../indicator';
 
-export const start = instant('2025-01-01T00:00:00Z');
+const start = instant('2025-01-01T00:00:00Z');
 export const day = (n: number): Instant => later(start, days(n));
 export const firm = (name: string): EnterpriseId => name as EnterpriseId;
 export const purchase = (id: string): ActionRef => ({ kind: 'bulkPurchase', id });

@@ -16,7 +16,7 @@ const toleratedBetweenServers = 1_000;
 const longestSilence = days(180);
 
 /** Milliseconds since 1970, and since the machine was started. Nobody can set the second one. */
-export interface Machine {
+interface Machine {
   readonly wall: () => number;
   readonly steady: () => number;
 }

@@ -5,7 +5,7 @@ import type { Secrets } from '@jointly/privacy';
 import type { TokenHolder } from './tokens';
 
 /** The login could not be made an operator, so nobody could create an association. */
-export class NoOperator extends NamedError {
+class NoOperator extends NamedError {
   constructor(why: string) {
     super(`The installation's operator can't be appointed: ${why}`);
   }

@@ -9,7 +9,7 @@ import { deriveSecrets, type Secrets } from './secrets';
 import { WrongMasterKey, type SqliteKeyStore } from './sqlite-key-store';
 
 /** The keys beside the log are wrapped by a master key that this server does not have. */
-export class MasterKeyMissing extends NamedError {
+class MasterKeyMissing extends NamedError {
   constructor() {
     super(
       'This server has no master key. Set JOINTLY_MASTER_KEY to the master key of the other servers on this log; if it is not set there, it is in keys/master.key of the first one.',
@@ -18,7 +18,7 @@ export class MasterKeyMissing extends NamedError {
 }
 
 /** The log was written with keys that are neither beside it nor in this server's directory. */
-export class KeysMissing extends NamedError {
+class KeysMissing extends NamedError {
   constructor() {
     super(
       'The keys of this log are not beside it yet. Start the server first that has them in keys/ of its data directory, or put a copy of its keys/ there.',

@@ -10,7 +10,7 @@ export class UnsealableSchema extends NamedError {
 }
 
 /** Replaces a plain value by its sealed field. */
-export type Seal = (value: JsonValue, subject: string, path: string) => JsonObject;
+type Seal = (value: JsonValue, subject: string, path: string) => JsonObject;
 
 /**
  * Walks through data along its schema. Values without personal data are returned unchanged. `scopes` are the

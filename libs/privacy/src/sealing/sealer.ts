@@ -1,7 +1,15 @@
 import type { KeyObject } from 'node:crypto';
 import { uniq } from 'es-toolkit';
-import type { EventDefinition, JsonObject, JsonValue, SealedField, Sealer, SealPlace } from '@jointly/kernel';
-import { isSealed, parseStreamId } from '@jointly/kernel';
+import {
+  isSealed,
+  parseStreamId,
+  type EventDefinition,
+  type JsonObject,
+  type JsonValue,
+  type SealedField,
+  type Sealer,
+  type SealPlace,
+} from '@jointly/kernel';
 import { fieldKey, openField, sealValue } from './envelope';
 import { UnknownKey, type DataKey, type KeyStore } from '../keys/key-store';
 import { sealPlan } from './seal-plan';
@@ -9,7 +17,7 @@ import { hmac, type Secrets } from '../keys/secrets';
 
 /** Replaces a sealed value whose key was destroyed or lost. */
 export const erased = Object.freeze({ erased: true });
-export type Erased = typeof erased;
+type Erased = typeof erased;
 
 /** The most texts of one subject that stay open. A member has a name or two, which are shown again and again. */
 const mostOpenTexts = 10;

@@ -16,7 +16,7 @@ import { SharedKeys } from '../keys/shared-keys';
 export const localIssuerName = 'urn:jointly:local';
 
 /** Thrown when the file of the key that signs this installation's tokens holds no usable key. */
-export class UnusableTokenKey extends NamedError {
+class UnusableTokenKey extends NamedError {
   constructor(path: string, cause: unknown) {
     super(`${path} is damaged. Delete it: a new one is made, and everybody needs a new token.`, { cause });
   }

@@ -6,7 +6,7 @@ import { checkpointAt, projectionPath, replaceDatabase, type Checkpoint } from '
 import { rebuiltPath, takeRebuiltFile } from './rebuilt-files';
 import type { ProjectionOptions } from '../running/run-options';
 
-export interface RebuildProgress {
+interface RebuildProgress {
   readonly position: Position;
   /** The end of the log when the rebuild began, where it will stop. */
   readonly head: Position;

@@ -4,7 +4,7 @@ import { batchLineKindSchema, duesFields, idSchema, instantSchema, personIdSchem
 import { described, enumSchema, moneySchema, nullable } from '@jointly/kernel';
 import { bookId, defineDocument, evidence, id, sealedText, type DocumentOf } from '../document';
 
-export const batchKindSchema = enumSchema('BatchKind', 'The kind of a batch.', {
+const batchKindSchema = enumSchema('BatchKind', 'The kind of a batch.', {
   DUES: 'A run of dues and joining fees.',
   OPENING_LIST: 'What a book had, was owed and owed when it began.',
 });

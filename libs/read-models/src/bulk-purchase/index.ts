@@ -1,4 +1,4 @@
 export { toAction } from './action';
 export * from './documents';
 export { bulkPurchases } from './projection';
-export { BulkPurchaseQueries, type ActionFilter } from './queries';
+export { BulkPurchaseQueries } from './queries';

@@ -6,5 +6,5 @@ export { RecordQueries } from './records';
 export { PastFigures, type LogTime, type RecordedFact } from './past';
 export { TieQueries, type Tie } from './ties';
 // `Stated` is a figure with the event up to which it was computed.
-export { IndicatorQueries, NothingRecorded, type Scope, type Dated } from './queries';
+export { IndicatorQueries, type Scope } from './queries';
 export * from './periods';

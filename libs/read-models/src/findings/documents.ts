@@ -28,7 +28,7 @@ const partShape = defineDocument('FindingPart', 'A purchase or an order round th
   amount: optional(moneySchema, 'Its value. Null if the rule compares no values.'),
 });
 
-export const noteShape = defineDocument('FindingNote', 'An officer’s answer to a finding.', {
+const noteShape = defineDocument('FindingNote', 'An officer’s answer to a finding.', {
   writtenById: described(idSchema, 'The officer.'),
   writtenAt: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
   text: described(sealedText, 'The answer. Null if its author was erased.'),

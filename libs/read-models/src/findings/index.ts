@@ -1,3 +1,3 @@
 export * from './documents';
 export { findings } from './projection';
-export { FindingQueries, type Limits } from './queries';
+export { FindingQueries } from './queries';

@@ -29,7 +29,7 @@ export interface Priced extends Step {
   readonly price: UnitPrice;
 }
 
-export interface Offer extends Step {
+interface Offer extends Step {
   readonly offerId: string;
   readonly supplierId: string;
 }
@@ -59,7 +59,7 @@ export interface Purchase {
 }
 
 /** Only rounds whose agreement has a ceiling below a limit are kept. A higher ceiling was approved as a whole. */
-export interface Round {
+interface Round {
   readonly kind: 'round';
   readonly id: string;
   readonly title: string;
@@ -79,13 +79,13 @@ export interface Payments {
 }
 
 /** The late payments that were entered in one month. */
-export interface LatePayments extends Payments {
+interface LatePayments extends Payments {
   readonly kind: 'late';
   readonly hasPaper: boolean;
 }
 
 /** The payments that followed a change. */
-export interface PaymentsAfterChange extends Payments {
+interface PaymentsAfterChange extends Payments {
   readonly kind: 'change';
   readonly change: Change;
 }
@@ -97,14 +97,14 @@ export interface Change extends Step {
 }
 
 /** A change of one of the association's rules. */
-export interface RuleChange extends Step {
+interface RuleChange extends Step {
   readonly kind: 'rule';
   readonly name: string;
   readonly isLooser: boolean;
 }
 
 /** A write-off or an excuse. */
-export interface Relief extends Step {
+interface Relief extends Step {
   readonly kind: 'relief';
   readonly enterpriseId: string;
   readonly isUndone?: true;
@@ -124,7 +124,7 @@ export interface Paper {
 }
 
 /** The approvals of one year in which two officers acted, while there were more. */
-export interface Approvals {
+interface Approvals {
   readonly kind: 'approvals';
   readonly year: string;
   readonly personIds: readonly string[];

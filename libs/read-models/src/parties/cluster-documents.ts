@@ -52,7 +52,7 @@ export interface FirmReportDocument extends DocumentOf<typeof firmReportShape> {
   readonly isWithdrawn: boolean;
 }
 
-export const clusterPlanShape = defineDocument('ClusterPlan', 'A version of a cluster’s plan.', {
+const clusterPlanShape = defineDocument('ClusterPlan', 'A version of a cluster’s plan.', {
   version: described(Type.Integer(), 'Its version, beginning with 1.'),
   adoptedAt: described(instantSchema, 'When it was adopted. It applies until the next version is.'),
   startsAt: described(instantSchema, 'Its targets begin with their figures at this time.'),
@@ -71,7 +71,7 @@ export const clusterFigureShape = defineDocument('ClusterFigure', 'A figure that
   method: described(sealedText, 'How it was found.'),
   evidence: described(evidence, 'The source.'),
 });
-export type ClusterFigure = DocumentOf<typeof clusterFigureShape>;
+type ClusterFigure = DocumentOf<typeof clusterFigureShape>;
 
 export const trainingShape = defineDocument('Training', 'A training or a visit of a cluster.', {
   id,

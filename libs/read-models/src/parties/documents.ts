@@ -42,7 +42,7 @@ const rulesShape = defineDocument('AssociationRules', 'An association’s rules 
   ...statedRulesSchema.properties,
 });
 
-export const paymentAccountShape = defineDocument(
+const paymentAccountShape = defineDocument(
   'PaymentAccount',
   'The account that members pay to, as two people confirmed it.',
   {
@@ -98,7 +98,7 @@ export const membershipSchema = enumSchema('Membership', 'Whether an enterprise 
   FORMER: 'It was a member, and can be admitted again.',
 });
 
-export interface MembershipSpan {
+interface MembershipSpan {
   readonly start: Instant;
   readonly end: Instant | null;
 }

@@ -1,9 +1,9 @@
 export * from './block-documents';
 export * from './booking-documents';
-export { BookingQueries, type BookingFilter, type WaitlistEntry } from './booking-queries';
+export { BookingQueries } from './booking-queries';
 export * from './calendar-documents';
 export * from './documents';
 export * from './file-documents';
 export { sharedAssets } from './projection';
-export { SharedAssetQueries, type AssetFilter, type FreeSlotSearch } from './queries';
+export { SharedAssetQueries } from './queries';
 export { statementShape, type AssetStatement } from './statement';

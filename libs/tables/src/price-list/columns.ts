@@ -44,7 +44,7 @@ export const headings = {
 export type Column = keyof typeof headings;
 
 /** A lower price. Its quantity stands in a column of its own, or in its heading, as in "Price from 12". */
-export interface TierColumns {
+interface TierColumns {
   readonly from: number | { readonly quantity: string };
   readonly price: number;
 }

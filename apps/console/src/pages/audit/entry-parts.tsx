@@ -41,7 +41,6 @@ export const entryFields = graphql(`
 `);
 
 export type Entry = ResultOf<typeof entryFields>;
-export type Decision = Entry['decisions'][number];
 
 export const linkToEntry = ({ linkTo }: MemberVisit, sequence: number): string =>
   linkTo('audit', 'entries', `${sequence}`);

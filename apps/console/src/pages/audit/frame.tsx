@@ -2,9 +2,9 @@
 import type { NameIn } from '@jointly/languages';
 import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
-import { EmptyState, Card, PageHeader, Tabs } from '../../components';
+import { PageHeader, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
-import { keepsBooks, useVisit, type MemberVisit } from '../../visit';
+import { keepsBooks, type MemberVisit } from '../../visit';
 
 export const accessDocument = graphql(`
   query AuditAccess {
@@ -72,16 +72,4 @@ export function linkWith({ linkAs }: MemberVisit, path: string[], values: Record
 
 function accessInWords({ t, format, access: { expiresAt } }: AuditVisit): string {
   return expiresAt ? t('audit.readOnly', { day: format.lastDay(expiresAt) }) : t('audit.forOfficers');
-}
-
-/** Stands in place of what follows from all joint actions at all times. */
-export function NeedsFullPermit() {
-  const { t } = useVisit();
-  return (
-    <Card isFlush>
-      <EmptyState icon="audit" title={t('audit.needsFull.title')}>
-        {t('audit.needsFull.help')}
-      </EmptyState>
-    </Card>
-  );
 }

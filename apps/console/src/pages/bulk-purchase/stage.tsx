@@ -59,7 +59,7 @@ export const comparesOffers = (phase: Phase): boolean => stages[phase] === 1;
 export const membersCanAnswer = ({ phase }: Staged): boolean => phase === 'OPEN' || phase === 'COMMITTING';
 
 /** Whether the purchase failed or was cancelled. */
-export const failedOrWasCancelled = (phase: Phase): boolean => stages[phase] === -1;
+const failedOrWasCancelled = (phase: Phase): boolean => stages[phase] === -1;
 
 interface Volume {
   readonly members: number;

@@ -68,7 +68,7 @@ function momentInWords({ format }: Visit, field: string, at: string): string {
 }
 
 /** Undefined for a thing without a name, since an id says nothing to people. */
-export function valueInWords(visit: Visit, value: Value): string | undefined {
+function valueInWords(visit: Visit, value: Value): string | undefined {
   const { t, format } = visit;
   const { field, type, text, at, money, unitPrice, quantity } = value;
   if (at) return momentInWords(visit, field, at);

@@ -66,8 +66,7 @@ interface Savings {
 const otherGains = ['HIRE_RATE', 'GATE_PRICE', 'CAMPAIGN_SALES'] as const;
 
 /** Whether a figure with this basis is another advantage than a saving by buying together. */
-export const isOtherGain = (basis: string): basis is (typeof otherGains)[number] =>
-  otherGains.some((one) => one === basis);
+const isOtherGain = (basis: string): basis is (typeof otherGains)[number] => otherGains.some((one) => one === basis);
 
 /** The proven saving by buying together. */
 export const provenByBuying = <One extends Pick<Savings, 'basis' | 'class'>>(all: readonly One[] | null | undefined) =>
@@ -83,13 +82,4 @@ export function splitSavings(t: Translate, all: readonly Savings[] | null | unde
     return what && realised && isAboveZero(realised.saving) ? [{ what, saving: realised.saving }] : [];
   });
   return { total: provenByBuying(all)?.realised?.saving, others };
-}
-
-export function OtherAdvantages({ others }: Pick<ReturnType<typeof splitSavings>, 'others'>) {
-  const { format } = useVisit();
-  return others.map(({ what, saving }) => (
-    <p>
-      {what} <b>{format.money(saving)}</b>
-    </p>
-  ));
 }

@@ -33,9 +33,3 @@ async function allByName(visit: MemberVisit, which: Omit<VariablesOf<typeof docu
 /** All members by name, or those of one cluster. */
 export const membersByName = (visit: MemberVisit, clusterId?: string) =>
   allByName(visit, clusterId ? { clusterId } : {});
-
-/** Former members by name, and then the enterprises that never were members. */
-export async function nonMembersByName(visit: MemberVisit) {
-  const all = (['FORMER', 'NONE'] as const).map((membership) => allByName(visit, { membership }));
-  return (await Promise.all(all)).flat();
-}

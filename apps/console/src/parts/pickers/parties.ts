@@ -69,7 +69,7 @@ export interface Named {
   readonly name: string | null;
 }
 
-export async function members(visit: MemberVisit): Promise<Named[]> {
+async function members(visit: MemberVisit): Promise<Named[]> {
   const all = await loadAll(async (after) => {
     const data = await visit.query(membersDocument, { after });
     return unlessWithheld(() => data.enterprises);
@@ -85,7 +85,7 @@ export const loadActiveSuppliers = async (visit: MemberVisit): Promise<Named[]> 
   (await loadSuppliers(visit)).filter(({ status }) => status === 'ACTIVE');
 
 /** Officers, and the people who act for members. */
-export async function people(visit: MemberVisit): Promise<Named[]> {
+async function people(visit: MemberVisit): Promise<Named[]> {
   const officers: (Named | null)[] = [];
   const firms = await loadAll(async (after) => {
     const { association, enterprises } = await visit.query(peopleDocument, { after });

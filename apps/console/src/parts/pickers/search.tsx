@@ -1,5 +1,5 @@
 import { Field, LinkButton, Row } from '../../components';
-import { withParameter, useVisit, useMemberVisit } from '../../visit';
+import { useVisit, useMemberVisit } from '../../visit';
 import { linkToNextPage, type Connection } from '../../api/all';
 
 interface SearchProps {
@@ -22,22 +22,6 @@ export function Search({ found, label, name = 'q' }: SearchProps) {
       </form>
       {found === 0 && <p>{t('people.search.noMatch')}</p>}
     </>
-  );
-}
-
-interface AllOrNoneProps {
-  readonly isTicked: boolean;
-}
-
-/** A link that ticks or clears the whole list below, by the parameter `all` of the address. */
-export function AllOrNone({ isTicked }: AllOrNoneProps) {
-  const visit = useMemberVisit();
-  return (
-    <p>
-      <a href={withParameter(visit, 'all', isTicked ? 'none' : 'people')}>
-        {isTicked ? visit.t('people.selectNone') : visit.t('table.selectAll')}
-      </a>
-    </p>
   );
 }
 

@@ -9,7 +9,7 @@ import type { ToDo } from './to-do';
 const urgentDays = 3;
 
 /** "Due 13 Nov". `at` is the first moment after the deadline. */
-export function Due({ at }: { readonly at: string }) {
+function Due({ at }: { readonly at: string }) {
   const { t, format } = useVisit();
   const days = format.daysLeft(at);
   const day = format.shortDay(lastMomentBefore(at));

@@ -6,7 +6,7 @@ import { foundConsortium, meet, report, vote } from './consortium';
 import type { WithId } from '../../actor';
 
 /** An association and the consortium that its members founded. */
-export interface Founded {
+interface Founded {
   readonly cast: Cast;
   readonly consortiumId: string;
 }

@@ -14,7 +14,7 @@ const chargeSchema = objectSchema({
   kind: oneOfSchema(['DUES', 'JOINING_FEE']),
   amount: moneySchema,
 });
-export type DuesCharge = Static<typeof chargeSchema>;
+type DuesCharge = Static<typeof chargeSchema>;
 
 type Rate = DuesTerms['rates'][number];
 

@@ -46,7 +46,7 @@ const lineSchema = objectSchema({
 });
 export type BatchLine = Static<typeof lineSchema>;
 
-export const duesRateSchema = named(
+const duesRateSchema = named(
   'DuesRate',
   'The dues of a class of members. A rate that names no size, kind or cluster is for all.',
   objectSchema({

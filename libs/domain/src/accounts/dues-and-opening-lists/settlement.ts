@@ -21,7 +21,7 @@ const accounts: Readonly<Record<BatchLine['kind'], string>> = {
   LOAN: 'loan',
 };
 
-export const isOnPartyAccount = (line: BatchLine): boolean => isOfDues(line) || accounts[line.kind] === 'opening';
+const isOnPartyAccount = (line: BatchLine): boolean => isOfDues(line) || accounts[line.kind] === 'opening';
 
 const asAction = ({ batchId: id, lines }: BatchPostings): Action => ({
   kind: isOfDues(lines[0]!) ? duesKind : openingKind,

@@ -1,4 +1,4 @@
 export { IssuePaymentRecord, ShowPaymentRecord } from './commands';
 export { computeAccountFigures } from './figures';
-export { paymentFiguresSchema, type PaymentFigures } from './schema';
+export { paymentFiguresSchema } from './schema';
 export { lenderRecordStream, type IssuedRecord, type LenderRecordState } from './state';

@@ -1,5 +1,4 @@
 // A member says that it has paid a bill. Such a notice books nothing.
-import type { Static } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, optional, personal } from '@jointly/kernel';
 import { amountSchema, idSchema, instantSchema, nameSchema, reasonSchema } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
@@ -10,7 +9,6 @@ export const paymentMethodSchema = enumSchema('PaymentMethod', 'How a member pai
   CASH: 'In cash, to an officer.',
   MOBILE: 'With mobile money.',
 });
-export type PaymentMethod = Static<typeof paymentMethodSchema>;
 
 const ofBill = { ...ofAccount, itemId: described(idSchema, 'The bill that the notice is about.') };
 

@@ -3,7 +3,7 @@ import { days, later, type Instant } from '@jointly/kernel';
 import type { Party } from '../events';
 
 /** A payment without evidence counts as made at most so many days before it became known. */
-export const daysWithoutEvidence = 7;
+const daysWithoutEvidence = 7;
 
 interface Payment {
   readonly party: Party;

@@ -10,7 +10,7 @@ import type { YearEvent } from './events';
 import { yearRefusals } from './refusals';
 import { evolveYears, noClosedYears, type YearsState } from './state';
 
-export const financialYears: Aggregate<YearsState, YearEvent> = {
+const financialYears: Aggregate<YearsState, YearEvent> = {
   category: 'financialYears',
   initial: noClosedYears,
   evolve: evolveYears,

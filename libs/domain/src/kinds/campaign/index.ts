@@ -6,13 +6,7 @@ import type { CampaignEvent } from './events';
 import * as spending from './spending';
 import { evolveCampaign, type CampaignState } from './state';
 
-export {
-  newCampaignId,
-  OpenCampaign,
-  ProposeCampaignBudget,
-  ApproveCampaignBudget,
-  RejectCampaignBudget,
-} from './budget';
+export { newCampaignId, OpenCampaign, ProposeCampaignBudget, ApproveCampaignBudget } from './budget';
 export { EndCampaign } from './ending';
 export * from './events';
 export * from './spending';

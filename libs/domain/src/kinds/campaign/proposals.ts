@@ -11,7 +11,7 @@ type Sales = Pick<
  * The id of the proposal to verify what a member reported as its sales. Each reported amount has an id of its own, so
  * that nobody confirms an amount that they have not seen.
  */
-export const salesProposalId = ({ campaignId, enterpriseId, amount }: Sales): string =>
+const salesProposalId = ({ campaignId, enterpriseId, amount }: Sales): string =>
   partId('sales', campaignId, `${enterpriseId} ${amount.minor}`);
 
 /** What a second person decides on in a campaign. */

@@ -11,10 +11,9 @@ type Proposal = RecordedCampaignEvent<'CampaignBudgetProposed'>['data'];
 type Ending = RecordedCampaignEvent<'CampaignEnded'>['data'];
 
 /** A recorded cost, with the person who recorded it, and whether it awaits approval or was voided. */
-export type CampaignCost = Omit<RecordedCampaignEvent<'CampaignCostApproved'>['data'], 'campaignId' | 'costId'> &
-  JudgedCost;
+type CampaignCost = Omit<RecordedCampaignEvent<'CampaignCostApproved'>['data'], 'campaignId' | 'costId'> & JudgedCost;
 
-export interface CampaignSales {
+interface CampaignSales {
   readonly amount: Money;
   /** The event by which a verifier confirmed the sales. */
   readonly verifiedIn?: EventId;

@@ -8,5 +8,5 @@ export * from './packs/schema';
 export { laws } from './packs/laws';
 export { leverageRefusal } from './rules/guarantees';
 export { ballotsOn, isCounted, turnoutOf } from './rules/votes';
-export { compareWithRule, sharePrice } from './state/statutes';
+export { compareWithRule } from './state/statutes';
 export { consortiumPhase, type Consortium, type ConsortiumState } from './state/consortium';

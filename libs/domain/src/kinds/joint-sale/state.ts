@@ -26,7 +26,7 @@ type Offer = Omit<RecordedSaleEvent<'SaleOfferRecorded'>['data'], 'evidence'>;
 type Proposal = RecordedSaleEvent<'SaleContractProposed'>['data'];
 type Contract = RecordedSaleEvent<'SaleContracted'>['data'];
 
-export interface GatePrices extends PriceList {
+interface GatePrices extends PriceList {
   readonly notedAt: Instant;
 }
 
@@ -123,7 +123,9 @@ export type JointSaleState = { readonly status: 'ABSENT' } | Sale;
 
 export const noSale: JointSaleState = { status: 'ABSENT' };
 
-export const [ofBuyer, ofMembers, ofSuppliers] = ['buyer', 'members', 'suppliers'] as const;
+const ofBuyer = 'buyer';
+export const ofMembers = 'members';
+const ofSuppliers = 'suppliers';
 
 const folded = evolveByType<JointSaleState, JointSaleEvent>({
   JointSaleOpened: {

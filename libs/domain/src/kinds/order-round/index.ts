@@ -10,7 +10,7 @@ export * from './commands/invoice';
 export * from './commands/open';
 export { orderRefusal, PlaceRoundOrder } from './commands/order';
 export * from './events';
-export { approvalGroundSchema, type InvoicedLine, type Sums } from './events/billing';
+export { approvalGroundSchema, type Sums } from './events/billing';
 export { basketLineSchema, basketLinesSchema, frozenFields, roundFields, type BasketLine } from './events/ordering';
 export * from './price-list/article';
 export * from './price-list/price-list';

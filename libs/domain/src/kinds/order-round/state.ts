@@ -24,7 +24,7 @@ export interface Basket {
   readonly statedIn?: EventId | undefined;
 }
 
-export interface Order {
+interface Order {
   readonly orderedAt: Instant;
   readonly lines: Map<string, OrderLine>;
   readonly goods: Money;
@@ -32,7 +32,7 @@ export interface Order {
   readonly total: Money;
 }
 
-export interface Receipt {
+interface Receipt {
   readonly receivedAt: Instant;
   readonly recordedBy: PersonId;
   /** The quantities that differ from the order, by article. */
@@ -40,7 +40,7 @@ export interface Receipt {
 }
 
 /** The quantity of each member, by article. Members that get nothing are left out. */
-export type Allotments = Map<string, Map<EnterpriseId, string>>;
+type Allotments = Map<string, Map<EnterpriseId, string>>;
 
 /** A quantity that a hand-out states. `by` is the person who recorded it, until it is billed. */
 export interface HandedOut {

@@ -70,7 +70,7 @@ export const MarkApplicationLapsed = defineEvent(
   ofHolder,
 );
 
-export const markSubject = enumSchema('MarkSubject', 'The subject of an audit.', {
+const markSubject = enumSchema('MarkSubject', 'The subject of an audit.', {
   APPLICATION: 'Whether the products that a member applies for meet the criteria.',
   LICENCE: 'Whether those that it is licensed for still do.',
 });

@@ -11,5 +11,5 @@ export { freeSlots, freeSpans, nextFreeSlots, type Schedule } from './rules/slot
 export * from './state/asset';
 export * from './events/enums';
 export { sharesIssued } from './rules/shares';
-export { depreciation, priceOf } from './rules/depreciation';
+export { depreciation } from './rules/depreciation';
 export { expectedCharge } from './rules/tariffs';

@@ -41,7 +41,7 @@ export const byCoordinator: Policy<unknown, AssociationState, unknown> = (comman
  * Whether the person is the only coordinator of the whole association without an end date. Without a coordinator, the
  * association could not act.
  */
-export function isLastCoordinator(grants: readonly RoleGrant[], person: PersonId): boolean {
+function isLastCoordinator(grants: readonly RoleGrant[], person: PersonId): boolean {
   // `awaits` is set until another person has confirmed the role. It names the person who granted it.
   const lastingCoordinators = grants.filter(
     (grant) =>

@@ -4,7 +4,7 @@ import { money, named, optional, described, enumSchema, type Currency, type Refu
 import { refusal } from '../../framework/refusals';
 import { amountSchema, objectSchema, shareSchema } from '../../framework/schemas';
 
-export const disclosureSchema = enumSchema('Disclosure', 'What members see of each other.', {
+const disclosureSchema = enumSchema('Disclosure', 'What members see of each other.', {
   BANDED: 'Only how full the pool is, in coarse steps.',
   OPEN: 'The list with every member’s quantity.',
 });
@@ -100,7 +100,7 @@ const { reliabilityHalfLifeDays, reliabilityMinimumObservations, minimumMembersh
   statedRulesSchema.properties;
 
 /** The rules of an association. A change makes a new version, and earlier decisions keep the version that they used. */
-export const ruleSettingsSchema = objectSchema({
+const ruleSettingsSchema = objectSchema({
   ...others,
   reliability: objectSchema({
     halfLifeDays: reliabilityHalfLifeDays,
@@ -115,7 +115,7 @@ export type RuleSettings = Static<typeof ruleSettingsSchema>;
 export type AssociationRules = Static<typeof rulesSchema>;
 
 /** Converts rules that somebody entered to the groups that the log stores. */
-export const settingsOf = ({
+const settingsOf = ({
   reliabilityHalfLifeDays: halfLifeDays,
   reliabilityMinimumObservations: minimumObservations,
   minimumMembershipShare,

@@ -37,7 +37,7 @@ function sharedLeadership(upper: Leadership | undefined, own: Leadership | undef
  * What changes for a branch (a network in a larger one) when it or the leader of the larger network changes. `own` is
  * the branch's leader, and `upper` is that of the larger network.
  */
-export function branchFollowedEvent(
+function branchFollowedEvent(
   { networkId, parentId, branches }: Network,
   branchId: string,
   { own, enterpriseIds }: Pick<Branch, 'own' | 'enterpriseIds'>,

@@ -9,7 +9,7 @@ import { joinFolds, type MayBeDuplicate } from '../duplicates/state';
 import type { PersonEvent } from './events';
 
 /** A login as a keyed hash, and the person who recorded it. */
-export interface Login {
+interface Login {
   readonly identity: string;
   readonly by: PersonId;
   /** Set if another person confirmed it as a correction. A check with a role or a mandate does not set it. */

@@ -4,7 +4,7 @@ import { defineEvent, named, optional, personal, described, enumSchema } from '@
 import { evidenceAbout } from '../../parts/evidence';
 import { idSchema, instantSchema, nameSchema, reasonSchema, objectSchema } from '../../framework/schemas';
 
-export const clusterBodySchema = enumSchema('ClusterBody', 'A body that guides a cluster.', {
+const clusterBodySchema = enumSchema('ClusterBody', 'A body that guides a cluster.', {
   COMMISSION: 'People from the cluster, who agree on its plan and on joint actions.',
   STEERING_COMMITTEE: 'Institutions that support it, who decide on its direction.',
 });

@@ -1,5 +1,5 @@
 // What a firm reports about a year: jobs, sales and practices. Each firm's reports have a stream of their own.
-import { Type, type Static } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, moneySchema, optional, type EventOf } from '@jointly/kernel';
 import { enterpriseIdSchema, idSchema } from '../../framework/schemas';
 import { consentSchema } from '../../parts/evidence';
@@ -19,7 +19,6 @@ export const practiceSchema = enumSchema(
     SAFE_CHEMICALS: 'It stores and disposes of chemicals safely.',
   },
 );
-export type FirmPractice = Static<typeof practiceSchema>;
 
 export const reportYearSchema = described(
   Type.Integer({ minimum: 2000, maximum: 2200 }),

@@ -33,7 +33,7 @@ export const clusterIndicatorSchema = enumSchema('ClusterIndicator', 'A figure t
 });
 export type ClusterIndicator = Static<typeof clusterIndicatorSchema>;
 
-export const resultLevelSchema = enumSchema('ResultLevel', 'A level of the result chain.', {
+const resultLevelSchema = enumSchema('ResultLevel', 'A level of the result chain.', {
   INPUT: 'What is put in, such as money and working days.',
   ACTIVITY: 'What is done.',
   OUTPUT: 'What follows at once, such as members trained.',

@@ -10,7 +10,7 @@ import { NotACopy } from '../errors';
  * The table that distinguishes a copy from a real log. It holds the position up to which the server's log has been
  * read.
  */
-export const checkpointTable = 'checkpoint';
+const checkpointTable = 'checkpoint';
 
 /**
  * Makes `directory` hold a copy of this log. An existing copy is kept, however old. It is moved aside if it belongs to

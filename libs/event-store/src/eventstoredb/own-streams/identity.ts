@@ -11,7 +11,7 @@ import type { Recorded } from '../client/wire-event';
  * after which earlier positions can't be compared any more. Its name is no stream id, since it contains no association.
  * So its events count in no association's sequence, and a log that was moved here keeps its sequence numbers.
  */
-export const identityStream = 'log-identity';
+const identityStream = 'log-identity';
 
 const createdType = 'LogCreated';
 const restoredType = 'LogRestored';

@@ -15,7 +15,7 @@ import { PackedCommands } from '../repeats/packed-commands';
 import { leafOf, resume, type Resumed, type Snapshots } from './snapshots';
 
 /** The store returned events with a missing or repeated revision, which must never happen. */
-export class BrokenStream extends NamedError {
+class BrokenStream extends NamedError {
   constructor(stream: StreamId, expected: number, found: number) {
     super(`${stream} gave revision ${found} where ${expected} was due.`);
   }

@@ -175,4 +175,3 @@ export const journalEntryShape = defineDocument('JournalEntry', 'One double entr
   recordedAt: described(instantSchema, 'When it was posted.'),
   lines: described(Type.Array(accountAmountShape), 'Its sides, debits first. They add up to zero.'),
 });
-export type JournalEntry = DocumentOf<typeof journalEntryShape>;

@@ -6,7 +6,7 @@ import type { Link, LoadLinked } from '../types/links';
 import type { RequestContext } from '../context';
 
 /** The plain text of a sealed value; null once it was erased. */
-export type Open = (sealed: SealedAt) => string | null;
+type Open = (sealed: SealedAt) => string | null;
 
 type Ids = Readonly<Record<string, string | readonly string[] | null | undefined>>;
 

@@ -4,7 +4,7 @@ import { typeName, type EntityShape } from '../../entities/entity-registry';
 import { toOutputType } from './output';
 
 @ObjectType({ description: 'The position of a page in its list.' })
-export class PageInfo {
+class PageInfo {
   @Field(() => Boolean, { description: 'Whether there is more after `endCursor`.' })
   hasNextPage!: boolean;
 

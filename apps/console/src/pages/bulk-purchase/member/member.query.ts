@@ -175,7 +175,7 @@ export const memberDocument = graphql(
 
 type Data = ResultOf<typeof memberDocument>;
 export type MyPurchase = NonNullable<Data['bulkPurchase']>;
-export type Quote = Data['whatWillIPay'];
+type Quote = Data['whatWillIPay'];
 
 /** What each part of a member's page gets. */
 export interface Parts {

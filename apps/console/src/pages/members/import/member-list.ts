@@ -33,7 +33,7 @@ export interface ListedMember {
 }
 
 /** A cell whose content can't be used. */
-export interface WrongCell {
+interface WrongCell {
   /** Its name in the spreadsheet, such as "C6". */
   readonly cell: string;
   readonly holds: string;

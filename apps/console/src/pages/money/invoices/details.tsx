@@ -7,7 +7,7 @@ import { membersByName } from '../../../parts/pickers/members-by-name';
 import type { Invoice } from './sheet';
 import { withHeader } from '../../../parts/page-content';
 
-export const sellerDocument = graphql(`
+const sellerDocument = graphql(`
   query SellerDetails($book: ID) {
     sellerDetails(book: $book) {
       name

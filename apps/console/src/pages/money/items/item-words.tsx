@@ -13,7 +13,7 @@ import { isZero } from '../../../parts/money/amounts';
 export const isCredit = ({ kind }: Pick<Item, 'kind'>): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
 
 /** In a consortium's book, an item without a party that is owed to the book is a debt of the association. */
-export const isOfAssociation = (book: Book, { party, kind }: Item): boolean =>
+const isOfAssociation = (book: Book, { party, kind }: Item): boolean =>
   !party && Boolean(book.consortium) && kind === 'CHARGE';
 
 /** The member or supplier; undefined for an item on the book's own account. */

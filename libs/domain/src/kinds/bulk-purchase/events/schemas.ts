@@ -25,18 +25,14 @@ export const costKindSchema = enumSchema('CostKind', 'What a cost is for.', {
 export type CostKind = Static<typeof costKindSchema>;
 
 /** UNIFORM_PRICE and PROPORTIONAL give the same amounts, since both share by the accepted quantity. */
-export const allocationMethodSchema = enumSchema(
-  'AllocationMethod',
-  'How one kind of cost is shared among the members.',
-  {
-    UNIFORM_PRICE: 'One price per accepted unit.',
-    PROPORTIONAL: 'In proportion to the accepted quantity.',
-    EQUAL: 'The same amount for every member that receives goods.',
-  },
-);
+const allocationMethodSchema = enumSchema('AllocationMethod', 'How one kind of cost is shared among the members.', {
+  UNIFORM_PRICE: 'One price per accepted unit.',
+  PROPORTIONAL: 'In proportion to the accepted quantity.',
+  EQUAL: 'The same amount for every member that receives goods.',
+});
 export type AllocationMethod = Static<typeof allocationMethodSchema>;
 
-export const allocationTermsSchema = named(
+const allocationTermsSchema = named(
   'AllocationTerms',
   'How each kind of cost is shared. There is a rule for every possible invoice line.',
   objectSchema({
@@ -48,19 +44,18 @@ export const allocationTermsSchema = named(
     OTHER: described(allocationMethodSchema, 'How any other cost is shared.'),
   }),
 );
-export type AllocationTerms = Static<typeof allocationTermsSchema>;
 
 /** The rule is fixed before anything is ordered. */
-export const shortageRuleSchema = enumSchema('ShortageRule', 'How a shortage is shared.', {
+const shortageRuleSchema = enumSchema('ShortageRule', 'How a shortage is shared.', {
   PRO_RATA: 'In proportion to what was committed.',
 });
 
-export const surplusRuleSchema = enumSchema('SurplusRule', 'Who takes accepted goods beyond the commitments.', {
+const surplusRuleSchema = enumSchema('SurplusRule', 'Who takes accepted goods beyond the commitments.', {
   TO_ASSOCIATION: 'The association, which also bears their cost.',
 });
 
 /** Who owes money to whom follows from this. */
-export const buyerOfRecordSchema = enumSchema('BuyerOfRecord', 'Who is the buyer in law.', {
+const buyerOfRecordSchema = enumSchema('BuyerOfRecord', 'Who is the buyer in law.', {
   ASSOCIATION_AS_PRINCIPAL: 'The association buys the goods and resells them.',
   ASSOCIATION_AS_AGENT: 'The association buys in the members’ name.',
 });

@@ -7,7 +7,7 @@ import { invoicesToShareAgain, unallocatedInvoices } from './allocation';
  * Whether all invoices are shared, and paid by members and to suppliers. `sharing` is present while the members' parts
  * of a decision are still being recorded.
  */
-export function isSettled(purchase: Purchase): boolean {
+function isSettled(purchase: Purchase): boolean {
   const { accepted, sharing, charges } = purchase;
   const invoices = purchase.invoices.filter(({ voided }) => !voided);
   if (!accepted || sharing || invoices.isEmpty() || unallocatedInvoices(purchase).length > 0) return false;

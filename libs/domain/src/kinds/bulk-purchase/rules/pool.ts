@@ -68,7 +68,7 @@ export const isBanded = ({ disclosure }: Purchase): boolean => disclosure === 'B
 
 export type QuotedPool = Pool & { readonly basis: 'EXPECTED' | 'BAND' | 'THRESHOLD' };
 
-export const plusMember = (pool: Pool, quantity: Decimal): Pool => ({
+const plusMember = (pool: Pool, quantity: Decimal): Pool => ({
   quantity: pool.quantity.plus(quantity),
   members: pool.members + 1,
 });

@@ -60,7 +60,7 @@ export interface Offer {
   readonly enteredBy?: PersonId | undefined;
 }
 
-export interface Award {
+interface Award {
   readonly offerId: string;
   /** If one approval is enough: the largest amount that may be bought under this award. */
   readonly limit?: Money;
@@ -86,7 +86,7 @@ export interface Share {
 }
 
 /** The order and the members' parts of it. */
-export interface Confirmation {
+interface Confirmation {
   readonly supplierId: string;
   readonly quantity: Quantity;
   readonly landedCost: Money;
@@ -122,7 +122,7 @@ export interface Accepted {
 }
 
 /** What members took in place of their planned parts. */
-export interface HandOut {
+interface HandOut {
   /** The accepted quantity that was handed out. */
   readonly of: Quantity;
   readonly taken: Map<EnterpriseId, Quantity>;
@@ -171,7 +171,7 @@ export interface MemberCost {
   readonly invoicedQuantity: string;
 }
 
-export interface Charge {
+interface Charge {
   readonly enterpriseId: EnterpriseId;
   readonly amount: Money;
   readonly settled: boolean;

@@ -89,7 +89,7 @@ export const LeaveWithdrawn = defineEvent('LeaveWithdrawn', 'A member withdrew i
   consent: consentSchema,
 });
 
-export const redemptionCause = enumSchema('RedemptionCause', 'Why a member no longer holds shares.', {
+const redemptionCause = enumSchema('RedemptionCause', 'Why a member no longer holds shares.', {
   LEFT: 'It left.',
   EXCLUDED: 'It was excluded.',
   DEFAULTED: 'The consortium had to pay the member’s debt.',

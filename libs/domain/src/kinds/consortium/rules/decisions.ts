@@ -71,7 +71,7 @@ export const abandonedEvent = ({ consortiumId, charges }: Consortium): Consortiu
  * Elects an officer, with the largest amount that the statutes let officers spend alone. The event is repeated when
  * this limit changes or the consortium is registered.
  */
-export function officerElectedEvent(
+function officerElectedEvent(
   consortium: Consortium,
   personId: RecordedConsortiumEvent<'OfficerElected'>['data']['personId'],
   office: Officer['office'],

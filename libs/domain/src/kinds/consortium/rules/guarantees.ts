@@ -16,7 +16,7 @@ export const guaranteedAmount = ({ debt, part }: Pick<Guarantee, 'debt' | 'part'
 export const claimItemId = (guaranteeId: string): string => `${guaranteeId}_claim`;
 
 /** The sum of all guarantees that were not called, in minor units. A call turns a guarantee into a debt. */
-export const outstandingGuarantees = ({ guarantees }: Consortium): number =>
+const outstandingGuarantees = ({ guarantees }: Consortium): number =>
   sumBy([...guarantees.values()], (guarantee) => (guarantee.claimed ? 0 : guaranteedAmount(guarantee).minor));
 
 /**

@@ -56,7 +56,7 @@ function tally(consortium: Consortium, meeting: Meeting, item: Item): Count {
 }
 
 /** The count of the votes, and the number that is needed by the rules at the beginning of the meeting. */
-export function standingOf(consortium: Consortium, meeting: Meeting, item: Item): Omit<Result, 'outcome'> {
+function standingOf(consortium: Consortium, meeting: Meeting, item: Item): Omit<Result, 'outcome'> {
   const { statutes } = meeting.opened!;
   const { subject } = item.motion;
   const { votesFor, votesAgainst, abstained } = tally(consortium, meeting, item);

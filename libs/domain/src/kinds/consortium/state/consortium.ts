@@ -18,7 +18,7 @@ export interface Signature {
 }
 
 /** The votes on an item, as the tellers counted them. */
-export interface Report {
+interface Report {
   readonly reportId: string;
   readonly by: PersonId;
   readonly votesFor: number;
@@ -52,7 +52,7 @@ export interface Meeting {
 }
 
 /** What a member owes or owed for shares. */
-export interface Charge {
+interface Charge {
   readonly enterpriseId: EnterpriseId;
   readonly shares: number;
   readonly amount: Money;
@@ -63,7 +63,7 @@ export interface Charge {
 }
 
 /** The shares of a member that left since the last accounts. */
-export interface Redemption {
+interface Redemption {
   readonly enterpriseId: EnterpriseId;
   /** The number of shares that were paid for. */
   readonly shares: number;
@@ -92,7 +92,7 @@ export interface Loan {
 }
 
 /** What limits how many shares an enterprise may hold. */
-export interface Relation {
+interface Relation {
   /** Another enterprise that it belongs together with. Both count as one holder. */
   readonly relatedId?: EnterpriseId;
   /** Set if it does not use the consortium, such as an investor. */

@@ -27,7 +27,7 @@ export const JointSaleOpened = defineEvent(
   { ...saleIdField, ...saleFields, currency: currencySchema },
 );
 
-export const promisedSchema = named(
+const promisedSchema = named(
   'PromisedGrade',
   'What a member promises of one grade.',
   objectSchema({

@@ -15,7 +15,7 @@ export const gradeSchema = Type.String({
   must: 'have 1 to 40 characters and not begin with a space',
 });
 
-export const gradePriceSchema = named(
+const gradePriceSchema = named(
   'GradePrice',
   'The price of one grade.',
   objectSchema({ grade: gradeSchema, unitPrice: described(unitPriceSchema, 'The price per unit.') }),

@@ -6,7 +6,7 @@ import { evolveByType } from '../../../framework/fold-table';
 import type { BaselineBasis } from '../../../parts/baseline';
 import type { AgreementEvent, SupplyTerms } from './events';
 
-export interface Version {
+interface Version {
   readonly version: number;
   readonly priceListId: string;
   readonly terms: SupplyTerms;

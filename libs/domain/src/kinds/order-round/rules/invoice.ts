@@ -16,7 +16,7 @@ export type Invoiced = Pick<SupplierInvoice, 'lines' | 'freight'>;
 export type Restated = Pick<InvoicedLine, 'article'> & Partial<InvoicedLine>;
 
 /** The received quantity at the agreed price: the tier that the order reached, or else the list price. */
-export const agreedLine = (round: Round, article: Article): InvoicedLine => ({
+const agreedLine = (round: Round, article: Article): InvoicedLine => ({
   article: article.code,
   quantity: receivedOf(round, article.code),
   unitPrice: round.order?.lines.get(article.code)?.unitPrice ?? listPriceOf(article),

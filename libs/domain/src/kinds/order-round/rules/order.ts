@@ -28,7 +28,7 @@ export function demandsIn(round: Pick<Round, 'baskets'>): Map<string, ArticleDem
 }
 
 /** The full cases that members want, and one more if they want some of it and accept enough of it. */
-export function orderedQuantity({ caseSize }: Article, { wanted, accepted }: ArticleDemand, fillFrom: string): Decimal {
+function orderedQuantity({ caseSize }: Article, { wanted, accepted }: ArticleDemand, fillFrom: string): Decimal {
   const full = wanted.divToInt(caseSize).times(caseSize);
   const isFilled = wanted.gt(full) && accepted.minus(full).gte(new Decimal(caseSize).times(fillFrom));
   return isFilled ? full.plus(caseSize) : full;

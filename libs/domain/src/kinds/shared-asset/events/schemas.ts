@@ -43,7 +43,7 @@ export type ShareCapital = Static<typeof shareCapitalSchema>;
 const timeOfDay = (pattern: string) =>
   Type.String({ title: 'LocalTime', pattern: `^(${pattern})$`, must: 'be a time of day, such as "18:30"' });
 
-export const openingSchema = named(
+const openingSchema = named(
   'Opening',
   'When an asset can be used on one day of the week, in its time zone.',
   objectSchema({
@@ -67,7 +67,7 @@ const fractionSchema = Type.String({
 const minutes = Type.Integer({ minimum: 1, maximum: 525_600 });
 const hours = Type.Integer({ minimum: 0, maximum: 8_760 });
 
-export const quotaSchema = named(
+const quotaSchema = named(
   'Quota',
   'The maximum that an enterprise may book in a calendar period.',
   objectSchema({ period: calendarPeriodSchema, minutes: described(minutes, 'The minutes booked in it.') }),

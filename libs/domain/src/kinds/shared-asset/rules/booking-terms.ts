@@ -53,7 +53,7 @@ export function bookingTerms(
 }
 
 /** Minutes in milliseconds, as `later` takes them. */
-export const minutes = (count: number): number => count * 60_000;
+const minutes = (count: number): number => count * 60_000;
 
 /** Members may book, and others if the access rules allow it. */
 export const mayBook: AssetRule<unknown, MemberLookups> = ({ rules }, _command, { enterprise }) =>

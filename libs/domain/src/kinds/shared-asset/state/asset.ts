@@ -16,7 +16,7 @@ export type BookingTerms = Omit<
 >;
 
 /** The hand-over and the return, with the meter's readings if the asset has a meter. */
-export interface Usage {
+interface Usage {
   readonly handedOverAt: Instant;
   readonly outReadingId?: string;
   readonly returnedAt?: Instant;
@@ -26,7 +26,7 @@ export interface Usage {
   readonly reviewEndsAt?: Instant;
 }
 
-export interface Bill {
+interface Bill {
   readonly chargeId: string;
   readonly amount: Money;
   /** The owner's part, if another enterprise owns the asset. */
@@ -37,7 +37,7 @@ export interface Bill {
 }
 
 /** The fee for a no-show or a late release, until it is waived. */
-export interface Fee {
+interface Fee {
   readonly chargeId: string;
   readonly amount: Money;
 }
@@ -118,10 +118,7 @@ export interface MaintenancePlan {
 }
 
 /** A cost as it was recorded. Voided costs are kept. */
-export type AssetCost = Omit<
-  RecordedSharedAssetEvent<'AssetCostRecorded'>['data'],
-  'assetId' | 'costId' | 'evidence'
-> & {
+type AssetCost = Omit<RecordedSharedAssetEvent<'AssetCostRecorded'>['data'], 'assetId' | 'costId' | 'evidence'> & {
   readonly by: PersonId;
   readonly voided?: true;
 };
@@ -136,7 +133,7 @@ export interface Acquisition extends Omit<
   readonly depreciatedUntil?: Instant;
 }
 
-export interface Participant {
+interface Participant {
   readonly quantity: Quantity;
   readonly joinedBy: EventId;
   readonly joinedAt: Instant;
