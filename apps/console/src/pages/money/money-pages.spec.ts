@@ -13,7 +13,7 @@ const changesTo = (codes: Readonly<Record<string, string>>) =>
 describe('The pages for money', () => {
   const amount = { amount: '100.00', currency: 'ETB' };
 
-  it('lead to the account of a supplier that was paid, so that a wrong payment can be taken back', async () => {
+  it('link to a supplier’s statement, where a wrong payment can be reversed', async () => {
     const suppliers = { nodes: [{ id: 'supplier_1', name: 'Union', status: 'ACTIVE' }], pageInfo: noMore };
     const treasurer = visitBy(['TREASURER'], () => ({
       suppliers,
@@ -63,7 +63,7 @@ describe('The pages for money', () => {
     expect(shownWith({ amount: '0.00', currency: 'ETB' })).not.toContain('paid out');
   });
 
-  it('add up what a bank’s list brings in and takes out, and name other currencies', async () => {
+  it('show the net total of a bank list, and other currencies apart', async () => {
     const form = new FormData();
     form.set('rows', 'a list');
     const row = (value: string, direction: string, certainty: string, currency = 'ETB') => ({

@@ -67,7 +67,7 @@ describe('The results of joint actions', () => {
     );
   });
 
-  it('have what each month added to the savings', async () => {
+  it('show the savings of each month', async () => {
     expect(await textWith(buying)).toContain('Jan 250 Feb 960.1');
   });
 
@@ -86,7 +86,7 @@ describe('The results of joint actions', () => {
     ]);
   });
 
-  it('are not all called savings in a spreadsheet that has a sale', async () => {
+  it('are headed "Saved or gained" in a download that includes a sale', async () => {
     const headWith = async (...all: object[]) => (await downloaded(visitWith(all), 'results'))?.head[3];
     expect([await headWith(buying), await headWith(buying, cocoa)]).toEqual(['Saved', 'Saved or gained']);
   });

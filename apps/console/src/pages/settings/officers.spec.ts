@@ -9,7 +9,7 @@ const page = (...roles: object[]) =>
   );
 
 describe('The list of officers', () => {
-  it('takes back only the new version of a role while it waits, and not the role in force', async () => {
+  it('offers to remove a proposed change of a role separately from the role in force', async () => {
     const forms = (await page(role, { ...role, awaits: true, clusters: [{ name: 'Ambo' }] })).match(
       /<form.*?<\/form>/g,
     )!;

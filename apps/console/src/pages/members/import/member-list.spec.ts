@@ -54,7 +54,7 @@ describe('A list of members', () => {
     expect(await read(...men, ...women)).toEqual(['Abebe, +251911223344, Ambo', 'Sara, +251922334455, Holeta']);
   });
 
-  it('without headings that are known is not read, and no member is taken for one', async () => {
+  it('gives no members if none of its headings is known', async () => {
     expect(await read('Xa;Xb', 'Village Mill;0911223344', 'Town Press;0922334455')).toEqual([]);
   });
 
@@ -72,7 +72,7 @@ describe('A list of members', () => {
     }
   });
 
-  describe('says who is a woman and who is a man', () => {
+  describe('The column for sex in a list of members', () => {
     const sexes = async (...cells: string[]) => {
       const { rows } = await readTable(['Name;Sex', ...cells.map((cell, index) => `Mill ${index};${cell}`)].join('\n'));
       return readMembers(rows, 'ET').members.map(({ sex }) => sex);
@@ -83,17 +83,17 @@ describe('A list of members', () => {
       ['FEMALE', ['Madame', 'Mme', 'Mlle', 'MISS', 'Ms.', 'Mrs', 'Sra.', 'Señora', 'W/ro', 'ወ/ሮ']],
       ['MALE', ['M', 'male', 'Homme', 'Masculin', 'Hombre', 'HOMEM', 'Varón', 'ወንድ']],
       ['MALE', ['M.', 'Mr', 'Monsieur', 'Sr.', 'Ato', 'አቶ']],
-    ])('%s: %j', async (sex, cells) => {
+    ])('is read %s: %j', async (sex, cells) => {
       for (const cell of cells) expect([cell, ...(await sexes(cell))]).toEqual([cell, sex]);
     });
 
-    it('with "M" for women beside "H" for men', async () => {
+    it('reads "M" as a woman if men are marked "H"', async () => {
       expect(await sexes('M', 'H')).toEqual(['FEMALE', 'MALE']);
       expect(await sexes('M', 'F')).toEqual(['MALE', 'FEMALE']);
       expect(await sexes('M', 'F', 'H')).toEqual([undefined, 'FEMALE', 'MALE']);
     });
 
-    it('and nothing where a word is not known', async () => {
+    it('gives no value for an unknown word', async () => {
       expect(await sexes('Mixed', 'Members', 'Firm', 'M/F', 'Handicraft')).toEqual(Array(5).fill(undefined));
     });
   });

@@ -18,7 +18,7 @@ function read(list: string, more: Partial<Known> = {}) {
 }
 
 describe('A list of open items', () => {
-  it('has what members owe and what suppliers are owed, and the opposite with a minus', () => {
+  it('reads a member’s amount as receivable and a supplier’s as payable, and a minus as the opposite', () => {
     expect(
       read(
         'Debtors 2025\nName;Amount;Due date;Invoice\nalmaz  oil;1,250.50;31/12/2025;A-1\nHAWI CAFE;-20;;\nTotal Energy;900;;\nTotal;2130.50;;',
@@ -50,7 +50,7 @@ describe('A list of open items', () => {
     expect(read(list)).toEqual([item]);
   });
 
-  it('names each cell that can’t be used, and leaves out only rows without an amount or with a dash for a name', () => {
+  it('reports each unusable cell, and skips only rows with a zero amount or a dash for a name', () => {
     const rows = [
       'Nobody;5;',
       'Abebe;5;',

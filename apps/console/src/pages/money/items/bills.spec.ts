@@ -4,7 +4,7 @@ import { item, opened, treasurerWith } from '../books.fixture';
 const amount = { amount: '100.00', currency: 'ETB' };
 const firm = { id: 'enterprise_1', name: 'Mill' };
 
-describe('What a bill is for, which tells it from another of the same amount,', () => {
+describe('The purpose of a bill', () => {
   it('is shown on the page of the books', async () => {
     const bills = ['12', '13'].map((invoiceNumber) =>
       item({ action: { title: 'Seed' }, invoiceNumber, dueAt: '2026-04-01T00:00:00Z' }),
@@ -30,7 +30,7 @@ describe('What a bill is for, which tells it from another of the same amount,', 
     expect(html.match(/100\.00, Seed, Invoice \d+/g)).toEqual(['100.00, Seed, Invoice 12', '100.00, Seed, Invoice 13']);
   });
 
-  it('is the day and the time of the use of an asset where the asset is', async () => {
+  it('is the day and time of the booking, in the asset’s time zone', async () => {
     const action = { title: 'Press', timeZone: 'Africa/Addis_Ababa' };
     const at = '2026-02-09T08:00:00Z';
     const use = { kind: 'CHARGE', amount, balance: amount, action, at, datedAt: at };

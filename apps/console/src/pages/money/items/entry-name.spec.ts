@@ -14,7 +14,7 @@ describe('The history of an account', () => {
     expect(names).toEqual(['Corrected after a dispute', 'Corrected after a dispute', 'Correction']);
   });
 
-  it('shows as one entry what an invoice that was taken back changed in several steps', () => {
+  it('joins the correction steps of a voided invoice into one entry', () => {
     const steps = [entry('charge_b', '20.00'), entry('charge_b_2', '-20.00'), entry('charge_b_3', '-60.00')];
     const others = [entry('charge_a', '80.00', 'CHARGE'), entry('outcome_1', '-20.00')];
     const later = entry('charge_b_4', '-1.00', 'CORRECTION', 'evening');

@@ -33,7 +33,7 @@ describe('A cost that was recorded without a supplier', () => {
     expect(text).toContain('Table Power and fuel, no payee named Waiting for approval');
   });
 
-  it('has a purpose and a currency in a spreadsheet, and is no member there', async () => {
+  it('is downloaded with its purpose and currency, and with an empty column for the party', async () => {
     const { head, rows } = (await toPay([], '?download=csv')).sheet!;
     const columns = ['Member or supplier', 'For', 'Outstanding', 'Currency'].map((name) => head.indexOf(name));
     expect(rows.map((row) => columns.map((place) => row[place]))).toEqual([

@@ -59,7 +59,7 @@ describe('The list “To pay”', () => {
     expect(text).toMatch(/Union( [\d.]+){3} Record payment Union Waiting for approval( [\d.]+){3} Total/);
   });
 
-  it('tells money that a bill will use from money to refund', async () => {
+  it('lists refunds that are due apart from advances that are kept for the next bill', async () => {
     const toDo = [{ command: 'enterPayments', subject: { id: 'Late' } }];
     const { text } = await opened(treasurerWith([credit('Early'), credit('Late')], { me: { toDo } }), 'pay');
     expect(text).toMatch(/1 payment to make.*Late Refund due.*Total 100\.00 Paid in advance.*Early Kept for the next/);
@@ -69,7 +69,7 @@ describe('The list “To pay”', () => {
 describe('The page of an item', () => {
   const pageOf = (node: object, more: object = {}) => opened(treasurerWith([], { node, ...more }), 'items', 'item_1');
 
-  it('offers no payment again that waits for a second person, however many wait', async () => {
+  it('offers no payment form while a payment waits for approval, also if that is on a later page of the list', async () => {
     const answer = ({ after }: Asked) => ({
       node: invoice('item_1'),
       waiting: after ? page([entered]) : { nodes: [], pageInfo: { hasNextPage: true, endCursor: 'next' } },
@@ -78,7 +78,7 @@ describe('The page of an item', () => {
     expect(html.match(/Waiting for approval|enterPayments|writeOff/g)).toEqual(['Waiting for approval']);
   });
 
-  it('offers only the rest while a part payment waits', async () => {
+  it('prefills only the remaining amount while a part payment waits for approval', async () => {
     const waiting = page([{ ...entered, settles: { id: 'item_1' }, furtherBills: [], amount: etb('30.00') }]);
     const { html } = await pageOf(invoice('item_1'), { waiting });
     expect(html.match(/<input[^>]*"payments\.0\.amount\.amount"[^>]*>/)![0]).toContain('value="70"');

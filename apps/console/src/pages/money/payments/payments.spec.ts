@@ -16,7 +16,7 @@ describe('The list of payments', () => {
     item({ kind: 'TRANSFER', party: null, status: 'REJECTED', reason: 'It is still here.' }),
   ];
 
-  it('gives a receipt for what counts, and says what was reversed, was rejected and why, or waits', async () => {
+  it('links to a receipt for confirmed payments, and marks reversed, rejected and waiting ones', async () => {
     const { text, html } = await opened(treasurerWith(entries), 'payments');
     for (const row of [
       'Mill Payment received Feb 1 +100.00 Receipt',
@@ -30,7 +30,7 @@ describe('The list of payments', () => {
     expect(html).toContain('<s>100.00</s>');
   });
 
-  it('has only the payments that count in the file’s columns for money in and out', async () => {
+  it('counts only confirmed payments in the download’s columns "Money in" and "Money out"', async () => {
     const { head, rows } = (await opened(treasurerWith(entries, {}, '?download=csv'), 'payments')).sheet!;
     const column = (name: string) => rows.map((row) => row[head.indexOf(name)]).filter(Boolean);
     expect([column('Money in'), column('Money out')]).toEqual([[100], [30]]);
