@@ -44,7 +44,7 @@ function contents(directory: string): unknown {
 }
 
 describe('The read models', () => {
-  it.each([1, 7, 1000])('are the same when folded along in batches of %i and when rebuilt', async (batchSize) => {
+  it.each([1, 7, 1000])('are the same when updated in batches of %i and when rebuilt', async (batchSize) => {
     const feed = await logOf(storyWorld());
     const [along, rebuilt] = [temporaryDirectory(), temporaryDirectory()];
     await follow(feed, along, batchSize);

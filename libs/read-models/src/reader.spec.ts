@@ -54,7 +54,7 @@ beforeAll(async () => {
   readModels.forEach(fill);
 });
 
-describe('An association sees nothing of another', () => {
+describe('An association can’t read another association’s rows', () => {
   it.each(readModels)('in any table of $name', async (model) => {
     const [database, cache] = [openReadModel(directory, model), new AnswerCache(neverChanging)];
     for (const association of associations) {
@@ -76,7 +76,7 @@ describe('An association sees nothing of another', () => {
     await files.close();
   });
 
-  it('by way of SQL that names a table past the reader', () => {
+  it('through raw SQL, since no query names a table without the Reader', () => {
     const sources = readdirSync(__dirname, { recursive: true, encoding: 'utf8' }).filter((path) =>
       /\/.*(?<!\.spec)\.ts$/.test(path),
     );

@@ -35,7 +35,7 @@ function posts(story: PurchaseStory, itemId: string, minor: number, dueIn = 30):
 }
 
 describe('a member’s debt', () => {
-  it('follows from the allocation, due by the association’s rule', () => {
+  it('is posted when the costs of a purchase are allocated, with the due date that the association’s rules set', () => {
     const story = charged();
     expect(story.events.length).toBeGreaterThan(0);
     expect(story.openOn(member)).toEqual({ [chargeOf(story)]: 9_000_00 });
@@ -52,7 +52,7 @@ describe('a member’s debt', () => {
     expect(story.tries(PostObligation, again, treasurer).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('lapses when its grace period ends, and stays owed; what is paid never lapses', () => {
+  it('is recorded as lapsed, and stays owed, if it is still unpaid when its grace period ends', () => {
     const story = charged();
     story.pay(memberId(2), 18_000_00);
     story.wait(60);
@@ -107,7 +107,7 @@ describe('a payment', () => {
     expect(settled()).toBe(0);
   });
 
-  it('beyond what is owed is credit, and pays what is owed next', () => {
+  it('above the debt leaves a credit, which settles the next charge', () => {
     const story = charged();
     story.pay(member, 9_500_00);
     story.invoice([{ kind: 'FEE', minor: 900_00 }], 'F-1');
@@ -142,7 +142,7 @@ describe('a payment', () => {
     expect(story.tries(EnterPayment, { ...payment, ...made }, cda).refusal?.code).toBe('CDA_IS_IMPARTIAL');
   });
 
-  it('is not entered by a treasurer who acts for that very enterprise, nor after giving the mandate up', () => {
+  it('can’t be entered by a treasurer who has, or once had, a mandate from the paying enterprise', () => {
     const story = charged();
     const mandate = { enterpriseId: member, mandateId: `mandate_${treasurer}` };
     story.world.tell('enterprise-reop.enterprise_1' as never, delegateAppointed(treasurer, { enterpriseId: member }));
@@ -167,7 +167,7 @@ describe('a payment', () => {
   });
 });
 
-describe('a refund', () => {
+describe('a refund or another outgoing payment', () => {
   const out = { direction: 'OUT' as const };
 
   it('pays a member’s credit out once, ordered by one person and approved by another', () => {
@@ -198,7 +198,7 @@ describe('a refund', () => {
     expect(story.confirm(ordered).refusal?.code).toBe('ABOVE_CREDIT');
   });
 
-  it('of a cheque that then bounces is owed back from today, and the old debt reopens with its due date', () => {
+  it('is owed back from today if the payment behind it bounces, and the old debt reopens with its due date', () => {
     const story = charged();
     const paid = idIn(story.pay(member, 10_000_00), 'itemId');
     const refund = idIn(story.pay(member, 1_000_00, out), 'itemId');
@@ -214,7 +214,7 @@ describe('a refund', () => {
     );
   });
 
-  it('also pays a supplier, never more than is owed unless it is an advance', () => {
+  it('to a supplier can’t exceed what the supplier is owed, unless it is an advance', () => {
     const story = charged();
     expect(story.enter(supplierId, 54_000_01).refusal?.code).toBe('ABOVE_CREDIT');
     story.pay(supplierId, 54_000_00);
@@ -224,7 +224,7 @@ describe('a refund', () => {
   });
 });
 
-describe('a wrongly confirmed item', () => {
+describe('a wrong item on an account', () => {
   it('can be reversed once, and so can its reversal', () => {
     const story = charged();
     const paid = idIn(story.pay(member, 9_000_00), 'itemId');
@@ -235,7 +235,7 @@ describe('a wrongly confirmed item', () => {
     expect(story.entersReversal(member, 'item_none').refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('must be corrected in its joint action if it comes from one', () => {
+  it('can’t be reversed on the account if a joint action posted it', () => {
     const story = charged();
     expect(story.entersReversal(member, chargeOf(story)).refusal?.code).toBe('CORRECTED_ELSEWHERE');
   });

@@ -18,7 +18,7 @@ describe('For any history of an account,', () => {
     );
   });
 
-  it('a reversal that is taken back leaves everything as it was', () => {
+  it('reversing an item and then reversing that reversal restores the earlier state', () => {
     fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 15 }), which, fc.option(soon), (steps, item, due) => {
         const history = new Histories();

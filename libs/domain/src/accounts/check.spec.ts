@@ -14,7 +14,7 @@ function faults(change: Partial<RecordedAccountEvent<'ItemPosted'>['data']> = {}
   return checkEvent(account, { ...paid, data: { ...paid.data, ...change } }).faults;
 }
 
-describe('a check of the books', () => {
+describe('the consistency check of an account’s events', () => {
   it('finds no fault in correct books', () => {
     expect(faults()).toEqual([]);
   });

@@ -26,7 +26,7 @@ function corrects(story: PurchaseStory, minor: number, itemId = 'note'): void {
 }
 
 describe('the facts of accounts', () => {
-  it('a member’s debt becomes an obligation', () => {
+  it('a charge to a member is recorded as an obligationDue fact', () => {
     const facts = charged().world.facts();
     expect(facts.find((fact) => fact.fact === 'obligationDue' && fact.enterprise === member)).toMatchObject({
       of: 'PAYMENT',
@@ -48,7 +48,7 @@ describe('the facts of accounts', () => {
     expect(standing(story)).toContain(`0.25 ${outcome}`);
   });
 
-  it('nothing paid by the end of the grace period counts against the member, and so does what was written off', () => {
+  it('a debt that is unpaid when its grace period ends has the outcome 0, also after a write-off', () => {
     const story = charged().wait(70);
     story.world.tick(accountStream(testAssociation, member));
     expect(standing(story)).toEqual([9_000_00, '1 0']);
@@ -66,7 +66,7 @@ describe('the facts of accounts', () => {
     expect(standing(story)).toEqual([9_000_00, '0.25 1', '0.75 1']);
   });
 
-  it('a bill that a guarantor pays counts at once as not kept by the member', () => {
+  it('a bill that a guarantor pays has the outcome 0 for the member at once', () => {
     const story = charged();
     story.pay(member, 9_000_00, { obligationId: chargeOf(story), payer: { kind: 'MEMBER', id: memberId(2) } });
     const seen = story.world.facts().findLast(({ fact }) => fact === 'obligationDischarged');

@@ -70,7 +70,7 @@ describe('a deposit', () => {
   });
 });
 
-describe('money within the books', () => {
+describe('payments and transfers in a book', () => {
   const transfers = (story: PurchaseStory, data: object = {}, actor = treasurer) =>
     story.tries(
       EnterTransfer,
@@ -78,13 +78,13 @@ describe('money within the books', () => {
       actor,
     );
 
-  it('is in the association’s own book if no book is named', () => {
+  it('are refused if they name the association as their book, which is the default', () => {
     const story = new PurchaseStory();
     const named = [story.enter(member, 100, { book: 'association' }), transfers(story, { book: 'association' })];
     expect(named.map(({ refusal }) => refusal?.field)).toEqual(['book', 'book']);
   });
 
-  it('goes from the bank to the cash box by two people, and back by its reversal', () => {
+  it('move money from the bank to the cash box once a second person confirms, and can be reversed', () => {
     const story = new PurchaseStory();
     const entered = transfers(story);
     expect(story.balance('cash')).toBe(0);
@@ -97,7 +97,7 @@ describe('money within the books', () => {
     expect(transfers(story, {}, inspector).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('can come from an unknown payer, or be spent by the association itself', () => {
+  it('can have the book itself as their party, for unknown payers and for its own spending', () => {
     const story = new PurchaseStory();
     const own = (more: object) => {
       const payment = {

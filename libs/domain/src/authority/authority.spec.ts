@@ -87,11 +87,11 @@ describe('a mandate to commit', () => {
     expect(answer(commit, asking(stranger, { evidence: paper }), delegated)).toBe('NO_MANDATE');
   });
 
-  it('holds for its scopes', () => {
+  it('gives no right outside its scopes, such as to vote', () => {
     expect(answer(requiresMandate('VOTE'), asking(hawi), delegated)).toBe('NO_MANDATE');
   });
 
-  it('holds from its first moment until before its last', () => {
+  it('is valid from its start up to, but not including, its end', () => {
     const [start, end] = [later(morning, days(1)), later(morning, days(2))];
     const enterprise = memberPress(delegateAppointed(hawi, { start, end }));
     const known = parties({ association: associationWith(), enterprise });
@@ -142,7 +142,7 @@ describe('a mandate to commit', () => {
     expect(answer(requiresMembership, asking(hawi), known)).toBe('ENTERPRISE_ERASED');
   });
 
-  it('or a signed paper is needed before consent is recorded', () => {
+  it('is required by consentOf, which throws if there is neither a mandate nor a signed paper', () => {
     expect(() => consentOf(asking(stranger), delegated, 'COMMIT')).toThrow(ConsentWithoutGround);
   });
 });
@@ -160,7 +160,7 @@ describe('a policy can require', () => {
     ]);
   });
 
-  it('that the actor is no broker', () => {
+  it('that the actor is not a cluster development agent', () => {
     const known = parties({ association: associationWith(roleGranted(hawi, 'CDA')) });
     expect(answer(isNotClusterAgent, asking(hawi), known)).toBe('CDA_IS_IMPARTIAL');
     expect(answer(isNotClusterAgent, asking(stranger), known)).toBeUndefined();

@@ -85,7 +85,7 @@ describe('a role that is limited to a cluster', () => {
     story.does(CorrectEntry, { id: oilCluster, name: 'Oil pressers' }, hawi);
   });
 
-  it('is only for coordinators and agents, and one coordinator stays without limits', () => {
+  it('can only be a coordinator’s or an agent’s, and one coordinator must stay unlimited', () => {
     const grants = (personId: PersonId, role: 'COORDINATOR' | 'TREASURER' | 'CDA') =>
       given(founded(), roleGranted(coordinator, 'COORDINATOR'), roleGranted(hawi, 'CDA', limits))
         .known({ person: [personRegistered(personId)] })

@@ -110,7 +110,7 @@ describe('Every command that rejects a proposal', () => {
     expect(commandsOf(stillOpen, 'reject')).toEqual([]);
   });
 
-  it('refuses the proposer, unless it is listed here', () => {
+  it('refuses the proposer, except for the commands listed in openToProposer', () => {
     const open = rejectable.filter((one) => !refusesProposer(one, one.proposal.reject!));
     expect(commandsOf(open, 'reject')).toEqual(Object.values(openToProposer).flat().sort());
   });

@@ -12,7 +12,7 @@ const modules = sourceFiles.map((file) => jest.requireActual<object>(join(root, 
 
 const types = (definitions: readonly { readonly type: string }[]): string[] => definitions.map(({ type }) => type);
 
-describe('The catalogue', () => {
+describe('The catalogue of events and commands', () => {
   it('has every event that a file of the domain exports', () => {
     expect(difference(types(collectEvents(...modules)), types(allEvents))).toEqual([]);
   });

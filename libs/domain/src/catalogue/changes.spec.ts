@@ -107,8 +107,8 @@ function unlisted({ opening, changes, effects }: Approval): string[] {
   );
 }
 
-describe('The changes of a proposal', () => {
-  it('are checked for every event that opens one', () => {
+describe('The changes that a proposal shows its approver', () => {
+  it('are tested for every event type that opens a proposal', () => {
     const checked = new Set(approvals.map(({ opening }) => opening.type));
     expect(Object.keys(allProposals.opened).filter((type) => !checked.has(type))).toEqual([]);
   });
@@ -126,7 +126,7 @@ function listOf(type: string, command?: string) {
   );
 }
 
-describe('Whoever approves sees', () => {
+describe('The approver of a proposal is shown', () => {
   it('the agreed sum of an invoice, and the difference', () => {
     const sums = { agreed: [etb(54_000)], invoiced: [etb(58_000)], difference: [etb(4_000)] };
     expect(listOf('InvoiceRecorded')).toMatchObject(sums);
@@ -136,7 +136,7 @@ describe('Whoever approves sees', () => {
     expect(listOf('SaleProceedsShared')).toMatchObject({ earned: [etb(260)], atTheGate: [etb(160)], gain: [etb(100)] });
   });
 
-  it('both contacts that are confirmed with a role or a mandate, and those to which links to bid go', () => {
+  it('the phone and e-mail of a person who gets a role or a mandate, and of each invited supplier', () => {
     const contacts = (id: string) => [new EntryDetail(id, 'phone'), new EntryDetail(id, 'email')];
     const { phone, email } = listOf('RoleGranted');
     expect([...phone!, ...email!]).toEqual(contacts(hawi));
@@ -144,7 +144,7 @@ describe('Whoever approves sees', () => {
     expect(listOf('SuppliersInvited')['suppliers']).toEqual([supplierId, ...contacts(supplierId)]);
   });
 
-  it('old values before new ones', () => {
+  it('the old and the new value of each changed field, in this order', () => {
     expect(listOf('RulesProposed')).toEqual({
       costLimit: [etb(1_000), etb(5_000)],
       invoiceTolerance: ['0.02', '0.1'],

@@ -5,7 +5,7 @@ import { PurchaseStory } from '../testing';
 const fieldsOf = (type: string): string[] =>
   Object.keys((allEvents.find((event) => event.type === type)!.schema as { properties?: object }).properties ?? {});
 
-describe('an event as a sentence', () => {
+describe('the sentence that describes an event', () => {
   it.each(Object.entries(eventSentences))('%s names only fields that the event has', (type, sentence) => {
     const named = [...sentence.matchAll(/\{(\w+)\}/g)].map(([, field]) => field!);
     expect(fieldsOf(type)).toEqual(expect.arrayContaining(named));
@@ -45,7 +45,7 @@ describe('an event as a sentence', () => {
     );
   });
 
-  it('says codes in words', () => {
+  it('shows codes such as COST as ordinary words', () => {
     const says = (type: string, data: object) =>
       describeEvent(
         { type, data: { enterpriseId: 'Fana Oil', ...data }, metadata: { actor: 'system' } } as never,

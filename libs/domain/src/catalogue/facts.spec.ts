@@ -8,7 +8,7 @@ import { enterpriseRegistered, happened, memberAdmitted, press, testAssociation 
 
 const stream = enterpriseStream(testAssociation, press);
 
-describe('facts', () => {
+describe('the facts derived from events', () => {
   it('are declared for every event type, even if there are none', () => {
     const types = [LogRestored, ...allEvents].map(({ type }) => type);
     expect(Object.keys(factTable).sort()).toEqual(types.sort());
@@ -37,7 +37,7 @@ describe('facts', () => {
   });
 });
 
-describe('the catalogue', () => {
+describe('the catalogue of aggregates, commands and events', () => {
   it('has one aggregate per stream category', () => {
     const categories = allAggregates.map(({ category }) => category);
     expect(new Set(categories).size).toBe(categories.length);

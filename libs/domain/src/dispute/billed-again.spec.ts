@@ -3,7 +3,7 @@ import { article, Disputes, etb, memberId, RoundStory } from '../testing';
 
 const ama = memberId(1);
 
-it('After any rebilling of a round, a member owes the decided amount plus what its bill has risen since', () => {
+it('After a disputed round is billed again, a member owes the decided amount plus any later rise of its bill', () => {
   const property = fc.property(fc.array(fc.integer({ min: 1, max: 16 }), { maxLength: 5 }), (corrections) => {
     const story = new RoundStory()
       .agreed([article('SALT', '10')])

@@ -30,7 +30,7 @@ function loweredBill(birr = 4_000) {
 }
 
 describe('The decision on a disputed bill', () => {
-  it('also counts for the bill after the supplier’s invoice was corrected, however often', () => {
+  it('still applies after the supplier’s invoice was corrected, however often', () => {
     const { corrects, losses } = loweredBill();
     expect([corrects(28_500), losses()]).toEqual([
       [4_000, 19_000, 0],
@@ -44,7 +44,7 @@ describe('The decision on a disputed bill', () => {
     expect(corrects(28_500)).toEqual([4_000, 19_000, 0]);
   });
 
-  it('also counts if the corrected invoices have other numbers', () => {
+  it('still applies if the corrected invoices have other numbers', () => {
     const { story, voidsInvoice, losses } = loweredBill();
     for (const number of ['B-1', 'C-1']) {
       voidsInvoice();
@@ -54,7 +54,7 @@ describe('The decision on a disputed bill', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('also counts if the corrected invoice is approved before the wrong one is voided', () => {
+  it('still applies if the corrected invoice is approved before the wrong one is voided', () => {
     const { story, losses } = loweredBill();
     const wrong = story.purchase.invoices.keySeq().first()!;
     story.invoice([{ kind: 'GOODS', minor: 27_000_00 }], 'B-1');
@@ -63,7 +63,7 @@ describe('The decision on a disputed bill', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('also counts if the supplier credits the whole invoice and sends a new one', () => {
+  it('still applies if the supplier credits the whole invoice and sends a new one', () => {
     const { story, losses } = loweredBill();
     const lines = [{ kind: 'GOODS' as const, minor: 28_500_00 }];
     story.invoice(lines, 'N-1', { credits: story.purchase.invoices.keySeq().first()! });

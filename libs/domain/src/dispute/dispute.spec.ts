@@ -196,8 +196,8 @@ describe('A dispute about a bill', () => {
   });
 });
 
-describe('A dispute can’t be misused', () => {
-  it('by repeating it: a bill is decided once, and is due again after 30 days without a decision', () => {
+describe('Safeguards of a dispute', () => {
+  it('a bill can’t be disputed twice at a time, after a decision or too late, and disputes lapse in 30 days', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     expect(code(disputes.opens(line))).toBe('DISPUTED_ALREADY');
@@ -211,7 +211,7 @@ describe('A dispute can’t be misused', () => {
     expect(code(disputes.opens({ ...line, dueAt }))).toBe('DISPUTE_TOO_LATE');
   });
 
-  it('by ending it in the member’s name: that needs a paper, and the member can dispute again', () => {
+  it('a coordinator needs a signed paper to withdraw a member’s dispute, and the member can dispute again', () => {
     const { disputes, line } = billed();
     const opened = disputes.opens(line);
     disputes.adds(opened, coordinator);
@@ -222,7 +222,7 @@ describe('A dispute can’t be misused', () => {
     expect(disputes.at(opened).parties.has(coordinator)).toBe(true);
   });
 
-  it('by changing an outcome that another person is about to approve', () => {
+  it('no other outcome can be proposed while one waits for approval', () => {
     const { disputes, line } = billed();
     const opened = disputes.opens(line);
     const proposed = disputes.proposes(opened, { amount: etb(700) });
@@ -231,7 +231,7 @@ describe('A dispute can’t be misused', () => {
     expect(code(disputes.proposes(opened, { amount: etb(0) }))).toBeUndefined();
   });
 
-  it('by an interested mediator: nobody decides who made a statement, recorded the bill or acts for a member', () => {
+  it('nobody can mediate who made a statement, recorded the bill or acts for a member', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     story.uses(2, tomorrow(15), tomorrow(16));
@@ -246,7 +246,7 @@ describe('A dispute can’t be misused', () => {
     expect(code(disputes.proposes(opened, { amount: etb(801) }))).toBe('ABOVE_DISPUTED');
   });
 
-  it('for another member: it needs that member’s consent or signed paper', () => {
+  it('opening one for a member needs that member’s mandate or signed paper', () => {
     const { disputes, line } = billed();
     expect(code(disputes.opens(line, {}, delegateOf(memberId(2))))).toBe('NO_MANDATE');
     expect(code(disputes.opens(line, {}, coordinator))).toBe('EVIDENCE_NEEDED');

@@ -14,7 +14,7 @@ const evolve = evolveByType<Lamp, LampEvent>(table);
 const happened = (event: LampEvent) => event as RecordedEvent<LampEvent>;
 const absent: Lamp = { status: 'ABSENT' };
 
-describe('a table of folds', () => {
+describe('evolveByType', () => {
   it('creates, changes and keeps a state', () => {
     const hung = evolve(absent, happened({ type: 'Hung', data: {} }));
     const on = evolve(hung, happened({ type: 'Switched', data: { to: 'ON' } }));
@@ -22,7 +22,7 @@ describe('a table of folds', () => {
     expect(evolve(on, happened({ type: 'Dusted', data: {} }))).toBe(on);
   });
 
-  it('ignores events of a stream that was never opened', () => {
+  it('throws ImpossibleHistory for an event of a stream that was never opened', () => {
     expect(() => evolve(absent, happened({ type: 'Dusted', data: {} }))).toThrow(ImpossibleHistory);
   });
 

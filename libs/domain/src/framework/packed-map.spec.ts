@@ -13,7 +13,7 @@ const text = fc.constantFrom(...texts);
 const byGroup = ({ group }: Value): string => group;
 const sorted = (values: Iterable<Value>): string[] => [...values].map((value) => JSON.stringify(value)).sort();
 
-it('A map answers like a plain one, whichever entries are packed and set again', () => {
+it('A PackedMap gives the same lookups as a plain Map, whichever entries are packed and set again', () => {
   expect(hash('Aa')).toBe(hash('BB'));
   const change = fc.oneof(fc.record({ key: text, group: text }), fc.array(text));
   const property = fc.property(fc.array(change, { maxLength: 30, size: 'max' }), (changes) => {

@@ -45,7 +45,7 @@ function loses(story: AssetStory, birr: number): string {
 
 const owed = (story: AssetStory) => [first, sixth, programme].map((party) => story.owes(party) / 100);
 
-describe('money that was raised for an asset that never came', () => {
+describe('money that was raised for an asset that was never delivered', () => {
   it('is refunded to the grantor first, and a member that had not paid owes its part of the loss', () => {
     const story = raised();
     loses(story, 150_000);
@@ -158,7 +158,7 @@ describe('a funding that is cancelled', () => {
   });
 });
 
-it('a grant without an account is not offset by a cost without a supplier', () => {
+it('a grant from a grantor without an account is not settled by a cost that has no supplier', () => {
   const story = new AssetStory().opensFunding(900);
   story.grants(500);
   story.does(RecordAssetCost, { category: 'OTHER', variable: false, amount: etb(500) });

@@ -32,7 +32,7 @@ describe('the facts of a funding record', () => {
     expect(facts(story, 'exposure').at(-1)).toMatchObject({ value: etb(0) });
   });
 
-  it('a tie between the owners once the target is reached', () => {
+  it('a tie between the members who pledged, once the target is reached', () => {
     const story = opened();
     story.pledges(1, 400);
     story.pledges(2, 600);
@@ -55,7 +55,7 @@ describe('the facts of a funding record', () => {
     expect(facts(story, 'tie')).toEqual([]);
   });
 
-  it('the pledge, then the lower call, then the member’s part of the loss if the asset never comes', () => {
+  it('the pledge, then the lower amount called, then the member’s part of the loss if the funding is cancelled', () => {
     const story = opened();
     for (const member of [1, 2]) story.pledges(member, 1000);
     story.does(CloseFunding, {});

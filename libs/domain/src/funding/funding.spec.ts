@@ -57,7 +57,7 @@ describe('a pledge', () => {
     expect(eventsOfType(story, 'ContributionCalled')).toEqual([]);
   });
 
-  it('is never given by a broker, nor without a mandate', () => {
+  it('can’t be made without a mandate, or by a cluster development agent', () => {
     const story = opened();
     expect(story.pledges(1, 300, delegateOf(memberId(2))).refusal?.code).toBe('NO_MANDATE');
     story.grant(delegateOf(memberId(1)), 'CDA');
@@ -70,7 +70,7 @@ describe('a pledge', () => {
     expect(story.pledges(9, 300).refusal?.code).toBe('NOT_A_MEMBER');
   });
 
-  it('is an amount in the asset’s currency while funding is open', () => {
+  it('must be a positive amount in the asset’s currency, made while the funding is open', () => {
     expect(new AssetStory().pledges(1, 300).refusal?.code).toBe('FUNDING_CLOSED');
     const story = opened();
     expect(story.pledges(1, 0).refusal?.code).toBe('AMOUNT_NOT_POSITIVE');
@@ -134,7 +134,7 @@ describe('a grant', () => {
   });
 });
 
-describe('funding', () => {
+describe('the funding of a joint action', () => {
   it('calls every pledge when the target is reached at the deadline, grants included', () => {
     const story = opened();
     story.pledges(2, 250);
@@ -176,7 +176,7 @@ describe('funding', () => {
     expect(funds(story.id)).toBe('NOTHING_TO_FUND');
   });
 
-  it('leaves nobody owing anything below the target', () => {
+  it('charges nobody if the target is not reached by the deadline', () => {
     const story = opened();
     story.pledges(1, 999);
     expect(story.tries(CloseFunding, {}).refusal?.code).toBe('TARGET_NOT_REACHED');
@@ -193,7 +193,7 @@ describe('funding', () => {
     expect(story.tries(CloseFunding, {}).refusal?.code).toBe('FUNDING_CLOSED');
   });
 
-  it('is opened for an amount and a time ahead, one at a time', () => {
+  it('needs a positive target and a future deadline, and only one can be open at a time', () => {
     const story = new AssetStory().at(monday('09:00'));
     const opens = (target: Money, until = closesAt, actor: PersonId = coordinator) =>
       story.tries(OpenFunding, { target, closesAt: until }, actor).refusal?.code;
@@ -204,7 +204,7 @@ describe('funding', () => {
     expect(opens(etb(1))).toBe('FUNDING_OPEN');
   });
 
-  it('can be opened again once all calls are paid', () => {
+  it('can be opened again only once all called contributions are paid', () => {
     const story = called();
     const opens = () => story.tries(OpenFunding, { target: etb(5), closesAt }).refusal?.code;
     expect(opens()).toBe('CONTRIBUTIONS_OUTSTANDING');
@@ -221,7 +221,7 @@ function called(): AssetStory {
   return story;
 }
 
-describe('a contribution', () => {
+describe('a member’s contribution to a funding', () => {
   it('is charged to the member’s account, and recorded as received when it is paid', () => {
     const story = called();
     const account = accountStream(testAssociation, memberId(1));
@@ -265,7 +265,7 @@ describe('a contribution', () => {
     expect(gives()).toBeUndefined();
   });
 
-  it('is reported as paid only by its account, once, and not for other charges', () => {
+  it('is marked as paid only by the system, once, and only for its own charge', () => {
     const story = called();
     const { fundingId, enterpriseId, chargeId } = eventsOfType(story, 'ContributionCalled')[0]!
       .data as unknown as Called;

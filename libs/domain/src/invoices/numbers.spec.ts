@@ -11,7 +11,7 @@ describe('The numbers of members’ invoices', () => {
         .does(NumberInvoices, { action: { kind: 'bulkPurchase', id }, billingId, count }, systemActor)
         .events.map(({ data }) => printedNumber(data['series'] as string | undefined, data['first'] as number));
 
-  it('follow each other without gaps in each book, and a billing gets its numbers once', () => {
+  it('have no gaps within a book, and a repeated billing gets no new ones', () => {
     const number = numbering(new Story());
     expect(number('a', 600)).toEqual(['000001']);
     expect(number('a', 600)).toEqual([]);

@@ -128,7 +128,7 @@ describe('a withdrawal that a coordinator recorded from a signed paper', () => {
     expect(story.purchase.confirmation?.shares.has(first)).toBe(false);
   });
 
-  it('takes effect at once if the member only had a demand', () => {
+  it('takes effect at once if the member had a demand but no commitment', () => {
     const { events } = new PurchaseStory().demand().does(WithdrawFromPurchase, withdrawal, coordinator);
     expect(events.map(({ type }) => type)).toEqual(['DemandWithdrawn', 'InvitationDeclined']);
   });

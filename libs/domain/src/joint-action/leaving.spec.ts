@@ -66,7 +66,7 @@ describe('A member that leaves during a purchase', () => {
     expect(story.charge().owes(leaver)).toBe(9_000_00);
   });
 
-  it('can commit again after it is admitted again, and keeps that when processes start over', () => {
+  it('can commit again after readmission, and a replay of the processes keeps that commitment', () => {
     const story = new PurchaseStory().commit();
     leaves(story);
     story.does(AdmitMember, { enterpriseId: leaver });
@@ -88,7 +88,7 @@ describe('A member that leaves while it has booked a machine', () => {
     expect(story.facts('obligationDischarged')).toMatchObject([{ enterprise: leaver, outcome: neutral }]);
   });
 
-  it('still returns what it has, and pays for it', () => {
+  it('can still return the machine that it is using, and is billed for the use', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, tomorrow(8), tomorrow(10));
     leaves(story.handsOver(bookingId, tomorrow(8)));
@@ -104,7 +104,7 @@ describe('A member that leaves while it has booked a machine', () => {
     expect([asMember, asOutsider].map((id) => story.booking(id)!.status)).toEqual(['LAPSED', 'CONFIRMED']);
   });
 
-  it('leaves a run that members can still join', () => {
+  it('is removed from a joint run that is still open for joining', () => {
     const story = new AssetStory();
     const times = { start: tomorrow(14), end: tomorrow(18), joiningEndsAt: tomorrow(12) };
     const sizes = { capacity: kg('1000'), minimum: kg('300'), estimatedCost: etb(1_000) };
@@ -153,7 +153,7 @@ describe('A member that leaves while money is raised', () => {
     expect([story.owes(leaver), story.owes(second)]).toEqual([0, 1_000_00]);
   });
 
-  it('still owes what was called', () => {
+  it('still owes a contribution that was called before it left', () => {
     const story = pledged();
     story.does(CloseFunding, {});
     leaves(story);
@@ -161,8 +161,8 @@ describe('A member that leaves while money is raised', () => {
   });
 });
 
-describe('A member that leaves', () => {
-  it('founds no consortium for which it signed, but keeps the shares of one that is founded', () => {
+describe('A member that leaves the association', () => {
+  it('is dropped as a founder of a proposed consortium, but keeps its shares in a founded one', () => {
     const [proposed, founded] = [new ConsortiumStory({ until: 'PROPOSED' }), new ConsortiumStory()];
     for (const member of proposed.members) proposed.signs(member);
     for (const story of [proposed, founded]) leaves(story);

@@ -11,7 +11,7 @@ const oil = {
 };
 
 describe('a cluster', () => {
-  it('is created by a coordinator under an id that the command gives', () => {
+  it('is created by a coordinator, and a repeated command records nothing', () => {
     const outcome = given().known(known).when(CreateCluster, oil);
     outcome.then({
       type: 'ClusterCreated',
@@ -20,7 +20,7 @@ describe('a cluster', () => {
     outcome.next.when(CreateCluster, oil).then();
   });
 
-  it('is not created by others', () => {
+  it('can’t be created by a person without a role', () => {
     given().known(known).when(CreateCluster, oil, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
@@ -28,7 +28,7 @@ describe('a cluster', () => {
     given().when(CreateCluster, oil).refuses('NOT_FOUND');
   });
 
-  it('moves from stage to stage', () => {
+  it('records the old and the new stage when its stage is changed', () => {
     given(clusterCreated)
       .known(known)
       .when(ChangeClusterStage, { clusterId: oilCluster, stage: 'UNDERPERFORMING' })
@@ -38,14 +38,14 @@ describe('a cluster', () => {
       });
   });
 
-  it('is not moved by others', () => {
+  it('can’t have its stage changed by a person without a role', () => {
     given(clusterCreated)
       .known(known)
       .when(ChangeClusterStage, { clusterId: oilCluster, stage: 'PERFORMING' }, { actor: stranger })
       .refuses('NOT_PERMITTED');
   });
 
-  it('does not move to the stage it has moved to already', () => {
+  it('can’t be changed to the stage that it already has', () => {
     const outcome = given(clusterCreated)
       .known(known)
       .when(ChangeClusterStage, { clusterId: oilCluster, stage: 'PERFORMING' });

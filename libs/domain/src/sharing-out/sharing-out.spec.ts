@@ -64,7 +64,7 @@ function shared(story: AssetStory): Record<EnterpriseId, number> {
   ) as Record<EnterpriseId, number>;
 }
 
-describe('a surplus', () => {
+describe('the surplus of a joint action', () => {
   it('is the income that was paid less costs, and leaves out unpaid bills', () => {
     const story = pays(new AssetStory(hourly), [1, 4]);
     uses(story, [2, 3]);
@@ -78,7 +78,7 @@ describe('a surplus', () => {
     });
   });
 
-  it('is refused if nothing is left, with the figures', () => {
+  it('can’t be proposed if nothing is left, and the refusal gives income and spending', () => {
     const story = uses(new AssetStory(hourly), [1, 4]);
     expect(proposes(story).refusal?.code).toBe('NOTHING_TO_SHARE_OF');
     spends(story, 100);
@@ -121,7 +121,7 @@ describe('a surplus', () => {
     expect(shared(story)).toEqual({ [third]: 2000 });
   });
 
-  it('needs members to share it, and leaves out other payers', () => {
+  it('goes only to members, and can’t be proposed if only non-members have paid', () => {
     const story = new AssetStory({ ...hourly, rules: { nonMembers: true } });
     story.admit(memberId(9));
     pays(story, [9, 2]);
@@ -134,7 +134,7 @@ describe('a surplus', () => {
     expect(shared(story)).toEqual({ [first]: 3000 });
   });
 
-  it('is approved by another person, and never by a broker', () => {
+  it('is approved by another person, and never by a cluster development agent', () => {
     const story = pays(new AssetStory(hourly), [1, 4]);
     expect(approves(story).refusal?.code).toBe('NOT_FOUND');
     proposes(story);

@@ -50,7 +50,7 @@ test('costRecovery of a borrowed machine counts running costs, and no depreciati
   expect(costRecovery(month)).toMatchObject({ income: usd(163_90), recovery: '1.951190', ...breakEven });
 });
 
-test('the break-even tariff follows (F + v·h)/h', () => {
+test('the break-even tariff is fixed plus variable costs, divided by the hours of use', () => {
   const variable = (hours: number) => usd(hours * 1_50);
   for (const hours of [1, 250, 2_000]) {
     const figure = costRecovery({ ...year, variable: variable(hours), usedHours: new Decimal(hours) });
@@ -69,7 +69,7 @@ test('joint runs count as income and as cost, and do not change the break-even t
   expect(figure).toMatchObject({ result: usd(350_00), recovery: '1.081395', breakEvenPerHour: '9.500000' });
 });
 
-test('a loss is shown as it is', () => {
+test('costRecovery gives a negative result if costs exceed income', () => {
   const figure = costRecovery({ ...year, usage: { members: usd(100_00), others: usd(0) }, fees: usd(0) });
   expect(figure).toMatchObject({ result: usd(-3_700_00), recovery: '0.026316' });
 });

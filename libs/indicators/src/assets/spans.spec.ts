@@ -8,11 +8,11 @@ const spans = (...hours: (readonly [number, number])[]): Period[] =>
   hours.map(([from, until]) => ({ from: at(from), until: at(until) }));
 const at = (hour: number) => instant(Date.UTC(2026, 0, 1, hour));
 
-test('overlapping time is counted once', () => {
+test('mergePeriods joins overlapping and adjacent periods, and drops empty ones', () => {
   expect(mergePeriods(spans([9, 11], [8, 10], [11, 12], [14, 14]))).toEqual(spans([8, 12]));
 });
 
-test('the intersection and the difference of spans are spans', () => {
+test('intersection gives the time that two lists of periods share, and difference the rest of the first', () => {
   const [open, down] = [mergePeriods(spans([8, 12], [14, 18])), mergePeriods(spans([7, 9], [11, 15], [18, 19]))];
   expect(intersection(open, down)).toEqual(spans([8, 9], [11, 12], [14, 15]));
   expect(difference(open, down)).toEqual(spans([9, 11], [15, 18]));

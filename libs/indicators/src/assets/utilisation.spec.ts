@@ -17,7 +17,7 @@ const unused: TimeOfAsset = {
   bookings: { due: 0, missed: 0 },
 };
 
-test('a day of ten open hours with two of maintenance, two of downtime, three of use and one of a joint run', () => {
+test('utilisation is 2/3 for a day of ten open hours: two of maintenance, two of downtime and four in use', () => {
   const figure = utilisation(
     {
       ...unused,
@@ -50,7 +50,7 @@ test('a day of ten open hours with two of maintenance, two of downtime, three of
   });
 });
 
-test('a month of 252 open hours with 22 of downtime, of which 19 were used', () => {
+test('utilisation is 19 of 230 hours for a month of 252 open hours with 22 of downtime', () => {
   const month = {
     ...unused,
     open: [hours(0, 252)],

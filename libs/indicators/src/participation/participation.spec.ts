@@ -105,7 +105,7 @@ describe('An obligation is fulfilled', () => {
     expect(fulfilled(facts)).toBe(expected);
   });
 
-  test('at the time of its last part, and not before', () => {
+  test('when its last part is paid, and not before', () => {
     const facts = [
       owes('abebe', 'o'),
       shows('abebe', 'o', { share: '0.5', on: 3 }),
@@ -115,7 +115,7 @@ describe('An obligation is fulfilled', () => {
   });
 });
 
-test('each member has own counts: actions by step, and obligations fulfilled of those due', () => {
+test('participation counts each member’s actions by funnel step, and its fulfilled obligations among those due', () => {
   const second = { action: purchase('bp2') };
   const facts = [
     ...purchaseOfFive,
@@ -151,12 +151,12 @@ test('paymentsOnTime does not count payments that came late within the grace per
   expect(view(facts, 40).members[0]).toMatchObject({ obligations: { k: 3, n: 3 }, paymentsOnTime: { k: 1, n: 3 } });
 });
 
-test('an obligation fulfilled before it is due counts already', () => {
+test('an obligation that is fulfilled early counts before its due date', () => {
   const facts = [owes('abebe', 'o', { due: 20 }), shows('abebe', 'o', { on: 2 }), owes('abebe', 'p', { due: 20 })];
   expect(view(facts, 5).members[0]!.obligations).toMatchObject({ k: 1, n: 1 });
 });
 
-test('the states of single members add up to the association', () => {
+test('merging the participation states of all members gives the state of the association', () => {
   const of = (who: string) =>
     fold(
       participation,
@@ -188,7 +188,7 @@ describe('The participation rate', () => {
     expect(rate(state, pays('chala', 60), { minimumMembershipShare: '0.1' })).toMatchObject({ k: 1, n: 4 });
   });
 
-  test('never has in its denominator who was no member in the period at all', () => {
+  test('leaves out of its denominator an enterprise that was never a member in the period', () => {
     const state = members(membership('abebe', -50), membership('abebe', -1, false), membership('bekele', 0));
     expect(rate(state, [], { minimumMembershipShare: '0' })).toMatchObject({ k: 0, n: 1 });
   });
@@ -212,7 +212,7 @@ describe('The participation rate', () => {
     expect(rate(state, [...facts, invited('bekele'), invited('chala')])).toEqual(rate(state, facts));
   });
 
-  test('of an association without members is undefined', () => {
+  test('is null for an association without members', () => {
     expect(rate({}, pays('abebe', 10))).toEqual({ k: 0, n: 0, value: null });
   });
 

@@ -10,8 +10,8 @@ const recorded = (...all: readonly Bill[]) =>
 
 const punctual = [-1, 0, 1].map((month) => ({ month, minor: 100_00 }));
 
-describe('A member’s forecasts', () => {
-  test('are the figures that were published when each month began, with what the member then kept', () => {
+describe('The forecasts of a member’s reliability', () => {
+  test('pair the figure at the start of each month with that month’s outcome', () => {
     const facts = recorded(...punctual, { month: 2, minor: 100_00, late: 15 }, { month: 3, minor: 100_00 });
     const before = (months: number, day: string) =>
       Number(figureOf(facts.slice(0, 2 * months), day as typeof firstOfMay).expected);
@@ -39,11 +39,11 @@ describe('A member’s forecasts', () => {
   });
 });
 
-describe('The check of forecasts', () => {
+describe('forecastCheck', () => {
   const times = (length: number, forecast: Forecast) => Array.from({ length }, () => forecast);
   const good = [...times(9, { expected: 0.9, outcome: 1 }), { expected: 0.9, outcome: 0 }];
 
-  test('says how often members with 0.9 really paid', () => {
+  test('compares a forecast of 0.9 with how often those members really paid', () => {
     const check = forecastCheck([good, good, good], firstOfMay);
     expect(check).toMatchObject({ n: 30, members: 3, squaredError: '0.090000', squaredErrorOfMean: '0.090000' });
     expect(check.bands[0]).toMatchObject({
@@ -54,7 +54,7 @@ describe('The check of forecasts', () => {
     });
   });
 
-  test('says nothing of too few forecasts, or of too few members', () => {
+  test('gives no figures for too few forecasts or too few members', () => {
     for (const few of [[good, good, good.slice(1)], [good, [...good, ...good]], []])
       expect(forecastCheck(few, firstOfMay)).toMatchObject({
         squaredError: null,

@@ -26,7 +26,7 @@ function promise(of: 'BOOKING' | 'RETURN' | 'QUANTITY', outcome: string): Fact[]
   ];
 }
 
-describe('A member’s record', () => {
+describe('A member’s reliability record', () => {
   test('counts what was kept, and says what was late or broken', () => {
     const record = recordFrom([
       ...bills({ month: 0, minor: 3_00, late: 'never', id: 'old' }, { month: 1, minor: 5_00, late: 12 }),

@@ -15,8 +15,8 @@ const figure = (facts: readonly Fact[]) => figureOf(facts, asOf, { minimumObserv
 const expected = (facts: readonly Fact[]) => Number(figure(facts).expected);
 const holds = <Values>(property: fc.IProperty<Values>) => fc.assert(property, { seed: 53, numRuns: 200 });
 
-describe('For any history of bills', () => {
-  test('the scale of the currency changes nothing', () => {
+describe('The reliability figure, for any history of bills:', () => {
+  test('multiplying all amounts by one factor changes nothing', () => {
     holds(
       fc.property(history, fc.integer({ min: 2, max: 100_000 }), (past, factor) => {
         const scaled = past.map((one) => ({ ...one, minor: one.minor * factor }));
@@ -61,7 +61,7 @@ describe('For any history of bills', () => {
     );
   });
 
-  test('a month of punctual bills adds at most 1 / (r + s + 2)', () => {
+  test('a month of punctual bills raises it by at most 1 / (evidence + 2)', () => {
     holds(
       fc.property(history, fc.array(amount, { maxLength: 20 }), (past, amounts) => {
         const before = figure(bills(...past));

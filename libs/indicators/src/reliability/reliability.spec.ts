@@ -19,7 +19,7 @@ const goodYear = bills(...Array.from({ length: 12 }, (_, n) => ({ month: n - 9, 
 const inApril = (number: number, minor: number) =>
   bills(...Array.from({ length: number }, () => ({ month: 4, minor })));
 
-describe('Reliability', () => {
+describe('A member’s reliability figure', () => {
   test('is high for a member that pays small bills on time, as for one that pays large ones', () => {
     expect(figureOf(punctual(11_44))).toEqual({
       enterpriseId: 'abebe',
@@ -53,7 +53,7 @@ describe('Reliability', () => {
     expect(figureOf([...slipping(), ...inApril(20, 2_000_00)]).expected).toBe('0.691648');
   });
 
-  test('falls further for a large default than for a usual one, but by twelve months at most', () => {
+  test('falls further for a large default than for a usual one, which weighs as twelve months at most', () => {
     const after = (minor: number) => figureOf([...goodYear, ...bill({ month: 3, minor, late: 'never' })]);
     expect(figureOf(goodYear)).toMatchObject({ kept: '7.505472', expected: '0.968439' });
     expect(after(20_000_00).expected).toBe('0.876255');
@@ -83,7 +83,7 @@ describe('Reliability', () => {
     expect(figureOf([...excused, excuses('march', false)])).toEqual(figureOf(slipping()));
   });
 
-  test('is published from the minimum of months on, however many bills there are', () => {
+  test('is published only with enough months of bills, however many bills there are', () => {
     const twoMonths = [...bill({ month: 3, minor: 1_00 }), ...inApril(20, 1_00)];
     const unpublished = { status: 'INSUFFICIENT_EVIDENCE', expected: null, low: null, high: null, goodRecord: false };
     expect(figureOf(twoMonths)).toMatchObject({ ...unpublished, n: 21, months: 2 });
@@ -97,7 +97,7 @@ describe('Reliability', () => {
     expect(figureOf(early, instant('2026-06-01'))).toMatchObject({ months: 1, evidence: '1.000000' });
   });
 
-  test('gives no good record while a bill is overdue within its grace period, or dues are', () => {
+  test('gives no good record while a bill or dues are overdue, even within the grace period', () => {
     const dues = { obligation: 'dues', enterprise: abebe, dueAt: fifteenth(4), value: money(5_00, 'ETB') };
     const owed = [bill({ month: 4, minor: 1_00, late: 'open' }), [fact({ fact: 'otherDebt', ...dues, unpaid: 5_00 })]];
     for (const debt of owed) {
@@ -135,7 +135,7 @@ describe('Reliability', () => {
     });
   });
 
-  test('sees at a point in time only what was observed by then', () => {
+  test('uses only outcomes that were observed by the date asked for', () => {
     const facts = [owes('abebe', 'o1', { due: 10 }), shows('abebe', 'o1', { on: 20, outcome: '0.666667' })];
     expect([figureOf(facts, day(19)).n, figureOf(facts, day(20)).n]).toEqual([0, 1]);
   });

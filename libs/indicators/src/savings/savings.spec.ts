@@ -77,7 +77,7 @@ describe('Savings', () => {
     expect(only([...journey, other]).leakage).toMatchObject({ n: 1, contracted: { minor: 1_200_000 } });
   });
 
-  test('the rate of several members is weighed by what they would have paid, not a mean of rates', () => {
+  test('the savings rate of several members is weighted by their baseline costs, not a mean of their rates', () => {
     const figure = only([
       saves('REALISED', 'abebe', 100, 10_000, 9_000),
       saves('REALISED', 'chala', 900, 90_000, 88_000),
@@ -90,7 +90,7 @@ describe('Savings', () => {
     expect([formatMoney(realised!.saving), realised!.rate]).toEqual(['-150.00', '-0.150000']);
   });
 
-  test('without a baseline cost there is no rate', () => {
+  test('the savings rate is null if the baseline cost is zero', () => {
     expect(only([saves('REALISED', 'abebe', 0, 0, 25)]).realised).toMatchObject({ n: 1, rate: null });
   });
 
@@ -109,7 +109,7 @@ describe('Savings', () => {
     ]);
   });
 
-  test('the latest fact for a member, action, stage and basis counts', () => {
+  test('only the latest saving fact counts for each member, action, stage and basis', () => {
     const figure = only([saves('REALISED', 'abebe', 500, 50_000, 45_500), ...journey]);
     expect(figure.realised).toMatchObject({ n: 1, saving: { minor: 900_000 } });
   });
@@ -142,7 +142,7 @@ describe('Savings', () => {
     expect(figure.verified).toMatchObject({ n: 1, saving: { minor: 900_000 } });
   });
 
-  test('states of single parts add up to the association', () => {
+  test('merging the savings states of actions and members gives the state of the association', () => {
     const elsewhere = saves('REALISED', 'abebe', 10, 1_000, 900, { action: purchase('bp2') });
     const other = saves('REALISED', 'chala', 10, 1_000, 900);
     const merged = mergeStates([journey, [elsewhere], [other]].map((facts) => fold(savings, facts)));
@@ -150,7 +150,7 @@ describe('Savings', () => {
     expect(savings.view(merged, day(0))[0]?.realised).toMatchObject({ n: 3, saving: { minor: 920_000 } });
   });
 
-  test('a total is exact again after amounts that overflow a number', () => {
+  test('a savings total stays exact after amounts beyond the safe integers are added and removed', () => {
     const sums = (baselineCost: number) =>
       sumsOf(Object.values(fold(savings, [saves('REALISED', 'abebe', 1, baselineCost, 0)])));
     const small = sums(7);
@@ -160,11 +160,11 @@ describe('Savings', () => {
     expect(large.reduce((total, one) => changedSums(total, one, {}), all)).toEqual(small);
   });
 
-  test('there is no figure without savings', () => {
+  test('the savings view is empty without saving facts', () => {
     expect(view([])).toEqual([]);
   });
 
-  test('contracted less realised is always volume plus price, to the minor unit', () => {
+  test('contracted less realised savings always equals volume leakage plus price leakage, to the minor unit', () => {
     const birr = fc.integer({ min: 0, max: 1e9 }).map((santim) => santim / 100);
     const part = fc.record({ kg: fc.nat(5000), accepted: fc.nat(5000), costs: fc.tuple(birr, birr, birr, birr) });
     fc.assert(

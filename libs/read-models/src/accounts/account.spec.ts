@@ -84,8 +84,8 @@ describe('A member’s statement', () => {
   });
 });
 
-describe('A debt', () => {
-  it('is due, overdue and settled as time and payments have it, and open again when a payment bounces', async () => {
+describe('A debt in the read model of accounts', () => {
+  it('changes from due to overdue to settled, and is open again when its payment bounces', async () => {
     const story = charged();
     const dueAt = later(story.world.now, days(30));
     const [due] = await itemsOf(story, { party: first, open: true });
@@ -141,7 +141,7 @@ describe('A debt', () => {
   });
 });
 
-it('A debt in another book is kept apart', async () => {
+it('Items can be filtered by book, so that a debt to a consortium is listed apart', async () => {
   const story = charged();
   const action = { kind: 'consortium', id: 'consortium_press' };
   const owed = { party: { kind: 'MEMBER' as const, id: first }, itemId: 'charge_there', action, amount: etb(5) };
@@ -236,7 +236,7 @@ describe('The books of an association', () => {
     expect(await openAt(february)).toEqual([dealer, [first, etb(500)], [supplierId, etb(300)]]);
   });
 
-  it('have a statement for each party and period, which goes on from the balance before', async () => {
+  it('give a statement for each party and period, with a running balance', async () => {
     const page = await read((accounts) => accounts.statement(first, { first: 10 }, { from: tomorrow(0) }));
     expect(page.entries.map(({ amount, balance }) => [amount, balance])).toEqual([
       [etb(2_000), etb(2_000)],

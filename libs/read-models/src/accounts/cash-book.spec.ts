@@ -5,7 +5,7 @@ import { lookAt } from '../testing/look-at';
 import { agedDebts, type CashBookLine, type ItemDocument } from '.';
 
 describe('The cash book', () => {
-  it('follows the accounting days, keeps a transfer in one line, and continues its balances on every page', async () => {
+  it('lists lines by accounting date, shows a transfer as one line, and carries balances across pages', async () => {
     const story = new PurchaseStory().charge();
     const start = story.world.now;
     story.wait(10).pay(memberId(1), 500_00, { through: 'CASH', paidAt: later(start, days(5)) });
@@ -27,7 +27,7 @@ describe('The cash book', () => {
   });
 });
 
-it('Debts are aged by full and begun days, and a disputed one is not due', () => {
+it('The ageing report groups debts by days overdue, rounded up, and counts a disputed debt as not due', () => {
   const now = '2026-06-01T08:00:00.000Z' as Instant;
   const debt = (overdue: number, minor: number, disputeId: string | null = null) => {
     const item = { partyId: 'mill', inFavourOf: 'ASSOCIATION', open: money(minor, 'ETB'), since: 1, disputeId };

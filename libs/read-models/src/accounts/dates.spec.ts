@@ -48,7 +48,7 @@ describe('Accounting dates', () => {
     expect(await read((accounts) => balanceOf(accounts, `party:${supplierId}`, { datedUntil: day(3) }))).toBe(-5_00);
   });
 
-  it('order a statement, its balances and its pages', async () => {
+  it('determine the order of a statement’s lines and running balances, across pages', async () => {
     const { story, read, day } = billed();
     story.wait(5).pay(member, 1_000_00, { paidAt: day(12) });
     story.pay(member, 500_00, { paidAt: day(3) });

@@ -52,7 +52,7 @@ describe('The list of purchases', () => {
     expect(own!.commitment!.status).toBe('WITHDRAWN');
   });
 
-  it('lists the newest first whatever has changed since, page by page, and only what was asked for', async () => {
+  it('lists the newest first even after an older one changed, page by page, and can be filtered by phase', async () => {
     const oldest = demanded();
     const [older, newest] = [demanded(oldest), demanded(oldest)];
     oldest.award();
@@ -67,11 +67,11 @@ describe('The list of purchases', () => {
   });
 });
 
-describe('A purchase in full', () => {
+describe('The details of a purchase', () => {
   const inFull = (story: PurchaseStory) =>
     lookAt(story, async ({ bulkPurchases }) => (await bulkPurchases.purchase(story.id))!);
 
-  it('tells how it came to its price: baseline, offer, award', async () => {
+  it('include the baseline, the offer, the award and the confirmed price', async () => {
     const { baselines, offers, award, confirmation } = await inFull(demanded().order());
     expect(baselines).toMatchObject([
       { status: 'VERIFIED', declaredById: coordinator, verifiedById: verifier, source: 'Price list' },
@@ -86,7 +86,7 @@ describe('A purchase in full', () => {
     });
   });
 
-  it('tells what was ordered, delivered, invoiced and shared', async () => {
+  it('include what was ordered, delivered, invoiced and allocated', async () => {
     const story = demanded().charge();
     const purchase = await inFull(story);
     expect(purchase.confirmation).toMatchObject({ supplierId, quantity: kg(300) });
@@ -98,7 +98,7 @@ describe('A purchase in full', () => {
     expect(action!.phase).toBe('SETTLING');
   });
 
-  it('contains no member’s id', async () => {
+  it('contain no member’s id', async () => {
     const story = demanded().charge();
     const listed = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.actions({ first: 1 }));
     const seen = JSON.stringify([await inFull(story), listed]);

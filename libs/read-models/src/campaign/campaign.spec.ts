@@ -5,7 +5,7 @@ describe('The open proposal of a campaign', () => {
   const open = (story: CampaignStory) =>
     lookAt(story, async ({ proposals }) => (await proposals.open({ first: 10 })).entries);
 
-  it('is the latest budget alone', async () => {
+  it('is only the latest budget if two were proposed', async () => {
     const story = new CampaignStory();
     for (const birr of [10, 20]) story.proposes({ name: 'Stands', amount: etb(birr) });
     expect(await open(story)).toMatchObject([{ kind: 'BUDGET', amount: etb(20) }]);

@@ -15,8 +15,8 @@ import { lookAt } from '../testing/look-at';
 
 const page = { first: 10 };
 
-describe('A consortium', () => {
-  it('is shown with its statutes, its officers and where it stands', async () => {
+describe('The read model of a consortium', () => {
+  it('shows its statutes, its officers and its phase', async () => {
     const story = new ConsortiumStory({ rulePackId: 'ethiopia_plc' }).elects();
     story.signs(memberId(1), 2);
     const [shown] = await lookAt(story, ({ consortia }) => consortia.consortiaById([story.id]));

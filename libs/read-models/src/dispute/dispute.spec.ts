@@ -25,8 +25,8 @@ function disputed() {
   return { story, disputes, opened, lineId: lineId! };
 }
 
-describe('A dispute', () => {
-  it('shows what was said and decided, and the item shows which dispute it waits for', async () => {
+describe('The read model of a dispute', () => {
+  it('shows its statements and outcomes, and the disputed item names the dispute', async () => {
     const { story, disputes, opened, lineId } = disputed();
     const { disputeId } = disputes.at(opened).of;
     await lookAt(story, async (models) => {

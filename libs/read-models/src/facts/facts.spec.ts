@@ -30,7 +30,7 @@ async function factsIn(indicators: IndicatorQueries, scope: Scope = {}) {
   return pages.flat();
 }
 
-describe('The facts', () => {
+describe('The stored facts', () => {
   it('are declared for every event type, even if there are none', () => {
     expect(Object.keys(factTable).sort()).toEqual([...allEvents, LogRestored].map(({ type }) => type).sort());
   });
@@ -49,7 +49,7 @@ describe('The facts', () => {
   });
 });
 
-describe('The figures', () => {
+describe('The indicators of an association', () => {
   const story = settled();
 
   it('give the participation funnel of the association and of one member', async () => {
@@ -133,7 +133,7 @@ describe('The figures', () => {
     });
   });
 
-  it('are refused where nothing is recorded', async () => {
+  it('are refused with NothingRecorded for an association without events', async () => {
     const nowhere = lookAt(story, (_, files) => files.of('samara' as typeof testAssociation).indicators.savings());
     await expect(nowhere).rejects.toBeInstanceOf(NothingRecorded);
   });
@@ -154,7 +154,7 @@ describe('The figures of a shared asset', () => {
   });
 });
 
-describe('Running totals', () => {
+describe('The running totals of indicators', () => {
   it('equal the figures computed from the facts, in any grouping', async () => {
     const story = bought();
     for (const _ of [2, 3]) bought(story);

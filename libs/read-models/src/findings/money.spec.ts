@@ -20,10 +20,10 @@ import { awarded, foundBy, newPaper, wait } from './findings.fixture';
 
 const member = memberId(1);
 
-describe('Payments', () => {
+describe('The finding LATE_PAYMENTS', () => {
   const paidDaysAgo = (story: Story, dayCount: number) => ({ paidAt: later(story.world.now, -days(dayCount)) });
 
-  it('are found if entered 15 days late without a paper, or 61 days late with one', async () => {
+  it('reports payments entered 15 days late without evidence, or 61 days late with it', async () => {
     const story = new Story();
     wait(story, 100);
     for (const minor of [5_000, 7_000]) story.pay(member, minor, paidDaysAgo(story, 15));
@@ -34,7 +34,7 @@ describe('Payments', () => {
     ]);
   });
 
-  it('are not found one day earlier, or if the entry was rejected', async () => {
+  it('does not report payments entered a day sooner, or rejected ones', async () => {
     const story = new Story();
     wait(story, 100);
     story.pay(member, 5_000, paidDaysAgo(story, 14));
@@ -47,16 +47,19 @@ describe('Payments', () => {
 it.each([
   [30, [{ subject: 'sealedBidsAbove', hours: 720 }]],
   [31, []],
-])('A limit that is ended and put back after %i days gives the findings %j', async (dayCount, expected) => {
-  const story = new Story({ rules: { sealedBidsAbove: etb(100_000) } });
-  const ruleChangeId = idIn(story.does(domain.ChangeRules, { sealedBidsAbove: etb(0) }), 'ruleChangeId');
-  story.does(domain.ConfirmRules, { ruleChangeId }, treasurer);
-  wait(story, dayCount);
-  story.does(domain.ChangeRules, { sealedBidsAbove: etb(100_000) });
-  expect(await foundBy('RULE_PUT_BACK', story)).toMatchObject(expected);
-});
+])(
+  'Removing the limit for sealed bids and restoring it after %i days gives the findings %j',
+  async (dayCount, expected) => {
+    const story = new Story({ rules: { sealedBidsAbove: etb(100_000) } });
+    const ruleChangeId = idIn(story.does(domain.ChangeRules, { sealedBidsAbove: etb(0) }), 'ruleChangeId');
+    story.does(domain.ConfirmRules, { ruleChangeId }, treasurer);
+    wait(story, dayCount);
+    story.does(domain.ChangeRules, { sealedBidsAbove: etb(100_000) });
+    expect(await foundBy('RULE_PUT_BACK', story)).toMatchObject(expected);
+  },
+);
 
-describe('A change before a payment', () => {
+describe('The finding CHANGE_BEFORE_PAYMENT', () => {
   const setAccount = ({ world }: Story) => {
     const stream = domain.associationStream(testAssociation);
     const data = { paymentAccountId: `payTo_${world.log.length}` };
@@ -70,7 +73,7 @@ describe('A change before a payment', () => {
   it.each([
     [7, [{ variant: 'PAY_TO_ACCOUNT', count: 1, amount: etb(70) }]],
     [8, []],
-  ])('of the account that members pay to, %i days before, gives the findings %j', async (dayCount, expected) => {
+  ])('for a change of the account that members pay to, %i days before a payment, is %j', async (dayCount, expected) => {
     const story = new Story();
     setAccount(story);
     story.pay(member, 5_000);
@@ -81,7 +84,7 @@ describe('A change before a payment', () => {
     expect(await foundBy('CHANGE_BEFORE_PAYMENT', story)).toMatchObject(expected);
   });
 
-  it('of a supplier’s telephone number is found when the supplier is paid', async () => {
+  it('reports a change of a supplier’s telephone number when the supplier is paid', async () => {
     const story = awarded(new Story()).charge().saves(10_000_000);
     const correction = { subjectId: supplierId, detail: 'PHONE', correctionId: 'correction_1' };
     story.world.tell(domain.supplierStream(testAssociation, supplierId), {
@@ -92,7 +95,7 @@ describe('A change before a payment', () => {
     expect(await foundBy('CHANGE_BEFORE_PAYMENT', story)).toMatchObject([{ variant: 'CONTACT', supplierId }]);
   });
 
-  it('of a delegate’s telephone number is found when the member gets money, and not when it pays', async () => {
+  it('reports a change of a delegate’s telephone number when the member gets money, and not when it pays', async () => {
     const story = new Story();
     const personId = delegateOf(member);
     const data = { personId, contactId: 'contact_1' };
@@ -108,7 +111,7 @@ describe('A change before a payment', () => {
   });
 });
 
-describe('Write-offs', () => {
+describe('The finding RELIEF_FOR_ONE_MEMBER', () => {
   /** Three debts of each of these members are written off. */
   function writtenOff(members: readonly string[]): Story {
     const story = new Story();
@@ -118,34 +121,34 @@ describe('Write-offs', () => {
     return story;
   }
 
-  it('are found when three gather on one member', async () => {
+  it('reports three write-offs for the same member', async () => {
     const found = await foundBy('RELIEF_FOR_ONE_MEMBER', writtenOff([member]));
     expect(found).toMatchObject([{ enterpriseId: member, count: 3, outOf: 3 }]);
   });
 
-  it('are not found when all members have as many', async () => {
+  it('reports nothing if all members have equally many write-offs', async () => {
     expect(await foundBy('RELIEF_FOR_ONE_MEMBER', writtenOff([1, 2, 3].map(memberId)))).toEqual([]);
   });
 });
 
-describe('Twenty approvals by the same two people', () => {
+describe('The finding SAME_APPROVERS, after twenty approvals by the same two people,', () => {
   function withPayments(story: Story): Story {
     for (let count = 0; count < 20; count++) story.pay(member, 1_000 + count);
     return story;
   }
 
-  it('are found where there are more officers', async () => {
+  it('is reported if there are other officers', async () => {
     const found = await foundBy('SAME_APPROVERS', withPayments(new Story()));
     expect(found).toMatchObject([{ personIds: [treasurer, secondTreasurer], count: 20, outOf: 20 }]);
   });
 
-  it('are not found where others approve too', async () => {
+  it('is not reported if others approve too', async () => {
     const story = withPayments(new Story());
     awarded(story);
     expect(await foundBy('SAME_APPROVERS', story)).toEqual([]);
   });
 
-  it('are not found where these two are the only officers who can approve', async () => {
+  it('is not reported if these two are the only officers who can approve', async () => {
     const story = new Story();
     const others = {
       [verifier]: 'VERIFIER',

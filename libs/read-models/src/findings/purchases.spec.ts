@@ -5,8 +5,8 @@ import { awarded, foundBy, newPaper, newSupplier, offer, prepared, wait } from '
 
 const withLimit = { rules: { sealedBidsAbove: etb(100_000) } };
 
-describe('Split purchases', () => {
-  it('are found when three purchases of 99,000 on one day stay below a limit of 100,000', async () => {
+describe('The finding SPLIT_PURCHASES', () => {
+  it('reports three purchases of 99,000 on one day under a limit of 100,000', async () => {
     const story = new Story(withLimit);
     const ids = ['Niger seed', 'Seeds, niger', 'Niger seed (lot 3)'].map((goods) => awarded(story, { goods }).id);
     const [found, ...others] = await foundBy('SPLIT_PURCHASES', story);
@@ -16,7 +16,7 @@ describe('Split purchases', () => {
     expect(others).toEqual([]);
   });
 
-  it('are not found for other goods, after 22 days, at exactly the limit, or after a cancellation', async () => {
+  it('is not reported for other goods, after 22 days, at exactly the limit, or after a cancellation', async () => {
     const story = new Story(withLimit);
     awarded(story);
     awarded(story, { goods: 'Sesame seed' });
@@ -26,7 +26,7 @@ describe('Split purchases', () => {
     expect(await foundBy('SPLIT_PURCHASES', story)).toEqual([]);
   });
 
-  it('are found below the limit for a single approval too', async () => {
+  it('also reports purchases that each stay below the limit for a single approval', async () => {
     const story = new Story({ rules: { awardApprovals: 2, directAwardLimit: etb(100_000) } });
     for (const _ of [1, 2]) awarded(story);
     expect(await foundBy('SPLIT_PURCHASES', story)).toMatchObject([{ variant: 'APPROVALS', count: 2 }]);
@@ -40,32 +40,32 @@ describe('Split purchases', () => {
   };
   const order = (story: RoundStory) => story.opened().closedWith({ SOAP: 300 }, { SOAP: 300 }).ordered();
 
-  it('are found in rounds of two agreements whose ceilings each stay below the limit', async () => {
+  it('reports rounds of two agreements whose ceilings each stay below the limit', async () => {
     const story = order(agreed(new RoundStory(withLimit), 99_000));
     order(agreed(Object.assign(story, { supplierId: newSupplier(story), code: 'SHOP', number: 0 }), 99_000));
     expect(await foundBy('SPLIT_PURCHASES', story)).toMatchObject([{ subject: 'soap', amount: etb(120_000) }]);
   });
 
-  it('are not found in rounds within the ceiling of their agreement', async () => {
+  it('does not report rounds within the ceiling of their agreement', async () => {
     const story = order(order(agreed(new RoundStory(withLimit), 500_000)));
     expect(await foundBy('SPLIT_PURCHASES', story)).toEqual([]);
   });
 });
 
-describe('A high baseline', () => {
-  it('is found each time that it triples the earlier one', async () => {
+describe('The finding HIGH_BASELINE', () => {
+  it('reports each baseline that is three times the earlier one', async () => {
     const story = new Story();
     for (const baseline of ['110', '330', '330']) prepared(story, { baseline });
     const found = { variant: 'ABOVE_BASELINES', price: { amount: '330' }, usualPrice: { amount: '110' } };
     expect(await foundBy('HIGH_BASELINE', story)).toMatchObject([found, found]);
   });
 
-  it('is found in the first purchase of some goods, when it is more than twice the price paid', async () => {
+  it('reports the first baseline for some goods if it is more than twice the price paid', async () => {
     const story = awarded(new Story(), { baseline: '199' }).order();
     expect(await foundBy('HIGH_BASELINE', story)).toMatchObject([{ variant: 'ABOVE_PRICES_PAID' }]);
   });
 
-  it('is not found at one and a half times the earlier one, or for another size of the goods', async () => {
+  it('is not reported at one and a half times the earlier baseline, or for another size of the goods', async () => {
     const story = new Story();
     awarded(story, { goods: 'Tank 500 l', baseline: '110' }).order();
     prepared(story, { goods: 'Tank 500 l', baseline: '165' });
@@ -85,7 +85,7 @@ describe('Offers', () => {
     });
   };
 
-  it('of only one supplier are found, also if it made two', async () => {
+  it('of only one supplier give the finding SINGLE_OFFER, also if it made two', async () => {
     const story = awarded(new Story(), {
       offers: [
         [supplierId, '90'],
@@ -107,7 +107,7 @@ describe('Offers', () => {
     ]);
   });
 
-  it('with the same price are found, but not before the award is proposed', async () => {
+  it('with the same price give the finding IDENTICAL_PRICES, but not before the award is proposed', async () => {
     expect(await foundBy('IDENTICAL_PRICES', withPrices('90', '90'))).toMatchObject([{ count: 2 }]);
     const story = prepared(new Story());
     for (const supplier of [supplierId, newSupplier(story)]) offer(story, supplier, '90');
@@ -136,8 +136,8 @@ it.each([
   expect(await foundBy('DOMINANT_SUPPLIER', story)).toMatchObject(expected);
 });
 
-describe('The same paper', () => {
-  it('is found behind the offers of two suppliers, and behind the invoices of two purchases', async () => {
+describe('The finding PAPER_REUSED', () => {
+  it('reports one document used for the offers of two suppliers, or for the invoices of two purchases', async () => {
     const story = prepared(new Story());
     const paper = newPaper();
     for (const supplier of [supplierId, newSupplier(story)]) offer(story, supplier, '90', paper);
@@ -145,7 +145,7 @@ describe('The same paper', () => {
     expect(await foundBy('PAPER_REUSED', story)).toMatchObject([{ count: 2 }, { count: 2 }]);
   });
 
-  it('is not found as one supplier’s price list in two purchases, or as a bank list for many payments', async () => {
+  it('does not report one supplier’s price list in two purchases, or one bank list for many payments', async () => {
     const story = new Story();
     const [priceList, bankList] = [newPaper(), newPaper()];
     for (const _ of [1, 2]) offer(prepared(story), supplierId, '90', priceList);
@@ -154,7 +154,7 @@ describe('The same paper', () => {
   });
 });
 
-describe('A limited permit', () => {
+describe('An auditor’s limited permit', () => {
   it('shows findings within its joint actions and its period, and none across joint actions', async () => {
     const story = new Story(withLimit);
     const first = awarded(story).id;

@@ -3,7 +3,7 @@ import { lookAt } from '../testing/look-at';
 
 const [first, second] = [memberId(1), memberId(2)];
 
-it('a history has every event about something, and about nothing else, page by page', async () => {
+it('The history of a purchase or a member lists all events about it and no others, page by page', async () => {
   const story = new PurchaseStory().charge();
   const { log } = story.world;
   await lookAt(story, async ({ history }) => {

@@ -5,8 +5,8 @@ import { lookAt } from '../testing/look-at';
 const page = { first: 10 };
 const [first, second] = [memberId(1), memberId(2)];
 
-describe('A joint sale', () => {
-  it('is listed with where it stands, the newest first', async () => {
+describe('The read model of a joint sale', () => {
+  it('lists sales with their phase and quantities, the newest first', async () => {
     const story = new SaleStory().contracts(500, 300);
     const other = new SaleStory({}, story.world);
     story.delivers(1, 480);

@@ -12,7 +12,7 @@ import {
 import { days, later, type Money, type PersonId } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 
-it('The limit of a leader ends with that leader, once another person has confirmed the next one', async () => {
+it('A network no longer shows a leader’s spending limit once that leader is replaced or dismissed', async () => {
   const story = new Story();
   const people = ['person_first', 'person_second'] as PersonId[];
   for (const person of people) story.world.tell(personStream(testAssociation, person), personRegistered(person));

@@ -57,7 +57,7 @@ function enters(story: Story, enterpriseId: EnterpriseId): void {
 }
 
 describe('The directory', () => {
-  it('knows the association with the rules in force and who holds which role', async () => {
+  it('returns the association with its current rules and who holds which role', async () => {
     const { story } = registered();
     story.does(CorrectEntry, { id: testAssociation, name: 'Oil Pressers of Adama' });
     const association = await lookAt(story, ({ directory }) => directory.association());
@@ -105,7 +105,7 @@ describe('The directory', () => {
     });
   });
 
-  it('knows nothing of another association', async () => {
+  it('returns no entries of another association', async () => {
     await lookAt(registered().story, async (_, files) => {
       const { directory } = files.of(elsewhere);
       expect(await directory.association()).toBeUndefined();

@@ -135,7 +135,7 @@ it('A booking from the waitlist waits for approval, in the name of the person wh
   expect(await waiting()).toEqual([]);
 });
 
-describe('The signed list of a network', () => {
+describe('The proposal for a network’s signed list of members', () => {
   const leader = 'person_leader' as PersonId;
 
   function formed() {
@@ -158,7 +158,7 @@ describe('The signed list of a network', () => {
     return { story, networkId, joins, elects, confirms, waiting };
   }
 
-  it('waits no longer once it is confirmed, with an election or after one', async () => {
+  it('is closed once it is confirmed, together with an election or after one', async () => {
     const { joins, elects, confirms, waiting } = formed();
     joins(1);
     elects();
@@ -171,7 +171,7 @@ describe('The signed list of a network', () => {
     expect(await waiting()).toEqual([]);
   });
 
-  it('waits no longer once all members on it have left', async () => {
+  it('is closed once all members on the list have left', async () => {
     const { story, networkId, joins, elects, waiting } = formed();
     const leaves = (member: number) =>
       story.does(LeaveNetwork, { networkId, enterpriseId: memberId(member) }, delegateOf(memberId(member)));

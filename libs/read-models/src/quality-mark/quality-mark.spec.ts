@@ -3,8 +3,8 @@ import { lookAt } from '../testing/look-at';
 
 const page = { first: 10 };
 
-describe('A quality mark', () => {
-  it('shows its criteria, who has a licence, and what was found and answered', async () => {
+describe('The read model of a quality mark', () => {
+  it('shows its criteria, the licence holders, and the audits with their answers', async () => {
     const story = new MarkStory().licenses(1).renews(2);
     story.audits(1, 'LICENCE', false);
     story.applies(1, ['Boots'], 2);

@@ -28,7 +28,7 @@ function booked(setting: AssetSetting = {}, more: object = {}) {
   return { story, id: story.book(1, morning.start, morning.end, more) };
 }
 
-describe('A booking', () => {
+describe('A booking in the read model', () => {
   it('shows each step from its request to its bill', async () => {
     const { story, id } = booked({ rules: { reviewDays: 1 } }, { purpose: 'Niger seed' });
     story.at(january(7, '06:00'));
@@ -61,7 +61,7 @@ describe('A booking', () => {
     });
   });
 
-  it('is overdue when its grace is over, unless only the record of its return was late', async () => {
+  it('is marked overdue when its grace period ends, unless only the record of its return was late', async () => {
     const { story, id } = booked();
     const overdueAt = january(7, '13:00');
     story.handsOver(id, morning.start, { reading: '100' }).at(overdueAt);
@@ -159,7 +159,7 @@ describe('A booking', () => {
       'RELEASED',
       { late: true, reason: null },
     ],
-  ])('that %s takes no time any more', async (_, setting, before, ends, status, ending) => {
+  ])('that %s no longer blocks its slot', async (_, setting, before, ends, status, ending) => {
     const { story, id } = booked(setting);
     expect(await bookingIn(story, id)).toMatchObject(before);
     ends(story, id);
@@ -203,7 +203,7 @@ describe('A booking', () => {
 });
 
 describe('Bookings', () => {
-  it('come in the order of their time, page by page, however late they were asked for', async () => {
+  it('are listed by start time, page by page, whenever they were requested', async () => {
     const story = new AssetStory();
     const hour = (member: number, day: number, from: string, until: string) =>
       story.book(member, january(day, from), january(day, until));
@@ -255,7 +255,7 @@ describe('Bookings', () => {
     });
   });
 
-  it('of a released series all show its one reason', async () => {
+  it('of a released series all show the reason that was given for the series', async () => {
     const story = new AssetStory();
     const asked = story.does(commands.RequestRecurringBooking, everyWeek, delegateOf(first));
     const [seriesId, bookingId] = [idIn(asked, 'seriesId'), [...story.asset.bookings.keys()][0]!];

@@ -54,7 +54,7 @@ describe('A calendar', () => {
     expect(await calendarOf(story, wednesday('07:00'), wednesday('07:00'))).toEqual([]);
   });
 
-  it('finds a booking by the times at which it was fetched and brought back', async () => {
+  it('finds a booking by the times of its hand-over and return', async () => {
     const { story, id } = booked();
     const [from, until] = [wednesday('06:00'), wednesday('08:00')];
     story.handsOver(id, from).takesBack(id, until);
@@ -62,7 +62,7 @@ describe('A calendar', () => {
     expect(await calendarOf(story, until, wednesday('09:00'))).toEqual([]);
   });
 
-  it('finds a booking that was fetched long before its start, while it is out', async () => {
+  it('finds a booking that was handed over long before its start, while it is in use', async () => {
     const { story, id } = booked();
     story.handsOver(id, wednesday('01:00'));
     expect(await calendarOf(story, wednesday('01:00'), wednesday('01:30'))).toEqual([
@@ -133,7 +133,7 @@ describe('A joint run', () => {
     return { story, runId: idIn(story.does(commands.ScheduleRun, { ...pressing, ...more }), 'runId') };
   };
 
-  it('shows who brings how much, and what each pays in the end', async () => {
+  it('shows each member’s quantity and, once completed, its share of the cost', async () => {
     const { story, runId } = schedules();
     const joins = (enterpriseId: typeof first, quantity: string) =>
       story.does(commands.JoinRun, { runId, enterpriseId, quantity: kg(quantity) }, delegateOf(enterpriseId));

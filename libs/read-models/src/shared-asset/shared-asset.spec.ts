@@ -25,7 +25,7 @@ const shownOf = (story: AssetStory) =>
     file: (await sharedAssets.file(story.id))!,
   }));
 
-describe('An asset', () => {
+describe('An asset in the read model', () => {
   it('is shown with its rules, phase, acquisition and meter', async () => {
     const story = new AssetStory({ meterUnit: 'kg' });
     expect((await shownOf(story)).asset).toMatchObject({
@@ -42,7 +42,7 @@ describe('An asset', () => {
     });
   });
 
-  it('moves on from proposed to retired', async () => {
+  it('shows each phase from PROPOSED to RETIRED', async () => {
     const phaseOf = async (story: AssetStory) => (await shownOf(story)).asset.phase;
     const proposed = new AssetStory({ until: 'REGISTERED' });
     expect(await phaseOf(proposed)).toBe('PROPOSED');
@@ -60,7 +60,7 @@ describe('An asset', () => {
     expect(await phaseOf(story)).toBe('RETIRED');
   });
 
-  it('is listed with the others, the newest first, page by page, and as the list is narrowed', async () => {
+  it('is listed with the others, the newest first, page by page, and the list can be filtered', async () => {
     const oldest = new AssetStory();
     const [older, newest] = [1, 2].map(() => new AssetStory({ until: 'REGISTERED' }, oldest.world));
     await lookAt(oldest, async ({ sharedAssets }) => {
@@ -88,7 +88,7 @@ describe('The records of an asset', () => {
     expect((await shownOf(story)).file.tariffs.map(({ id }) => id)).toEqual([usual, sooner, instead]);
   });
 
-  it('are its baselines, with who declared and who verified them', async () => {
+  it('list its baselines, with who declared and who verified them', async () => {
     const story = new AssetStory();
     const hire = { per: 'HOUR', rate: price('180') } as const;
     const quoted = { source: 'Adama hire', quotedAt: january(1, '08:00'), evidence: paper };

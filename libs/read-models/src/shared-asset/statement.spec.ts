@@ -118,7 +118,7 @@ describe('The statement of an asset', () => {
     expect(costs[0]! + costs[1]!).toBe(costs[2]);
   });
 
-  it('includes the asset’s last event if that is the association’s last one', async () => {
+  it('is as of the asset’s last event if that is newer than the position it is given', async () => {
     const { story } = weekOfUse();
     await lookAt(story, async ({ sharedAssets }) => {
       const { sequence, asOf } = (await sharedAssets.asset(story.id))!;
@@ -164,7 +164,7 @@ describe('The statement of an asset', () => {
     expect(runs).toBe(1);
   });
 
-  it('takes a waived fee back', async () => {
+  it('leaves a waived fee out of the income', async () => {
     const { story, missed } = weekOfUse();
     const excused = { ...story.naming(missed), reason: 'The road was flooded.' };
     story.does(commands.ExcuseBooking, excused, custodian);
@@ -172,7 +172,7 @@ describe('The statement of an asset', () => {
     expect([feeIncome, income]).toEqual([etb(0), etb(1_600)]);
   });
 
-  it('has a voided cost in no period, and the list of costs shows it as voided', async () => {
+  it('leaves a voided cost out of every period, and the list of costs shows it as voided', async () => {
     const { story, fixed, variable } = weekOfUse();
     const nextWeek = costs(story.at(week[1]), true, 70, week[1]);
     const voidedAt = january(21, '08:00');
@@ -187,7 +187,7 @@ describe('The statement of an asset', () => {
     ]);
   });
 
-  it('takes a corrected bill back in the period in which it was corrected', async () => {
+  it('deducts the reduction of a bill in the period in which the bill was corrected', async () => {
     const story = press({ tariff: { basis: 'METER', member: price('1') } });
     const id = story.uses(1, january(12, '07:00'), january(12, '09:00'), ['100', '350']);
     const misread = { readingId: story.booking(id)!.usage!.inReadingId!, reading: '320', reason: 'Misread.' };
@@ -222,7 +222,7 @@ describe('The statement of an asset', () => {
     expect((await stated(story, instant(from), instant(until))).utilisation.openHours).toBe(openHours);
   });
 
-  it('is not made of an asset that nobody registered', async () => {
+  it('is undefined for an unknown asset', async () => {
     const [from, until] = week;
     const found = await lookAt(press(), ({ sharedAssets }) =>
       sharedAssets.statement('asset_2', { from, until }, { sequence: 1, asOf: until }),

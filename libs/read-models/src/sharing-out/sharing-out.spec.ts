@@ -5,7 +5,7 @@ import { lookAt } from '../testing/look-at';
 const first = memberId(1);
 const shownOf = (story: AssetStory) => lookAt(story, ({ distributions }) => distributions.ofAction(story.id));
 
-it('What a joint action earned is shown with who got it, what was rejected and what was taken back', async () => {
+it('The distributions of a surplus are listed with their status: approved, rejected or taken back', async () => {
   const story = new AssetStory();
   story.uses(1, tomorrow(8), tomorrow(12));
   story.pay(first, 800_00);

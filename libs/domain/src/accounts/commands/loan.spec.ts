@@ -44,7 +44,7 @@ describe('A loan that a consortium took', () => {
     expect(items(story, shoemaker)).toEqual([]);
   });
 
-  it('is lent only once, unless the members decide on more', () => {
+  it('can’t be lent on beyond the borrowed amount without the members’ approval', () => {
     const story = borrows(1_000_000);
     expect(lends(story, shoemaker, 600_000).refusal).toBeUndefined();
     expect(lends(story, second, 400_001).refusal?.code).toBe('NOT_APPROVED_BY_OWNER');
@@ -94,7 +94,7 @@ describe('A loan that a consortium took', () => {
     expect(lends(borrows(), shoemaker, 1_000, more).refusal?.code).toBe(code);
   });
 
-  it('is owed in parts that add up to it', () => {
+  it('is lent on in nearly equal instalments that add up to the amount lent', () => {
     const story = borrows();
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), fc.integer({ min: 1, max: 11 }), (francs, instalments) => {

@@ -28,7 +28,7 @@ describe('The book’s own income and expenses', () => {
     expect([story.balance('expense:rent'), story.balance('bank')]).toEqual([0, 0]);
   });
 
-  it('need a paper or a voucher, except a shortfall, which has its reason', () => {
+  it('need a receipt or a voucher, except a cash shortfall, which needs only a reason', () => {
     const story = new Story();
     expect(story.tries(EnterExpense, rent, treasurer).refusal?.code).toBe('RECEIPT_MISSING');
     story.confirm(story.does(EnterExpense, { ...rent, category: 'SHORTFALL', reason: 'Stolen.' }, treasurer));

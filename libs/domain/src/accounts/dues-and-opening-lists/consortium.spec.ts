@@ -53,7 +53,7 @@ describe('In a consortium’s book', () => {
     expect([story.balance('cash'), ...new Set(posted.map(({ data }) => data['book']))]).toEqual([70_00, story.id]);
   });
 
-  it('an opening list owes a party, or the bank, no more than its officers may spend alone', () => {
+  it('an opening list is refused if its payables or its overdraft exceed what the officers may spend alone', () => {
     const story = new ConsortiumStory({ rules: rulesWith({ OFFICERS_UP_TO: '500' }) }).seats();
     const books = new Bookkeepers(story, story.id);
     const owed = (birr: number, party = supplierParty(supplierId)) =>

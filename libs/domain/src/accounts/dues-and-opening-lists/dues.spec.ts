@@ -75,7 +75,7 @@ describe('Dues', () => {
     expect([debts(), story.balance('revenue:joining_fees')]).toEqual([[200_00, 200_00, 230_00], -30_00]);
   });
 
-  it('count in their own period, whenever they are charged', () => {
+  it('are dated within the period that they are for, whenever they are charged', () => {
     const { story, books } = started();
     const next = { periodStartsAt: year2026.periodEndsAt, periodEndsAt: instant('2028-01-01T00:00:00Z') };
     const last = { periodStartsAt: instant('2025-01-01T00:00:00Z'), periodEndsAt: year2026.periodStartsAt };
@@ -84,7 +84,7 @@ describe('Dues', () => {
     expect([...dates.values()]).toEqual([later(year2026.periodStartsAt, -1), morning, year2026.periodEndsAt]);
   });
 
-  it('are free to be charged again after a rejection', () => {
+  it('can be proposed again for the same period after a rejection', () => {
     const { books, debts } = started();
     const rejected = books.proposeDues({ rates });
     books.reject(rejected);
@@ -144,7 +144,7 @@ describe('Dues', () => {
     expect(dates).toEqual([nextYear.periodStartsAt, nextYear.periodStartsAt]);
   });
 
-  it('are no obligation of a joint action', () => {
+  it('record no obligation facts when they are charged or paid', () => {
     const { story, books } = started();
     books.approve(books.proposeDues({ rates }));
     story.pay(first, 100_00);

@@ -42,8 +42,8 @@ function opened() {
   return { story, books, list, balances, reserve: () => freeReserve(story.account(associationBook)) };
 }
 
-describe('An opening list', () => {
-  it('opens money, open items, capital and loans, and leaves the rest to the free reserve', () => {
+describe('A list of opening balances', () => {
+  it('posts bank, cash, open items, capital and loans, and posts the difference to the free reserve', () => {
     const { balances, reserve } = opened();
     const parties = { [`party:${first}`]: 400, [`party:${second}`]: -50, [`party:${supplierId}`]: -2_000 };
     expect(balances()).toEqual({ bank: 10_000, cash: 500, ...parties, equity: -3_000, loan: -1_500, reserve: -4_350 });
@@ -88,7 +88,7 @@ describe('An opening list', () => {
     expect([balances(), reserve(), story.world.startOver()]).toEqual([{}, 0, []]);
   });
 
-  it('is taken back for one party, which a further list then corrects', () => {
+  it('can be reversed for one party, whose balance a new list then sets', () => {
     const { story, books, list, reserve } = opened();
     expect(books.proposeOpening(debt).refusal?.code).toBe('OPENED_ALREADY');
     books.approve(books.proposeReversal(list, first));
@@ -102,7 +102,7 @@ describe('An opening list', () => {
     expect(story.entersReversal(associationBook, itemsOfBatch(list)[1]!).refusal?.code).toBe('CORRECTED_ELSEWHERE');
   });
 
-  it('takes an overdraft, which leaves a reserve below zero', () => {
+  it('accepts an overdraft, which makes the free reserve negative', () => {
     const story = new Story();
     const books = new Bookkeepers(story);
     books.approve(books.proposeOpening({ kind: 'BANK', amount: etb(-70) }));

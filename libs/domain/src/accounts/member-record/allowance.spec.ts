@@ -46,7 +46,7 @@ function allowance(story: PurchaseStory | RoundStory): number {
     .allowance.minor;
 }
 
-describe('In a purchase that waives paying ahead for a good record', () => {
+describe('In a purchase that waives prepayment for members with a good payment record', () => {
   it('a punctual member prepays only the cost above its allowance, and a new member prepays all', () => {
     const story = punctual().award();
     const accountRevision = story.of(/^account-/).length - 1;
@@ -122,7 +122,7 @@ describe('In a purchase that waives paying ahead for a good record', () => {
   });
 });
 
-describe('A member’s allowance', () => {
+describe('A member’s allowance for ordering without prepayment', () => {
   it('is lowered by bills that are not due yet, and ends with one that is overdue, even if it is disputed', () => {
     const story = punctual();
     bills(story, first, 1_000_00, 5, 'next');
@@ -136,7 +136,7 @@ describe('A member’s allowance', () => {
     expect(allowance(story.wait(6))).toBe(0);
   });
 
-  it('is zero with fewer months than the minimum, and after a bill that was paid too late', () => {
+  it('is zero if the payment record has too few months, or after a bill was paid too late', () => {
     expect(allowance(withGoodRecord(purchase(), first, [6_000_00, 6_000_00]))).toBe(0);
     const story = punctual();
     bills(story, first, 6_000_00, -29);
@@ -159,7 +159,7 @@ describe('A member’s allowance', () => {
   });
 });
 
-describe('In an order round that waives paying ahead for a good record', () => {
+describe('In an order round that waives prepayment for members with a good payment record', () => {
   const round = () =>
     withGoodRecord(new RoundStory(), first, [600_00, 600_00, 600_00])
       .agreed([article('SALT', '100')], { paidAhead: true, waivedForGoodRecord: true })

@@ -47,20 +47,20 @@ describe('A payment that is entered late', () => {
     expect(posted!.data['countsFrom']).toBe(dayCount > 7 ? later(story.world.now, days(-7)) : undefined);
   });
 
-  it('with evidence counts from its own date', () => {
+  it('counts as paid on its own date if it has evidence', () => {
     const { story, dueAt: paidAt } = dueSince(47);
     story.pay(member, 100_00, { paidAt, evidence: receipt });
     expect(outcomes(story)).toEqual(['1']);
   });
 
-  it('counts the same however long the second person takes', () => {
+  it('has the same outcome however long its confirmation takes', () => {
     const { story, dueAt: paidAt } = dueSince(7);
     const entered = story.enter(member, 100_00, { paidAt });
     after(story, 40).confirm(entered);
     expect(outcomes(story)).toEqual(['1']);
   });
 
-  it('gets its date back when two people add evidence', () => {
+  it('counts as paid on its own date once one person has added evidence and another has confirmed it', () => {
     const { story, dueAt: paidAt } = dueSince(47);
     const payment = { party, itemId: idIn(story.pay(member, 100_00, { paidAt }), 'itemId') };
     const adds = () => story.tries(AddPaymentEvidence, { ...payment, evidence: receipt }, treasurer);

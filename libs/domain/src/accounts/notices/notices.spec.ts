@@ -39,7 +39,7 @@ describe('A member’s notice that it has paid', () => {
     expect(reports().events[0]!.data).not.toHaveProperty('pauseEndsAt');
   });
 
-  it('is refused from others, for a paid bill, and while one waits', () => {
+  it('is refused without a mandate, for a paid bill, without an amount, and while an earlier notice waits', () => {
     const { story, reports } = owing();
     story.pay(member, 40_00, { obligationId: 'other' });
     const tries = [reports(1, 'bill', delegateOf(memberId(2))), reports(1, 'bill', treasurer), reports(1, 'other')];

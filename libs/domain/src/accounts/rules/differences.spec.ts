@@ -33,7 +33,7 @@ function owing(...bills: number[]) {
   return { story, pays, reverses, books };
 }
 
-describe('A small difference', () => {
+describe('A small difference between a payment and its bill', () => {
   it.each([
     ['0.28 too little', 79_848_00, [79_848_00, 28, 0]],
     ['0.07 too much', 79_848_35, [79_848_35, 0, -7]],
@@ -59,7 +59,7 @@ describe('A small difference', () => {
     expect(story.owes(member)).toBe(1);
   });
 
-  it('counts for the member’s record like the payment itself', () => {
+  it('gets the same outcome in the member’s payment record as the payment', () => {
     const { story, pays } = owing(100_00);
     pays(99_72);
     const outcomes = story
@@ -83,7 +83,7 @@ describe('A small difference', () => {
     expect(story.entersReversal(member, differenceId(pays(99_72))).refusal?.code).toBe('PART_OF_PAYMENT');
   });
 
-  it('is taken back with its payment, and restored with it', () => {
+  it('is undone when its payment is reversed, and restored when that reversal is reversed', () => {
     const bills = fc.array(fc.integer({ min: 20_00, max: 300_00 }), { minLength: 1, maxLength: 3 });
     fc.assert(
       fc.property(bills, fc.integer({ min: -120, max: 120 }), (amounts, off) => {
@@ -112,7 +112,7 @@ it('One payment settles the bills that it names, and leaves an earlier one open'
   expect(unknown.refusal).toMatchObject({ code: 'NOT_FOUND', field: 'furtherObligationIds' });
 });
 
-it('A treasurer writes off a bill before it is due only by saying so', () => {
+it('A bill that is not due yet can be written off only with the flag beforeDue', () => {
   const { story } = owing(100_00);
   const writeOff = { party, itemId: 'bill_0', reason: 'The firm has closed.' };
   expect(story.world.ask(WriteOff, writeOff, treasurer).refusal?.code).toBe('NOT_OVERDUE');
@@ -120,7 +120,7 @@ it('A treasurer writes off a bill before it is due only by saying so', () => {
   expect([story.owes(member), story.balance('loss')]).toEqual([0, 100_00]);
 });
 
-describe('A bill of 1,000 USD for an offer that was awarded at 130', () => {
+describe('A supplier’s bill of 1,000 USD for an offer that was awarded at a rate of 130 birr', () => {
   const usd = (amount: number) => money(amount * 100, 'USD');
 
   function billed() {
@@ -144,7 +144,7 @@ describe('A bill of 1,000 USD for an offer that was awarded at 130', () => {
     [127_000, [-127_000, -3_000, 0]],
     [133_000, [-133_000, 0, 3_000]],
     [130_000, [-130_000, 0, 0]],
-  ])('is settled by 1,000 USD that cost %d, and members’ bills stay', (birr, expected) => {
+  ])('is settled by 1,000 USD bought for %d birr, and members’ bills do not change', (birr, expected) => {
     const { story, enters, books } = billed();
     const entered = enters(1000, birr);
     story.confirm(entered);
@@ -194,7 +194,7 @@ describe('A bill of 1,000 USD for an offer that was awarded at 130', () => {
     expect(enters(20, 2_540).refusal?.code).toBe('ABOVE_CREDIT');
   });
 
-  it('is settled too if it was recorded in the book’s currency', () => {
+  it('can be paid in dollars also if it was recorded in the book’s currency', () => {
     const { story, invoice, obligationId: invoiceId, books } = billed();
     story.does(VoidInvoice, { invoiceId, reason: 'Wrong.' }, treasurer);
     const obligationId = idIn(invoice('U-2', etb(130_000)), 'invoiceId');

@@ -3,7 +3,7 @@ import { makePaymentReference, findPaymentReferences } from './payment-reference
 const ids = Array.from({ length: 2_000 }, (_, index) => `charge_${index}`);
 
 describe('A payment reference', () => {
-  it('never changes, since people have it on paper', () => {
+  it('stays the same for an item in every version, since people have it on paper', () => {
     expect(makePaymentReference('item_1')).toBe('7461 6263');
   });
 
@@ -17,7 +17,7 @@ describe('A payment reference', () => {
     (reference: string) => `TRF 0911223344 ref:${reference.replace(' ', '-')}/18.01.2027 FROM ABAY`,
     (reference: string) => `INV${reference.replace(/\d(?=.)/g, '$& ')}`,
     (reference: string) => reference.replaceAll('0', 'o'),
-  ])('is found in any spelling', (spelled) => {
+  ])('is found in a text however it is spaced or typed', (spelled) => {
     for (const id of ids.slice(0, 200))
       expect(findPaymentReferences(spelled(makePaymentReference(id)))).toContain(makePaymentReference(id));
   });

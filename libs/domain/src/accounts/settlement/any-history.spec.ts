@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { days, later } from '@jointly/kernel';
 import { beginnings, history, stepsOf } from './any-history.fixture';
 
-describe.each(Object.entries(beginnings))('Processes that start over on a purchase that was %s', (_, begin) => {
+describe.each(Object.entries(beginnings))('Processes that replay the log of a purchase that was %s', (_, begin) => {
   it('add no event, whatever happened to its deliveries, invoices, payments and disputes', () => {
     const property = fc.property(fc.constantFrom([], ['90']), history, (maxima, taken) => {
       const story = begin([...maxima]);

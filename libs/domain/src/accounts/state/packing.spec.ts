@@ -137,7 +137,7 @@ describe('An account with a bill and a payment every four days', () => {
     }
   });
 
-  it('packs old settled items, and keeps open items and those of the last year unpacked', () => {
+  it('packs old settled items, and leaves open items and those of the last year unpacked', () => {
     const { items } = story.account(member);
     expect([items instanceof PackedMap, items.size, unpackedOf(items).has('unpaid')]).toEqual([true, 731, true]);
     expect(Math.max(...unpackedCounts)).toBeLessThanOrEqual(1 + 2 * 92 + 64);

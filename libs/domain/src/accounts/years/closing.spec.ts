@@ -38,8 +38,8 @@ const changeIn = (proposed: Answer) => ({ yearChangeId: idIn(proposed, 'yearChan
 const approve = (story: Story, proposed: Answer) =>
   story.does(ConfirmYearChange, changeIn(proposed), secondTreasurer).events[0]!;
 
-describe('A treasurer closes a year', () => {
-  it('once another person who keeps the books approves', () => {
+describe('Closing a financial year', () => {
+  it('takes effect once another person who keeps the books approves it', () => {
     const story = inFebruary(2027);
     const proposed = closes(story, end2026, { note: 'Counted twice.', evidence: paper });
     const refusals = [treasurer, delegateOf(memberId(1))].map(
@@ -52,7 +52,7 @@ describe('A treasurer closes a year', () => {
     });
   });
 
-  it('only after it has ended, once, and after the year before it', () => {
+  it('is possible only once, after the year has ended and the year before it is closed', () => {
     const story = inFebruary(2029);
     expect(closes(story, endOf('2029-12-31')).refusal?.code).toBe('YEAR_NOT_OVER');
     expect(closes(story, instant('2027-01-01T00:00:00Z')).refusal?.code).toBe('NOT_A_YEAR_END');
@@ -61,7 +61,7 @@ describe('A treasurer closes a year', () => {
     expect(refusals).toEqual(['YEAR_ALREADY_CLOSED', 'YEAR_ALREADY_CLOSED', 'EARLIER_YEAR_OPEN', undefined]);
   });
 
-  it('with a count that is possible', () => {
+  it('is refused if the cash count is negative, in another currency, or dated too early or in the future', () => {
     const story = inFebruary(2027);
     const counts = [
       { cashCounted: etb(-1) },
@@ -79,7 +79,7 @@ describe('A treasurer closes a year', () => {
     ]);
   });
 
-  it('and can withdraw the proposal, but can’t make a second one while it waits', () => {
+  it('can’t be proposed twice at a time, and the proposer can withdraw the proposal', () => {
     const story = inFebruary(2027);
     const proposed = closes(story, end2026);
     expect(closes(story, end2026).refusal?.code).toBe('YEAR_CHANGE_PENDING');
@@ -88,7 +88,7 @@ describe('A treasurer closes a year', () => {
     expect(approve(story, closes(story, end2026)).data['statementNumber']).toBe(1);
   });
 
-  it('that is shorter, after the association has moved the start of its year', () => {
+  it('covers a shorter year after the association has moved the start of its year', () => {
     const story = inFebruary(2029);
     approve(story, closes(story, end2026));
     const ruleChangeId = idIn(story.does(ChangeRules, { financialYearStartMonth: 7 }), 'ruleChangeId');
@@ -100,7 +100,7 @@ describe('A treasurer closes a year', () => {
     expect(years).toEqual([end2026, endOf('2027-06-30')]);
   });
 
-  it('but not that of a consortium, which has officers of its own', () => {
+  it('of a consortium is for the consortium’s officers, not for the association’s treasurer', () => {
     const story = new ConsortiumStory().elects();
     const closing = {
       book: story.id,
@@ -131,7 +131,7 @@ describe('Account numbers', () => {
     expect([sets('512.1'), sets('512  1'), sets('512', delegateOf(memberId(1)))]).toEqual([false, true, true]);
   });
 
-  it('differ by default, and exist for the categories of income and expenses', () => {
+  it('have a distinct default for each account group, including the categories of income and expenses', () => {
     expect(new Set(Object.values(defaultAccountNumbers)).size).toBe(accountGroups.length);
     expect(['revenue:dues', 'expense:bank_fees', 'reserve:legal'].map(groupOfAccount)).toEqual([
       'INCOME_DUES',

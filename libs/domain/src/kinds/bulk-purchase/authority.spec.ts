@@ -71,7 +71,7 @@ const matrix: [AnyCommandDefinition, JsonObject, Officer[]][] = [
 const codeFor = (at: PurchaseStory, definition: AnyCommandDefinition, data: JsonObject, actor: PersonId) =>
   at.tries(definition, data as never, actor).refusal?.code;
 
-describe('who may do what in a bulk purchase', () => {
+describe('permissions of officers in a bulk purchase', () => {
   const rows = matrix.map((row) => [row[0].type, ...row] as const);
 
   it.each(rows)('%s is only for officers with the named roles', (_type, definition, data, allowed) => {
@@ -83,7 +83,7 @@ describe('who may do what in a bulk purchase', () => {
   });
 
   it.each(rows.filter(([type]) => /Award|Confirm|Complete|Invoice|Excess/.test(type)))(
-    '%s is not for a broker, whatever other role the person was given',
+    '%s is refused to a cluster development agent, whatever other role they have',
     (_type, definition, data) => {
       const at = new PurchaseStory().open();
       for (const role of ['COORDINATOR', 'TREASURER'] as const)
@@ -93,7 +93,7 @@ describe('who may do what in a bulk purchase', () => {
   );
 });
 
-describe('who may act for a member', () => {
+describe('permissions to act for a member in a bulk purchase', () => {
   const first = memberId(1);
   const bid = { enterpriseId: first, quantity: kg, termsVersion: 1 };
   const maximumLandedUnitPrice = price;

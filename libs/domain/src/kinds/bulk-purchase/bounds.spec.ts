@@ -30,7 +30,7 @@ const commits = (story: PurchaseStory, member: typeof first, value: string, maxi
   return story.tries(commands.MakeCommitment, { enterpriseId: member, ...bid }, delegateOf(member)).refusal?.code;
 };
 
-describe('a purchase limits', () => {
+describe('a bulk purchase has an upper limit for', () => {
   it('the quantity of one member', () => {
     const story = new PurchaseStory().invite();
     expect(demands(story, first, huge)).toBe('QUANTITY_TOO_LARGE');

@@ -84,7 +84,7 @@ describe('The comparison of offers', () => {
     expect(() => offered(story, '1', 0, { tiers })).toThrow('WRONG_CURRENCY');
   });
 
-  it('has no cost alone if the price of a member is not known', () => {
+  it('gives no cost of buying alone if a member has no baseline price', () => {
     const story = new PurchaseStory()
       .close()
       .baseline([{ from: '200', unitPrice: { amount: '100', currency: 'ETB' } }]);

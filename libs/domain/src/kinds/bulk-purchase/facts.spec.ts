@@ -28,7 +28,7 @@ describe('the facts of a bulk purchase record', () => {
     expect(story.facts('responded')).toHaveLength(1);
   });
 
-  it('a commitment, what is at stake, and what it is estimated to save', () => {
+  it('a commitment, the amount at risk, and the estimated saving', () => {
     const story = new PurchaseStory({ rules: { disclosure: 'OPEN' } }).commit(undefined, ['120']);
     expect(story.facts('committed')[0]).toMatchObject({
       enterprise: first,
@@ -41,7 +41,7 @@ describe('the facts of a bulk purchase record', () => {
     ]);
   });
 
-  it('that a withdrawal cancels the commitment, its stake and its saving', () => {
+  it('that a withdrawal cancels the commitment, its amount at risk and its saving', () => {
     const story = new PurchaseStory().commit();
     const [made] = story.facts('committed');
     story.does(WithdrawFromPurchase, { enterpriseId: first, reason: 'Less needed.' }, delegateOf(first));

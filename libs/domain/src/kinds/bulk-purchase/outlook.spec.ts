@@ -67,7 +67,7 @@ describe('orderPrices', () => {
 });
 
 describe('for any commitments and withdrawals, the outlook', () => {
-  it('binds nobody above the own maximum price', () => {
+  it('binds no member above its maximum price', () => {
     fc.assert(
       fc.property(purchases, (scenario) => {
         const { purchase } = committed(scenario);

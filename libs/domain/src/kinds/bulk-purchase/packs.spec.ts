@@ -27,7 +27,7 @@ describe('a purchase of goods in bags of 25 kg', () => {
     );
   });
 
-  it('refuses the same from a signed list, and as a flexible maximum', () => {
+  it('refuses a part of a bag also on a signed paper, and as a flexible maximum', () => {
     const quantity = { value: '30', unit: 'kg' };
     expect(asks({ quantity, evidence: paper }, coordinator)?.code).toBe('NOT_WHOLE_PACKS');
     expect(asks({ flexibleMaximum: { value: '60', unit: 'kg' } })?.field).toBe('flexibleMaximum');
@@ -47,7 +47,7 @@ describe('a purchase of goods in bags of 25 kg', () => {
     expect(story.order().purchase.confirmation!.quantity).toEqual(story.kg(300));
   });
 
-  it('tells the price of one bag more, and what is missing in whole bags', () => {
+  it('quotes the price of one more bag, and the gap to the threshold in whole bags', () => {
     const story = new PurchaseStory({ terms: { packSize: '25' }, wants: ['50', '50', '50'] }).award();
     story.commitmentOf(first, '50');
     const { oneUnitMore, threshold } = quote(story.purchase, first, story.kg(50), { banded: false })!;
@@ -68,7 +68,7 @@ describe('a purchase of goods in bags of 25 kg', () => {
     expect(Decimal.sum(...shares).toFixed()).toBe(came);
   });
 
-  it('can be introduced by new terms, and renewed demands must then be whole bags', () => {
+  it('can result from changed terms, and renewed demands must then be whole bags', () => {
     const story = new PurchaseStory().demand(['110', '200']);
     const terms = { ...story.terms, packSize: '25' };
     story.does(commands.ChangeTerms, { termsVersion: 1, terms });
@@ -76,7 +76,7 @@ describe('a purchase of goods in bags of 25 kg', () => {
     expect(story.tries(commands.RegisterDemand, renewed, delegateOf(first)).refusal?.code).toBe('NOT_WHOLE_PACKS');
   });
 
-  it('needs a size that the item can have', () => {
+  it('needs a bag size that is positive and not finer than the item’s unit allows', () => {
     const opening = (packSize: string) => () => new PurchaseStory({ terms: { packSize } }).open();
     expect(opening('0')).toThrow('QUANTITY_NOT_POSITIVE');
     expect(opening('0.0001')).toThrow('QUANTITY_TOO_FINE');
@@ -118,7 +118,7 @@ describe('an offer in bags of 25 kg', () => {
     expect(story.commit(['25', '50', '50']).order().purchase.confirmation!.quantity).toEqual(story.kg(125));
   });
 
-  it('is refused with bags of nothing, or in another unit', () => {
+  it('is refused if the bag size is zero or in another unit', () => {
     const offering = (value: string, unit: string) => () =>
       new PurchaseStory({ offer: { pack: { value, unit } } }).award();
     expect(offering('0', 'kg')).toThrow('QUANTITY_NOT_POSITIVE');

@@ -23,7 +23,7 @@ const five = () => new PurchaseStory({ members: 5 }).invite();
 /** The 600 kg of three firms are twice the threshold. */
 const threeDemand = (story = five()) => story.demand(['200', '200', '250']);
 
-describe('The progress of a pool', () => {
+describe('The published progress of a purchase towards its threshold', () => {
   it('is published a day after three firms took part, and not before', () => {
     const story = threeDemand();
     expect([toldAfter(0.9, story), toldAfter(0.1, story)]).toEqual([0, 200]);

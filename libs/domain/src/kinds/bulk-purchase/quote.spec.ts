@@ -8,7 +8,7 @@ const [first, third] = [memberId(1), memberId(3)];
 const open = { banded: false };
 const freight: PurchaseSetting = { charges: [{ kind: 'FREIGHT', amount: { minor: 600_00, currency: 'ETB' } }] };
 
-describe('a quote', () => {
+describe('the price quote for a member', () => {
   it('is empty before there is an offer', () => {
     const story = new PurchaseStory().close();
     expect(quote(story.purchase, first, story.kg(100), open)).toBeUndefined();
@@ -48,7 +48,7 @@ describe('a quote', () => {
     });
   });
 
-  it('has no next tier at the highest one', () => {
+  it('has no next tier once the highest tier is reached', () => {
     const story = new PurchaseStory().award(['500', '500', '500']);
     expect(quote(story.purchase, first, story.kg(500), open)).not.toHaveProperty('atNextTier');
   });
@@ -124,7 +124,7 @@ describe('a quote', () => {
     expect(shown()).toMatchObject({ basis: 'BAND', pool: story.kg(1200), present: { unitPrice: story.price('84') } });
   });
 
-  it('is at least the smallest coin', () => {
+  it('is never below one minor unit of the currency', () => {
     const tiers = [{ from: '0', unitPrice: { amount: '0.3', currency: 'XOF' } }];
     const terms = { minimumQuantity: { value: '1', unit: 'kg' }, minimumMembers: 1 };
     const story = new PurchaseStory({ members: 1, currency: 'XOF', tiers, terms }).award(['1']);

@@ -12,7 +12,7 @@ function settled(): PurchaseStory {
   return story;
 }
 
-describe('settlement', () => {
+describe('the settlement process of a purchase', () => {
   it('posts the debts of members, supplier and association, and reports paid charges to the purchase', () => {
     const asked = settled().world.log.flatMap((event) => settlementProcess.react(event));
     expect(asked.map(({ type }) => type).sort()).toEqual([

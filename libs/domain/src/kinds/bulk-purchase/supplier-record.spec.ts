@@ -22,7 +22,7 @@ describe('A supplier’s record', () => {
     expect(supplierRecord(orders, 3)).toEqual({ orders: 4, onTime: '0.75', accepted: '0.88', priceHeld: '0.75' });
   });
 
-  it('shows no figure with too few observations', () => {
+  it('omits each figure that has too few observations', () => {
     const usual = new PurchaseStory().charge().purchase;
     expect(supplierRecord([usual, ordered(10), usual], 3)).toEqual({ orders: 3, accepted: '1', priceHeld: '1' });
     expect(supplierRecord([], 1)).toEqual({ orders: 0 });

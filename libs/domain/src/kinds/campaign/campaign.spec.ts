@@ -80,7 +80,7 @@ describe('A campaign', () => {
     expect(code(story.proposes({ name: 'Stands', amount: etb(2_500), alone: etb(900) }))).toBeUndefined();
   });
 
-  it('saves 200 if a stand alone costs 900, the member pays 300 and the municipality 400', () => {
+  it('records a saving of 200 if a stand alone costs 900, the member pays 300 and the municipality 400', () => {
     const story = atTheFair();
     story.spends(2_100);
     story.ends();
@@ -230,7 +230,7 @@ describe('A grant that is paid late', () => {
     expect(code(story.bridges(second))).toBeUndefined();
   });
 
-  it('can get another party that advances it, or none', () => {
+  it('can have the member who advances it replaced or removed', () => {
     const story = paysLate();
     story.bridges(first);
     expect([story.owes(first), story.owes(second)]).toEqual([1_500_00, 300_00]);
@@ -278,7 +278,7 @@ describe('A grant that is paid late', () => {
   });
 });
 
-it('for any spending, the rest is refunded to the minor unit', () => {
+it('for any spending, the unspent money is refunded to the minor unit', () => {
   const minor = fc.integer({ min: 1, max: 300_000 });
   const goesBack = fc.constantFrom('FIRST', 'ALIKE');
   fc.assert(

@@ -23,8 +23,8 @@ function ownBooks(story: ConsortiumStory, party: string): number {
   return account.status === 'OPEN' ? netDebt(account) : 0;
 }
 
-describe('The capital that founders paid', () => {
-  it('is held by the association until the legal person exists, and then belongs to that', () => {
+describe('The capital that the founders of a consortium paid', () => {
+  it('is held by the association, and is owed to the consortium once that is registered', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED' });
     const paid = [first, second].map((member) => story.pay(member, 20_000_00));
     expect(story.owes(theCompany)).toBe(0);

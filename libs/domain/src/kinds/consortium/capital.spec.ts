@@ -12,7 +12,7 @@ const called = (story: ConsortiumStory, birr: number) => {
 const pledges = (story: ConsortiumStory, enterpriseId: typeof first, birr: number) =>
   story.does(Pledge, { enterpriseId, amount: etb(birr) }, delegateOf(enterpriseId));
 
-describe('Capital', () => {
+describe('The capital of a consortium', () => {
   it('is called by a decision, raised by a funding, and gives shares to those who pledged', () => {
     const story = new ConsortiumStory();
     const target = { actionId: story.id, target: etb(60_000), closesAt: later(story.world.now, days(30)) };
@@ -39,7 +39,7 @@ describe('Capital', () => {
     expect(story.consortium.shares.toObject()).toMatchObject({ [first]: 2, [second]: 2 });
   });
 
-  it('has one call at a time, and creates no tie between members', () => {
+  it('can have only one open call at a time, and a call creates no tie between members', () => {
     const story = new ConsortiumStory();
     const closesAt = called(story, 40_000);
     const again = { subject: 'CALL_CAPITAL', amount: etb(1), closesAt: later(closesAt, days(30)) } as const;

@@ -35,7 +35,7 @@ const mandate = (story: ConsortiumStory) =>
     story.world.now,
   );
 
-describe('A decision of the members', () => {
+describe('A decision of a consortium’s members', () => {
   it('is carried out by the system, once', () => {
     const story = new ConsortiumStory();
     story.knows(officer);
@@ -54,7 +54,7 @@ describe('A decision of the members', () => {
     expect(story.consortium.officers.isEmpty()).toBe(true);
   });
 
-  it('can answer any other question, which needs its text and which officers can’t decide', () => {
+  it('can be a free resolution, which needs a text and which officers can’t decide alone', () => {
     const story = new ConsortiumStory({ rules: rulesWith({ OFFICERS_UP_TO: '5000' }) }).elects();
     const motion: Motion = { subject: 'RESOLUTION', text: 'Shall we open on Sundays?' };
     expect(story.calls([{ subject: 'RESOLUTION' }]).refusal?.code).toBe('WRONG_MOTION');
@@ -77,7 +77,7 @@ describe('A decision of the members', () => {
     expect(story.decides(excluded, excluded)).toEqual(['PASSED', 'MOOT']);
   });
 
-  it('gives officers a mandate of the legal person, up to what the statutes leave to them', () => {
+  it('gives officers a mandate for the consortium, up to the spending limit in the statutes', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED', rules: rulesWith({ OFFICERS_UP_TO: '5000' }) });
     story.elects().registers();
     expect(mandate(story)?.most).toEqual(etb(5_000));
@@ -105,7 +105,7 @@ describe('A matter that the statutes reserve to a meeting', () => {
     expect(dissolves.refusal).toMatchObject({ code: 'RESERVED', message: expect.stringContaining('art. 7') });
   });
 
-  it('is refused by every other command, whoever sends it', () => {
+  it('can’t be carried out by any other command, whoever sends it', () => {
     const people = [coordinator, treasurer, secondTreasurer, committee, delegateOf(memberId(1))];
     const asked = allCommands.filter(({ policies }) => !policies.includes(systemOnly));
     let company = actingCompany();
@@ -124,7 +124,7 @@ describe('A matter that the statutes reserve to a meeting', () => {
     expect(since.filter((type) => reserved.test(type))).toEqual([]);
   });
 
-  it('can’t be paid for by two officers either', () => {
+  it('can’t be paid for through a command of one officer that a second officer approves', () => {
     const officers = [coordinator, treasurer, secondTreasurer, committee];
     const seconds = allCommands.filter(({ type }) => /^(Approve|Confirm)/.test(type));
     let company = busyCompany();

@@ -79,7 +79,7 @@ describe('An election with several candidates', () => {
     });
   });
 
-  it('calls no vote for a board that is full, unless a seat becomes free at the same meeting', () => {
+  it('is refused for a full board, unless a seat becomes free at the same meeting', () => {
     const story = new ConsortiumStory({ members: 5, rules: rulesWith({ BOARD_SEATS: '1' }) });
     for (const person of candidates) story.knows(person);
     const stands = (personId: PersonId): Motion => ({ subject: 'ELECT', personId, office: 'BOARD' });

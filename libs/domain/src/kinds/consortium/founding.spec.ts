@@ -64,7 +64,7 @@ describe('Founding a consortium', () => {
     expect([first, second].map((member) => story.owes(member))).toEqual([9_912_35, 9_912_35]);
   });
 
-  it('compares statutes in another currency with the law, whose amounts are in the association’s', () => {
+  it('converts the statutes’ amounts to the association’s currency to check them against the law', () => {
     const exchange = { currency: 'EUR', rate: '60', source: 'National Bank' };
     const law = { rulePackId: 'ethiopia_plc', exchange, until: 'PROPOSED' } as const;
     // By the law, a share costs at least 10 birr, and all shares 15,000.
@@ -77,7 +77,7 @@ describe('Founding a consortium', () => {
     expect(story.tries(FoundConsortium, {}).refusal).toBeUndefined();
   });
 
-  it('counts a rate of the association’s own currency as one', () => {
+  it('ignores an exchange rate that is given for the association’s own currency', () => {
     const exchange = { currency: 'ETB', rate: '60', source: 'By mistake' };
     const story = new ConsortiumStory({ rules: rulesWith({ SHARE_PRICE: '100' }), exchange, until: 'PROPOSED' });
     for (const member of [first, second]) story.signs(member);
@@ -147,7 +147,7 @@ describe('Founding a consortium', () => {
     expect(story.consortium.signatures.size).toBe(0);
   });
 
-  it('ends with a legal person that is recorded as a consortium', () => {
+  it('is completed by registering its legal person, only once and not with an ordinary enterprise', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED' });
     const record = { enterpriseId: first, evidence: paper };
     expect(story.tries(RegisterConsortium, record).refusal?.code).toBe('NOT_A_LEGAL_PERSON');
@@ -192,8 +192,8 @@ describe('Founding a consortium', () => {
   });
 });
 
-describe('The law', () => {
-  it('of Ethiopia lets a private limited company have fifty members: the 51st is refused by its article', () => {
+describe('The law for a consortium (rule pack)', () => {
+  it('of Ethiopia refuses the 51st member of a private limited company, and names the article', () => {
     const story = proposed(rulesWith(), 'ethiopia_plc', 51);
     const answers = story.members.map((member) => story.signs(member).refusal);
     expect(answers.slice(0, 50)).toEqual(Array(50).fill(undefined));
@@ -205,7 +205,7 @@ describe('The law', () => {
     expect(story.consortium.shares.size).toBe(50);
   });
 
-  it('is never loosened by statutes', () => {
+  it('refuses statutes that are looser than its rules', () => {
     const story = proposed();
     const proposes = (rules: Rule[], rulePackId: string) => {
       const registrationDueAt = later(story.world.now, days(30));
@@ -220,7 +220,7 @@ describe('The law', () => {
     expect(proposes(rulesWith(), 'atlantis')).toBe('NOT_FOUND');
   });
 
-  it('can be written down by an association for itself', () => {
+  it('can be written by the association’s coordinator, and then limits its consortia', () => {
     const story = proposed();
     const rule = { rule: 'MOST_MEMBERS', value: '17', clause: '§ 3', source: 'Civil code', startsAt: 1994 } as const;
     const written = story.does(WriteRulePack, { name: 'Association, Samara', rules: [rule] });

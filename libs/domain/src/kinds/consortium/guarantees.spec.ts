@@ -89,7 +89,7 @@ describe('A guarantee company', () => {
     expect(reserves()).toBe(30_000);
   });
 
-  it('refunds no contribution that backs a guarantee', () => {
+  it('lets no member leave or be excluded while its share is needed to back guarantees', () => {
     const story = medina();
     story.decides(guarantees(shoemaker, 50_000_000, '1'));
     const leaves = story.tries(LeaveConsortium, { enterpriseId: second }, delegateOf(second));

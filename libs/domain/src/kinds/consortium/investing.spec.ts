@@ -56,7 +56,7 @@ const books = (story: ConsortiumStory, name: RegExp) =>
   );
 
 describe('The refinery of a company', () => {
-  it('is bought for what its members approved, and for nothing more', () => {
+  it('can be bought only up to the amount that its members approved', () => {
     const story = new ConsortiumStory().seats();
     const refinery = owned(story);
     expect(buys(refinery, 900_000)?.code).toBe('NOT_APPROVED_BY_OWNER');
@@ -121,7 +121,7 @@ describe('The refinery of a company', () => {
 });
 
 describe('A company that is dissolved', () => {
-  it('buys nothing more', () => {
+  it('can’t buy an asset or confirm a purchase', () => {
     const story = new ConsortiumStory().seats();
     const refinery = owned(story);
     const purchase = new PurchaseStory({ members: 4, book: story.id }, story.world).open();

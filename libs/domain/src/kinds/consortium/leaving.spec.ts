@@ -24,7 +24,7 @@ const accounts = (birr: number): Motion => ({ subject: 'APPROVE_ACCOUNTS', amoun
 const leaves = (story: ConsortiumStory, member = first, more: object = {}) =>
   story.tries(LeaveConsortium, { enterpriseId: member, ...more }, delegateOf(member));
 
-describe('Whoever leaves a consortium', () => {
+describe('A member that leaves a consortium', () => {
   it('is paid 16,000 birr for a share of 20,000 after a year in which a fifth of the capital was lost', () => {
     const story = new ConsortiumStory({ members: 50 });
     story.decides(accounts(800_000));
@@ -68,7 +68,7 @@ describe('Whoever leaves a consortium', () => {
     expect(story.decides({ subject: 'TRANSFER', enterpriseId: second })).toEqual(['PASSED']);
   };
 
-  it('may sell its share while the notice runs, and is paid nothing back then', () => {
+  it('can sell its share during the notice period, and then gets no refund', () => {
     const story = new ConsortiumStory();
     leaves(story);
     sells(story, 1);
@@ -113,7 +113,7 @@ describe('Whoever leaves a consortium', () => {
     expect(story.consortium.accounts?.perShare).toEqual(etb(15_000));
   });
 
-  it('may change its mind as long as the notice runs', () => {
+  it('can withdraw its notice during the notice period', () => {
     const story = new ConsortiumStory();
     expect(leaves(story, first, { stays: true }).refusal?.code).toBe('NOT_LEAVING');
     leaves(story);
@@ -187,7 +187,7 @@ it('A member is not erased as long as it holds a share, or is owed for one in wh
   expect(erases()).toBeUndefined();
 });
 
-it('At dissolution, a founder who paid nothing gets nothing, and one who paid half gets half', () => {
+it('At dissolution, a founder who paid nothing gets nothing, and one who paid half gets half a share’s value', () => {
   const story = halfFounded();
   expect(story.owes(theCompany)).toBe(-50_000_00);
   story.decides({ subject: 'DISSOLVE' });
@@ -195,7 +195,7 @@ it('At dissolution, a founder who paid nothing gets nothing, and one who paid ha
   expect(story.members.map((member) => story.owes(member))).toEqual([0, -8_000_00, -16_000_00, -16_000_00]);
 });
 
-it('Whoever leaves bears its part of a loss by what it paid', () => {
+it('Members that leave bear a loss in proportion to what they paid for their shares', () => {
   const story = halfFounded();
   story.decides(accounts(40_000));
   for (const member of [first, second, third]) leaves(story, member);

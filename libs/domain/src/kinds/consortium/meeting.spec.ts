@@ -26,8 +26,8 @@ import {
 const accounts: Motion = { subject: 'APPROVE_ACCOUNTS', amount: etb(80_000) };
 const resultOf = (story: ConsortiumStory) => story.events.findLast(({ type }) => type === 'VotesCounted')!.data;
 
-describe('A meeting', () => {
-  it('is called as long before as the statutes say, and can be called off until it begins', () => {
+describe('A meeting of a consortium', () => {
+  it('needs the notice that the statutes require, and can be cancelled until it begins', () => {
     const story = new ConsortiumStory();
     const early = { startsAt: later(story.world.now, days(6)) };
     expect(story.calls([accounts], early).refusal).toMatchObject({
@@ -102,7 +102,7 @@ describe('A meeting', () => {
     expect(story.ends(item!)).toEqual(['PASSED', 'REJECTED']);
   });
 
-  it('fixes who can vote when it begins', () => {
+  it('gives no vote to a member that is admitted after it has begun', () => {
     const story = new ConsortiumStory({ members: 5 });
     const admitted: Motion = { subject: 'ADMIT', enterpriseId: memberId(6) };
     story.admit(memberId(6), { type: 'MemberAdmitted', data: { enterpriseId: memberId(6) } });
@@ -196,7 +196,7 @@ describe('A meeting', () => {
     ['to admit who never asked', { subject: 'ADMIT', enterpriseId: memberId(1) }, 'NOT_SIGNED'],
     ['to elect somebody unknown', { subject: 'ELECT', personId: officer, office: 'CHAIR' }, 'NOT_FOUND'],
     ['in another currency', { subject: 'APPROVE_ACCOUNTS', amount: { minor: 1, currency: 'XOF' } }, 'WRONG_CURRENCY'],
-  ])('takes no motion %s', (_how, motion, code) => {
+  ])('refuses a motion %s', (_how, motion, code) => {
     expect(new ConsortiumStory().calls([motion]).refusal?.code).toBe(code);
   });
 });

@@ -20,7 +20,7 @@ import { ApproveSaleContract, ExcuseSalePromise, SendSaleLot } from './commands'
 
 const [first, second] = [memberId(1), memberId(2)];
 
-describe('A member’s delivery', () => {
+describe('A member’s delivery to a joint sale', () => {
   it('counts once the member, or another person with a role, has confirmed what was weighed', () => {
     const story = new SaleStory({ terms: { advance: '0.6' } }).contracts(500);
     const weighed = story.weighs(1, 480);
@@ -30,7 +30,7 @@ describe('A member’s delivery', () => {
     expect([story.phase, story.owes(first)]).toEqual(['COLLECTING', -748_80]);
   });
 
-  it('is weighed by nobody who acts for the member, and with its slip', () => {
+  it('needs a weighing slip, and can’t be weighed by a person who acts for the member', () => {
     const story = new SaleStory().contracts(500);
     const delivery = { enterpriseId: first, grade: 'ordinary', quantity: kg(900), weighedAt: story.world.now };
     const weighs = (actor: PersonId, more = {}) => story.weighsBy(actor, { ...delivery, ...more }).refusal?.code;
@@ -89,7 +89,7 @@ describe('A member’s delivery', () => {
   });
 });
 
-describe('A lot', () => {
+describe('A lot that is sent to the buyer', () => {
   const two = (terms = {}) => {
     const story = new SaleStory({ terms }).contracts(100, 100);
     return { story, deliveries: [story.delivers(1, 100, { plots: ['B7'] }), story.delivers(2, 100)] as const };
@@ -138,7 +138,7 @@ describe('A lot', () => {
     expect([judged(200), story.owes(exporter)]).toEqual([undefined, 600_00]);
   });
 
-  it('can’t be judged by the person who sent it', () => {
+  it('can’t have the buyer’s result recorded by the person who sent it', () => {
     const { story, deliveries } = two();
     const inLot = deliveries.map((deliveryId) => ({ deliveryId }));
     const sent = story.does(SendSaleLot, { reference: 'B', deliveries: inLot }, coordinator);
@@ -147,7 +147,7 @@ describe('A lot', () => {
 });
 
 describe('A harvest that was lost', () => {
-  it('counts as neutral once two uninvolved people excuse it, and they can undo that', () => {
+  it('counts as neutral for the member once two uninvolved people excuse it, which they can undo', () => {
     const story = new SaleStory().contracts(100, 100).ends();
     const outcome = () =>
       story.facts('obligationDischarged').findLast(({ enterprise }) => enterprise === first)?.outcome;

@@ -48,7 +48,7 @@ describe('A buyer who pays in another currency', () => {
     expect(story.owes(exporter)).toBe(2_405_00 * 2.5);
   });
 
-  it('binds a member only above its least price, which is in the association’s currency', () => {
+  it('binds only members whose minimum price, in the association’s currency, is met at the stated rate', () => {
     const story = new SaleStory();
     story.promises(1, 100, { leastPrice: { amount: '151', currency: 'ETB' } });
     story.promises(2, 100, { leastPrice: { amount: '150', currency: 'ETB' } });

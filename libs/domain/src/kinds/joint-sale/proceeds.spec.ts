@@ -117,7 +117,7 @@ describe('The proceeds of a sale', () => {
     expect(parts).toEqual([234_00, 208_00]);
   });
 
-  it('ignore a second weight that was recorded by somebody who sells here', () => {
+  it('can’t depend on a second weight from a person who acts for a selling member', () => {
     const story = new SaleStory({ terms: { countedWeight: 'SECOND' } }).contracts(100, 100);
     const [own, other] = [story.delivers(1, 100), story.delivers(2, 100)];
     story.grant(delegateOf(first), 'INSPECTOR');
@@ -218,8 +218,8 @@ describe('The proceeds of a sale', () => {
   });
 });
 
-describe('The members’ gain', () => {
-  it('is verified once, by a verifier who sells nothing here', () => {
+describe('The members’ gain from a joint sale', () => {
+  it('is verified only once, by a verifier', () => {
     const story = harvest();
     const { shareId } = story.sale.shared!;
     const verifies = (actor = verifier) => story.tries(VerifySaleGain, { shareId }, actor).refusal?.code;
@@ -237,7 +237,7 @@ describe('The members’ gain', () => {
     expect(story.shares().refusal?.code).toBe('NOTHING_TO_SHARE');
   });
 
-  it('ends the sale, and releases the advance to the carrier', () => {
+  it('ends the sale when it is verified, which releases an advance to the carrier', () => {
     const story = harvest();
     story.pay(supplierId, 50_00, { advanceFor: { kind: 'jointSale', id: story.id } });
     story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId }, verifier);

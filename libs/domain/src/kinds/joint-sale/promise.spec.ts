@@ -95,7 +95,7 @@ describe('A buyer’s contract', () => {
     expect([approves(), story.phase]).toEqual([undefined, 'CONTRACTED']);
   });
 
-  it('needs the price alone first, noted by somebody who sells nothing here', () => {
+  it('needs the traders’ price first, noted by a person who acts for no selling member', () => {
     const story = new SaleStory();
     story.promises(1, 500);
     story.offers();
@@ -146,7 +146,7 @@ it('A sale takes at most 500 members, who can all still change their promises', 
   expect(story.promises(1, 400).refusal).toBeUndefined();
 });
 
-describe('A sale that is called off', () => {
+describe('Cancelling a joint sale', () => {
   it('releases all promises, and its costs are the association’s loss', () => {
     const story = new SaleStory().contracts(500);
     const cost = { what: 'Samples', amount: { minor: 40_00, currency: 'ETB' }, borneBy: 'ALL' as const, supplierId };

@@ -123,7 +123,7 @@ describe('billing a round', () => {
     expect([story.round.status, documents(story), story.entries]).toEqual(['BILLED', [], []]);
   });
 
-  it('continues over several appends, in the order of baskets', () => {
+  it('splits a large round over several appends, in the order of the baskets', () => {
     const codes = Array.from({ length: 200 }, (_, index) => `A${index}`);
     const story = new RoundStory({ members: 16 }).agreed(codes.map((code) => article(code, '1'))).opened();
     story
@@ -220,7 +220,7 @@ describe('billing a round again', () => {
     });
   });
 
-  it('refuses a credit note that lowers nothing, and asks another person about one that raises a price', () => {
+  it('refuses a credit note that lowers nothing, and needs approval for one that raises a price', () => {
     const story = received().billed();
     expect(credited(story, { total: etb(1) }).refusal?.code).toBe('CREDIT_NOT_LOWER');
     const shifted = credited(story, {

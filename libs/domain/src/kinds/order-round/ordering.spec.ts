@@ -32,7 +32,7 @@ const allotted = ({ round, members }: RoundStory) =>
   members.map((member) => Number(rounds.plannedFor(round, member, 'SOAP')));
 const command = (type: string) => allCommands.find((one) => one.type === type)!;
 
-describe('a basket', () => {
+describe('a member’s basket in an order round', () => {
   it.each<[string, Parameters<RoundStory['fill']>[1], string]>([
     ['an article that is not listed', { SUGAR: 1 }, 'ARTICLE_NOT_LISTED'],
     ['a quantity between two steps', { RICE: 4 }, 'NOT_WHOLE_STEPS'],
@@ -125,7 +125,7 @@ describe('the order of a round', () => {
     expect([allotted(story), story.round.order!.lines.get('SOAP')]).toMatchObject([shares, { quantity: '10', rest }]);
   });
 
-  it('has the tier that the whole quantity reaches, and no freight from the agreed value on', () => {
+  it('uses the price tier of the total quantity, and has no freight from the agreed order value on', () => {
     const order = (pieces: number) =>
       open({ freight: etb(15), freeFrom: etb(180) })
         .closedWith({ SOAP: pieces })

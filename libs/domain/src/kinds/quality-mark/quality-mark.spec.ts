@@ -4,7 +4,7 @@ import { committee, delegateOf, inspector, MarkStory, memberId, testAssociation,
 const code = ({ refusal }: { readonly refusal: { readonly code: string } | undefined }) => refusal?.code;
 
 describe('A quality mark', () => {
-  it('is licensed for some years, once the products passed and another person than the auditor decided so', () => {
+  it('is licensed for a fixed term once the products pass an audit and someone other than the auditor approves', () => {
     const story = new MarkStory();
     expect(code(story.audits(1, 'APPLICATION', true))).toBe('NOT_APPLIED_FOR');
     story.applies(1);
@@ -67,7 +67,7 @@ describe('A quality mark', () => {
     expect(story.licence(1)?.standing).toBe('VALID');
   });
 
-  it('tells how a licence stood at any time', () => {
+  it('gives the status that a licence had on any day', () => {
     const story = new MarkStory().wait(10).licenses(1).wait(20);
     story.decides(story.audits(1, 'LICENCE', false, { endangers: true }));
     story.wait(30).decides(story.audits(1, 'LICENCE', true, {}, verifier));

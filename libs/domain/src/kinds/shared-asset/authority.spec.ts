@@ -95,7 +95,7 @@ const byKeepers: readonly Asked[] = [
 
 const rows = (all: readonly Asked[]): [string, Asked][] => all.map((one) => [one.name, one]);
 
-describe('on a shared asset', () => {
+describe('permissions on a shared asset:', () => {
   it.each(rows([...ofFunding, ...byCoordinators, ...byBooks, ...byBaseline, ...byKeepers]))(
     '%s is refused without a role',
     (_, { ask }) => {
@@ -118,7 +118,7 @@ describe('on a shared asset', () => {
   });
 
   it.each(rows([...ofFunding, ...byMoney, ...byBooks]))(
-    '%s is never for a broker, whatever else it is',
+    '%s is refused to a cluster development agent, whatever other role they have',
     (_, { ask }) => {
       const story = new AssetStory();
       story.grant(coordinator, 'CDA');

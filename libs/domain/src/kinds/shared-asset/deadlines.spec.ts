@@ -28,7 +28,7 @@ const since = (story: AssetStory, count: number) =>
     .map(({ type }) => type);
 
 describe('deadlines of an asset', () => {
-  it('are passed one at a time, the earliest first', () => {
+  it('come up one at a time, the earliest first', () => {
     const story = new AssetStory();
     const late = story.book(1, later(monday('10:00'), 72 * hour), later(monday('11:00'), 72 * hour));
     const soon = story.book(2, later(monday('10:00'), 48 * hour), later(monday('11:00'), 48 * hour));
@@ -137,7 +137,7 @@ describe('a booking that is not picked up', () => {
   });
 });
 
-describe('a return', () => {
+describe('the return of an asset', () => {
   const returned = (bookingId: string, reviewDays: number): DomainEvent => {
     const at = monday('11:00');
     const used = { at, condition: 'GOOD', usedMinutes: 60, lateMinutes: 0, reviewEndsAt: later(at, days(reviewDays)) };
@@ -152,7 +152,7 @@ describe('a return', () => {
     return { story, id };
   };
 
-  it('before the end leaves the rest of the slot to others', () => {
+  it('before the booking’s end frees the rest of the slot for others', () => {
     const { story } = used(1);
     story.book(2, monday('11:00'), monday('14:00'));
   });

@@ -55,7 +55,7 @@ describe('a shared asset, from its funding to its surplus', () => {
       story.does(commands.IssueShare, { enterpriseId: story.members[index]!, shares: count });
   });
 
-  it('is used, and each use charged once, as billed', () => {
+  it('charges each use once, at the billed amount', () => {
     story.does(AgreeOnSharing, { reserves: [], rest: 'SHARES' });
     story.acquire({ price: etb(600_000), salvage: etb(60_000), supplierId });
     expect([story.owes(supplierId), story.balance(`asset:sharedAsset:${filterPressId}`)]).toEqual([
@@ -152,7 +152,7 @@ describe('the charges of a booking:', () => {
     expect(free.owes(first)).toBe(0);
   });
 
-  it('a fee that is waived is taken off its charge, or becomes credit where that is paid', () => {
+  it('a waived fee is taken off its charge, or becomes credit if the charge is paid', () => {
     const owes = (paid: boolean) => {
       const story = new AssetStory({ tariff });
       const bookingId = story.book(1, tomorrow(8), tomorrow(10));
@@ -258,7 +258,7 @@ describe('a joint run', () => {
     expect(Math.max(...owed) - Math.min(...owed)).toBe(1);
   });
 
-  it('can have a cost that the association advanced, which the members repay', () => {
+  it('owes its cost to the association if no supplier is named', () => {
     const { story } = took();
     expect(story.balance('party:association')).toBe(-100_00);
     expect(story.balance(incomeAndCostAccounts)).toBe(0);
@@ -266,7 +266,7 @@ describe('a joint run', () => {
 
   const owedTo = (story: AssetStory) => story.account(supplierId).items.first();
 
-  it('can have a cost that a supplier is owed, due by the usual term unless another was agreed', () => {
+  it('owes its cost to a named supplier, due by the usual term unless another was agreed', () => {
     const { story } = took({ supplierId });
     expect(owedTo(story)).toMatchObject({ minor: -100_00, dues: [{ dueAt: later(tomorrow(13), days(30)) }] });
     expect(story.balance(incomeAndCostAccounts)).toBe(0);

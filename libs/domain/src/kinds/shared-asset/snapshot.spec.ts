@@ -54,7 +54,7 @@ function eventsOf(all: readonly Step[]): RecordedEvent[] {
   return story.world.log.filter(({ stream }) => stream === sharedAssetStream(testAssociation, filterPressId));
 }
 
-it('an asset that is loaded from a snapshot continues like one that was folded', () => {
+it('an asset that is loaded from a snapshot reaches the same state as one folded from all its events', () => {
   fc.assert(
     fc.property(steps, fc.double({ min: 0, max: 1, noNaN: true }), (all, part) => {
       const events = eventsOf(all);

@@ -38,7 +38,7 @@ describe('an association', () => {
     created({}).then(founded(), ...roles);
   });
 
-  it('needs two people from the first day, so that nobody checks their own work', () => {
+  it('needs a second officer at its founding, so that nobody checks their own work', () => {
     const beside = (personId: PersonId, role: Role) =>
       given()
         .known({ platform: [operatorAppointed], person: [personRegistered(coordinator)] })
@@ -48,7 +48,7 @@ describe('an association', () => {
     beside(stranger, 'TREASURER').refuses('NOT_FOUND');
   });
 
-  it('may bring its own rules', () => {
+  it('can be founded with rules other than the defaults', () => {
     start
       .when(CreateAssociation, { ...creation, rules: { graceDays: 7 } }, { actor: operator })
       .then(founded({ graceDays: 7 }), ...roles);
@@ -69,7 +69,7 @@ describe('an association', () => {
     again.when(CreateAssociation, creation, { actor: operator }).refuses('ASSOCIATION_EXISTS');
   });
 
-  it('can’t take the installation’s own id', () => {
+  it('can’t be founded under the id of the platform', () => {
     start.when(CreateAssociation, creation, { actor: operator, association: platform }).refuses('ASSOCIATION_EXISTS');
   });
 
@@ -100,11 +100,11 @@ describe('an association', () => {
   });
 });
 
-describe('rules', () => {
+describe('the rules of an association', () => {
   const costLimit = money(50_000, 'ETB');
   const changed = { type: 'RulesChanged', data: { rules: { ...defaultRules('ETB'), costLimit, version: 2 } } };
 
-  it('are changed one by one by a coordinator, each time to the next version', () => {
+  it('can be changed singly by a coordinator, and each change raises their version', () => {
     const start = given(...associationWith());
     start.when(ChangeRules, { costLimit }).then(changed);
     const both = { ...changed.data.rules, awardApprovals: 7, version: 3 };
@@ -113,13 +113,13 @@ describe('rules', () => {
       .then({ type: 'RulesChanged', data: { rules: both } });
   });
 
-  it('are not changed by others', () => {
+  it('can’t be changed by a person without a role', () => {
     given(...associationWith())
       .when(ChangeRules, { costLimit }, { actor: stranger })
       .refuses('NOT_PERMITTED');
   });
 
-  it('name amounts in the association’s currency', () => {
+  it('are refused with an amount in another currency than the association’s', () => {
     const { refusal } = given(...associationWith()).when(ChangeRules, { paymentReference: money(1000, 'XOF') });
     expect(refusal).toMatchObject({ code: 'CURRENCY_MISMATCH', field: 'paymentReference' });
   });
@@ -155,7 +155,7 @@ describe('a role', () => {
     },
   );
 
-  it('goes to registered people only', () => {
+  it('is refused for a person who is not registered', () => {
     given(...associationWith())
       .when(GrantRole, { personId: hawi, role: 'TREASURER' })
       .refuses('NOT_FOUND');
@@ -185,7 +185,7 @@ describe('a role', () => {
   });
 
   it.each(['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'] as const)(
-    '%s is not for a CDA, and CDA not for one who holds it',
+    '%s can’t be combined with the role of a cluster development agent, in either order',
     (role) => {
       granting(role, roleGranted(hawi, 'CDA')).refuses('CDA_IS_IMPARTIAL');
       granting('CDA', roleGranted(hawi, role)).refuses('CDA_IS_IMPARTIAL');
@@ -224,7 +224,7 @@ describe('a role', () => {
   });
 });
 
-describe('the last coordinator', () => {
+describe('the role of the last coordinator', () => {
   const temporary = roleGranted(hawi, 'COORDINATOR', { end: tomorrow });
 
   it('can’t be revoked', () => {
@@ -233,20 +233,20 @@ describe('the last coordinator', () => {
       .refuses('LAST_COORDINATOR');
   });
 
-  it('is still the last one if the only other one has an end date', () => {
+  it('can’t be revoked if the only other coordinator’s role has an end date', () => {
     given(...associationWith(temporary))
       .when(RevokeRole, { personId: coordinator, role: 'COORDINATOR' })
       .refuses('LAST_COORDINATOR');
   });
 
-  it('can’t be given an end', () => {
+  it('can’t be given an end date', () => {
     given(...associationWith())
       .known({ person: [personRegistered(coordinator)] })
       .when(GrantRole, { personId: coordinator, role: 'COORDINATOR', end: tomorrow })
       .refuses('LAST_COORDINATOR');
   });
 
-  it('may go once another one stays', () => {
+  it('can be revoked once there is another coordinator without an end date', () => {
     given(...associationWith(roleGranted(hawi, 'COORDINATOR')))
       .when(RevokeRole, { personId: coordinator, role: 'COORDINATOR' })
       .then({ type: 'RoleRevoked', data: { personId: coordinator, role: 'COORDINATOR' } });

@@ -35,7 +35,7 @@ describe('a role that a coordinator gave', () => {
   const confirmed = { type: 'RoleConfirmed', data: { personId: hawi, role } };
   const holds = ({ grants }: ActiveAssociation): boolean => holdsRole(grants, hawi, [role], anHourLater);
 
-  it('gives nothing until somebody else with a role has confirmed it', () => {
+  it('grants no rights until another officer has confirmed it', () => {
     const renamed = before.when(ChangeRules, { awardApprovals: 7 });
     expect(holds(renamed.state())).toBe(false);
     start.when(ConfirmRole, confirmation).refuses('SAME_PERSON');
@@ -62,7 +62,7 @@ describe('a role that a coordinator gave', () => {
     story.known(known).when(GrantRole, wrong).refuses('ROLE_NOT_HELD');
   });
 
-  it('is confirmed by a person who knows how its holder signs in', () => {
+  it('is not confirmed if the confirming person states another login than the holder’s', () => {
     start
       .when(ConfirmRole, { ...confirmation, identity: identityOf(coordinator) }, { actor: treasurer })
       .refuses('SIGNS_IN_OTHERWISE');

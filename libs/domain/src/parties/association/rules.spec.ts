@@ -44,8 +44,8 @@ const looser: Required<Omit<SomeRules, 'paymentReference'>> = {
   financialYearStartMonth: 7,
 };
 
-describe('A coordinator changes rules', () => {
-  it.each(Object.keys(looser))('and %s is loosened once another person confirms it', (name) => {
+describe('When a coordinator changes the association’s rules,', () => {
+  it.each(Object.keys(looser))('a looser %s applies only once another person confirms it', (name) => {
     const story = new Story(usual);
     const [before, change] = [rulesIn(story), { [name]: looser[name as 'costLimit'] }];
     const ruleChangeId = idIn(story.does(ChangeRules, change), 'ruleChangeId');
@@ -55,7 +55,7 @@ describe('A coordinator changes rules', () => {
     expect(rulesIn(story)).toMatchObject(change);
   });
 
-  it('and what is stricter or harmless applies at once', () => {
+  it('stricter or harmless values apply at once', () => {
     const story = new Story({ rules: { ...usual.rules, disclosure: 'OPEN' } });
     const limits = { directAwardLimit: etb(0), sealedBidsAbove: etb(1), costLimit: etb(1), invoiceTolerance: '0' };
     const change = { ...limits, awardApprovals: 3, disclosure: 'BANDED', paymentReference: etb(1) } as const;
@@ -63,7 +63,7 @@ describe('A coordinator changes rules', () => {
     expect(rulesIn(story)).toMatchObject(change);
   });
 
-  it('by sending all of them, and only those that are loosened wait for approval', () => {
+  it('only the loosened ones wait for approval, even if all rules are sent', () => {
     const story = new Story(usual);
     const { version: _, ...all } = rulesIn(story) as SomeRules & { version: number };
     const same = { purchaseFee: '0', invoiceTolerance: '0.020' };
@@ -72,14 +72,14 @@ describe('A coordinator changes rules', () => {
     expect(rulesIn(story)).toMatchObject({ awardApprovals: 3, costLimit: etb(1_000) });
   });
 
-  it('and takes the proposal back', () => {
+  it('the coordinator can withdraw the proposal', () => {
     const story = new Story();
     const ruleChangeId = idIn(story.does(ChangeRules, looser), 'ruleChangeId');
     story.does(RejectRules, { ruleChangeId });
     expect(story.tries(ConfirmRules, { ruleChangeId }, treasurer).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('as the only officer, and a delegate of another member confirms them', () => {
+  it('a delegate of a member for which the coordinator does not act can confirm them', () => {
     const story = new Story();
     const [own, other] = [memberId(1), memberId(2)];
     const mandate = delegateAppointed(coordinator, { enterpriseId: own, scopes: ['VOTE'] });
@@ -128,7 +128,7 @@ describe('The limit for sealed bids', () => {
     rejected.next.when(ConfirmRules, change, { actor: treasurer }).refuses('NOT_FOUND');
   });
 
-  it('is confirmed only as the other person saw it', () => {
+  it('can’t be confirmed from a proposal that has been replaced since', () => {
     const seen = low.next.when(ChangeRules, limit(2_000), { key: 'high' });
     const replaced = seen.next.when(ChangeRules, limit(0), { key: 'none' });
     replaced.next.when(ConfirmRules, idOf(seen), { actor: treasurer }).refuses('NOT_FOUND');

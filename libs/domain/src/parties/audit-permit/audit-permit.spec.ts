@@ -9,7 +9,7 @@ const under = (scope: object) => ({
 });
 
 describe('an auditor', () => {
-  it('has each look recorded', () => {
+  it('has each inspection of the log recorded', () => {
     given()
       .known(under({}))
       .when(InspectLog, look, { actor: hawi })
@@ -23,7 +23,7 @@ describe('an auditor', () => {
     start.when(InspectLog, { at: 'FIGURES' }, { actor: hawi }).refuses('OUTSIDE_PERMIT');
   });
 
-  it('gets a checkpoint to keep, whatever the permit names', () => {
+  it('may fetch a checkpoint even if the permit is limited to some joint actions', () => {
     given()
       .known(under({ actions: ['purchase_seed'] }))
       .when(InspectLog, { at: 'CHECKPOINT' }, { actor: hawi })

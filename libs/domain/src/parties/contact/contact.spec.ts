@@ -9,7 +9,7 @@ import { SendSignInCode } from '../sign-in/commands';
 import { ConfirmContact, ConfirmFirstContacts, RejectContact } from './commands';
 import type { Contact } from './state';
 
-describe('a telephone number that codes are sent to', () => {
+describe('a telephone number for sign-in codes', () => {
   const enters = () => {
     const story = new AssetStory();
     const personId = idIn(

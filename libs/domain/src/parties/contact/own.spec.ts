@@ -26,7 +26,7 @@ function registered() {
   return { story, personId, decision, enters, confirms };
 }
 
-describe('A number that a person entered for themselves', () => {
+describe('A telephone number that a person entered for themselves', () => {
   it('is not confirmed after they were signed out everywhere', () => {
     const { story, personId, enters, confirms } = registered();
     const contactId = enters();
@@ -51,13 +51,13 @@ describe('A number that a person entered for themselves', () => {
     story.does(RejectContact, decision(enters()), coordinator);
   });
 
-  it('is confirmed by an officer who only handed out half of their code', () => {
+  it('can be confirmed by an officer who handed out only half of their sign-in code', () => {
     const { enters, confirms } = registered();
     expect(confirms(enters(treasurer), treasurer)).toBeUndefined();
   });
 });
 
-it('A number that a coordinator entered still waits after its owner was signed out everywhere', () => {
+it('A number that a coordinator entered can still be confirmed after its owner was signed out everywhere', () => {
   const { story, personId, confirms } = registered();
   const contactId = idIn(story.does(CorrectEntry, { id: personId, phone }), 'contactId');
   story.does(SignOutEverywhere, { personId });

@@ -25,7 +25,7 @@ function register() {
   return { story, entry, acts, proposed };
 }
 
-describe('Two entries of one enterprise', () => {
+describe('Duplicate entries of one enterprise', () => {
   it('are joined by a second officer, and the duplicate’s delegate then acts for the original', () => {
     const { story, entry, acts, proposed } = register();
     const join = proposed();
@@ -37,7 +37,7 @@ describe('Two entries of one enterprise', () => {
     expect(story.tries(AdmitMember, { enterpriseId: duplicateId }).refusal?.code).toBe('ENTRY_IS_DUPLICATE');
   });
 
-  it('are separated again, and stay so when the processes start over', () => {
+  it('can be separated again, and stay separate when the processes replay the log', () => {
     const { story, acts, proposed } = register();
     story.does(ConfirmJoin, proposed(), treasurer);
     story.does(SeparateEntries, { duplicateId });
@@ -56,7 +56,7 @@ describe('Two entries of one enterprise', () => {
     story.does(RejectJoin, { joinId, duplicateId }, treasurer);
   });
 
-  it('are not joined in a circle', () => {
+  it('can’t each be joined to the other', () => {
     const { story, proposed } = register();
     const back = { duplicateId: originalId, originalId: duplicateId };
     const joinId = idIn(story.does(JoinEntries, { ...firms, ...back }), 'joinId');

@@ -35,7 +35,7 @@ function enteredTwice(login: { readonly identity?: string } = {}) {
 }
 
 describe('The mandates of a person who was entered twice', () => {
-  it('pass to a login only once a second person has confirmed it', () => {
+  it('pass to the original entry only once a second person has confirmed its login', () => {
     const { story, terms, join, originalActs } = enteredTwice({ identity });
     expect(story.tries(JoinEntries, terms).refusal?.code).toBe('LOGIN_NOT_CONFIRMED');
     story.does(CorrectEntry, { id: terms.originalId, identity });
@@ -60,14 +60,14 @@ describe('The mandates of a person who was entered twice', () => {
   });
 });
 
-describe('The duplicate of a person', () => {
-  it('is joined to any login if it has no mandate', () => {
+describe('The duplicate entry of a person', () => {
+  it('can be joined to an entry with an unconfirmed login if it has no mandate', () => {
     const { story, terms } = enteredTwice({ identity });
     const duplicateId = idIn(story.does(RegisterPerson, { name: 'Yusuf A.' }), 'personId');
     expect(story.tries(JoinEntries, { ...terms, duplicateId, enterpriseIds: [] }).refusal).toBeUndefined();
   });
 
-  it('gets no role', () => {
+  it('can’t be given a role once it is joined', () => {
     const { story, terms, join } = enteredTwice();
     join();
     const { refusal } = story.tries(GrantRole, { personId: terms.duplicateId, role: 'TREASURER' });

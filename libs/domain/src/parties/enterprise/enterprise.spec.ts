@@ -47,7 +47,7 @@ describe('registering an enterprise', () => {
     given().known(known).when(RegisterEnterprise, registration, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
-  it('needs the reservation first', () => {
+  it('is refused unless its legal identity was reserved first', () => {
     given()
       .known({ ...known, legalIdentity: [] })
       .when(RegisterEnterprise, registration)
@@ -61,7 +61,7 @@ describe('registering an enterprise', () => {
       .refuses('ALREADY_REGISTERED');
   });
 
-  it('is done once', () => {
+  it('is refused the second time', () => {
     given(enterpriseRegistered()).known(known).when(RegisterEnterprise, registration).refuses('ALREADY_REGISTERED');
   });
 
@@ -76,7 +76,7 @@ describe('registering an enterprise', () => {
     ['name', { name: 'x'.repeat(201) }],
     ['size', { size: 'HUGE' as 'MICRO' }],
     ['sector', { sector: '' }],
-  ])('with an absurd %s is refused', (field, change) => {
+  ])('with an invalid %s is refused', (field, change) => {
     const { refusal } = given()
       .known(known)
       .when(RegisterEnterprise, { ...registration, ...change });
@@ -124,7 +124,7 @@ describe('a membership', () => {
     given().known(known).when(EndMembership, leaving).refuses('NOT_FOUND');
   });
 
-  it('may begin again on the same record', () => {
+  it('can begin again for the same enterprise after it has ended', () => {
     given(...memberPress())
       .known(known)
       .when(EndMembership, leaving)
@@ -144,11 +144,11 @@ describe('a mandate', () => {
     start.when(EndMandate, ending, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 
-  it('of an enterprise that is not there can’t be ended', () => {
+  it('of an unknown enterprise can’t be ended', () => {
     given().known({ association }).when(EndMandate, ending).refuses('NOT_FOUND');
   });
 
-  it('is ended once', () => {
+  it('can’t be ended twice', () => {
     start.when(EndMandate, ending).next.when(EndMandate, ending, { key: 'again' }).refuses('NOT_FOUND');
   });
 
@@ -189,7 +189,7 @@ describe('erasing an enterprise', () => {
   };
   const erases = (story: PurchaseStory) => story.tries(EraseEntry, { id: member, reason: 'OBJECTION' });
 
-  it('waits for what it owes, what it is owed and what is being paid', () => {
+  it('is refused while it owes money, is owed money, or a payment waits for confirmation', () => {
     const code = (deals: (story: PurchaseStory) => unknown) => {
       const story = new PurchaseStory();
       deals(story);

@@ -35,7 +35,7 @@ describe('a delegate', () => {
   const mandateId = expect.stringMatching(/^mandate_[0-9a-f]{32}$/) as string;
   const start = given(...memberPress()).known(known);
 
-  it('is appointed by a paper that the enterprise signed, from now on unless said otherwise', () => {
+  it('is appointed only with a paper that the enterprise signed, and starts now by default', () => {
     const consent = { how: 'RECORDED_ON_BEHALF', evidence: paper };
     start
       .when(AppointDelegate, appointment)
@@ -61,12 +61,12 @@ describe('a delegate', () => {
     byDelegate(['COMMIT', 'VOTE'], identityOf(coordinator)).refuses('SIGNS_IN_OTHERWISE');
   });
 
-  it('is a registered person of a registered enterprise', () => {
+  it('can be appointed only if both the person and the enterprise are registered', () => {
     start.known({ person: [] }).when(AppointDelegate, appointment).refuses('NOT_FOUND');
     given().known(known).when(AppointDelegate, appointment).refuses('NOT_FOUND');
   });
 
-  it('is no cluster development agent', () => {
+  it('can’t be a cluster development agent', () => {
     start
       .known({ association: associationWith(roleGranted(hawi, 'CDA')) })
       .when(AppointDelegate, appointment)
@@ -106,7 +106,7 @@ describe('a delegate', () => {
         .refuses('NOT_FOUND');
     });
 
-    it('signs in with the login that they told the confirming person', () => {
+    it('is confirmed only with their own login, unless it was already checked for an officer’s role', () => {
       const other = { ...confirmation, identity: identityOf(coordinator) };
       waiting.when(ConfirmMandate, other, { actor: treasurer }).refuses('SIGNS_IN_OTHERWISE');
       // Two people have checked the login of an officer already.

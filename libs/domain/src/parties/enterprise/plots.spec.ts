@@ -4,12 +4,12 @@ import { LocatePlot } from './plots';
 const [first, second] = [memberId(1), memberId(2)];
 const plot = { enterpriseId: first, plot: 'P-17' };
 
-describe('The place of a plot', () => {
+describe('The coordinates of a plot', () => {
   it.each([
     ['13.7412', '-84.4531', '13.7412', '-84.4531'],
     ['13,7412', '−84,4531°', '13.7412', '-84.4531'],
     [' 90 ', '-180.0', '90', '-180.0'],
-  ])('is read as people write it: %s and %s', (latitude, longitude, ...read) => {
+  ])('are accepted in common notations: %s and %s', (latitude, longitude, ...read) => {
     const { events } = new Story().does(LocatePlot, { ...plot, latitude, longitude }, delegateOf(first));
     expect(events).toMatchObject([{ type: 'PlotLocated', data: { ...plot, latitude: read[0], longitude: read[1] } }]);
   });
@@ -21,7 +21,7 @@ describe('The place of a plot', () => {
     ['13', '181', 'longitude'],
     ['13', undefined, 'longitude'],
     [undefined, '84', 'latitude'],
-  ])('is refused with an example if it is no place: %s and %s', (latitude, longitude, field) => {
+  ])('are refused with an example if they are not valid: %s and %s', (latitude, longitude, field) => {
     const place = { ...(latitude && { latitude }), ...(longitude && { longitude }) };
     expect(new Story().tries(LocatePlot, { ...plot, ...place }, inspector).refusal).toMatchObject({
       code: 'NO_PLACE',
@@ -30,7 +30,7 @@ describe('The place of a plot', () => {
     });
   });
 
-  it('is removed without coordinates, and recorded by nobody from another enterprise', () => {
+  it('are removed by leaving them out, and can’t be set by another enterprise’s delegate', () => {
     const story = new Story();
     expect(story.does(LocatePlot, plot).events).toMatchObject([{ data: plot }]);
     expect(story.tries(LocatePlot, plot, delegateOf(second)).refusal?.code).toBe('NOT_PERMITTED');

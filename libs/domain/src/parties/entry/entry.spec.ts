@@ -24,13 +24,13 @@ import { ConfirmLogin } from '../person/commands';
 import { CorrectEntry, EraseEntry } from './commands';
 import { ConfirmCorrection, RejectCorrection } from './confirming';
 
-describe('a wrong entry', () => {
+describe('a wrong entry in the register', () => {
   const known = { association: associationWith() };
   const correction = { id: hawi, name: 'Hawi Tolosa', phone: '+251911223344' };
   const correctionId = expect.stringMatching(/^correction_/) as string;
   const erased = { type: 'EntryErased', data: { subjectId: hawi, reason: 'OBJECTION' } };
 
-  it('is corrected by a coordinator, under the person’s own id', () => {
+  it('of a person is corrected by a coordinator, and the new name and number wait for confirmation', () => {
     const { id: subjectId, name, phone } = correction;
     const corrected = { type: 'CorrectionProposed', data: { subjectId, detail: 'NAME', correctionId, name } };
     const contactId = expect.stringMatching(/^contact_/) as string;

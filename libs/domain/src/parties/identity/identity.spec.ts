@@ -5,7 +5,7 @@ const link = { identity: identityOf(hawi), personId: hawi };
 const linked = { type: 'IdentityLinked', data: { personId: hawi } };
 const known = { person: [personRegistered(hawi)] };
 
-describe('an identity', () => {
+describe('a login identity', () => {
   it('is linked to the person who was entered with it, once', () => {
     given().known(known).when(LinkIdentity, link).then(linked);
     given(linked).known(known).when(LinkIdentity, link).then();

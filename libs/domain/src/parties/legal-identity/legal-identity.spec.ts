@@ -6,7 +6,7 @@ import type { LegalIdentityState } from './state';
 const reservation = { legalIdentity: 'r'.repeat(43), enterpriseId: press };
 const known = { association: associationWith() };
 
-describe('a legal identity', () => {
+describe('the legal identity of an enterprise', () => {
   it('is reserved for one enterprise record', () => {
     given()
       .known(known)

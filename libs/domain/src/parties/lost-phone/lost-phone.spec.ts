@@ -72,7 +72,7 @@ describe('The report of a lost phone', () => {
     expect(confirms(coordinator)).toBe('NOT_FOUND');
   });
 
-  it('gives no code if another member objects', () => {
+  it('no longer gives a sign-in code if another member objects', () => {
     const { story, report, confirm, object, signIn, getsCodes } = reported();
     confirm();
     expect(object()).toBeUndefined();

@@ -11,7 +11,7 @@ const claimed = given().when(ClaimMessage, claim, by(morning));
 const { messageId } = claimed.events[0]!.data as { messageId: string };
 const sent = claimed.next.when(RecordMessageSent, { personId: hawi, messageId, channel: 'EMAIL' }, by(morning));
 
-describe('a message', () => {
+describe('a notification message', () => {
   it('is sent by the server that claims it first', () => {
     claimed.next.when(ClaimMessage, claim, by(morning, minutes(1))).then();
   });
@@ -25,7 +25,7 @@ describe('a message', () => {
     second.next.when(ClaimMessage, claim, by(minutes(4))).then(again);
   });
 
-  it('that was sent is followed by another one', () => {
+  it('that was sent gets a successor with a new id at the next claim', () => {
     const { events } = sent.next.when(ClaimMessage, claim, by(minutes(1)));
     expect(events).toEqual([
       { type: 'MessageClaimed', data: { ...claim, messageId: expect.not.stringMatching(messageId) } },
@@ -36,7 +36,7 @@ describe('a message', () => {
     sent.next.when(ClaimMessage, { ...claim, seen: 'none' }, by(minutes(1))).then();
   });
 
-  it('whose address does not exist is marked', () => {
+  it('is marked as refused if its address does not exist', () => {
     const refused = claimed.next.when(
       RecordMessageRefused,
       { personId: hawi, messageId, channel: 'PHONE' },
@@ -45,12 +45,12 @@ describe('a message', () => {
     expect(refused.state<MessagesState>().last).toMatchObject({ isDone: false, isRefused: true });
   });
 
-  it('is claimed by no person', () => {
+  it('can’t be claimed by a person, not even a coordinator', () => {
     given().when(ClaimMessage, claim, { actor: coordinator }).refuses('NOT_PERMITTED');
   });
 });
 
-it('Messages start again after a restore', () => {
+it('BeginMessages records the log for which messages have begun', () => {
   const log = { log: 'log_0' };
   const begun = given().when(BeginMessages, log, { actor: systemActor, association: platform });
   expect(begun.state<MessagesState>().begun).toBe('log_0');
@@ -90,7 +90,7 @@ describe('A person gets a message', () => {
     expect(isMessageDue(afterMessage(due, later(due, 1 - days(1))), [task(due)], later(due, -1), 12)).toBe(false);
   });
 
-  it('not at night, and not more than once an hour', () => {
+  it('never at night, and at most once an hour', () => {
     const hours = Array.from({ length: 24 }, (_, hour) => hour);
     expect(hours.filter((hour) => isMessageDue(nothing, [task(null)], noon, hour))).toEqual(hours.slice(7, 21));
     expect([59, 60].map((at) => isMessageDue(afterMessage('other'), [task(null)], minutes(at), 12))).toEqual([

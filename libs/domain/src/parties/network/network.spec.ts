@@ -96,7 +96,7 @@ describe('A network', () => {
     expect(confirms(treasurer)).toBe('NOT_FOUND');
   });
 
-  it('has one leader at a time, and can do without', () => {
+  it('has one leader at a time, who can be dismissed without a successor', () => {
     const story = new Story();
     const other = 'person_other' as PersonId;
     for (const person of [leader, other]) knows(story, person);

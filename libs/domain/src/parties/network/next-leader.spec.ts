@@ -52,7 +52,7 @@ describe.each(['networkId', 'region'] as const)('The leader of a network (%s)', 
     return { ...others, networkId, elects: () => elects(next, networkId), confirms: () => confirms(next, networkId) };
   };
 
-  it('leads it until another person has confirmed the election of the next one', () => {
+  it('stays in office until another person has confirmed the election of the next one', () => {
     const { elects, confirms, leads } = led();
     elects();
     expect(leads()).toEqual([true, false]);
@@ -76,7 +76,7 @@ describe.each(['networkId', 'region'] as const)('The leader of a network (%s)', 
     expect(story.tries(DismissLeader, { networkId }, treasurer).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('can be dismissed while an election waits, which ends with it', () => {
+  it('can be dismissed while an election waits, which also ends that election', () => {
     const { story, networkId, elects, leads } = led();
     elects();
     story.does(DismissLeader, { networkId });

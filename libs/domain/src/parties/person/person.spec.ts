@@ -40,7 +40,7 @@ describe('registering a person', () => {
     given().when(RegisterPerson, contact, { actor: stranger, association: platform }).refuses('NOT_PERMITTED');
   });
 
-  it('twice by the same command leaves one person', () => {
+  it('records nothing if the same command is repeated', () => {
     given().known(known).when(RegisterPerson, contact).next.when(RegisterPerson, contact).then();
   });
 
@@ -51,7 +51,7 @@ describe('registering a person', () => {
     ['name', { ...contact, name: '\u200b\u2060' }],
     ['name', { ...contact, name: '\u3164' }],
     ['name', { ...contact, name: '\u{e0041}' }],
-  ])('with a bad %s names the field and repeats nothing of it', (field, data) => {
+  ])('with an invalid %s is refused with the field’s name, without echoing the value', (field, data) => {
     const { refusal } = given().known(known).when(RegisterPerson, data);
     expect(refusal).toMatchObject({ code: 'INVALID_INPUT', field });
     expect(refusal!.message).not.toContain('0911');
@@ -94,7 +94,7 @@ describe('erasing a person', () => {
       .then({ type: 'EntryErased', data: { subjectId: coordinator, reason: 'OBJECTION' } });
   });
 
-  it('does not wait for a role whose time is over', () => {
+  it('is not blocked by a role that has expired', () => {
     const audit = roleGranted(hawi, 'AUDITOR', { scope: { purpose: 'Audit of 2025' }, end: anHourLater });
     const auditor = start.known({ ...known, association: associationWith(audit) });
     auditor.when(EraseEntry, erasure, { now: later(anHourLater, -1) }).refuses('HOLDS_ROLES');

@@ -41,7 +41,7 @@ const treasurerUntil = (end?: Instant): GivenEvent => ({
   data: { personId: treasurer, role: 'TREASURER', ...(end && { end }) },
 });
 
-it('A key works once another coordinator or treasurer has approved it, and until its end', () => {
+it('A program key works once another coordinator or treasurer has approved it, and until its end date', () => {
   const story = new KeyStory();
   expect(story.status).toBe('PROPOSED');
   expect(story.tries(ApproveProgramKey, story.key, treasurer).refusal?.code).toBe('SAME_PERSON');
@@ -51,14 +51,14 @@ it('A key works once another coordinator or treasurer has approved it, and until
   expect(story.status).toBe('EXPIRED');
 });
 
-it('One officer revokes a key for good', () => {
+it('One officer can revoke a program key, and it can’t be resumed afterwards', () => {
   const story = new KeyStory().approve();
   story.does(RevokeProgramKey, story.key, secondTreasurer);
   expect(story.status).toBe('REVOKED');
   expect(story.tries(ResumeProgramKey, story.key).refusal?.code).toBe('KEY_ENDED');
 });
 
-it('A key ends with its maker’s role, and stays ended when they get the role back', () => {
+it('A program key ends with its creator’s role, and stays ended when they get the role back', () => {
   const story = new KeyStory().approve();
   story.changeRoles({ type: 'RoleRevoked', data: { personId: treasurer, role: 'TREASURER' } });
   expect(story.status).toBe('MAKER_LEFT');
@@ -67,7 +67,7 @@ it('A key ends with its maker’s role, and stays ended when they get the role b
   story.does(ApproveProgramKey, { programKeyId: idIn(story.does(CreateProgramKey, key, treasurer), 'programKeyId') });
 });
 
-it('A key stays active if its maker’s term is extended in time, and ends for good when the term ends', () => {
+it('A program key stays active if its creator’s term is extended in time, and ends for good with the term', () => {
   const story = new KeyStory().approve();
   story.changeRoles(treasurerUntil(inDays(10)), treasurerUntil(inDays(20)), roleGranted(hawi, 'MEDIATOR'));
   story.world.now = inDays(19);
@@ -78,7 +78,7 @@ it('A key stays active if its maker’s term is extended in time, and ends for g
   expect(story.status).toBe('MAKER_LEFT');
 });
 
-it('Each restore suspends a key until two people resume it', () => {
+it('Each restore of the log suspends a program key until two people resume it', () => {
   const story = new KeyStory().approve();
   expect(story.tries(ResumeProgramKey, story.key).refusal?.code).toBe('KEY_NOT_SUSPENDED');
   story.restore(7);
@@ -91,11 +91,11 @@ it('Each restore suspends a key until two people resume it', () => {
   expect(story.status).toBe('SUSPENDED');
 });
 
-it.each([morning, inDays(733)])('A key can’t end at %s', (endsAt) => {
+it.each([morning, inDays(733)])('A program key can’t end at %s', (endsAt) => {
   expect(new Story().tries(CreateProgramKey, { ...key, endsAt }).refusal?.code).toBe('KEY_END_OUT_OF_RANGE');
 });
 
-it('An association has twenty keys at most', () => {
+it('An association can have at most twenty program keys that are not revoked', () => {
   const story = new KeyStory();
   for (let count = 1; count < 20; count++) story.does(CreateProgramKey, key);
   expect(story.tries(CreateProgramKey, key).refusal?.code).toBe('TOO_MANY_KEYS');
@@ -103,7 +103,7 @@ it('An association has twenty keys at most', () => {
   story.does(CreateProgramKey, key);
 });
 
-it('One look at the feed is recorded for each reader and day in the association’s time zone', () => {
+it('Reading the feed is recorded once for each reader and day, in the association’s time zone', () => {
   const story = new KeyStory().approve();
   const looksAt = (at: string): number => {
     story.world.now = instant(at);

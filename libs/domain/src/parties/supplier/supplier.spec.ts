@@ -29,7 +29,7 @@ describe('a supplier', () => {
     given().known(known).when(DeactivateSupplier, { supplierId: 'supplier_x' }).refuses('NOT_FOUND');
   });
 
-  it('is erased by a coordinator once it is dealt with no more, and a second time changes nothing', () => {
+  it('can be erased by a coordinator once it is deactivated, and a second erasure changes nothing', () => {
     const erasure = { id: 'supplier_adama', reason: 'NO_LONGER_NEEDED' as const };
     const registered = supplierRegistered('supplier_adama');
     const gone = { type: 'SupplierDeactivated', data: { supplierId: 'supplier_adama' } };

@@ -11,7 +11,7 @@ describe('A body of a cluster', () => {
     expect(story.tries(SeatClusterBody, seated, stranger).refusal).toMatchObject({ code: 'NOT_PERMITTED' });
   });
 
-  it('has minutes, which are voided once', () => {
+  it('can have its minutes voided, but only once', () => {
     const story = new Story();
     const met = { clusterId, body, heldAt: story.world.now, decided: 'Buy seed in May.', evidence: paper };
     const minutesId = idIn(story.does(RecordClusterMinutes, met), 'minutesId');

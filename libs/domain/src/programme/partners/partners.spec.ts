@@ -19,7 +19,7 @@ import { StateReadiness, WithdrawReadiness } from '../plan/readiness';
 const evidence = { uri: 'file:agreement.pdf', sha256: 'a'.repeat(64) };
 const association = associationWith();
 
-describe('a duty of a partner', () => {
+describe('a duty that a cluster’s partner agreed to', () => {
   const municipality = 'supplier_municipality';
   const road = {
     clusterId: oilCluster,
@@ -32,7 +32,7 @@ describe('a duty of a partner', () => {
       .known({ association, supplier: register })
       .when(AgreeOnDuty, { ...road, evidence });
 
-  it('is kept or missed, and a wrong record is replaced', () => {
+  it('is recorded as kept or missed, and that record can be replaced', () => {
     const agreed = agree(supplierRegistered(municipality));
     const dutyId = agreed.events[0]!.data['dutyId'] as string;
     agreed.then({ type: 'ClusterDutyAgreed', data: { ...road, evidence, dutyId } });
@@ -54,7 +54,7 @@ describe('a duty of a partner', () => {
   });
 });
 
-describe('the readiness of a member', () => {
+describe('a member’s readiness for a planned activity', () => {
   const activities = [{ name: 'Joint cutting facility', actionIds: [] }];
   const plan = { clusterId: oilCluster, vision: 'Export', endsAt: instant('2027-01-01T00:00:00Z'), activities };
   const adopted = given(clusterCreated)

@@ -23,7 +23,7 @@ describe('A cluster’s plan', () => {
     expect(second.events).toMatchObject([{ data: { version: 2, startsAt: endsAt } }]);
   });
 
-  it('is adopted by people who work for all members, for a cluster that exists', () => {
+  it('can’t be adopted by a person without a role, or for an unknown cluster', () => {
     const story = new Story();
     expect(story.tries(AdoptClusterPlan, plan as never, stranger).refusal).toMatchObject({ code: 'NOT_PERMITTED' });
     const elsewhere = { ...plan, clusterId: 'cluster_none' } as never;
@@ -37,8 +37,8 @@ describe('A cluster’s plan', () => {
   });
 });
 
-describe('A reported figure', () => {
-  it('is voided once', () => {
+describe('A figure that was reported for a cluster', () => {
+  it('can be voided only once', () => {
     const story = new Story();
     const figureId = idIn(story.does(ReportClusterFigure, { ...jobs, countedAt: story.world.now }), 'figureId');
     const wrong = { clusterId: oilCluster, figureId, reason: 'Counted twice.' };
@@ -49,7 +49,7 @@ describe('A reported figure', () => {
 });
 
 describe('A study of a cluster', () => {
-  it('needs its paper, and may leave out what was not found', () => {
+  it('is recorded with evidence, may have empty lists, and can’t name a hindrance twice', () => {
     const found = { clusterId: oilCluster, hindrances: ['TRUST'], strengths: ['Old trade'] };
     const nothing = { weaknesses: [], opportunities: [], threats: [] };
     const story = new Story();

@@ -9,7 +9,7 @@ describe('A training', () => {
   const training = { ...came, heldAt: story.world.now, evidence: paper };
   const trainingId = idIn(story.does(RecordTraining, training), 'trainingId');
 
-  it('is recorded after it took place, by people who work for all members', () => {
+  it('is refused with a future date, from a person without a role, or with a member listed twice', () => {
     const ahead = { ...training, heldAt: later(story.world.now, 1) };
     expect(story.tries(RecordTraining, ahead).refusal).toMatchObject({ code: 'OCCURRED_IN_THE_FUTURE' });
     expect(story.tries(RecordTraining, training, stranger).refusal).toMatchObject({ code: 'NOT_PERMITTED' });
@@ -17,7 +17,7 @@ describe('A training', () => {
     expect(story.tries(RecordTraining, twice).refusal).toMatchObject({ field: 'enterpriseIds' });
   });
 
-  it('is corrected with the same signed list, and removed once', () => {
+  it('can be corrected without new evidence, and can’t be corrected or removed after its removal', () => {
     const { evidence: _, ...record } = training;
     const corrected = { ...record, trainingId, activity: 'Teach members' };
     expect(story.does(CorrectTraining, corrected).events).toMatchObject([{ data: corrected }]);

@@ -71,12 +71,12 @@ describe('A payment of December that is confirmed after the year was closed', ()
       return { datedAt: item!.datedAt, belongsAt: item!.belongsAt, owed, bank };
     });
 
-  it('counts on 1 January, and keeps the date that it belongs to', async () => {
+  it('is dated 1 January, and keeps its December date as belongsAt', async () => {
     const { story, itemId } = paidLate();
     expect(await stateOf(story, itemId)).toEqual({ datedAt: startOf(2027), belongsAt: paidAt, owed: 9_500_00 });
   });
 
-  it('counts in December once the year is reopened, in statement 2 and not in statement 1', async () => {
+  it('is dated in December once the year is reopened, and appears in the second closing statement only', async () => {
     const { story, itemId } = paidLate();
     expect([change(story, 'reopen', 2026), change(story, 'close', 2026)]).toEqual([true, true]);
     expect(await stateOf(story, itemId)).toEqual({ datedAt: paidAt, belongsAt: null, owed: 9_000_00, bank: 500_00 });
@@ -116,7 +116,7 @@ it('A statement shows contributions to a campaign as income, and capital in an a
   expect(rowsOf('EQUITY')).toMatchObject([{ group: 'CAPITAL', amount: { minor: 5 } }]);
 });
 
-it('A book keeps account numbers that a later change does not name, and drops a rejected closing', async () => {
+it('Setting one account number keeps the others, and a rejected closing is not listed', async () => {
   const story = billed();
   story.does(SetAccountNumbers, { numbers: [{ group: 'BANK', number: '512' }] }, treasurer);
   story.does(SetAccountNumbers, { numbers: [{ group: 'CASH', number: '530' }] }, treasurer);

@@ -46,8 +46,8 @@ class CheeseStory extends PurchaseStory {
 
 const weighed = { [ana]: '4.7', [ben]: '5.3' };
 
-describe('A hand-out', () => {
-  it('makes two cheeses of 4.7 and 5.3 kg cost 47.00 and 53.00', () => {
+describe('Recording the quantities that were handed out to members', () => {
+  it('bills two cheeses of 4.7 and 5.3 kg at 47.00 and 53.00', () => {
     const story = new CheeseStory().handsOut(weighed);
     story.bill();
     expect(story.owed).toEqual([47_00, 53_00]);
@@ -75,7 +75,7 @@ describe('A hand-out', () => {
     });
   });
 
-  it('shows whoever approves all quantities and bills that change, and what the association bears', () => {
+  it('shows the approver all quantities and bills that change, and what the association bears', () => {
     const story = new CheeseStory();
     story.bill();
     const recorded = { members: [{ enterpriseId: ana, quantity: story.kg('4.5') }] };
@@ -123,7 +123,7 @@ describe('A hand-out', () => {
     expect(story.purchase.status).toBe('CLOSED');
   });
 
-  it('holds the first bill back until somebody has decided on it', () => {
+  it('holds back the first bills until the record is approved or rejected', () => {
     const story = new CheeseStory();
     const handOutId = idIn(story.records(weighed), 'handOutId');
     story.bill();
@@ -151,7 +151,7 @@ describe('A hand-out', () => {
     expect(inspectAgain(8)).toEqual([50_00, 50_00]);
   });
 
-  it('needs a second person, who decides on the version that they saw and not on their own quantity', () => {
+  it('needs a second person, who can approve only the latest record and not their own quantity', () => {
     const story = new CheeseStory();
     story.grant(delegateOf(ana), 'TREASURER');
     const replaced = idIn(story.records({ [ana]: '4' }), 'handOutId');

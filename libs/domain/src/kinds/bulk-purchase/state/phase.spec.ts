@@ -59,7 +59,7 @@ function tell(names: readonly string[]): PurchaseStory {
 
 const inOrder = Object.keys(steps).filter((name) => !['change', 'cancel', 'wait'].includes(name));
 
-describe('the phase', () => {
+describe('the phase of a bulk purchase', () => {
   it('reaches the last phase when all steps are done in order', () => {
     expect(new Set(phasesOf(tell(inOrder)))).toEqual(
       new Set([

@@ -57,7 +57,7 @@ describe('An invitation to sealed bids', () => {
     expect(invites().refusal?.code).toBe('BIDS_ARE_SEALED');
   });
 
-  it('names active suppliers, and ends before members commit', () => {
+  it('is refused for an inactive supplier, or if it does not end before the commitment deadline', () => {
     const { invites, story } = invited();
     expect(invites({ supplierIds: ['supplier_none'] }).refusal).toMatchObject({
       code: 'SUPPLIER_INACTIVE',
@@ -84,7 +84,7 @@ describe('An invitation to sealed bids', () => {
     expect(offers(story, supplierId)).toBeUndefined();
   });
 
-  it('takes no bids once the purchase is cancelled', () => {
+  it('accepts no bids once the purchase is cancelled', () => {
     const { story } = tendered();
     const late = () => latenessOf(story.purchase, story.purchase.tender!, story.world.now)?.code;
     expect(late()).toBeUndefined();
@@ -92,7 +92,7 @@ describe('An invitation to sealed bids', () => {
     expect(late()).toBe('BIDS_CLOSED');
   });
 
-  it('has answers that all suppliers read, until the deadline', () => {
+  it('publishes answers to bidders’ questions only until the deadline', () => {
     const { story } = tendered();
     const answer = { question: 'In bags?', answer: 'Yes, of 50 kg.' };
     story.does(commands.AnswerBidder, answer);
@@ -102,7 +102,7 @@ describe('An invitation to sealed bids', () => {
 });
 
 describe('Invited suppliers', () => {
-  it('get their links in two halves from two officers, who each record that they sent theirs', () => {
+  it('get their bidding links in two halves from two officers, who each record that they sent theirs', () => {
     const { story } = tendered();
     const sends = (actor: PersonId) => story.tries(commands.RecordLinksSent, {}, actor).refusal?.code;
     const awaited = () => commands.linksAwaitedFrom(story.purchase.tender, story.world.now);
@@ -180,7 +180,7 @@ const open = (story: PurchaseStory): void => {
 };
 
 describe('A bid on paper', () => {
-  it('stays in its envelope until the deadline, and comes from an invited supplier', () => {
+  it('can be entered only after the deadline, and only for an invited supplier', () => {
     const { story, suppliers } = tendered();
     expect(offers(story, suppliers[0]!)).toBe('BIDS_ARE_SEALED');
     story.wait(closesIn);
@@ -207,7 +207,7 @@ describe('A bid on paper', () => {
     expect(compareOffers(story.purchase)?.offers).toHaveLength(1);
   });
 
-  it('does not replace the one that the same supplier sealed', () => {
+  it('does not replace a sealed bid from the same supplier', () => {
     const { story, suppliers } = tendered();
     const sealed = bidOf(story, suppliers[0]!, '70');
     confirms(story.wait(closesIn), enters(story, suppliers[0]!));

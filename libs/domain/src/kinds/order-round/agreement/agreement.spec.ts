@@ -25,7 +25,7 @@ describe('a price list', () => {
   const imported = (story: RoundStory, articles: rounds.Article[], more = {}) =>
     story.tries(rounds.ImportPriceList, { supplierId, articles, isLast: true, ...more });
 
-  it('can be named by terms only after its last part, and then takes no more articles', () => {
+  it('can be used in supply terms only after its last part is imported, and then accepts no more articles', () => {
     const story = new RoundStory();
     const priceListId = idIn(imported(story, [salt], { isLast: false }), 'priceListId');
     const proposal = { ...story.proposal([salt]), priceListId };
@@ -61,7 +61,7 @@ describe('a price list', () => {
 });
 
 describe('a supply agreement', () => {
-  it('lets rounds be opened once as many others have approved it as an award of its ceiling needs', () => {
+  it('allows rounds once it has as many approvals as an award of its ceiling would need', () => {
     const story = new RoundStory({ rules: { awardApprovals: 2 } });
     story.grant(treasurer, 'AWARD_COMMITTEE');
     story.does(rounds.ProposeSupplyTerms, story.proposal([salt]));
@@ -88,7 +88,7 @@ describe('a supply agreement', () => {
     expect(story.tries(rounds.ProposeSupplyTerms, { ...proposal, reason: 'The only mill.' }).refusal).toBeUndefined();
   });
 
-  it('counts prices alone as a benchmark if their evidence is older than 30 days', () => {
+  it('treats the prices for buying alone as a benchmark if their evidence is older than 30 days', () => {
     const story = new RoundStory();
     const pricesAlone = { quotedAt: later(story.world.now, -days(31)), evidence: story.paper };
     story.does(rounds.ProposeSupplyTerms, { ...story.proposal([salt]), pricesAlone });

@@ -19,7 +19,7 @@ describe('Price times quantity', () => {
     expect(minorAt({ amount, currency: 'ETB' }, quantity)).toBe(minor);
   });
 
-  it('is the same in whole numbers as with decimals, in currencies with no, two and three decimals', () => {
+  it('gives the same result for a text quantity as for a Decimal, in currencies with 0, 2 and 3 decimals', () => {
     const same = fc.property(decimal, decimal, fc.constantFrom('XOF', 'ETB', 'TND'), (amount, quantity, currency) => {
       expect(minorAt({ amount, currency }, quantity)).toBe(minorAt({ amount, currency }, new Decimal(quantity)));
     });

@@ -84,7 +84,7 @@ describe('the facts of a booking record', () => {
     expect(story.facts('committed', 'obligationDue')).toEqual([]);
   });
 
-  it('when it is confirmed: a commitment, what is at stake, and the duty to be there', () => {
+  it('a commitment, the amount at risk and the obligation to show up, once it is confirmed', () => {
     const story = new BookedPress();
     const { part: action, bookingId: obligation } = story;
     const [committed, exposure, due] = story.facts('committed', 'exposure', 'obligationDue');
@@ -196,7 +196,7 @@ describe('the facts of a use record', () => {
     ['13:00', '0.75', '13:00'],
     ['16:00', '0', '16:00'],
     ['19:00', '0', '16:00'],
-  ])('when it came back: at %s with a grace of four hours that is %s', (time, outcome, seen) => {
+  ])('a return at %s, with a grace period of four hours, with the outcome %s', (time, outcome, seen) => {
     expect(used().back(time).returns.at(-1)).toMatchObject({ outcome, observedAt: monday(seen) });
   });
 
@@ -224,7 +224,7 @@ describe('the facts of a use record', () => {
     expect(used().breaks('18:00').back('20:00').returns.at(-1)).toMatchObject({ outcome: '0' });
   });
 
-  it('no blame for damage', () => {
+  it('no new outcome when damage is reported', () => {
     const story = used().back('12:00');
     const before = story.facts('obligationDischarged');
     story.does(commands.ReportDamage, { bookingId: story.bookingId, summary: 'Bent.' }, custodian);

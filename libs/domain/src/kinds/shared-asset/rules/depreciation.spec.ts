@@ -4,7 +4,7 @@ import { AssetStory, coordinator, etb, monday, supplierId, filterPressId, treasu
 import { ApproveAssetPrice, RecordAcquisition, RetireAsset } from '../commands';
 import { depreciation } from './depreciation';
 
-describe('depreciation', () => {
+describe('the depreciation of an asset', () => {
   const acquisition = { acquiredAt: instant('2026-01-01'), price: etb(1100), salvage: etb(100), lifeYears: 2 };
   const lost = (from: string, until: string) => depreciation(acquisition, instant(from), instant(until));
 
@@ -13,13 +13,13 @@ describe('depreciation', () => {
     expect(lost('2026-01-01', '2026-01-02')).toEqual(etb(1.37));
   });
 
-  it('begins with the acquisition and ends with the life', () => {
+  it('is zero before the acquisition and after the end of the useful life', () => {
     expect(lost('2025-01-01', '2026-01-01')).toEqual(etb(0));
     expect(lost('2020-01-01', '2099-01-01')).toEqual(etb(1000));
     expect(lost('2028-01-01', '2029-01-01')).toEqual(etb(0));
   });
 
-  it('of periods that follow on each other adds up to the whole', () => {
+  it('adds up over consecutive periods to the whole loss of value', () => {
     const moment = fc.date({ min: new Date('2026-01-01'), max: new Date('2030-01-01'), noInvalidDate: true });
     fc.assert(
       fc.property(fc.array(moment, { minLength: 1, maxLength: 8 }), (moments) => {

@@ -26,7 +26,7 @@ describe('opening hours', () => {
     expect(isOpen(addis, slot('2026-01-06T06:00Z', '2026-01-06T07:00Z'))).toBe(false);
   });
 
-  it('join at midnight, and not over a break', () => {
+  it('continue across midnight, but not across a break', () => {
     const nights = open(
       'Europe/Berlin',
       on('MO', '20:00', '24:00'),
@@ -63,14 +63,14 @@ describe('opening hours', () => {
     ]);
   });
 
-  it('that begin at a skipped time begin when the clocks have changed', () => {
+  it('that begin at a time which summer time skips begin after the clocks have changed', () => {
     const skipped = open('Europe/Berlin', ...everyDay('02:30', '05:00'));
     expect([...openings(skipped, slot('2026-03-29T00:00Z', '2026-03-29T12:00Z'))]).toEqual([
       slot('2026-03-29T01:30Z', '2026-03-29T03:00Z'),
     ]);
   });
 
-  it('at a time which the clock shows twice open at the first and close at the second', () => {
+  it('within the hour that repeats when clocks go back open in its first pass and close in its second', () => {
     const twice = open('Europe/Berlin', ...everyDay('02:15', '02:45'));
     expect([...openings(twice, slot('2026-10-24T22:00Z', '2026-10-25T12:00Z'))]).toEqual([
       slot('2026-10-25T00:15Z', '2026-10-25T01:45Z'),
@@ -104,8 +104,8 @@ describe('a quota period', () => {
   });
 });
 
-describe('a slot in words', () => {
-  it('names the second day only where there is one', () => {
+describe('slotText', () => {
+  it('names the end date only if the slot ends on another day', () => {
     expect(slotText(slot('2026-01-05T06:00Z', '2026-01-05T07:30Z'), 'Africa/Addis_Ababa')).toBe(
       '2026-01-05 09:00–10:30',
     );

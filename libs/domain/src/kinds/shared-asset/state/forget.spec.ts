@@ -121,7 +121,7 @@ describe('the state of an asset', () => {
     expect(history.asset.tariffs.map(({ tariffId }) => tariffId).toArray()).toEqual(['tariff_2']);
   });
 
-  it('is as large after 5,000 bookings as after forty days', () => {
+  it('is less than 30 % larger after 5,000 bookings than after forty days of bookings', () => {
     const history = shared();
     const everyHour = (from: number, until: number): void => {
       for (let index = from; index < until; index++) use(history, index, later(first, index * hour));

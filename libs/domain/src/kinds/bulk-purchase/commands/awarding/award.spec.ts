@@ -26,8 +26,8 @@ function declared(story: PurchaseStory, change: JsonObject = {}): string {
   return (declares(story, change).events[0]!.data as { baselineId: string }).baselineId;
 }
 
-describe('a baseline', () => {
-  it('is verified by another person than who declared it, once', () => {
+describe('the baseline price of a purchase', () => {
+  it('is verified only once, by a verifier', () => {
     const story = new PurchaseStory().close();
     const baselineId = declared(story);
     expect(story.tries(commands.VerifyBaseline, { baselineId }).refusal?.code).toBe('NOT_PERMITTED');
@@ -35,7 +35,7 @@ describe('a baseline', () => {
     expect(story.tries(commands.VerifyBaseline, { baselineId }, verifier).refusal?.code).toBe('ALREADY_VERIFIED');
   });
 
-  it('is verified before the first offer comes in', () => {
+  it('must be verified before the first offer is recorded, and none can be declared afterwards', () => {
     const story = new PurchaseStory().close();
     expect(() => story.offer()).toThrow('NO_BASELINE');
     story.baseline().offer();
@@ -114,14 +114,14 @@ describe('the age of a baseline', () => {
   });
 });
 
-describe('an offer', () => {
+describe('a supplier’s offer', () => {
   const offers = (story: PurchaseStory, change: JsonObject = {}, actor = coordinator) => {
     const tiers = [{ from: '1', unitPrice: story.price('95') }];
     const offer = { supplierId, tiers, charges: [], expiresAt: later(story.world.now, days(9)), evidence: paper };
     return story.tries(commands.RecordOffer, { ...offer, ...change }, actor);
   };
 
-  it('waits until demand is closed', () => {
+  it('can’t be recorded while demand is open', () => {
     expect(offers(new PurchaseStory().demand().baseline()).refusal?.code).toBe('DEMAND_STILL_OPEN');
   });
 
@@ -171,7 +171,7 @@ describe('a direct award', () => {
     expect(story.tries(commands.ApproveAward, {}, committee).refusal?.code).toBe('ALREADY_APPROVED');
   });
 
-  it('waits for as many approvals as the association asks for, each by somebody else', () => {
+  it('needs as many approvals as the association’s rules require, each by a different person', () => {
     const { story } = proposed(new PurchaseStory({ rules: { awardApprovals: 2 } }));
     story.does(commands.ApproveAward, {}, committee);
     expect(phaseOf(story.state)).toBe('AWARDED');
@@ -208,12 +208,12 @@ describe('a direct award', () => {
     expect(story.tries(commands.AwardDirectly, { offerId, reason }).refusal).toBeUndefined();
   });
 
-  it('holds beyond the offer’s validity once it is approved', () => {
+  it('stays valid after its offer expires, if it was approved in time', () => {
     const story = new PurchaseStory().award().wait(25);
     expect(() => story.commitmentOf(memberId(1), '100')).not.toThrow();
   });
 
-  it('waits until demand is closed again after the terms have changed', () => {
+  it('is refused after a change of terms until demand is closed again', () => {
     const story = new PurchaseStory();
     const offerId = story.close().baseline().offer();
     story.does(commands.ChangeTerms, { terms: { ...story.terms, minimumMembers: 3 }, termsVersion: 1 });

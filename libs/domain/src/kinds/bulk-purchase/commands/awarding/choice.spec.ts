@@ -31,7 +31,7 @@ describe('The choice of an offer', () => {
     expect(chooses(best).refusal).toBeUndefined();
   });
 
-  it('keeps out an officer who stated an interest, until another officer ends it', () => {
+  it('is refused to an officer with a conflict of interest, until another officer ends that conflict', () => {
     const story = priced();
     const offerId = offered(story, '630', 0);
     story.does(commands.StateConflictOfInterest, { reason: 'The owner is my brother.' });
@@ -46,7 +46,7 @@ describe('The choice of an offer', () => {
   });
 });
 
-describe('An award that falls through', () => {
+describe('Withdrawing an award', () => {
   const awarded = () => {
     const story = priced();
     const [best, late, next] = [offered(story, '600', 0), offered(story, '610', 0, 2), offered(story, '650', 0)];
@@ -57,7 +57,7 @@ describe('An award that falls through', () => {
   };
   const why = { reason: 'The harvest was lost.' };
 
-  it('is followed by the best offer that is still valid, which takes another person’s approval', () => {
+  it('proposes the best offer that is still valid, which another person must approve', () => {
     const { story, best, next } = awarded();
     const { events } = story.does(commands.WithdrawAward, why);
     expect(events.slice(-2)).toMatchObject([

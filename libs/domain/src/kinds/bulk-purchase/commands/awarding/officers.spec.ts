@@ -20,7 +20,7 @@ function declares(story: PurchaseStory, actor = coordinator): string {
   return idIn(story.does(commands.DeclareBaseline, { ...quoted, schedule }, actor), 'baselineId');
 }
 
-describe('officers who buy too', () => {
+describe('officers who also take part in the purchase as buyers', () => {
   const [first, second] = [memberId(1), memberId(2)];
   const granted = (tell: (story: PurchaseStory) => PurchaseStory, role: Role) => {
     const story = tell(new PurchaseStory());
@@ -28,7 +28,7 @@ describe('officers who buy too', () => {
     return story;
   };
 
-  it('verify, approve and inspect what another officer recorded', () => {
+  it('can verify, approve and inspect what another officer recorded', () => {
     const pooled = granted((story) => story.close(), 'VERIFIER');
     const baselineId = declares(pooled);
     expect(pooled.tries(commands.VerifyBaseline, { baselineId }, delegateOf(first)).refusal).toBeUndefined();
@@ -44,7 +44,7 @@ describe('officers who buy too', () => {
     expect(arrived.tries(commands.InspectDelivery, inspection, delegateOf(first)).refusal).toBeUndefined();
   });
 
-  it('check each other only if they act for different enterprises', () => {
+  it('can verify each other’s records only if they act for different enterprises', () => {
     const story = granted((purchase) => purchase.demand(), 'COORDINATOR');
     const partner = 'person_partner' as PersonId;
     story.grant(partner, 'VERIFIER');

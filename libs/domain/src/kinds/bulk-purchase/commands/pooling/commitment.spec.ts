@@ -14,8 +14,8 @@ function commits(story: PurchaseStory, change: JsonObject = {}) {
 const withdraws = (story: PurchaseStory, enterpriseId = first) =>
   story.tries(commands.WithdrawFromPurchase, { enterpriseId, reason: 'Less needed.' }, delegateOf(enterpriseId));
 
-describe('a commitment', () => {
-  it('waits for an approved award', () => {
+describe('a commitment to a bulk purchase', () => {
+  it('is refused before the purchase is awarded', () => {
     expect(commits(new PurchaseStory().close()).refusal?.code).toBe('NOT_AWARDED');
   });
 
@@ -60,14 +60,14 @@ describe('a commitment', () => {
   });
 });
 
-describe('the threshold', () => {
-  it('follows withdrawals', () => {
+describe('the minimum quantity and number of members of a purchase', () => {
+  it('is no longer met after a withdrawal takes the commitments below it', () => {
     const story = new PurchaseStory().commit(['150', '150']);
     withdraws(story);
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('THRESHOLD_NOT_MET');
   });
 
-  it('needs a minimum number of members as well as a quantity', () => {
+  it('is not met by one member alone, however much it commits', () => {
     const story = new PurchaseStory().commit(['900']);
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('THRESHOLD_NOT_MET');
   });
@@ -100,7 +100,7 @@ describe('the threshold', () => {
 });
 
 describe('a purchase that can go ahead and is not confirmed', () => {
-  it('fails after the days for confirmation, so that members are not bound for ever', () => {
+  it('fails when the time for confirmation ends, so that members are not bound for ever', () => {
     const story = new PurchaseStory().commit();
     const tick = () => story.world.tick(bulkPurchaseStream(testAssociation, story.id));
     story.wait(73);
@@ -147,13 +147,13 @@ describe('confirming a purchase', () => {
     ]);
   });
 
-  it('is done once', () => {
+  it('is refused the second time', () => {
     const story = new PurchaseStory().commit();
     confirmed(story);
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('ALREADY_CONFIRMED');
   });
 
-  it('is refused where releasing breaks the threshold', () => {
+  it('is refused if the threshold is missed once members above their maximum price are released', () => {
     const story = new PurchaseStory().commit(['200', '200', '200'], ['94', '95', '89']);
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('THRESHOLD_NOT_MET');
   });

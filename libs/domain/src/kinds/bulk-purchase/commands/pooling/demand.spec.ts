@@ -10,7 +10,7 @@ function registers(story: PurchaseStory, change: JsonObject = {}, actor: PersonI
   return story.tries(commands.RegisterDemand, demand, actor);
 }
 
-describe('a demand', () => {
+describe('a member’s demand in a bulk purchase', () => {
   it('is registered by the enterprise’s delegate, under the mandate', () => {
     const { events } = registers(new PurchaseStory().invite());
     expect(events).toMatchObject([
@@ -92,7 +92,7 @@ describe('a demand', () => {
 });
 
 describe('closing demand', () => {
-  it('records what is pooled', () => {
+  it('records the total quantity and the number of members', () => {
     const story = new PurchaseStory().demand();
     expect(story.does(commands.CloseDemand, {}).events).toMatchObject([
       { data: { by: 'COORDINATOR', quantity: story.kg(600), members: 3 } },
@@ -109,7 +109,7 @@ describe('closing demand', () => {
     expect(story.world.log.at(-1)).toMatchObject({ type: 'DemandClosed', data: { by: 'DEADLINE', members: 3 } });
   });
 
-  it('happens before a demand that arrives exactly at the deadline', () => {
+  it('comes first if a demand arrives exactly at the deadline, so that demand is refused', () => {
     const story = new PurchaseStory().invite().wait(30);
     const answer = registers(story);
     expect(answer.refusal?.code).toBe('DEMAND_CLOSED');

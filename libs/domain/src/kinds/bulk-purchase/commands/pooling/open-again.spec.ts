@@ -4,14 +4,14 @@ import { coordinator, idIn, morning, PurchaseStory, supplierId, testAssociation,
 import { OpenBulkPurchaseAgain } from '..';
 import type { Purchase } from '../../state/purchase';
 
-describe('A coordinator opens a purchase again', () => {
+describe('Repeating an earlier purchase', () => {
   const prepayment = { share: '0.5', dueAt: later(morning, days(62)) };
   const story = new PurchaseStory({ terms: { prepayment } }).award().wait(100);
   const again = (more = {}, actor: PersonId = coordinator) =>
     story.tries(OpenBulkPurchaseAgain, { previousPurchaseId: story.id, ...more }, actor);
   const day = (count: number) => later(story.world.now, days(count));
 
-  it('with its item and terms, as much time as before, and the name of its supplier but no award', () => {
+  it('copies its item, terms and time spans, and names its supplier without awarding', () => {
     const opened = again();
     const purchase = story.world.state<Purchase>(bulkPurchaseStream(testAssociation, idIn(opened, 'purchaseId')));
     const deadlines = {
@@ -24,13 +24,13 @@ describe('A coordinator opens a purchase again', () => {
     expect(purchase.award).toBeUndefined();
   });
 
-  it('with another title and deadline, which the later deadlines follow', () => {
+  it('accepts another title and demand deadline, and shifts the later deadlines', () => {
     expect(again({ title: 'Seed for May', demandClosesAt: day(5) }).events).toMatchObject([
       { data: { title: 'Seed for May', terms: { demandClosesAt: day(5), commitmentsCloseAt: day(35) } } },
     ]);
   });
 
-  it('and is refused an impossible deadline or an unknown purchase, and others are refused', () => {
+  it('is refused for an impossible deadline, for an unknown purchase, and to a treasurer', () => {
     const answers = [
       again({ demandClosesAt: day(-1) }),
       again({ demandClosesAt: instant('2200-12-30') }),

@@ -62,7 +62,7 @@ describe('opening a bulk purchase', () => {
   });
 });
 
-describe('changed terms', () => {
+describe('changed terms of a purchase', () => {
   const change = (story: PurchaseStory, termsVersion = 1) =>
     story.tries(commands.ChangeTerms, { terms: { ...story.terms, minimumMembers: 3 }, termsVersion });
 
@@ -75,7 +75,7 @@ describe('changed terms', () => {
     expect(demandPool(story.purchase)).toMatchObject({ members: 1 });
   });
 
-  it('open demand again', () => {
+  it('reopen demand that was closed', () => {
     const story = new PurchaseStory().close();
     change(story);
     expect(story.purchase.demandClosed).toBe(false);
@@ -92,7 +92,7 @@ describe('changed terms', () => {
   });
 });
 
-describe('inviting', () => {
+describe('inviting members to a purchase', () => {
   it('skips members that are already invited', () => {
     const story = new PurchaseStory().invite();
     expect(story.does(commands.InviteEnterprises, { enterpriseIds: [first] }).events).toEqual([]);
@@ -140,22 +140,22 @@ describe('inviting', () => {
   });
 });
 
-describe('cancelling', () => {
+describe('cancelling a purchase', () => {
   const cancel = (story: PurchaseStory) =>
     story.tries(commands.CancelBulkPurchase, { reason: 'The harvest was late.' });
 
-  it('refuses all later commands', () => {
+  it('makes a later confirmation fail with PURCHASE_IS_OVER', () => {
     const story = new PurchaseStory().commit();
     cancel(story);
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('PURCHASE_IS_OVER');
   });
 
-  it('also cancels the order, until goods are accepted', () => {
+  it('is possible after the order, but not once goods are accepted', () => {
     expect(cancel(new PurchaseStory().order()).refusal).toBeUndefined();
     expect(cancel(new PurchaseStory().order().deliver('100')).refusal?.code).toBe('GOODS_ACCEPTED');
   });
 
-  it('an unknown purchase is refused', () => {
+  it('is refused for an unknown purchase', () => {
     const story = new PurchaseStory();
     const nowhere = { purchaseId: 'purchase_none', reason: 'Why not.' };
     expect(story.tries(commands.CancelBulkPurchase, nowhere as { reason: string }).refusal?.code).toBe('NOT_FOUND');

@@ -32,7 +32,7 @@ function shared({ events }: PurchaseStory): { header: Header; members: Member[] 
 const bears = (story: PurchaseStory, actor = secondTreasurer) =>
   story.tries(AbsorbExcessCost, { asLoss: true }, actor).refusal?.code;
 
-describe('an invoice', () => {
+describe('a supplier’s invoice for a purchase', () => {
   const records = (story: PurchaseStory, change: JsonObject = {}, actor = treasurer) => {
     const lines = [{ kind: 'GOODS' as const, amount: story.money(54_000_00) }];
     return story.tries(RecordInvoice, { supplierId, number: 'A-1', lines, evidence: paper, ...change }, actor);
@@ -75,7 +75,7 @@ describe('an invoice', () => {
   });
 });
 
-describe('sharing costs', () => {
+describe('allocating the costs of a purchase to members', () => {
   it('explains each member’s share line by line', () => {
     const story = delivered();
     const invoiceId = story.invoice([
@@ -187,7 +187,7 @@ describe('closing a purchase', () => {
     expect(phaseOf(story.state)).toBe('CLOSED');
   });
 
-  it('accepts only the account’s report that a charge is paid', () => {
+  it('counts a charge as paid only if the system reports it, and ignores unknown charges', () => {
     const story = delivered();
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     const { chargeId } = shared(story).members[0]!;

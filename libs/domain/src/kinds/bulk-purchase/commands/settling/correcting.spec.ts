@@ -29,8 +29,8 @@ const owed = (story: PurchaseStory) =>
 const voids = (story: PurchaseStory, invoiceId: string) =>
   story.does(VoidInvoice, { invoiceId, reason: 'Not what was agreed.' }, treasurer);
 
-describe('an invoice that was shared already', () => {
-  it('is shared again after a credit note, and as before once the credit note is voided', () => {
+describe('an invoice whose cost was already allocated to members', () => {
+  it('is allocated again after a credit note, and as before once the credit note is voided', () => {
     const story = delivered().saves(1_000_00);
     const credits = story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     story.bear(false);
@@ -44,7 +44,7 @@ describe('an invoice that was shared already', () => {
     expect(story.members.map((id) => story.openOn(id))).toEqual(before);
   });
 
-  it('can be borne by the association above its reserve only if the rest is accepted as a loss', () => {
+  it('has its excess cost absorbed beyond the reserve only if the rest is accepted as a loss', () => {
     const story = delivered().saves(600_00);
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     const bears = (data: object) => story.tries(AbsorbExcessCost, data, secondTreasurer).refusal;
@@ -53,7 +53,7 @@ describe('an invoice that was shared already', () => {
     expect([story.balance('reserve'), story.balance('loss')]).toEqual([0, 400_00]);
   });
 
-  it('can be borne by the reserve after the transfer that the refusal names', () => {
+  it('has its excess cost absorbed by the reserve after the transfer that the refusal suggests', () => {
     const story = delivered().saves(600_00);
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     const bears = () => story.tries(AbsorbExcessCost, {}, secondTreasurer).refusal;
@@ -90,7 +90,7 @@ function settled(): PurchaseStory {
   return story;
 }
 
-describe('a purchase', () => {
+describe('a bulk purchase', () => {
   it('is not closed while its supplier is owed anything', () => {
     const story = settled();
     expect(phaseOf(story.state)).toBe('SETTLING');
@@ -174,7 +174,7 @@ it('a rounding difference above the agreed price needs no approval', () => {
   expect(story.balance('loss')).toBeGreaterThan(0);
 });
 
-describe('tax', () => {
+describe('tax on a supplier’s invoice', () => {
   const taxed = (salesTax: string | undefined, buyerOfRecord = 'ASSOCIATION_AS_PRINCIPAL' as const) => {
     const story = new PurchaseStory({
       wants: ['100', '100'],
@@ -203,7 +203,7 @@ describe('tax', () => {
     expect([...books(), story.balance(`action:bulkPurchase:${story.id}`)]).toEqual([0, 0, 0, 0]);
   });
 
-  it('is a cost where the association is not registered', () => {
+  it('is booked as part of the cost if the association is not registered for tax', () => {
     expect(taxed(undefined).books()).toEqual([12_980, -12_980, 0]);
     expect(taxed('0').books()).toEqual([12_980, -12_980, 0]);
   });
@@ -229,7 +229,7 @@ describe('tax', () => {
     expect(story.owes(supplierId)).toBe(0);
   });
 
-  it('that is withheld discharges the supplier, and is owed to the tax office', () => {
+  it('that is withheld counts as paid to the supplier, and is owed to the tax office', () => {
     const { story, books } = taxed('0.18');
     story.pay(supplierId, 12_760_00);
     story.pay(supplierId, 220_00, { through: 'TAX' });
@@ -237,7 +237,7 @@ describe('tax', () => {
   });
 });
 
-describe('an invoice', () => {
+describe('a supplier’s invoice', () => {
   const evidence = { uri: 'file:i', sha256: 'b'.repeat(64) };
   const records = (story: PurchaseStory, minor: number, more: object = {}) => {
     const lines = [{ kind: 'GOODS' as const, amount: story.money(minor) }];

@@ -17,21 +17,21 @@ const inspects = (story: PurchaseStory, deliveryId: string, accepted: string, re
 
 const shares = (story: PurchaseStory) => story.members.map((id) => story.purchase.accepted?.get(id)?.value);
 
-describe('an order', () => {
+describe('the order of a bulk purchase', () => {
   it('is placed by the confirmation, with the awarded supplier', () => {
     const story = new PurchaseStory().order();
     expect(story.purchase.confirmation).toMatchObject({ supplierId, quantity: story.kg(600) });
   });
 });
 
-describe('a delivery', () => {
-  it('comes after the order', () => {
+describe('a delivery for a bulk purchase', () => {
+  it('can’t be recorded or inspected before the order', () => {
     const story = new PurchaseStory().commit();
     expect(story.tries(commands.RecordDelivery, { quantity: story.kg(1) }).refusal?.code).toBe('NOT_ORDERED');
     expect(inspects(story, 'delivery_none', '1').refusal?.code).toBe('NOT_ORDERED');
   });
 
-  it('can be recorded later, and never came before the order', () => {
+  it('can be backdated, but not to before the order', () => {
     const story = new PurchaseStory().order();
     const { orderedAt } = story.purchase.confirmation!;
     const came = (at: Instant) =>
@@ -46,7 +46,7 @@ describe('a delivery', () => {
     expect(story.tries(commands.RecordDelivery, { quantity: story.kg('0.001') }).refusal?.code).toBe('ABOVE_TOLERANCE');
   });
 
-  it('is inspected by another person than who recorded it, once', () => {
+  it('is inspected only once, by an inspector', () => {
     const story = new PurchaseStory().order();
     const deliveryId = recorded(story, '400');
     expect(inspects(story, deliveryId, '400', '0', coordinator).refusal?.code).toBe('NOT_PERMITTED');
@@ -70,7 +70,7 @@ describe('a delivery', () => {
     expect(story.tries(commands.DeclareDeliveryComplete, {}).refusal?.code).toBe('DELIVERY_COMPLETE');
   });
 
-  it('is open again when what was rejected is replaced', () => {
+  it('reopens the delivery phase if it replaces rejected goods', () => {
     const story = new PurchaseStory().order().deliver('600', '540');
     expect([phaseOf(story.state), ...shares(story)]).toEqual(['SETTLING', '90', '180', '270']);
     const deliveryId = recorded(story, '60');
@@ -101,14 +101,14 @@ describe('a delivery', () => {
   });
 });
 
-describe('a shortage', () => {
+describe('a short delivery', () => {
   it('is declared by a coordinator and shared in proportion to the commitments', () => {
     const story = new PurchaseStory().order().deliver('400', '390');
     story.does(commands.DeclareDeliveryComplete, {});
     expect(shares(story)).toEqual(['65', '130', '195']);
   });
 
-  it('waits for what is not inspected yet', () => {
+  it('can’t be declared while a delivery waits for inspection', () => {
     const story = new PurchaseStory().order();
     recorded(story, '400');
     expect(story.tries(commands.DeclareDeliveryComplete, {}).refusal?.code).toBe('UNINSPECTED_DELIVERY');

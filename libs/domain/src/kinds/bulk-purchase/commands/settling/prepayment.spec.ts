@@ -17,8 +17,8 @@ const until = (story: PurchaseStory, at: Instant): PurchaseStory => {
   return story;
 };
 
-describe('a prepayment', () => {
-  it('is asked for with each commitment, and the order waits for it', () => {
+describe('a member’s prepayment for a purchase', () => {
+  it('is charged with each commitment, and the purchase can’t be confirmed until it is paid', () => {
     const story = half().commit();
     expect(story.members.map((id) => story.owes(id))).toEqual([4_750_00, 9_500_00, 14_250_00]);
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('PREPAYMENT_MISSING');
@@ -135,7 +135,7 @@ it('Money is owed back if a purchase is cancelled after the inspection and the i
   expect(story.members.map((id) => story.owes(id))).toEqual([-4_750_00, -9_500_00, -14_250_00]);
 });
 
-describe('members that have not paid', () => {
+describe('members that have not paid their prepayment', () => {
   /** The third member has not paid, so that the price rises from 90 to 95. */
   const unpaid = (maxima: readonly string[] = []) => {
     const story = half().commit(undefined, maxima);
@@ -171,7 +171,7 @@ describe('members that have not paid', () => {
       delegateOf(first),
     ).refusal?.code;
 
-  it('raise the price for others, who can agree to it before the order', () => {
+  it('raise the price when they are left out, and the others can agree to it before the order', () => {
     const story = until(unpaid(['92']), payBy);
     expect(agrees(story, '100', '95')).toBe('COMMITMENTS_CLOSED');
     story.does(commands.LeaveOutUnpaid, {});
@@ -182,14 +182,14 @@ describe('members that have not paid', () => {
     expect(story.owes(first)).toBe(0);
   });
 
-  it('raise the price for others, who can step back and are owed their money', () => {
+  it('raise the price when they are left out, and the others can withdraw and get their money back', () => {
     const story = until(unpaid(['92', '93']), payBy);
     story.does(commands.LeaveOutUnpaid, {});
     story.does(commands.WithdrawFromPurchase, { enterpriseId: first, reason: 'Too expensive.' }, delegateOf(first));
     expect([first, second].map((id) => story.owes(id))).toEqual([-4_750_00, 0]);
   });
 
-  it('raise the price for others, who are released and owed their money if they do not answer', () => {
+  it('raise the price when they are left out, and others who do not agree in time no longer count', () => {
     const story = until(unpaid(['92']), payBy);
     story.does(commands.LeaveOutUnpaid, {});
     until(story, later(payBy, days(2)));
@@ -197,7 +197,7 @@ describe('members that have not paid', () => {
   });
 });
 
-it('Money before the order is due between the last commitment and the last day of the order', () => {
+it('The due date of a prepayment must lie between the commitment deadline and the last day to order', () => {
   const opening = (day: number) => () =>
     new PurchaseStory({ terms: { prepayment: { share: '1', dueAt: later(morning, days(day)) } } }).open();
   expect(opening(59)).toThrow('PREPAYMENT_OUT_OF_TIME');

@@ -86,7 +86,7 @@ describe('a booking', () => {
     expect(codeFor(story, farthest, later(farthest, 24 * hour))).toBeUndefined();
   });
 
-  it('lies within the opening hours', () => {
+  it('is refused outside the opening hours', () => {
     const story = new AssetStory({ rules: { openingHours: [{ weekday: 'MO', start: '12:00', end: '18:00' }] } });
     expect(codeFor(story, monday('08:00'), monday('10:00'))).toBe('OUTSIDE_OPENING_HOURS');
     expect(codeFor(story, monday('09:00'), monday('15:00'))).toBeUndefined();
@@ -130,7 +130,7 @@ describe('a booking', () => {
     });
   });
 
-  it('is given by the enterprise’s delegate, or by a coordinator with a signed paper, and never by a CDA', () => {
+  it('is requested by the enterprise’s delegate, or by a coordinator with a signed paper, and never by a CDA', () => {
     const story = new AssetStory();
     const wish = { enterpriseId: first, start: monday('10:00'), end: monday('11:00') };
     expect(story.tries(RequestBooking, wish, delegateOf(second)).refusal?.code).toBe('NO_MANDATE');
@@ -152,7 +152,7 @@ describe('a booking', () => {
   });
 });
 
-describe('a quota', () => {
+describe('the booking quota of an asset', () => {
   const twoHours = () => new AssetStory({ rules: { quota: { period: 'DAY', minutes: 120 } } });
 
   it('is kept per enterprise and day of the asset’s time zone', () => {
@@ -163,7 +163,7 @@ describe('a quota', () => {
     expect(asks(story, monday('10:00'), monday('11:00'), first).refusal).toBeUndefined();
   });
 
-  it('says how much is left', () => {
+  it('names the remaining minutes when it refuses a booking', () => {
     const story = twoHours();
     story.book(2, monday('10:00'), monday('11:00'));
     expect(asks(story, monday('12:00'), monday('14:00')).refusal?.message).toContain('has 60 left');
@@ -180,8 +180,8 @@ describe('a quota', () => {
   });
 });
 
-describe('rules that count days and hours', () => {
-  it('count the minutes of a booking in the week that they fall in', () => {
+describe('a weekly booking quota', () => {
+  it('splits a booking over Sunday midnight between the two weeks', () => {
     const story = new AssetStory({ rules: { quota: { period: 'WEEK', minutes: 240 } } });
     // Sunday 22:00 to Monday 02:00 in Addis Ababa.
     expect(codeFor(story, january(11, '19:00'), january(11, '23:00'))).toBeUndefined();

@@ -76,7 +76,7 @@ describe('A booking that is shortened', () => {
     expect(missed.map(({ share }) => share)).toEqual(['0.125', '0.166667', '0.5']);
   });
 
-  it('gives back the quota of the rest', () => {
+  it('gives the freed time back to the quota', () => {
     const { story, change } = booked({ rules: { quota: { period: 'DAY', minutes: 240 } } });
     const more = { enterpriseId: first, start: wednesday('14:00'), end: wednesday('15:00') };
     const again = () => story.tries(RequestBooking, more, delegateOf(first)).refusal?.code;

@@ -42,7 +42,7 @@ describe('a hand-over that is recorded after the deadline', () => {
     expect(story.booking(bookingId)?.status).toBe('BILLED');
   });
 
-  it('takes back no fee where none was asked', () => {
+  it('waives no fee if none was charged', () => {
     const { handsOver } = missed({ tariff: null });
     expect(handsOver('10:10').events.map(({ type }) => type)).toEqual(['AssetHandedOver']);
   });
@@ -133,8 +133,8 @@ describe('a hand-over that is recorded after the deadline', () => {
   });
 });
 
-describe('a booking that is excused', () => {
-  it('stays a no-show, costs nothing and counts toward the quota', () => {
+describe('excusing a booking', () => {
+  it('waives the fee of a no-show, which keeps its status and still counts toward the quota', () => {
     const { story, bookingId, income, excuses } = missed({ rules: { quota: { period: 'DAY', minutes: 120 } } });
     expect(excuses().events.map(({ type, data }) => [type, data])).toMatchObject([
       ['BookingExcused', { bookingId, enterpriseId: memberId(1), reason }],
@@ -144,7 +144,7 @@ describe('a booking that is excused', () => {
     expect([income(), [...story.asset.quotaUse.values()]]).toEqual([0, [120]]);
   });
 
-  it('may have been released late', () => {
+  it('waives the fee of a late release', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));
     story.does(ReleaseBooking, { bookingId, enterpriseId: memberId(1) }, first);
@@ -153,17 +153,17 @@ describe('a booking that is excused', () => {
     expect(story.booking(bookingId)?.status).toBe('RELEASED');
   });
 
-  it('can be excused if there was no fee', () => {
+  it('is possible if no fee was charged', () => {
     const { excuses } = missed({ tariff: null });
     expect(excuses().events.map(({ type }) => type)).toEqual(['BookingExcused']);
   });
 
-  it('is excused once', () => {
+  it('is refused the second time', () => {
     const { excuses } = missed();
     expect([excuses().refusal, excuses().refusal?.code]).toEqual([undefined, 'ALREADY_EXCUSED']);
   });
 
-  it('must be a no-show or a late release', () => {
+  it('is refused unless it was a no-show or a late release', () => {
     const story = new AssetStory();
     const ahead = story.book(1, later(monday('10:00'), days(5)), later(monday('12:00'), days(5)));
     const code = () => story.tries(ExcuseBooking, { ...story.naming(ahead), reason }, custodian).refusal?.code;
@@ -175,7 +175,7 @@ describe('a booking that is excused', () => {
     expect(excuses().refusal?.code).toBe('NOTHING_TO_EXCUSE');
   });
 
-  it('can’t be excused by the person who made the booking', () => {
+  it('is refused to the person who made the booking', () => {
     const { story, excuses } = missed();
     expect(excuses(first).refusal?.code).toBe('NOT_PERMITTED');
     story.grant(first, 'COORDINATOR');
@@ -183,7 +183,7 @@ describe('a booking that is excused', () => {
     expect(excuses(coordinator).refusal).toBeUndefined();
   });
 
-  it('may turn out to have been handed over in time', () => {
+  it('is undone if a hand-over in time is recorded afterwards', () => {
     const { story, bookingId, handsOver, excuses, income } = missed();
     excuses();
     expect(handsOver('10:10').events.map(({ type }) => type)).toEqual(['AssetHandedOver']);
@@ -191,7 +191,7 @@ describe('a booking that is excused', () => {
     expect(income()).toBe(0);
   });
 
-  it('must be at most about a month old', () => {
+  it('is refused for a booking that is two months old', () => {
     const { story, excuses } = missed();
     story.at(later(monday('18:00'), days(60)));
     story.book(2, later(monday('10:00'), days(70)), later(monday('12:00'), days(70)));

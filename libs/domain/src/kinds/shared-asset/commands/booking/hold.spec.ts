@@ -27,7 +27,7 @@ const holds = (story: AssetStory): string => {
 const confirms = (story: AssetStory, bookingId: string, enterpriseId = first) =>
   story.tries(ConfirmBooking, { bookingId, enterpriseId }, delegateOf(enterpriseId));
 
-describe('a hold', () => {
+describe('a hold on a slot', () => {
   it('keeps the slot until it is confirmed', () => {
     const story = new AssetStory();
     const id = holds(story);
@@ -38,7 +38,7 @@ describe('a hold', () => {
     expect(confirms(story, id).refusal?.code).toBe('NOT_HELD');
   });
 
-  it('runs out by itself, and the slot is free', () => {
+  it('lapses at its expiry, which frees the slot', () => {
     const story = new AssetStory();
     const id = holds(story);
     story.at(monday('10:00'));
@@ -52,7 +52,7 @@ describe('a hold', () => {
     expect(story.booking(holds(story))?.expiresAt).toBe(monday('12:00'));
   });
 
-  it('is confirmed by nobody else', () => {
+  it('can’t be confirmed by another enterprise', () => {
     const story = new AssetStory();
     expect(confirms(story, holds(story), second).refusal?.code).toBe('NOT_FOUND');
   });
@@ -107,7 +107,7 @@ describe('a booking that waits for approval', () => {
   it.each<[string, DomainEvent]>([
     ['NOT_A_MEMBER', { type: 'MembershipEnded', data: { enterpriseId: first, reason: 'Moved away.' } }],
     ['ENTERPRISE_ERASED', { type: 'EntryErased', data: { subjectId: first, reason: 'OBJECTION' } }],
-  ])('is only declined where the enterprise may not book any more: %s', (code, event) => {
+  ])('can be declined but not approved if the enterprise may no longer book: %s', (code, event) => {
     const { story, id } = asked();
     story.world.tell(enterpriseStream(testAssociation, first), event);
     expect(story.tries(ApproveBooking, story.naming(id), custodian).refusal?.code).toBe(code);
@@ -134,7 +134,7 @@ describe('a booking that waits for approval', () => {
   });
 });
 
-describe('a release', () => {
+describe('the release of a booking', () => {
   const releases = (story: AssetStory, bookingId: string, enterpriseId = first) =>
     story.tries(ReleaseBooking, { bookingId, enterpriseId }, delegateOf(enterpriseId));
   const tomorrow = (time: string) => later(monday(time), 24 * hour);

@@ -69,7 +69,7 @@ describe('a joint run', () => {
     ['it would end before it starts', { end: monday('13:00') }, 'ENDS_BEFORE_IT_STARTS'],
     ['it would take the asset for a quarter of a year', { end: later(run.start, 93 * 86_400_000) }, 'TOO_LONG'],
     ['its cost is in another currency', { estimatedCost: { minor: 1, currency: 'USD' } }, 'WRONG_CURRENCY'],
-  ])('is not scheduled where %s', (_what, change, code) => {
+  ])('can’t be scheduled if %s', (_what, change, code) => {
     expect(schedules(new AssetStory(), change).refusal?.code).toBe(code);
   });
 
@@ -127,7 +127,7 @@ describe('a joint run', () => {
     expect(joins(story, runId, second, '1').refusal?.code).toBe('JOINING_CLOSED');
   });
 
-  it('goes ahead with those who joined by then', () => {
+  it('goes ahead with the members that have joined when joining ends', () => {
     const { story, runId } = scheduled();
     joins(story, runId, first, '300');
     story.at(monday('12:00'));
@@ -166,7 +166,7 @@ describe('a joint run', () => {
   });
 });
 
-describe('a completed run', () => {
+describe('completing a joint run', () => {
   const completes = (story: AssetStory, runId: string, change: JsonObject = {}, at = monday('17:30')) =>
     story.tries(CompleteRun, { runId, cost: etb(1000_00), ...change }, coordinator, at);
 
@@ -201,7 +201,7 @@ describe('a completed run', () => {
     expect([...parts].sort()).toEqual([333_33, 333_33, 333_34]);
   });
 
-  it('must be after its start and after joining has ended', () => {
+  it('is refused before the run starts or while joining is open', () => {
     const early = scheduled();
     joins(early.story, early.runId, first, '300');
     expect(completes(early.story, early.runId, {}, monday('08:00')).refusal?.code).toBe('JOINING_OPEN');
@@ -209,7 +209,7 @@ describe('a completed run', () => {
     expect(completes(story, runId, {}, monday('13:59')).refusal?.code).toBe('TOLD_OUT_OF_ORDER');
   });
 
-  it('is due for payment counting from the day it is recorded, not from the day of the run', () => {
+  it('sets the due date from the day of recording, not from the day of the run', () => {
     const { story, runId } = over();
     const { events } = completes(story.at(later(monday('18:00'), 60 * 86_400_000)), runId);
     expect(events[2]!.data).toMatchObject({
@@ -218,21 +218,21 @@ describe('a completed run', () => {
     });
   });
 
-  it('can be recorded although a downtime was entered for its time afterwards', () => {
+  it('is possible although a downtime was entered for the run’s time afterwards', () => {
     const { story, runId } = over();
     const back = monday('20:00');
     story.does(ReportDowntime, { expectedEndAt: back, cause: 'BREAKDOWN' }, custodian, monday('13:50'));
     expect(completes(story, runId).refusal).toBeUndefined();
   });
 
-  it('can list only members that joined as absent, and is completed once', () => {
+  it('is possible only once, and can list as absent only members that joined', () => {
     const { story, runId } = over();
     expect(completes(story, runId, { absent: [memberId(9)] }).refusal?.code).toBe('NOT_IN_RUN');
     expect(completes(story, runId).refusal).toBeUndefined();
     expect(completes(story, runId).refusal?.code).toBe('RUN_IS_OVER');
   });
 
-  it('that ends early gives the rest of its time back', () => {
+  it('before its planned end frees the rest of its time', () => {
     const { story, runId } = over();
     story.world.now = monday('18:00');
     completes(story, runId);
@@ -244,7 +244,7 @@ describe('a completed run', () => {
     expect(shares(completes(story, runId, { cost: etb(0) }).events).map(([, minor]) => minor)).toEqual([0, 0, 0]);
   });
 
-  it.each(['16:00', '19:00'])('that began is completed after its asset was retired at %s', (time) => {
+  it.each(['16:00', '19:00'])('that had begun is possible after its asset was retired at %s', (time) => {
     const { story, runId } = over();
     story.world.now = monday(time);
     expect(story.does(RetireAsset, { reason: 'Worn out.' }).events.at(-1)!.type).toBe('AssetRetired');
@@ -252,7 +252,7 @@ describe('a completed run', () => {
     expect([answer.refusal, shares(answer.events).length]).toEqual([undefined, 3]);
   });
 
-  it('that began can be cancelled after retirement, and a future one is cancelled by it', () => {
+  it('is optional after the asset is retired: a begun run can be cancelled, and a future one already is', () => {
     const { story, runId } = over();
     const ahead = { start: monday('20:00'), end: monday('21:00'), joiningEndsAt: monday('20:00') };
     story.does(ScheduleRun, { ...run, ...ahead });
@@ -260,7 +260,7 @@ describe('a completed run', () => {
     expect(story.tries(CancelRun, { runId }).refusal).toBeUndefined();
   });
 
-  it('that cost far more than was estimated is charged to nobody before another person approves it', () => {
+  it('at far more than the estimated cost charges nobody until another person approves', () => {
     const { story, runId } = over();
     const { estimatedCost: estimate } = story.asset.runs.get(runId)!;
     const cost = { ...estimate, minor: estimate.minor * 1000 };
@@ -271,7 +271,7 @@ describe('a completed run', () => {
     expect(approves().refusal?.code).toBe('NO_COST_TO_APPROVE');
   });
 
-  it('with a wrong cost can be corrected weeks later, and each member pays or gets the difference', () => {
+  it('with a wrong cost can be corrected later, and each member pays or gets the difference', () => {
     const { story, runId } = over('EQUAL');
     const owes = () => story.members.map((id) => Math.round(story.owes(id) / 100));
     expect(story.tries(CorrectRunCost, { runId, cost: etb(1_00) }).refusal?.code).toBe('RUN_NOT_COMPLETED');
@@ -284,7 +284,7 @@ describe('a completed run', () => {
     expect([...owes(), story.owes(supplierId)]).toEqual([20, 20, 20, -960_00]);
   });
 
-  it('is recorded by a coordinator, not by a custodian', () => {
+  it('is not permitted to a custodian', () => {
     const { story, runId } = over();
     const completion = { runId, cost: etb(1) };
     expect(story.tries(CompleteRun, completion, custodian).refusal?.code).toBe('NOT_PERMITTED');

@@ -22,7 +22,7 @@ const daily = (times: number): Recurrence => ({ every: 'DAY', lastAt: later(at('
 const weekly = (times: number): Recurrence => ({ every: 'WEEK', lastAt: later(at('05'), days(7 * (times - 1))) });
 
 describe('a series of bookings', () => {
-  it('is booked at once, each a booking like any other', () => {
+  it('creates and confirms an ordinary booking for each date', () => {
     const { events } = asks(new AssetStory(), weekly(3));
     expect(events.map(({ type }) => type)).toEqual([
       'RecurringBookingRequested',
@@ -104,7 +104,7 @@ describe('a series of bookings', () => {
     expect(asks(new AssetStory(), daily(0)).refusal).toMatchObject({ code: 'ENDS_BEFORE_IT_STARTS', field: 'lastAt' });
   });
 
-  it('can be given back from any of its bookings on', () => {
+  it('can be released from any one of its bookings onwards', () => {
     const story = new AssetStory();
     const { events } = asks(story, weekly(3));
     const [one, two, three] = events.filter(({ type }) => type === 'BookingRequested').map(({ data }) => data);

@@ -39,7 +39,7 @@ const queue = (rules: JsonObject = {}) => {
 };
 
 describe('the waitlist', () => {
-  it('takes only a booked time that is within the rules', () => {
+  it('is joined only if the slot is taken and meets the rules, and a free slot is booked at once', () => {
     const story = new AssetStory();
     const free = joins(story, first, monday('12:00'), monday('13:00'));
     expect(free.events.map(({ type }) => type)).toEqual(['BookingRequested', 'BookingConfirmed']);
@@ -61,7 +61,7 @@ describe('the waitlist', () => {
     expect(joins(story, first, monday('12:30'), monday('13:30')).refusal?.code).toBe('ALREADY_BOOKED');
   });
 
-  it('is limited in length, since all places can come free at once', () => {
+  it('refuses a 101st place, since all places can come free at once', () => {
     const story = new AssetStory({ members: 102 });
     story.book(1, monday('12:00'), monday('13:00'));
     const answers = story.members.slice(1).map((member) => joins(story, member, monday('12:00'), monday('13:00')));
@@ -79,7 +79,7 @@ describe('the waitlist', () => {
     expect(answers).toEqual([...Array<undefined>(20), 'WAITLIST_FULL']);
   });
 
-  it('holds what comes free for whoever joined first', () => {
+  it('holds a freed slot for the member that joined first', () => {
     const { story, booked, waiting } = queue();
     const { events } = releases(story, booked);
     expect(events.filter(({ type }) => type === 'BookingPromoted')).toMatchObject([
@@ -120,7 +120,7 @@ describe('the waitlist', () => {
     expect([early, late].map((id) => story.booking(id)?.status)).toEqual(['HELD', 'HELD']);
   });
 
-  it('passes over whoever has used up its quota', () => {
+  it('skips a member that has used up its quota', () => {
     const { story, booked, waiting } = queue({ quota: { period: 'DAY', minutes: 60 } });
     story.book(2, monday('15:00'), monday('16:00'));
     releases(story, booked);
@@ -157,7 +157,7 @@ describe('the waitlist', () => {
     expect(story.booking(waiting[0])?.status).toBe('HELD');
   });
 
-  it('still needs the approval that the rules ask for', () => {
+  it('passes on a slot that still needs approval if the rules require it', () => {
     const { story, booked, waiting } = queue({ approval: 'REQUIRED', approvalHours: 3 });
     const promoted = releases(story, booked).events.at(-1)!;
     expect(promoted.data).toMatchObject({ requestedBy: delegateOf(second), expiresAt: monday('11:00') });

@@ -100,7 +100,7 @@ describe('an asset', () => {
   });
 });
 
-describe('rules of access', () => {
+describe('the access rules of an asset', () => {
   const opening = (start: string, end: string, weekday: Opening['weekday'] = 'MO'): Opening => ({
     weekday,
     start,
@@ -116,12 +116,12 @@ describe('rules of access', () => {
     registering({ rules: { ...easyRules, ...rules } }).refuses('ACCESS_RULES_CONTRADICT');
   });
 
-  it('may have hours that meet, and the same ones on other days', () => {
+  it('accept opening hours that adjoin on one day, or recur on another weekday', () => {
     const openingHours = [opening('08:00', '12:00'), opening('12:00', '24:00'), opening('09:00', '11:00', 'TU')];
     expect(registering({ rules: { ...easyRules, openingHours } }).refusal).toBeUndefined();
   });
 
-  it('change by version', () => {
+  it('can be changed only from their current version, and not to contradictory ones', () => {
     const story = new AssetStory();
     const rules = { ...easyRules, cutOffHours: 48 };
     expect(story.tries(ChangeAccessRules, { rules, rulesVersion: 2 }).refusal?.code).toBe('STALE_RULES');
@@ -168,7 +168,7 @@ describe('an acquired asset', () => {
     expect(story.owes(supplierId)).toBe(-1_001_00);
   });
 
-  it('can be booked once it is commissioned, with what its meter shows', () => {
+  it('can be booked once it is commissioned, which needs a meter reading if it has a meter', () => {
     const story = new AssetStory({ until: 'REGISTERED', meterUnit: 'h' });
     const commission = (reading?: string) =>
       story.tries(CommissionAsset, reading === undefined ? {} : { reading }).refusal?.code;
@@ -183,7 +183,7 @@ describe('an acquired asset', () => {
     expect(commission('6')).toBe('ALREADY_COMMISSIONED');
   });
 
-  it('has a price in its currency, zero if it is lent, and a salvage value no higher than that', () => {
+  it('needs a price in its currency, which may be zero, and a salvage value no higher than the price', () => {
     const code = (more: object) =>
       new AssetStory({ until: 'REGISTERED' }).tries(RecordAcquisition, { ...worth, ...more }).refusal?.code;
     expect(code({ price: { minor: 5, currency: 'XOF' } })).toBe('WRONG_CURRENCY');
@@ -193,7 +193,7 @@ describe('an acquired asset', () => {
   });
 });
 
-describe('an asset that is retired', () => {
+describe('retiring an asset', () => {
   const reason = 'Worn out.';
   const retires = (story: AssetStory) => story.tries(RetireAsset, { reason });
   const used = (setting: AssetSetting = {}) => {
@@ -230,7 +230,7 @@ describe('an asset that is retired', () => {
     expect(() => story.book(1, monday('10:00'), monday('12:00'))).toThrow('ASSET_RETIRED');
   });
 
-  it('must not be in use or have an open funding', () => {
+  it('is refused while it is in use or has an open funding', () => {
     const { story, bookingId } = used();
     expect(retires(story).refusal?.code).toBe('ASSET_IN_HAND');
     story.does(RecordReturn, { ...story.naming(bookingId), condition: 'GOOD' }, custodian);
@@ -241,7 +241,7 @@ describe('an asset that is retired', () => {
     expect(assetPhase(story.asset, false)).toBe('RETIRED');
   });
 
-  it('still bills past uses and pays its costs', () => {
+  it('still lets past uses be billed and costs be recorded', () => {
     const { story, bookingId } = used({ rules: { reviewDays: 3 } });
     story.does(RecordReturn, { ...story.naming(bookingId), condition: 'GOOD' }, custodian);
     retires(story);
@@ -251,7 +251,7 @@ describe('an asset that is retired', () => {
     expect(story.tries(NameCustodians, { custodians: [custodian] }).refusal?.code).toBe('ASSET_RETIRED');
   });
 
-  it('must have been registered', () => {
+  it('is refused for an unknown asset', () => {
     given()
       .known({ association: associationWith() })
       .when(RetireAsset, { assetId: filterPressId, reason })

@@ -48,7 +48,7 @@ describe('the cost of owning an asset alone', () => {
   });
 });
 
-describe('a baseline', () => {
+describe('the baseline of a shared asset', () => {
   it.each<[string, object, string]>([
     ['a hire rate without its rate', { ...hire, rate: undefined }, 'WRONG_BASELINE'],
     ['a hire rate with figures of ownership', { ...hire, ownership }, 'WRONG_BASELINE'],
@@ -72,7 +72,7 @@ describe('a baseline', () => {
     ],
     ['another currency', { ...hire, rate: { amount: '1', currency: 'XOF' } }, 'WRONG_CURRENCY'],
     ['the meter where there is none', { ...hire, per: 'METER' }, 'NO_METER'],
-  ])('is not declared with %s', (_, data, code) => {
+  ])('is refused with %s', (_, data, code) => {
     const given = Object.fromEntries(Object.entries(data).filter(([, value]) => value !== undefined));
     expect(declares(new AssetStory(), given).refusal?.code).toBe(code);
   });

@@ -12,7 +12,7 @@ const issues = (story: AssetStory, member: number, shares: number, actor = coord
 const gives = (story: AssetStory, from: number, to: number, shares: number, actor = delegateOf(memberId(from))) =>
   story.tries(TransferShare, { enterpriseId: memberId(from), to: memberId(to), shares }, actor).refusal?.code;
 
-describe('shares', () => {
+describe('shares in an asset', () => {
   it('are issued up to their total, and nobody holds more than the cap', () => {
     const story = new AssetStory({ shareCapital });
     expect([issues(story, 1, 41), issues(story, 1, 40), issues(story, 1, 1)]).toEqual([

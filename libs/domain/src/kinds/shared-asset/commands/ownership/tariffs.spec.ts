@@ -8,8 +8,8 @@ const etb = (amount: string) => ({ amount, currency: 'ETB' });
 const hourly = { basis: 'HOUR', member: etb('10'), nonMember: etb('15') } as const;
 const sets = (story: AssetStory, more: object = {}) => story.tries(SetTariff, { ...hourly, ...more });
 
-describe('a tariff', () => {
-  it('is in force from its start, or from now on, until the next one is', () => {
+describe('the tariff of an asset', () => {
+  it('applies from its start, or from now if it has none, until the next tariff starts', () => {
     const story = new AssetStory({ tariff: null }).at(monday('09:00'));
     sets(story);
     sets(story, { member: etb('9'), startsAt: monday('12:00') });
@@ -87,7 +87,7 @@ describe('a tariff', () => {
     ['with a fee in another currency', { noShowFee: { minor: 1, currency: 'XOF' } }, 'WRONG_CURRENCY', {}],
     ['at a rate that no books take', { member: etb('999999999999') }, 'AMOUNT_TOO_LARGE', {}],
     ['for nothing', { member: etb('0') }, 'INVALID_INPUT', {}],
-  ])('is not set %s', (_, more, code, setting) => {
+  ])('can’t be set %s', (_, more, code, setting) => {
     expect(sets(new AssetStory(setting), more).refusal?.code).toBe(code);
   });
 });
@@ -117,7 +117,7 @@ describe('the expected cost of a booking', () => {
     expect([expected(metered), least(50_00), least(0)]).toEqual([null, 50_00, null]);
   });
 
-  it('is by the tariff that will be in force at its start', () => {
+  it('uses the tariff that will be in force at the booking’s start', () => {
     const story = new AssetStory().at(monday('09:00'));
     sets(story, { startsAt: later(monday('10:00'), days(1)) });
     expect(expectedCharge(story.asset, slot, true)?.minor).toBe(300_00);

@@ -49,11 +49,11 @@ function booked(hour: number): DomainEvent[] {
   ];
 }
 
-describe('downtime', () => {
+describe('the downtime of an asset', () => {
   const breaksDown = (story: AssetStory, expectedEndAt: Instant) =>
     story.tries(ReportDowntime, { expectedEndAt, cause: 'BREAKDOWN', note: 'The pump leaks.' }, custodian);
 
-  it('displaces bookings until its expected end, says whom, and offers others', () => {
+  it('displaces bookings until its expected end, and offers each of them other slots', () => {
     const story = new AssetStory();
     const hit = story.book(1, monday('12:00'), monday('14:00'));
     const spared = story.book(2, monday('16:00'), monday('18:00'));
@@ -75,7 +75,7 @@ describe('downtime', () => {
     expect(story.booking(bookingId)?.status).toBe('IN_USE');
   });
 
-  it('that lasts longer displaces more', () => {
+  it('displaces further bookings when it is extended', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('16:00'), monday('18:00'));
     breaksDown(story.at(monday('11:00')), monday('16:00'));
@@ -124,7 +124,7 @@ describe('downtime', () => {
     expect(eventsOfType(story, 'BookingDisplaced')).toHaveLength(201);
   });
 
-  it('is recorded by a custodian', () => {
+  it('can’t be reported by a member’s delegate', () => {
     const story = new AssetStory();
     const data = { expectedEndAt: monday('16:00'), cause: 'OTHER' } as const;
     expect(story.tries(ReportDowntime, data, delegateOf(memberId(1))).refusal?.code).toBe('NOT_PERMITTED');
@@ -144,7 +144,7 @@ describe('scheduled maintenance', () => {
     expect(() => story.book(2, monday('16:00'), monday('18:00'))).toThrow('SLOT_TAKEN');
   });
 
-  it('lies ahead, ends after it starts, and does not meet another one', () => {
+  it('must be in the future, end after it starts, and not overlap other maintenance', () => {
     const story = new AssetStory().at(monday('11:00'));
     const code = (start: Instant, end: Instant) => schedules(story, start, end).refusal?.code;
     expect(code(monday('10:00'), monday('12:00'))).toBe('IN_THE_PAST');
@@ -238,7 +238,7 @@ describe('a maintenance plan', () => {
     expect(story.asset.plan?.due).toBe('DATE');
   });
 
-  it('falls due by date, whichever comes first, and once', () => {
+  it('falls due once on its date, if the meter has not reached its interval before', () => {
     const story = new AssetStory(metered);
     story.does(SetMaintenancePlan, { everyUnits: '50', everyDays: 30 });
     story.at(inDays(29, '08:00'));

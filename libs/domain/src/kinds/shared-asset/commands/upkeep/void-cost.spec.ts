@@ -49,7 +49,7 @@ describe('a cost that was recorded wrongly', () => {
     expect(code(story, costId)).toBe('COST_VOIDED');
   });
 
-  it('must belong to this asset, and is voided by a treasurer or a coordinator, never by a broker', () => {
+  it('must belong to this asset, and can’t be voided by a custodian, the committee or a cluster agent', () => {
     const story = new AssetStory();
     const costId = spends(story, 60);
     expect(code(story, 'cost_none')).toBe('NOT_FOUND');
@@ -77,7 +77,7 @@ describe('a cost that was recorded wrongly', () => {
   });
 });
 
-describe('a cost above what one person records alone', () => {
+describe('a cost above the limit that one person may record alone', () => {
   const large = () => {
     const story = new AssetStory();
     const costId = spends(story, 9_000_000, { supplierId });

@@ -37,7 +37,7 @@ describe('A use during which the asset breaks down', () => {
     expect(hoursBilled()).toBe('0.5');
   });
 
-  it('is billed again after a repair', () => {
+  it('is billed also for the time after the repair', () => {
     expect(hoursBilled('18:00')).toBe('1.5');
   });
 
@@ -88,7 +88,7 @@ describe.each([
     expect(usedAndReportedBy(own, coordinator).hours()).toBe('1');
   });
 
-  it('does not bill the use', () => {
+  it('can’t bill the use', () => {
     const { story, bookingId } = usedAndReportedBy();
     expect(story.tries(BillBooking, { bookingId }, own).refusal?.code).toBe('OWN_MATTER');
   });

@@ -26,7 +26,7 @@ const eventsOfType = (story: AssetStory, type: string) => story.world.log.filter
 const corrects = (story: AssetStory, readingId: string, reading: string, actor = custodian) =>
   story.tries(CorrectMeterReading, { readingId, reading, reason: 'Misread.' }, actor);
 
-describe('a meter', () => {
+describe('the meter of an asset', () => {
   it('bills a use by its opening and closing reading', () => {
     const { story } = pressed('150.5');
     expect(eventsOfType(story, 'UsageBilled')[0]!.data).toMatchObject({
@@ -36,7 +36,7 @@ describe('a meter', () => {
     });
   });
 
-  it('is read at every hand-over and return, and only where there is one', () => {
+  it('must be read at every hand-over and return, and an asset without one takes no reading', () => {
     const story = new AssetStory(metered);
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));
     story.at(monday('10:00'));
@@ -53,7 +53,7 @@ describe('a meter', () => {
     );
   });
 
-  it('is read from the commissioning on', () => {
+  it('can’t be read before the asset is commissioned', () => {
     const story = new AssetStory({ ...metered, until: 'ACQUIRED' });
     expect(story.tries(RecordMeterReading, { reading: '1' }, custodian).refusal?.code).toBe('ASSET_NOT_AVAILABLE');
   });
@@ -75,7 +75,7 @@ describe('a meter', () => {
   });
 });
 
-describe('a corrected reading', () => {
+describe('the correction of a meter reading', () => {
   it('bills the use again, charges or refunds the difference, and keeps the wrong reading on record', () => {
     const { story, bookingId, closing } = pressed('150');
     const { events } = corrects(story, closing, '160');
@@ -105,7 +105,7 @@ describe('a corrected reading', () => {
     expect(corrects(story, closing, '999999999999').refusal?.code).toBe('AMOUNT_TOO_LARGE');
   });
 
-  it('within the review changes no bill, since there is none yet', () => {
+  it('during the review period bills nothing yet, and the later bill uses the corrected value', () => {
     const { story, closing } = pressed('150', { rules: { reviewDays: 2 } });
     expect(corrects(story, closing, '160').events.map(({ type }) => type)).toEqual(['MeterReadingCorrected']);
     story.at(later(monday('12:00'), days(2)));

@@ -10,7 +10,7 @@ import {
 
 const press = () => new AssetStory({ meterUnit: 'h' });
 
-describe('a late record', () => {
+describe('a backdated record', () => {
   it('can’t end a downtime before it began', () => {
     const story = press().at(monday('11:00'));
     story.does(ReportDowntime, { expectedEndAt: monday('20:00'), cause: 'BREAKDOWN' }, custodian);

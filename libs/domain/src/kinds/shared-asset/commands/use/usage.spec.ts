@@ -39,8 +39,8 @@ function acts(how: 'DelegateAppointed' | 'MandateEnded', { world }: AssetStory) 
 const bills = (story: AssetStory) =>
   story.world.log.filter(({ type }) => type === 'UsageBilled').map(({ data }) => data);
 
-describe('a hand-over', () => {
-  it('puts a confirmed booking to use', () => {
+describe('the hand-over of an asset', () => {
+  it('changes a confirmed booking to IN_USE', () => {
     const { story, bookingId } = tenToTwelve();
     story.does(RecordHandOver, { ...story.naming(bookingId), ...good, note: 'With both hoses.' }, custodian);
     expect(story.booking(bookingId)).toMatchObject({ status: 'IN_USE', usage: { handedOverAt: monday('10:00') } });
@@ -148,8 +148,8 @@ describe('a hand-over', () => {
   });
 });
 
-describe('a return', () => {
-  it('needs a hand-over', () => {
+describe('the return of an asset', () => {
+  it('is refused before the hand-over, and the second time', () => {
     const { story, bookingId } = tenToTwelve();
     const code = () => story.tries(RecordReturn, { ...story.naming(bookingId), ...good }, custodian).refusal?.code;
     expect(code()).toBe('NOT_IN_USE');
@@ -166,7 +166,7 @@ describe('a return', () => {
     expect(events[0]!.data).toMatchObject({ usedMinutes: 140, lateMinutes: 20, condition: 'DAMAGED' });
   });
 
-  it('before its end frees the rest for others', () => {
+  it('before the booking’s end frees the remaining time for others', () => {
     const { story, bookingId } = tenToTwelve();
     story.does(RecordHandOver, { ...story.naming(bookingId), ...good }, custodian);
     story.at(monday('11:00')).does(RecordReturn, { ...story.naming(bookingId), ...good }, custodian);
@@ -225,7 +225,7 @@ describe('the bill for a use', () => {
     });
   });
 
-  it('is the minimum charge at least', () => {
+  it('is never below the minimum charge', () => {
     const { story } = used({ tariff: { minimumCharge: { minor: 450_00, currency: 'ETB' } } }, '12:00');
     expect(bills(story)[0]).toMatchObject({ minimumApplied: true, amount: { minor: 450_00 } });
     const { story: above } = used({ tariff: { minimumCharge: { minor: 400_00, currency: 'ETB' } } }, '12:00');
@@ -237,13 +237,13 @@ describe('the bill for a use', () => {
     expect(bills(story)[0]).toMatchObject({ quantity: { value: '1', unit: 'booking' }, amount: { minor: 200_00 } });
   });
 
-  it('is nothing where no tariff was in force', () => {
+  it('is zero if no tariff was in force', () => {
     const { story } = used({ tariff: null }, '12:00');
     expect(bills(story)[0]).toMatchObject({ amount: { minor: 0 }, quantity: { value: '2', unit: 'h' } });
     expect(bills(story)[0]).not.toHaveProperty('tariffId');
   });
 
-  it('is by the tariff in force at the hand-over, whatever comes into force during the use', () => {
+  it('uses the tariff in force at the hand-over, even if another one starts during the use', () => {
     const { story, bookingId } = tenToTwelve();
     story.does(RecordHandOver, { ...story.naming(bookingId), ...good }, custodian);
     const { tariffId } = story.asset.tariffs.first()!;
@@ -279,8 +279,8 @@ describe('the bill for a use', () => {
   });
 });
 
-describe('damage', () => {
-  it('is reported for the asset or for one use', () => {
+describe('damage to an asset', () => {
+  it('can be reported without a booking, or for a booking that was handed over', () => {
     const { story, bookingId } = tenToTwelve();
     const of = (id?: string) =>
       story.tries(ReportDamage, { summary: 'A cracked plate', ...(id && { bookingId: id }) }, custodian);

@@ -65,7 +65,7 @@ describe('A correction of the times of a use', () => {
     expect(seen()).toBeUndefined();
   });
 
-  it('before the bill changes what will be billed', () => {
+  it('changes the amount that is billed later, if the use is not billed yet', () => {
     const { story, bookingId } = backAtTwo({ rules: { reviewDays: 1 } });
     expect(corrected(story, bookingId, '10:00', '12:00').events.map(({ type }) => type)).toEqual(['UseCorrected']);
     expect(story.wait(24).booking(bookingId)?.bill).toMatchObject({ amount: etb(400) });
@@ -105,7 +105,7 @@ describe('A correction of the times of a use', () => {
     ]);
   });
 
-  it('keeps the seconds of a time that was right', () => {
+  it('keeps the seconds of a time whose minute does not change', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));
     const handedOverAt = later(monday('10:00'), 20_000);
