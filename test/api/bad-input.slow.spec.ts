@@ -10,7 +10,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.discard());
 
-describe('bad input', () => {
+describe('Bad input to the API', () => {
   let village: Village;
   let other: Village;
   let purchaseId: string;
@@ -80,7 +80,7 @@ describe('bad input', () => {
     ]);
   });
 
-  it('does not include contacts in everyday spelling, which are stored in one form', async () => {
+  it('is not assumed for a phone number or e-mail address in everyday spelling, which is normalised', async () => {
     const person = { name: 'Almaz', phone: '0911 22-33-44', email: ' Almaz@Example.org ' };
     const shown = 'person { id phone email }';
     const { person: entered } = await village.by.coordinator.does('registerPerson', { person }, shown);
@@ -94,7 +94,7 @@ describe('bad input', () => {
     expect(now).toEqual({ newPhone: '+251922334455' });
   });
 
-  it('is refused by GraphQL where it has another type', async () => {
+  it('is refused with 400 by GraphQL validation if its type is wrong', async () => {
     const { status, body } = await village.by.coordinator.send(
       'mutation { closeDemand(input: 5) { userErrors { code } } }',
     );
@@ -118,7 +118,7 @@ describe('bad input', () => {
     expect(bulkPurchase.demanded).toEqual({ quantity: { value: '200' }, members: 1 });
   });
 
-  describe('and strangers', () => {
+  describe('from outsiders, who', () => {
     const one = `query ($id: ID!) { bulkPurchase(id: $id) { title } }`;
     const answerTo = async (who: Client, association: string, id: string) => {
       const { body } = await who.send(one, { id }, { association });
@@ -157,7 +157,7 @@ describe('bad input', () => {
       expect(body.errors[0].extensions).toMatchObject({ code: 'BAD_USER_INPUT', reason: 'INVALID_TOKEN' });
     });
 
-    it('see no account of others, and members no figures of all', async () => {
+    it('can’t read another member’s statement or the total savings', async () => {
       const { by } = village.members[0]!;
       const { body } = await by.send(
         `query ($partyId: ID!) {
@@ -186,7 +186,7 @@ describe('bad input', () => {
     );
   });
 
-  it('of a sale is refused by name: a share above one, an unknown grade, a weight that its owner records', async () => {
+  it('for a joint sale is refused: a share above one, an unknown grade, a weight entered by its owner', async () => {
     const { coordinator, inspector } = village.by;
     const [first, second] = village.members;
     const terms = { target: kg(100), grades: ['sweet', 'bitter'], priceAlone: 'Two traders.' };
@@ -211,12 +211,12 @@ describe('a bad setting', () => {
     expect(await startFails({ JOINTLY_PORT: 'http' })).toMatch(/^JOINTLY_PORT is "http": .* A valid value: 4000\n$/);
   });
 
-  it('of a data directory that another server has open names the lock', async () => {
+  it('such as a data directory that another server has open ends the start with a lock error', async () => {
     const message = /^Another process has the log .* open\. Stop it first/;
     expect(await startFails({ JOINTLY_DATA_DIR: server.directory })).toMatch(message);
   });
 
-  it('of another clock than the log was begun with is refused', async () => {
+  it('such as a wall clock for a log with a controlled clock ends the start', async () => {
     const stopped = await SpawnedServer.here();
     await stopped.stop();
     const wall = { JOINTLY_DATA_DIR: stopped.directory, JOINTLY_CLOCK: 'wall' };

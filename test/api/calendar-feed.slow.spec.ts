@@ -64,7 +64,7 @@ test('a calendar that programs subscribe to', async () => {
     expect(await (await read(others.path)).text()).not.toMatch(/Presser|secret|enterprise_|booking_/);
   });
 
-  await step('shows an enterprise its bookings by what the assets are called', async () => {
+  await step('names each booking after its asset in an enterprise’s own calendar', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { path } = await feed(by, { enterpriseId });
     expect(await entries(path, 'SUMMARY', 'X-WR-CALNAME')).toEqual({
@@ -73,7 +73,7 @@ test('a calendar that programs subscribe to', async () => {
     });
   });
 
-  await step('answers 304 to an unchanged calendar, and sends a changed one', async () => {
+  await step('answers 304 while nothing has changed, and shows a released booking as cancelled', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { path } = await feed(by, { enterpriseId });
     const tag = (await read(path)).headers.get('etag')!;
@@ -88,7 +88,7 @@ test('a calendar that programs subscribe to', async () => {
     });
   });
 
-  await step('shows the status of one’s own bookings, but not of other members’', async () => {
+  await step('shows the status of one’s own bookings, and others’ bookings only as "Taken"', async () => {
     const [first, second] = village.members;
     const { by, enterpriseId } = first!;
     const held = { assetId, enterpriseId, ...slot(7, '09:00', '11:00') };
@@ -138,7 +138,7 @@ test('a calendar that programs subscribe to', async () => {
     expect(await refused(first!.by, { assetId, enterpriseId: first!.enterpriseId })).toBe('BAD_USER_INPUT');
   });
 
-  await step('ends with the mandate that it was given under, for good', async () => {
+  await step('gives 404 once its mandate has ended, even if a new mandate is given', async () => {
     const { by, enterpriseId } = village.members[1]!;
     const { coordinator } = village.by;
     const addresses = [await feed(by, { enterpriseId }), await feed(by, { assetId })];
@@ -156,7 +156,7 @@ test('a calendar that programs subscribe to', async () => {
     expect((await read((await feed(by, { enterpriseId })).path)).status).toBe(200);
   });
 
-  await step('ends with the role that it was given under, and with the person', async () => {
+  await step('gives 404 once its role is revoked or its person is erased', async () => {
     const { coordinator, treasurer, verifier } = village.by;
     const { enterpriseId } = village.members[0]!;
     const books = await feed(treasurer, { enterpriseId });
@@ -169,7 +169,7 @@ test('a calendar that programs subscribe to', async () => {
     for (const { path } of [books, times]) expect((await read(path)).status).toBe(404);
   });
 
-  await step('ends after half a year', async () => {
+  await step('gives 404 after half a year', async () => {
     const { by } = village.members[0]!;
     const { path } = await feed(by, { assetId });
     await moveClock(server, '2026-07-04T07:59:59.999Z');
@@ -178,7 +178,7 @@ test('a calendar that programs subscribe to', async () => {
     expect((await read(path)).status).toBe(404);
   });
 
-  await step('ends when its person signs out everywhere', async () => {
+  await step('gives 404 after its person signs out everywhere', async () => {
     const { by } = village.members[0]!;
     const { path } = await feed(by, { assetId });
     await moveClock(server, '2026-07-05T08:00:00.000Z');

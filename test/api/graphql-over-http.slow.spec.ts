@@ -8,7 +8,7 @@ describe('The server speaks GraphQL over HTTP', () => {
   });
   afterAll(() => server.discard());
 
-  it('as the specification’s own audits ask for, down to what is only recommended', async () => {
+  it('and passes all audits of the specification, including the recommended ones', async () => {
     const authorization = `Bearer ${await server.token('operator')}`;
     const results = await auditServer({
       url: `${server.url}/graphql`,
@@ -20,7 +20,7 @@ describe('The server speaks GraphQL over HTTP', () => {
     expect(unmet).toEqual([]);
   });
 
-  it('lets a page of a named origin ask, and no other', async () => {
+  it('and allows cross-origin requests only from the configured origins', async () => {
     const asks = async (origin: string) => {
       const method = { origin, 'access-control-request-method': 'POST' };
       const headers = { ...method, 'access-control-request-headers': 'authorization,jointly-association' };
@@ -32,7 +32,7 @@ describe('The server speaks GraphQL over HTTP', () => {
     expect((await asks('https://elsewhere.example.org'))[0]).toBeNull();
   });
 
-  it('answers a repeated GET with 304 if nothing has changed', async () => {
+  it('and answers a repeated GET with 304 if nothing has changed', async () => {
     const headers = { authorization: `Bearer ${await server.token('operator')}` };
     const url = `${server.url}/graphql?query=${encodeURIComponent('{ __typename }')}`;
     const tag = (await fetch(url, { headers })).headers.get('etag')!;
@@ -40,7 +40,7 @@ describe('The server speaks GraphQL over HTTP', () => {
     expect([again.status, await again.text()]).toEqual([304, '']);
   });
 
-  it('compresses long answers for clients that accept gzip', async () => {
+  it('and compresses long answers for clients that accept gzip', async () => {
     const headers = { authorization: `Bearer ${await server.token('operator')}`, 'content-type': 'application/json' };
     const body = JSON.stringify({ query: '{ __schema { types { name description } } }' });
     const answer = await fetch(`${server.url}/graphql`, { method: 'POST', headers, body });

@@ -38,7 +38,7 @@ test('the joint actions of an association, of all kinds,', async () => {
     expect(await list(', end: "2026-01-01T00:00:00Z"')).toEqual([]);
   });
 
-  await step('show their deadlines, each by the rules of its kind', async () => {
+  await step('list the viewer’s commands, each with its deadline or its refusal', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const query = `query ($id: ID!, $enterpriseId: ID) {
       node(id: $id) { ... on JointAction { viewerActions(enterpriseId: $enterpriseId) { command dueAt refusal { code remedy } } } }
@@ -85,7 +85,7 @@ test('the joint actions of an association, of all kinds,', async () => {
     ]);
   });
 
-  await step('can be previewed before anybody is bound', async () => {
+  await step('quote a booking’s charge and free times before it is requested', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { start, end } = slot(7, '09:00', '11:00');
     const quote = `quote(enterpriseId: "${enterpriseId}", start: "${start}", end: "${end}") {

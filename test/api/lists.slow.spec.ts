@@ -89,7 +89,7 @@ test('a client pages, sorts and filters lists', async () => {
     expect(between.values).toEqual(['Évian']);
   });
 
-  await step('sorts by title and by name, and continues after a released cursor', async () => {
+  await step('sorts by title and by name, and continues from a cursor in an earlier release’s format', async () => {
     expect((await page('jointActions', 'first: 9, orderBy: TITLE', 'title')).values).toEqual([
       'Bags',
       'Évian',
@@ -151,7 +151,7 @@ test('a client pages, sorts and filters lists', async () => {
     }
   });
 
-  await step('is told to give a size', async () => {
+  await step('gets an error if it gives neither first nor last', async () => {
     const { body } = await treasurer.send('{ clusters { totalCount } }');
     expect(body.errors[0].message).toBe('Give first or last, from 1 to 100.');
   });

@@ -4,14 +4,14 @@ import { SpawnedServer } from '../harness/spawned-server';
 import { afterTest } from '../harness/story';
 import { evidence, found } from '../scenes/village';
 
-describe('A list of members', () => {
+describe('Importing a list of members', () => {
   let server: SpawnedServer;
   beforeAll(async () => {
     server = await SpawnedServer.here();
   });
   afterAll(() => server.discard());
 
-  it('can name another delegate of a former member, which stays a former member', async () => {
+  it('can add a delegate to a former member, and does not renew its membership', async () => {
     const { by, members } = await found(server, 'village', 1);
     const id = members[0]!.enterpriseId;
     await by.coordinator.does('endMembership', { enterpriseId: id, reason: 'Moved away.' });
@@ -24,7 +24,7 @@ describe('A list of members', () => {
     expect(enterprise.mandates).toContainEqual({ person: { name: 'Sara' } });
   });
 
-  it('returns the proposals that its import opened', async () => {
+  it('returns the proposals that it opened', async () => {
     const { by } = await found(server, 'holeta', 0);
     const members = ['Hawi', 'Sara', 'Tola'].map((name, n) => ({ name, phones: [`091122334${n}`] }));
     const { proposals } = await by.coordinator.does(
@@ -36,7 +36,7 @@ describe('A list of members', () => {
     expect(names.sort()).toEqual(['Hawi', 'Sara', 'Tola']);
   });
 
-  it('numbers members that are registered at the same time, each with a number of its own', async () => {
+  it('or registering members concurrently gives each a different member number', async () => {
     const { by, clusterId } = await found(server, 'adama', 1);
     const artisan = { kind: 'ARTISAN', size: 'MICRO', sector: 'Oil', clusterId, isMember: true };
     const entered = await Promise.all(
@@ -48,7 +48,7 @@ describe('A list of members', () => {
     expect(numbers.sort()).toEqual(['M-1', 'M-2', 'M-3', 'M-4']);
   });
 
-  it('is not shown as evidence to a member if other members are on it too', async () => {
+  it('hides the signed list from a member if other members are on it too', async () => {
     const { by, members } = await found(server, 'ambo', 2);
     const appoints = async (enterpriseId: string, name: string) => {
       const { personId } = await by.coordinator.does('registerPerson', { person: { name } }, 'personId');
@@ -80,7 +80,7 @@ describe('A list of members', () => {
     expect(enterprises.nodes.map(({ village }: { village: string }) => village)).toEqual(['Guder', 'Holeta']);
   });
 
-  it('shows what it would change, and asks where a row may be another member', async () => {
+  it('has a preview of its changes, which flags rows that may be an existing member', async () => {
     const { by } = await found(server, 'hills', 0);
     const enter = (...members: object[]) => by.coordinator.say('registerEnterprises', { members, evidence });
     const query = `query ($members: [ListedMemberInput!]!) {

@@ -22,7 +22,7 @@ describe('A mutation that is refused at one of its steps', () => {
     ...over,
   });
 
-  it('enters no enterprise if its delegate has no signed paper', async () => {
+  it('registers no enterprise if its delegate’s signed paper is missing', async () => {
     const { coordinator } = village.by;
     const count = async () =>
       (await coordinator.ask('{ enterprises(first: 10) { totalCount } }')).enterprises.totalCount;
@@ -33,7 +33,7 @@ describe('A mutation that is refused at one of its steps', () => {
     expect(await count()).toBe(2);
   });
 
-  it('enters no person if the association can’t be founded', async () => {
+  it('registers no person if the association can’t be founded', async () => {
     const operator = await Client.of(server, 'operator', 'adama');
     const founding = (currency: string, idempotencyKey: string) => ({
       associationId: 'adama',

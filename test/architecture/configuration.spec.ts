@@ -13,8 +13,8 @@ const aliases = {
   ...Object.fromEntries(forSpecs.map((name) => [`@jointly/${name}/testing`, [`libs/${name}/src/testing/index.ts`]])),
 };
 
-describe('The tools agree on the folders', () => {
-  it('TypeScript and swc know each library by one name, which leads to its index', () => {
+describe('The configuration files list the same projects:', () => {
+  it('TypeScript and swc map each library’s alias to its index file', () => {
     const fromRoot = Object.entries(aliases).map(([name, [path]]) => [name, [`./${path}`]]);
     expect(json('tsconfig.json').compilerOptions.paths).toEqual(Object.fromEntries(fromRoot));
     const inner = Object.entries(aliases).filter(([name]) => name.split('/').length > 2);
@@ -28,7 +28,7 @@ describe('The tools agree on the folders', () => {
     expect(Object.keys(json('nest-cli.json').projects).sort()).toEqual([...apps, ...libraries].sort());
   });
 
-  it('the dependency rules speak of every library', () => {
+  it('dependency-cruiser has a rule for every library', () => {
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- the tool's configuration is CommonJS
     const { forbidden } = require('../../.dependency-cruiser.cjs') as { forbidden: { name: string }[] };
     const ruled = libraries.filter((library) => forbidden.some(({ name }) => name.startsWith(`${library}-knows-`)));

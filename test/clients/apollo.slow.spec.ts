@@ -15,7 +15,7 @@ const queryOf = (screen: Screen) =>
 
 let keys = 0;
 
-describe('A client with a normalising cache, where every mutation asks for the screen again', () => {
+describe('An Apollo client with a normalised cache, whose mutations refetch the screen,', () => {
   let server: SpawnedServer;
   let village: Village;
   let client: ApolloClient;

@@ -4,7 +4,7 @@ import { found, opening } from '../scenes/village';
 let server: SpawnedServer;
 afterAll(() => server?.discard());
 
-it('a cache gets one id for equal items, and one for each member in each purchase', async () => {
+it('The API gives equal items one id, and each member of each purchase its own id, for client caches', async () => {
   server = await SpawnedServer.here();
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
   const { coordinator } = village.by;

@@ -22,7 +22,7 @@ export function describeFeed(log: () => OpenLog): void {
       expect((await deliveredAfter(log().feed, position)).events).toEqual(events.slice(index + 1));
   });
 
-  test('batches are no larger than asked, each goes through to its last event, and only the last has caught up', async () => {
+  test('batches keep the requested size, end at their last event, and only the last is marked caughtUp', async () => {
     await log().store.append(exampleAppend(sesame, noStream, 7));
     const { batches, events } = await deliveredAfter(log().feed, 0n, 3);
     expect(batches.map((batch) => [batch.events.length, batch.caughtUp])).toEqual([
@@ -91,7 +91,7 @@ export function describeFeed(log: () => OpenLog): void {
     expect(batches).toEqual([]);
   });
 
-  test('store and feed are of one log', () => {
+  test('the store and the feed have the same log identity', () => {
     expect(log().feed.identity).toEqual(log().store.identity);
   });
 }

@@ -37,11 +37,11 @@ export function describeEventStoreContract(
     describe('appending', () => appending(the));
     describe('limits', () => limits(the));
     describe('repeating an append', () => repeating(the));
-    describe('ids that are there elsewhere', () => (idsAreUnique ? uniqueIds(the) : idsWhereExpected(the)));
+    describe('reusing event ids', () => (idsAreUnique ? uniqueIds(the) : idsWhereExpected(the)));
     describe('reading', () => reading(the));
     describe('the feed', () => describeFeed(the));
     describe('closing', () => closing(the));
-    if (reopen) describe('opening again', () => reopening(async () => (log = await reopen(log)), the));
+    if (reopen) describe('reopening the log', () => reopening(async () => (log = await reopen(log)), the));
   });
 }
 
@@ -68,14 +68,14 @@ function appending(log: () => OpenLog): void {
     expect(await log().feed.eventAt(result.position)).toBe(exampleEvent(sesame, 2).eventId);
   });
 
-  test('of rivals for one revision exactly one wins', async () => {
+  test('of 20 concurrent appends at one revision exactly one succeeds', async () => {
     await log().store.append(exampleAppend(sesame));
     const rivals = Array.from({ length: 20 }, (_, rival) => exampleAppend(sesame, 0, 2, `rival ${rival}`));
     expect(await race(rivals.map((append) => log().store.append(append)))).toEqual({ won: 1, lost: 19 });
     expect(await allOf(log().store.readStream(sesame))).toHaveLength(3);
   });
 
-  test('a stream is created once', async () => {
+  test('of three concurrent first appends to a stream exactly one succeeds', async () => {
     const rivals = ['a', 'b', 'c'].map((attempt) => exampleAppend(sesame, noStream, 1, attempt));
     expect(await race(rivals.map((append) => log().store.append(append)))).toEqual({ won: 1, lost: 2 });
   });
@@ -142,7 +142,7 @@ function repeating(log: () => OpenLog): void {
     expect(await log().store.head()).toBe(first.position);
   });
 
-  test('an append repeated after others have gone on gives the first result again', async () => {
+  test('an append repeated after later appends gives the first result again', async () => {
     const append = exampleAppend(sesame, noStream, 2);
     const first = await log().store.append(append);
     await log().store.append(exampleAppend(sesame, 1, 3));
@@ -151,7 +151,7 @@ function repeating(log: () => OpenLog): void {
     expect(await allOf(log().store.readStream(sesame))).toHaveLength(5);
   });
 
-  test('many at once of one append write it once', async () => {
+  test('ten concurrent copies of one append are written once', async () => {
     const results = await Promise.all(
       Array.from({ length: 10 }, () => log().store.append(exampleAppend(sesame, noStream, 2))),
     );
@@ -160,7 +160,7 @@ function repeating(log: () => OpenLog): void {
     expect(await allOf(log().store.readStream(sesame))).toHaveLength(2);
   });
 
-  test('an append of which only a part is there is a conflict', async () => {
+  test('an append of which only some events are already stored is a conflict', async () => {
     await log().store.append(exampleAppend(sesame, noStream, 2));
     await expect(log().store.append(exampleAppend(sesame, noStream, 3))).rejects.toThrow(RevisionConflict);
     expect(await allOf(log().store.readStream(sesame))).toHaveLength(2);
@@ -168,7 +168,7 @@ function repeating(log: () => OpenLog): void {
 }
 
 function uniqueIds(log: () => OpenLog): void {
-  test('the same events are known whatever revision the repeat expects', async () => {
+  test('a repeat of the same events is a duplicate, whatever revision it expects', async () => {
     await log().store.append(exampleAppend(sesame));
     const first = await log().store.append(exampleAppend(sesame, 0, 2));
     const moved = exampleAppend(sesame, 0, 2).events.map((event) => ({ ...event, revision: event.revision + 4 }));
@@ -176,7 +176,7 @@ function uniqueIds(log: () => OpenLog): void {
     expect(again).toEqual({ ...first, duplicate: true });
   });
 
-  test('an append with one event that stands elsewhere is refused for its id', async () => {
+  test('an append with one event id that is already stored elsewhere throws EventIdTaken', async () => {
     await log().store.append(exampleAppend(sesame, noStream, 2));
     const overlapping = { stream: sesame, expected: 1, events: [exampleEvent(sesame, 2), exampleEvent(sesame, 3)] };
     const known = { ...exampleEvent(sesame, 1), revision: 3 };
@@ -186,7 +186,7 @@ function uniqueIds(log: () => OpenLog): void {
     expect(await allOf(log().store.readStream(sesame))).toHaveLength(2);
   });
 
-  test('events that are there in another order or on another stream are refused for their ids', async () => {
+  test('stored event ids in another order or on another stream throw EventIdTaken', async () => {
     await log().store.append(exampleAppend(sesame, noStream, 2));
     const [first, second] = exampleAppend(sesame, noStream, 2).events as [StoredEvent, StoredEvent];
     const swapped = [
@@ -232,7 +232,7 @@ function reading(log: () => OpenLog): void {
     expect(await revisions()).toEqual([]);
   });
 
-  test('a log that holds nothing has its head at 0 and no event there', async () => {
+  test('an empty log has its head at 0, and no event at any position', async () => {
     expect([await log().store.head(), await log().feed.head()]).toEqual([0n, 0n]);
     expect(await log().feed.eventAt(0n)).toBeUndefined();
     expect(await log().feed.eventAt(1n)).toBeUndefined();
@@ -260,7 +260,7 @@ function reading(log: () => OpenLog): void {
     expect(await allOf(log().store.readAssociation(sidama))).toEqual([]);
   });
 
-  test('what a reader does to an event does not reach the log', async () => {
+  test('changing an event object that was read does not change the stored event', async () => {
     await log().store.append(exampleAppend(sesame));
     const [event] = await allOf(log().store.readStream(sesame));
     (event!.data as { note: string }).note = 'forged';
@@ -286,7 +286,7 @@ function closing(log: () => OpenLog): void {
 }
 
 function reopening(reopen: () => Promise<OpenLog>, log: () => OpenLog): void {
-  test('it is the same log, and knows what was written', async () => {
+  test('a reopened log keeps its identity and events, and recognises a repeated append', async () => {
     const { identity } = log().store;
     const append = exampleAppend(sesame, noStream, 3);
     const first = await log().store.append(append);

@@ -74,7 +74,7 @@ async function killed(store: EventStore): Promise<void> {
 const backUp = (from = log, to = backup) => backUpLog({ directory: at(from), to: at(to) });
 const restore = (to = log, replace = false) => restoreLog({ backup: at(backup), directory: at(to), replace });
 
-describe('A backup', () => {
+describe('A backup of the SQLite log', () => {
   test('has the log as it was at the start, although the server keeps writing', async () => {
     const store = await openLog();
     for (let n = 0; n < 25; n++) await store.append(appendOfBytes(purchase(`large${n}`), 230 * 1024, leafBody));
@@ -90,7 +90,7 @@ describe('A backup', () => {
     expect(await read(backup)).toEqual(before);
   });
 
-  test('is one file, and says how far it goes', async () => {
+  test('is one file, and reports its number of events and the time of the last one', async () => {
     await makeLog();
     expect(await backUp()).toEqual({ events: 3, recordedAt: '2026-03-01T08:00:01.000Z' });
     expect(readdirSync(at(backup))).toEqual(['log.db']);
@@ -102,7 +102,7 @@ describe('A backup', () => {
     await expect(backUp()).rejects.toThrow(BackupExists);
   });
 
-  test('makes nothing where there is no log', async () => {
+  test('throws LogMissing and creates no file if there is no log', async () => {
     await expect(backUp()).rejects.toThrow(LogMissing);
     expect(readdirSync(base)).toEqual([]);
   });
@@ -268,7 +268,7 @@ describe('A restored log', () => {
     expect(readdirSync(at(log)).filter((file) => file.includes('restor'))).toEqual([]);
   });
 
-  test('is there whole, though an earlier try was cut off', async () => {
+  test('is complete even if an interrupted restore left its temporary file', async () => {
     await makeLog();
     await backUp();
     const before = await read(log);

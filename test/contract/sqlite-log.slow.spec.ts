@@ -81,7 +81,7 @@ describe('a small log of which the disk lost a sector', () => {
   });
 });
 
-describe('one writer', () => {
+describe('The lock that allows one writer', () => {
   test('a log that is open is not opened a second time', async () => {
     await openStore();
     await expect(openStore()).rejects.toThrow(LogLocked);
@@ -114,7 +114,7 @@ describe('the identity and format of a log', () => {
     expect((await openStore()).identity).toEqual(made.identity);
   });
 
-  test('two logs are told apart', async () => {
+  test('two new logs have different ids', async () => {
     const other = await mkdtemp(join(tmpdir(), 'jointly-log-'));
     const second = await openSqliteEventStore({ directory: other, clock: 'controlled' });
     expect((await openStore()).identity.logId).not.toBe(second.identity.logId);
@@ -201,7 +201,7 @@ describe('when the writer fails', () => {
   });
 });
 
-test('a log that was closed is in one file, also while somebody reads it', async () => {
+test('Closing a log leaves all events in log.db alone, even while a reader has it open', async () => {
   const store = await openStore();
   const feed = openSqliteFeed(directory);
   await store.append(exampleAppend(sesame, noStream, 3));
@@ -223,7 +223,7 @@ test('reading a long stream yields to other work', async () => {
   expect(order).toEqual(['500 events', 'another', '500 events', '1 events']);
 });
 
-test('a feed in another thread hears of a commit by itself', async () => {
+test('A feed in another thread gets a new commit without being called', async () => {
   const store = await openStore();
   const script = `
     const { workerData, parentPort } = require('node:worker_threads');

@@ -98,7 +98,7 @@ describe('The demonstration', () => {
     () => visitors.get('coordinator')!,
   );
 
-  it('has a machine whose use is in its books: what was used, missed, out of service, earned', async () => {
+  it('has a machine whose statement shows its use, no-shows, downtime and income', async () => {
     const { data } = await ask(example('equipment-statement'), ready.tokens['atuntaqui']!['coordinator']!, {
       assetId: ready.variables.assetId,
     });
@@ -116,7 +116,7 @@ describe('The demonstration', () => {
     });
   });
 
-  it('has a no-show that two people without a part in it excused', async () => {
+  it('has a no-show that two uninvolved people excused', async () => {
     const [, query] = /```graphql\n(# [^`]*?query Disputes.*?)```/s.exec(page)!;
     const { data } = await ask(query!, ready.tokens['atuntaqui']!['coordinator']!, ready.variables);
     expect(data!['sharedAsset'].disputes).toMatchObject([
@@ -172,7 +172,7 @@ describe('The demonstration', () => {
     expect(data!['memberInvoices'].nodes).toHaveLength(6);
   });
 
-  it('has garment makers at a fair, which the municipality paid for in part, and after it', async () => {
+  it('has a campaign for a trade fair with a municipal grant, and its savings and extra sales', async () => {
     const { data } = await ask(
       example('what-a-fair-brought'),
       ready.tokens['atuntaqui']!['coordinator']!,
@@ -280,7 +280,7 @@ describe('The demonstration', () => {
     expect(faults).toEqual([]);
   }, 1_800_000);
 
-  it('hands out a query that works, and a token for everybody', async () => {
+  it('prints the example query, and a working token for each person', async () => {
     expect(ready.query).toBe(example('members-savings-and-reliability'));
     const { tokens, members } = ready;
     expect(Object.values(members).map(({ length }) => length)).toEqual([50, 6, 4, 8, 50, 17, 10]);

@@ -12,7 +12,7 @@ describe('docs/adding-a-kind.md', () => {
     );
   });
 
-  it.each(extracts)('shows %s as it is', (file, code) => {
+  it.each(extracts)('quotes %s exactly as it is in the source', (file, code) => {
     expect(readFileSync(join(root, file), 'utf8')).toContain(code);
   });
 });

@@ -51,7 +51,7 @@ async function record(log: readonly RecordedEvent[], dataDir: string): Promise<v
   keys.store.close();
 }
 
-describe('docs/auditing.md', () => {
+describe('The audit commands of docs/auditing.md', () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-audit-'));
   const story = new PurchaseStory().charge();
   const operator = personStream(platform, 'person_operator' as PersonId);
@@ -87,7 +87,7 @@ describe('docs/auditing.md', () => {
   });
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  it('leads from an export and a key to a saving that is explained and proven, by its own commands', () => {
+  it('lead from an export and a key to a saving that is explained and proven', () => {
     const answers = commands.map(run);
     expect(answers).toEqual([
       '',
@@ -100,7 +100,7 @@ describe('docs/auditing.md', () => {
     ]);
   });
 
-  it('detects a changed paper', () => {
+  it('detect a changed evidence file', () => {
     const verify = 'npx jointly audit verify data --evidence papers';
     const answer = run(
       `mkdir papers; printf '${quote}' > papers/quote.pdf; ${verify}; echo . >> papers/quote.pdf; ${verify} || true`,
@@ -109,32 +109,32 @@ describe('docs/auditing.md', () => {
     expect(answer).toContain('Wrong: no event names papers/quote.pdf. It was changed, or is another paper.');
   });
 
-  it('asks for an id if several enterprises have the name', () => {
+  it('ask for an id if several enterprises have the name', () => {
     const answer = run('npx jointly audit explain reop.ndjson "Tolosa Oil Press" 2>&1 || true');
     expect(answer).toContain('Several enterprises are called Tolosa Oil Press. Give the id of one: enterprise_1, ');
   });
 
-  it('refuses to explain a balance if payments are hidden', () => {
+  it('refuse to explain a balance if payments are hidden', () => {
     run('npx jointly audit export reop --permit person_auditor --to some.ndjson');
     const answer = run('npx jointly audit explain some.ndjson "$MEMBER" --figure balance 2>&1 || true');
     expect(answer).toContain('events are hidden here, so the balance can’t be calculated.');
     expect(run('npx jointly audit verify some.ndjson')).toContain('What hidden events contain could not be checked');
   });
 
-  it('does not export into a file that is no export, or that shows more than the permit', () => {
+  it('do not overwrite a file that is no export, or that shows more than the permit', () => {
     const precious = 'printf precious > notes.txt; npx jointly audit export reop --to notes.txt 2>&1 || cat notes.txt';
     expect(run(precious)).toMatch(/is no export of reop.*\nprecious$/);
     const more = 'npx jointly audit export reop --permit person_auditor --to reop.ndjson 2>&1 || true';
     expect(run(more)).toContain('reop.ndjson may show more than this permit does');
   });
 
-  it('does not call a file without events valid', () => {
+  it('fail to verify a file without events', () => {
     expect(run('npx jointly audit verify log.key 2>&1 || echo "ended with $?"')).toMatch(
       /no event in.*ended with 1\n$/s,
     );
   });
 
-  it('does not call an export valid if it has only the installation’s own log', () => {
+  it('fail to verify an export that has only the installation’s own log', () => {
     run(`grep -v '/reop/' reop.ndjson > platform.ndjson`);
     const verify = 'npx jointly audit verify platform.ndjson';
     expect(run(`${verify} 2>&1 || echo "ended with $?"`)).toMatch(/was cut off.*ended with 1\n$/s);
@@ -142,12 +142,12 @@ describe('docs/auditing.md', () => {
     expect(run(`${verify} --checkpoint platform.txt`)).toContain('No fault was found');
   });
 
-  it('lists the invariants', () => {
+  it('check only invariants that the page lists', () => {
     const listed = [...page.matchAll(/^- (.*)[;.]$/gm)].map(([, says]) => says);
     expect(listed).toEqual(expect.arrayContaining(invariants().map(([says]) => says)));
   });
 
-  it('opens no name in an event that it hides', () => {
+  it('export no decrypted name for a hidden event', () => {
     const lines = run('cat reop.ndjson').trim().split('\n');
     const recorded = lines.map((line) => JSON.parse(line) as { readonly type: string; readonly id: string });
     const idsOf = (wanted: RegExp) => recorded.filter(({ type }) => wanted.test(type)).map(({ id }) => id);
@@ -155,7 +155,7 @@ describe('docs/auditing.md', () => {
     expect(idsOf(/^jointly.opened/).filter((id) => !idsOf(/^[A-Z]/).includes(id))).toEqual([]);
   });
 
-  it('finds figures on the server that do not follow from the log', () => {
+  it('detect figures shown by the server that do not follow from the log', () => {
     const figures = run(`sed -n 's/.*jointly.shown","id":"\\([a-z]*\\).*/\\1/p' reop.ndjson`);
     expect(figures.trim().split('\n').sort()).toEqual(['balances', 'participation', 'reliability', 'savings']);
     const wrong = `sed '/"id":"savings/s/"data":"..../"data":"AAAA/' reop.ndjson > wrong.ndjson`;
@@ -164,13 +164,13 @@ describe('docs/auditing.md', () => {
     );
   });
 
-  it('reports a log that was changed', () => {
+  it('report a log that was changed', () => {
     const tampered = 'sed "s/\\"value\\":\\"300\\"/\\"value\\":\\"900\\"/" reop.ndjson > other.ndjson';
     const verify = 'npx jointly audit verify other.ndjson --key log.key --checkpoint kept.txt';
     expect(run(`${tampered}; ${verify} || echo "ended with $?"`)).toMatch(/Wrong: event \d+ of reop.*ended with 2\n$/s);
   });
 
-  it('goes on with an export that was cut off, and ends with the same file', () => {
+  it('continue a truncated export, and end with the same file', () => {
     const again = 'npx jointly audit export reop --names --to reop.ndjson';
     const before = run('cat reop.ndjson');
     run(`truncate -s -700 reop.ndjson; ${again}; ${again}`);

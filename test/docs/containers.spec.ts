@@ -49,7 +49,7 @@ describe('docker-compose.yml', () => {
     ['embedded', 1],
     ['eventstoredb', 1],
     ['cluster', 2],
-  ])('starts with %s as many servers as it says (%i), and nothing twice on one port', (chosen, count) => {
+  ])('starts with the profile %s exactly %i servers, and publishes port 4000 once', (chosen, count) => {
     // A service without a profile would start with every one of them.
     const started = Object.values(services).filter(({ profiles }) => !profiles || profiles.includes(chosen));
     expect(started.filter(({ image }) => image === 'jointly')).toHaveLength(count);
@@ -82,13 +82,13 @@ describe('docker-compose.yml', () => {
     expect(start).toContain((JSON.parse(read('package.json')) as { scripts: { start: string } }).scripts.start);
   });
 
-  it.each(servers)('gives %s settings that it takes', (_, { environment = {} }) => {
+  it.each(servers)('gives %s only known and valid settings', (_, { environment = {} }) => {
     const known = new Set(settingsTable.map(({ name }) => name));
     expect(Object.keys(environment).filter((name) => !known.has(name))).toEqual([]);
     expect(() => readSettings(environment)).not.toThrow();
   });
 
-  it.each(servers)('lets %s wait until the databases that it names are well', (name, { environment, depends_on }) => {
+  it.each(servers)('lets %s wait until its databases are healthy', (name, { environment, depends_on }) => {
     const databases = environment?.JOINTLY_EVENT_STORE_URL?.match(/eventstoredb[-\d]*(?=:2113)/g) ?? [];
     const hosts = name === 'jointly-on-cluster-2' ? ['jointly-on-cluster'] : databases;
     expect(Object.keys(depends_on ?? {})).toEqual([...hosts]);
@@ -101,12 +101,12 @@ describe('docker-compose.yml', () => {
     }
   });
 
-  it('keeps what every service writes on a volume that is declared, and each on its own', () => {
+  it('gives each server and database its own declared volume', () => {
     const stores = [...servers, ...databases].map(([, service]) => service.volumes!.map((at) => at.split(':')[0]));
     expect(stores.map(([own]) => own).sort()).toEqual(Object.keys(volumes).sort());
   });
 
-  it.each(databases)('keeps the files of %s in a folder that is no default', (_, { environment, volumes }) => {
+  it.each(databases)('keeps the files of %s in /data, not in the default folder', (_, { environment, volumes }) => {
     // If KurrentDB can't write to a default folder, it starts an empty database elsewhere. With any other, it stops.
     expect(volumes).toEqual([expect.stringMatching(/:\/data$/)]);
     expect(environment!.EVENTSTORE_DB).toBe('/data');

@@ -25,7 +25,7 @@ describe('GraphQL in the documentation', () => {
     expect(mistakes(schema, document)).toEqual([]);
   });
 
-  it('would fail for a field that does not exist', () => {
+  it('is checked in more than 20 documents, and the check fails for an unknown field', () => {
     expect(mistakes(schema, '{ nothing }')).toHaveLength(1);
     expect(documents.length).toBeGreaterThan(20);
   });

@@ -5,7 +5,7 @@ import { textsOf } from '@jointly/languages';
 const folder = resolve(__dirname, '../../docs/guides');
 const texts = new Set(Object.values(textsOf('en')));
 
-it.each(readdirSync(folder))('the guide %s has in bold only what the pages say', (name) => {
+it.each(readdirSync(folder))('Every bold phrase in the guide %s is a text of the console', (name) => {
   const guide = readFileSync(resolve(folder, name), 'utf8').replace(/\s+/g, ' ');
   const bold = [...guide.matchAll(/\*\*(.+?)\*\*/g)].map(([, words]) => words!);
   expect(bold.length).toBeGreaterThan(10);

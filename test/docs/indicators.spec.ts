@@ -24,7 +24,7 @@ describe('docs/indicators.md', () => {
     expect(examples).toHaveLength(9);
   });
 
-  it('gives no computed figure that a test does not compute', () => {
+  it('has no computed figure that is not also asserted in a spec', () => {
     const figures = examples.flatMap((example) => example.match(/\d+\.\d{6}|(?<![\d,])\d{4,}\.\d\d/g) ?? []);
     expect(figures.length).toBeGreaterThan(20);
     expect(figures.filter((figure) => !specs.includes(`'${figure}'`))).toEqual([]);

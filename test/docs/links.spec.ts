@@ -39,7 +39,7 @@ describe('Links between pages and into the source', () => {
     },
   );
 
-  it('would fail for a page or a heading that does not exist', () => {
+  it('are checked in a way that reports a missing page or heading', () => {
     const links = ['docs/nowhere.md', '#nowhere', 'docs', '#manual'];
     expect(broken(join(root, 'README.md'), links)).toEqual(['docs/nowhere.md', '#nowhere']);
     expect(linksOf(join(root, 'README.md')).length).toBeGreaterThan(10);

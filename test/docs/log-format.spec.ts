@@ -73,12 +73,12 @@ const bytes = (text: string): Buffer => Buffer.from(text, 'base64url');
 const hex = (hash: Uint8Array): string => Buffer.from(hash).toString('hex');
 const keyOf = (key: string): DataKey['secret'] => createSecretKey(bytes(key));
 
-describe('the published vectors of the log’s format hold for', () => {
+describe('The code matches the published test vectors of the log format for', () => {
   it.each(vectors.canonicalJson)('canonical JSON: $name', ({ value, text }) => {
     expect(canonicalJson(value)).toBe(text);
   });
 
-  it.each(vectors.refused)('what no event holds: $name', ({ json }) => {
+  it.each(vectors.refused)('JSON that is refused as not canonical: $name', ({ json }) => {
     expect(() => canonicalJson(JSON.parse(json))).toThrow(NotCanonical);
   });
 

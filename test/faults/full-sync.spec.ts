@@ -13,7 +13,7 @@ afterEach(() => jest.restoreAllMocks());
 
 const reallyClose = Reflect.get(Database.prototype, 'close');
 
-it('The log, its backup, a restored log and the keys are written through the disk’s cache', async () => {
+it('The log, its backup, a restored log and the keys are opened with fullfsync', async () => {
   const settings = new Set<string>();
   jest.spyOn(Database.prototype, 'close').mockImplementation(function (this: Database.Database) {
     const values = ['fullfsync', 'checkpoint_fullfsync'].map((name) => this.pragma(name, { simple: true }));

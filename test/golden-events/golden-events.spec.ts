@@ -41,7 +41,7 @@ const sealedPaths = (data: unknown): string[] => {
 const sealer = createSealer(new MemoryKeyStore(), deriveSecrets(Buffer.alloc(32, 1)));
 
 describe('golden events', () => {
-  it('there is one for every version of every event type, and none whose type was forgotten', () => {
+  it('exist for every version of every event type, and for no unknown type', () => {
     expect(names.sort()).toEqual(versions.sort());
   });
 

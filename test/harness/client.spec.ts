@@ -1,6 +1,6 @@
 import { eventually } from './client';
 
-describe('Waiting for an answer in a test', () => {
+describe('The test helper eventually()', () => {
   it('asks until the condition holds', async () => {
     const answers = ['waiting', 'waiting', 'done', 'too late'];
     const ask = () => Promise.resolve(answers.shift());

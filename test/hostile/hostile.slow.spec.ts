@@ -58,7 +58,7 @@ describe('a server that gets abusive requests', () => {
     expect(body.data ?? body.errors[0].extensions.code).toBeTruthy();
   });
 
-  it(`answers ${count} malformed requests, and honest people between them, without growing`, async () => {
+  it(`answers ${count} malformed requests without an internal error, and serves valid ones meanwhile`, async () => {
     const requests = fc.sample(hostileRequests(cast.named), { numRuns: count, seed: 12 });
     const faults: object[] = [];
     while (requests.length > 0) {

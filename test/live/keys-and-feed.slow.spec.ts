@@ -67,7 +67,7 @@ test('Auditors and programs with a key read the event feed', async () => {
         expect(errors[0].extensions).toMatchObject({ code: 'BAD_USER_INPUT', field });
       });
 
-    await step('records one look for each reader and day, so a subscriber does not wake itself', async () => {
+    await step('records one FeedRead for each reader and day, so that a subscriber does not wake itself', async () => {
       const looks = async () => (await read(auditor, ['FeedRead'])).length;
       const listener = new Listener(server.url, auditor);
       const heard = listener.subscribe(`subscription { eventFeed(first: 1, types: ["FeedRead"]) { ${feedFields} } }`);
@@ -103,7 +103,7 @@ test('Auditors and programs with a key read the event feed', async () => {
     });
   });
 
-  await step('A key', async () => {
+  await step('A program key', async () => {
     const input = { name: 'Books', scopes: ['MONEY'], endsAt: '2026-12-01T00:00:00Z' };
 
     await step('shows its secret once, and the log has only its hash', async () => {
@@ -190,7 +190,7 @@ test('Auditors and programs with a key read the event feed', async () => {
     });
   });
 
-  await step('An audit finds no fault in a log with keys and looks', async () => {
+  await step('An audit finds no fault in a log with program keys and FeedRead events', async () => {
     const file = join(server.directory, 'export.ndjson');
     const headers = { authorization: `Bearer ${auditor}` };
     writeFileSync(file, await (await fetch(`${server.url}/log-export`, { headers })).text());

@@ -95,7 +95,7 @@ test('With two servers on EventStoreDB', async () => {
     standIn.stop();
   });
 
-  await step('a program changes the server with each page, and gets each event once', async () => {
+  await step('a program that reads each page from another server gets each event once', async () => {
     for (const amount of [1_000, -150.25, 20.1]) {
       await book(village, amount);
       await follower.catchUp(...servers);

@@ -42,7 +42,7 @@ const demands = (member: number, quantity: number) => {
 };
 const shows = (quantity: number) => (data: object) => JSON.stringify(data).includes(`"value":"${quantity}"`);
 
-it('A member hears of its own order, and nothing of a competitor’s', async () => {
+it('A member’s subscription reports its own demand, and sends nothing for a competitor’s', async () => {
   const member = (await connect('delegate0@village')).subscribe(purchase, { id: purchaseId });
   const coordinator = (await connect('coordinator@village')).subscribe(purchase, { id: purchaseId });
   expect(await member.message()).toMatchObject({ title: 'Oilseed for spring' });
@@ -65,13 +65,13 @@ it.each(['savings { sequence }', 'savings { when: asOf }', 'reliability { __type
   },
 );
 
-it('A member follows its enterprise with its savings', async () => {
+it('A member can subscribe to its own enterprise, including its savings', async () => {
   const query = 'subscription ($id: ID!) { enterpriseChanged(id: $id) { name savings { __typename } } }';
   const heard = (await connect('delegate0@village')).subscribe(query, { id: village.members[0]!.enterpriseId });
   expect(await heard.message()).toEqual({ name: 'Presser 0', savings: [] });
 });
 
-it('A treasurer hears of a new task', async () => {
+it('A treasurer’s subscription reports a new task', async () => {
   const heard = (await connect('treasurer@village')).subscribe(tasks);
   const before = await heard.message();
   const person = { name: 'Hawi', login: { subject: 'hawi' } };
@@ -144,7 +144,7 @@ it.each([
   await other.message();
 });
 
-it('A subscription over HTTP is told where to go', async () => {
+it('A subscription that is sent over HTTP gets an error that says to use a WebSocket', async () => {
   const { body } = await village.by.coordinator.send(tasks);
   expect(body.errors[0].message).toMatch(/over a WebSocket/);
 });

@@ -29,8 +29,8 @@ const names = ['Abebe Kebede', 'Almaz Bekele', 'Hawi Tolosa'];
 const phones = Array.from({ length: 20 }, (_, index) => `+2519110000${String(index).padStart(2, '0')}`);
 const guesses = names.flatMap((name) => phones.map((phone) => ({ name, phone })));
 
-describe('guessing names and numbers does not identify an erased person', () => {
-  it('even by somebody who has the log, its secret and every key that is left', async () => {
+describe('After a person is erased', () => {
+  it('their data can’t be confirmed by guessing, even with the log, its secret and all other keys', async () => {
     const { keys, store, sealer, register } = installation();
     const { commandId, stream } = await register('k', almaz);
     const events: StoredEvent[] = [];
@@ -46,7 +46,7 @@ describe('guessing names and numbers does not identify an erased person', () => 
     expect([...found([data]), ...found([])]).toEqual([]);
   });
 
-  it('and a repeated registration is still recognised', async () => {
+  it('a repeat of their registration is still recognised', async () => {
     const { keys, register } = installation();
     const first = await register('k', almaz);
     expect(await register('k', almaz)).toMatchObject({ repeated: true, revision: first.revision });

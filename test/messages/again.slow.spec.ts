@@ -14,7 +14,7 @@ let receivers: Receivers;
 beforeEach(async () => void (receivers = await Receivers.start()));
 afterEach(() => receivers.stop());
 
-test('Nobody is told again after a restart, without processes.db, after a restore, or once erased', async () => {
+test('No message is sent twice after a restart, a lost processes.db or a restore, or after an erasure', async () => {
   const settings = { ...receivers.settings, JOINTLY_PORT: String(await freePort()) };
   let server = await SpawnedServer.here(undefined, settings);
   const village = await found(server, 'village', 2);

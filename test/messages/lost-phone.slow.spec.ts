@@ -70,7 +70,7 @@ test('The only coordinator loses her phone', async () => {
     expect(await read(newPhone, '/village')).toMatch(/Almaz<small>coordinator/i);
   });
 
-  await step('Forms for messages that lack a field are answered', async () => {
+  await step('Message forms with a missing or wrong field give no server error', async () => {
     const choice = new URL(receivers.posts.find(({ parts }) => parts['stop'])!.parts['stop']!).pathname;
     const forms = [
       ['/enter', { to: '+251911000002' }],

@@ -51,9 +51,9 @@ describe('papers in an S3-compatible store', () => {
 
   it('are stored, found and removed', () => keepsPapers(store.setting));
 
-  it('lose no change of several servers at once', () => losesNoChange(store.setting, 6));
+  it('lose no update if several servers change one at once', () => losesNoChange(store.setting, 6));
 
-  it('are changed as they are now, also if another server was faster', async () => {
+  it('are changed again from the latest content if another server wrote first', async () => {
     const files = Bucket.at(store.setting);
     await files.write('bid', Buffer.from('first'));
     const seen: string[] = [];
@@ -66,7 +66,7 @@ describe('papers in an S3-compatible store', () => {
     expect((await files.read('bid'))?.toString()).toBe('third');
   });
 
-  it('are tried again if the store is busy, and never asked for elsewhere', async () => {
+  it('are requested again if the store is busy, and a redirect is not followed', async () => {
     const files = Bucket.at(store.setting);
     store.faults.failures = 2;
     await files.write('a', Buffer.from('paper'));
@@ -90,7 +90,7 @@ describe('papers in an S3-compatible store', () => {
     expect(message).not.toMatch(/key/);
   });
 
-  it('are not waited for longer than allowed, also if memory is cleaned up meanwhile', async () => {
+  it('time out on a silent store, also if garbage collection runs meanwhile', async () => {
     setFlagsFromString('--expose-gc');
     const cleaning = setInterval(runInNewContext('gc') as () => void, 20);
     store.faults.silence = true;

@@ -16,7 +16,7 @@ afterEach(() => store.stop());
 const addDot = (before: Buffer | undefined): Buffer => Buffer.from(`${before?.toString() ?? ''}.`);
 const count = (): number | undefined => store.objects.get('/papers/count')?.length;
 
-describe('At its start, a server', () => {
+describe('At its start, a server’s check of the S3 store', () => {
   it.each<[string, Partial<Store['faults']>, RegExp]>([
     ['hides which objects are missing', { denies: ['s3:ListBucket'] }, /needs the right s3:ListBucket/],
     ['does not let it delete', { denies: ['s3:DeleteObject'] }, /answered DELETE with 403 AccessDenied/],
@@ -40,12 +40,12 @@ describe('At its start, a server', () => {
     expect(await folder.read('count')).toHaveLength(10);
   });
 
-  it('is not misled by other servers that start at the same time, and leaves nothing behind', async () => {
+  it('succeeds while other servers run it too, and leaves no object behind', async () => {
     await Promise.all(Array.from({ length: 5 }, () => Bucket.at(store.setting).check()));
     expect([...store.objects.keys()]).toEqual([]);
   });
 
-  it('is not misled by lost answers', async () => {
+  it('succeeds although answers to its writes are lost', async () => {
     // The first write is carried out twice, and the one with the right ETag is refused when it is sent again.
     store.faults.afterWrites = ['drop', 'answer', 'drop'];
     store.faults.etags = ['quoted'];
@@ -69,7 +69,7 @@ describe('If the store drops connections', () => {
     expect([store.objects.size, files.health.state]).toEqual([0, 'running']);
   });
 
-  it('in place of refusing a write, each of 60 changes at once is made once', async () => {
+  it('instead of answering a conflict, each of 60 concurrent changes is applied once', async () => {
     store.faults.dropsConflicts = true;
     await Promise.all(Array.from({ length: 60 }, () => Bucket.at(store.setting, 120_000).change('count', addDot)));
     expect(count()).toBe(60);
@@ -104,8 +104,8 @@ describe.each(['drop', 'fail'] as const)('If a write is carried out and its answ
   });
 });
 
-describe('A change', () => {
-  it('is not taken for done because another server wrote the same bytes', async () => {
+describe('A change to a file in the S3 store', () => {
+  it('is still applied if another server wrote the same bytes first', async () => {
     store.faults.dropsConflicts = true;
     store.faults.beforeWrite = async () => {
       store.faults.beforeWrite = undefined;
@@ -115,7 +115,7 @@ describe('A change', () => {
     expect(count()).toBe(2);
   });
 
-  it('ends if the store never accepts it, and the health page says so', async () => {
+  it('fails with BucketUnreachable if the store never accepts it, and health reports that', async () => {
     await files.write('count', Buffer.from('.'));
     store.faults.etags = [];
     const impatient = Bucket.at(store.setting, 2_000);
@@ -126,7 +126,7 @@ describe('A change', () => {
     });
   });
 
-  it('does not claim that nothing was stored if the store fails after the write', async () => {
+  it('reports an unknown outcome if the store fails after the write', async () => {
     store.faults.afterWrites = ['drop'];
     store.faults.beforeAnswer = () => (store.faults.drops = 100);
     await expect(files.change('count', addDot)).rejects.toThrow(/It is not known whether the change was stored/);

@@ -8,7 +8,7 @@ import { pageOf } from './page';
 import { questionsAbout, requestsAbout, roles } from './requests';
 import { openTo } from './trying';
 
-describe('every operation', () => {
+describe('Every query and mutation of the API', () => {
   let server: SpawnedServer;
   let cast: Awaited<ReturnType<typeof castFor>>;
   beforeAll(async () => {

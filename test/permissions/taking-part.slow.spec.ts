@@ -7,7 +7,7 @@ import { found } from '../scenes/village';
 import { castFor } from './cast';
 import { openTo, questionsOpenTo } from './trying';
 
-describe('an association', () => {
+describe('An association’s data', () => {
   let server: SpawnedServer;
   let cast: Awaited<ReturnType<typeof castFor>>;
   beforeAll(async () => {

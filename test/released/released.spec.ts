@@ -43,11 +43,11 @@ const broken = (release: Release, promised: GraphQLSchema): string[] =>
     .map(({ description }) => description);
 
 describe.each(releases)('The API of commit %s', (release) => {
-  it('is kept: what has to go is marked @deprecated first, with what to use instead', () => {
+  it('is still served without a breaking change, except for what it marked @deprecated', () => {
     expect(broken(release, releasedSchema(release))).toEqual([]);
   });
 
-  it('check would fail for a missing field', () => {
+  it('is checked in a way that reports a removed field', () => {
     expect(broken(release, buildSchema('type Query { gone: Int }'))).toEqual(['Query.gone was removed.']);
   });
 });
@@ -62,12 +62,12 @@ test.each(releases)('The data of commit %s', async (release) => {
     expect(differences).toEqual([]);
   };
 
-  await step('opens whole: every projection and process goes through its log', () => {
+  await step('opens with every process running', () => {
     expect(health.processes.length).toBeGreaterThan(5);
     expect(health.processes.filter(({ state }) => state !== 'running')).toEqual([]);
   });
 
-  await step('has the tables of a new log, as long as the format’s number is the same', async () => {
+  await step('has the same tables as a new log, unless the format version has changed', async () => {
     const directory = freshDirectory();
     await (await openSqliteEventStore({ directory, clock: 'controlled' })).close();
     const [released, fresh] = [layoutOf(join(server.directory, 'log')), layoutOf(directory)];
@@ -75,9 +75,9 @@ test.each(releases)('The data of commit %s', async (release) => {
     expect(fresh.format === released.format ? fresh : released).toEqual(released);
   });
 
-  await step('gives the same answers', () => expectSameAnswers(server));
+  await step('gives the same answers to queries as that release did', () => expectSameAnswers(server));
 
-  await step('holds when an auditor verifies it, by the rules of its time', async () => {
+  await step('passes "jointly audit verify"', async () => {
     const { code, out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
     expect([code, out]).toEqual([0, expect.stringContaining('No fault was found')]);
   });

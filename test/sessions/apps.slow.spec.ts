@@ -58,7 +58,7 @@ describe('An app signs a member in', () => {
     expect(await whoHas(server, tokens)).toBe('Delegate of Presser 7');
   });
 
-  it('with two halves in any order, as JSON, and no cache keeps the answer', async () => {
+  it('with both halves of a code in any order, sent as JSON, and the answer is marked no-store', async () => {
     const [halves] = await codesFor(village, [member(0).personId]);
     const answer = await fetch(`${server.url}/oauth/token`, {
       method: 'POST',
@@ -68,7 +68,7 @@ describe('An app signs a member in', () => {
     expect([answer.status, answer.headers.get('cache-control')]).toEqual([200, 'no-store']);
   });
 
-  it('and repeats a refresh the next day, since the answer was lost', async () => {
+  it('and gets the same new token if it repeats a refresh the next day after a lost answer', async () => {
     const first = await signIn(0);
     const lost = await refresh(server, first);
     await wait(1);
@@ -106,7 +106,7 @@ describe('An app signs a member in', () => {
     expect(await post(server, 'revoke', { token: 'nothing' })).toEqual({ status: 200 });
   });
 
-  it('but gets no further code with its access token', async () => {
+  it('but can’t get or read sign-in codes with its access token', async () => {
     const tokens = await signIn(0);
     await ownCode(member(0).by);
     const asked = 'mutation { giveOwnSignInCode(input: { idempotencyKey: "more" }) { userErrors { code } } }';
@@ -126,7 +126,7 @@ describe('An app signs a member in', () => {
   });
 });
 
-describe('The token endpoint names the fault', () => {
+describe('The token endpoint answers 400 with an error code and a description', () => {
   const form = 'application/x-www-form-urlencoded';
   it.each([
     [form, '', 'invalid_request', 'grant_type is missing'],
@@ -141,7 +141,7 @@ describe('The token endpoint names the fault', () => {
     ['application/json', 'null', 'invalid_request', 'grant_type is missing'],
     ['application/json', '{', 'invalid_request', 'JSON object'],
     ['text/plain', 'grant_type=refresh_token', 'invalid_request', 'x-www-form-urlencoded'],
-  ])('of request %#', async (type, body, error, words) => {
+  ])('to bad request %#', async (type, body, error, words) => {
     const answer = await fetch(`${server.url}/oauth/token`, {
       method: 'POST',
       headers: { 'content-type': type },

@@ -146,7 +146,7 @@ describe('the HTTP server', () => {
     expect(codeOf(answers[1]!)).toBe('RATE_LIMITED');
   });
 
-  it('refuses a client that takes no media type of GraphQL', async () => {
+  it('answers 406 if the Accept header has no GraphQL media type', async () => {
     const refused = await send({ query: '{ thing { name } }' }, { accept: 'text/html' });
     expect([refused.statusCode, codeOf(refused)]).toEqual([406, 'NOT_ACCEPTABLE']);
   });
@@ -155,13 +155,13 @@ describe('the HTTP server', () => {
     ['no token', undefined],
     ['garbage', 'Bearer garbage'],
     ['another scheme', 'Basic YWxtYXo6aHVudGVyMg=='],
-  ])('says 401 to %s, before it reads the body', async (_what, authorization) => {
+  ])('answers 401 to %s, before it reads the body', async (_what, authorization) => {
     const answer = await send('{ not json', { authorization: authorization ?? '' });
     expect([answer.statusCode, codeOf(answer)]).toEqual([401, 'UNAUTHENTICATED']);
     expect(answer.headers['www-authenticate']).toBe('Bearer');
   });
 
-  it('says 401 to an expired token, and to one for somebody else', async () => {
+  it('answers 401 to an expired token, and to a token for another audience', async () => {
     for (const [bad, why] of [
       [await tokenFor('almaz', '-1s'), 'expired'],
       [await tokenFor('almaz', '5m', 'another'), 'not for this installation'],
@@ -214,7 +214,7 @@ describe('the HTTP server', () => {
     expect(answer.body).not.toMatch(/node_modules|\\n +at /);
   });
 
-  it('refuses another content type', async () => {
+  it('answers 415 to a body of type text/plain', async () => {
     const answer = await send('query=1', { 'content-type': 'text/plain' });
     expect([answer.statusCode, codeOf(answer)]).toEqual([415, 'UNSUPPORTED_MEDIA_TYPE']);
   });
@@ -224,7 +224,7 @@ describe('the HTTP server', () => {
     expect([answer.statusCode, codeOf(answer)]).toEqual([200, 'GRAPHQL_PARSE_FAILED']);
   });
 
-  it('does not take a mutation by GET', async () => {
+  it('answers 405 to a mutation that is sent by GET', async () => {
     const answer = await server.inject({
       url: '/graphql?query=mutation{overload(input:{size:1})}',
       headers: { authorization: `Bearer ${token}` },
@@ -267,7 +267,7 @@ describe('the HTTP server', () => {
     expect((await server.inject('/health/ready')).statusCode).toBe(503);
   });
 
-  it('shows its metrics', async () => {
+  it('serves Prometheus metrics at /metrics', async () => {
     const { body } = await server.inject('/metrics');
     expect(body).toContain('jointly_projection_lag_events{projection="board"} 3');
     expect(body).toContain('jointly_heap_bytes{thread="main"} 7');
@@ -275,7 +275,7 @@ describe('the HTTP server', () => {
     expect(body).toContain('jointly_http_request_duration_seconds_count{route="/graphql",status="200"}');
   });
 
-  it('serves a GraphiQL that asks no other host for anything', async () => {
+  it('serves a GraphiQL page that loads nothing from other hosts', async () => {
     const page = await server.inject('/graphiql');
     expect(page.headers['content-security-policy']).toContain("default-src 'none'");
     expect(page.body).not.toMatch(/<(script|link|img)[^>]+(src|href)="https?:/);

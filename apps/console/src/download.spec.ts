@@ -6,8 +6,8 @@ const table: Sheet = { name: 'Membres', head: ['Name', 'Owes'], rows: names.map(
 const bytes = async (format: 'xlsx' | 'csv', locale = 'en') =>
   Buffer.from(await (await downloadResponse(table, format, locale)).arrayBuffer());
 
-describe('A list that is downloaded', () => {
-  it('keeps text as text in CSV, whatever it begins with', async () => {
+describe('A table that is downloaded as CSV or Excel', () => {
+  it('escapes CSV cells that begin with =, +, - or @, so that they are not run as formulas', async () => {
     expect((await bytes('csv')).toString()).toBe(
       `\uFEFFName,Owes\r\n'=1+1,-12.5\r\n'+251 911,-12.5\r\n'-5,-12.5\r\n'@sum,-12.5\r\n"Élan ""Oil"", Ltd",-12.5\r\n`,
     );

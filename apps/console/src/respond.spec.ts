@@ -6,7 +6,7 @@ describe('A link that changes the language', () => {
     ['/village/money?language=fr&page=2', '/village/money?page=2'],
     ['//example.org/?language=fr', '/example.org/'],
     ['/\\example.org/?language=fr', '/example.org/'],
-  ])('%s stays on this site', async (address, location) => {
+  ])('at %s redirects to a path on the same site, and sets the language cookie', async (address, location) => {
     const { headers } = await respond(new Request(`http://localhost${address}`), {} as Server);
     expect(headers.get('location')).toBe(location);
     expect(headers.get('set-cookie')).toContain('language=fr');

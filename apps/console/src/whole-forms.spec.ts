@@ -23,7 +23,7 @@ function sent(html: string): Record<string, unknown> {
 const rendered = (children: ComponentChildren) =>
   renderToString(h(VisitContext.Provider, { value: visitBy([]), children }));
 
-it('The form for a price keeps the meter, the price for non-members, the minimum and both fees', () => {
+it('The tariff form sends the meter basis, all prices, the minimum and both fees back unchanged', () => {
   const prices = { member: '2.5', nonMember: '4', minimumCharge: '30', noShowFee: '50', lateReleaseFee: '20' };
   const tariff = {
     basis: 'METER',
@@ -65,7 +65,7 @@ describe('The cash form', () => {
   });
   const page = () => shown(visitBy(['TREASURER'], answer), 'money', 'cash');
 
-  it('books into the cash box', async () => {
+  it('sends the payment through the account CASH', async () => {
     expect(sent(await page())).toMatchObject({ 'payments.0.through': 'CASH' });
   });
 
@@ -81,7 +81,7 @@ it.each([
   [true, 'MOBILE'],
   [false, 'BANK'],
 ])(
-  'A grant without an account is entered from a list; if that is of messages (%s), through %s',
+  'A grant without an account is entered from a list (of mobile money messages: %s) through %s',
   async (isMessage, through) => {
     const items = [{ id: 'grant_1', party: null, action: { title: 'Fair' }, open: etb('500.00') }];
     const row = { day: '2026-02-01', text: 'Ministry', reference: 'Ministry', direction: 'IN', certainty: 'SURE' };

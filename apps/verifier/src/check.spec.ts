@@ -14,14 +14,14 @@ const note = signCheckpoint(checkpoint, privateKey);
 
 const read = (...texts: string[]) => keptIn(texts.map((text, place) => ({ name: `file ${place}`, text })));
 
-describe('What an auditor kept', () => {
+describe('The key and checkpoint that an auditor gives to the offline verifier', () => {
   it.each([
     ['with Windows line ends', note.replaceAll('\n', '\r\n')],
     ['on one line', note.replaceAll('\n', ' ')],
     ['with another dash', note.replace('—', 'â€”')],
     ['within a message', `Dear Selam,\n\n${note}\nRegards`],
     ['in its short form', `On paper: 12 ${'A'.repeat(32)}`],
-  ])('is read %s', (_, text) => {
+  ])('are read %s', (_, text) => {
     expect(read(text, key).kept).toMatchObject([{ size: 12 }]);
   });
 
@@ -31,18 +31,18 @@ describe('What an auditor kept', () => {
     ['a checkpoint with another number', [note.replace('\n12\n', '\n13\n'), key], 'otherKey'],
     ['two keys', [key, formatNoteKey(checkpointKey('log2', anotherKey))], 'twoKeys'],
     ['a checkpoint of another log', [key, signCheckpoint({ ...checkpoint, logId: 'log2' }, anotherKey)], 'otherKey'],
-  ])('is refused if it is %s', (_, texts, reason) => {
+  ])('are refused if they are %s', (_, texts, reason) => {
     expect(() => read(...texts)).toThrow(reason);
   });
 
-  it('is read if it has the key and a checkpoint from before a move of the log and from after it', () => {
+  it('are read if they are from both before and after a move of the log', () => {
     const movedKey = formatNoteKey(checkpointKey('log2', privateKey));
     const movedNote = signCheckpoint({ ...checkpoint, logId: 'log2', size: 20 }, privateKey);
     expect(read(key, note, movedKey, movedNote).kept).toMatchObject([{ size: 12 }, { size: 20 }]);
   });
 });
 
-it('The report says first that the log has another id than the key names', () => {
+it('The verifier’s report begins with a note if the log’s id differs from the one in the key', () => {
   const verdict = { associations: [], faults: [], faultsInAll: 0, remarks: [], unmet: [], figures: 0 };
   const papers = { named: 0, found: 0, unknown: [] };
   const result = { verdict: { ...verdict, otherLogIds: ['log2'] }, kept: [], hasKey: true, papers };
@@ -50,7 +50,7 @@ it('The report says first that the log has another id than the key names', () =>
   expect(sections[0]!.lines).toEqual(['verifier.otherId {"id":"log2"}']);
 });
 
-it('An export that Windows saved as UTF-16 has the same lines', async () => {
+it('linesOf reads an export that Windows saved as UTF-16', async () => {
   const lines: string[] = [];
   const file = new Blob([Buffer.from('\ufeff{"a":"é"}\r\n\r\n{"b":1}', 'utf16le')]);
   for await (const line of linesOf(file, () => {})) lines.push(line);

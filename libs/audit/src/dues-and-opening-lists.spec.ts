@@ -6,7 +6,7 @@ import { exported, verified } from './testing/story-log';
 
 const story = chargedDues();
 
-it('an opening list and dues that were taken back and charged again break no invariant', async () => {
+it('The audit finds no fault in an opening list and in dues that were reversed and charged again', async () => {
   expect((await verified(exported(story))).faults).toEqual([]);
 });
 

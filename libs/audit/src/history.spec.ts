@@ -18,6 +18,6 @@ function acceptsDisplacement(isDown: boolean): boolean {
   return history.isDue({ ...events[place]!, type: 'BookingDisplaced' });
 }
 
-it('An audit accepts a booking that an earlier release displaced during a downtime of its own people', () => {
+it('The audit accepts an earlier release’s BookingDisplaced for a no-show only if there was a downtime', () => {
   expect([acceptsDisplacement(true), acceptsDisplacement(false)]).toEqual([true, false]);
 });

@@ -216,19 +216,22 @@ it.each([
   ['two joint sales', sales],
   ['a network', joined()],
   ['a network that a member left', left()],
-])('the story of %s breaks no invariant', async (_, story) => {
+])('The audit finds no fault in the events of %s', async (_, story) => {
   expect((await verified(exported(story))).faults).toEqual([]);
 });
 
-it.each(invariants().map(([says]) => says))('a changed log is detected, since %s', async (says) => {
-  const [story, type, change] = tampered[says]!;
-  const at = story.findLastIndex(({ event }) => event?.type === type);
-  const event = story[at]!.event!;
-  const others = story.map((entry) => entry.event!);
-  const changed = story.with(at, entryOf(at + 1, leafBody({ ...event, ...change(event, others) })));
-  const { faults } = await verified(exported(changed));
-  expect(faults.map((fault) => fault.says)).toContainEqual(expect.stringContaining(`, but ${says}`));
-});
+it.each(invariants().map(([says]) => says))(
+  'The audit of a changed log reports a breach of the rule that %s',
+  async (says) => {
+    const [story, type, change] = tampered[says]!;
+    const at = story.findLastIndex(({ event }) => event?.type === type);
+    const event = story[at]!.event!;
+    const others = story.map((entry) => entry.event!);
+    const changed = story.with(at, entryOf(at + 1, leafBody({ ...event, ...change(event, others) })));
+    const { faults } = await verified(exported(changed));
+    expect(faults.map((fault) => fault.says)).toContainEqual(expect.stringContaining(`, but ${says}`));
+  },
+);
 
 it.each([
   ['InvoicesNumbered', data(() => ({ count: 9 })), 'it gives 9 numbers to'],
@@ -248,7 +251,7 @@ it.each([
   ['AwardProposed', 'AwardApproved', bought],
   ['DeliveryRecorded', 'DeliveryInspected', bought],
   ['AcquisitionRecorded', 'AssetAcquired', use],
-] as const)('%s and %s must come from two different people', async (first, second, story) => {
+] as const)('The audit reports a fault if one person caused both %s and %s', async (first, second, story) => {
   const at = story.findLastIndex(({ event }) => event?.type === second);
   const event = story[at]!.event!;
   const { actor } = story.slice(0, at).findLast((entry) => entry.event?.type === first)!.event!.metadata;

@@ -26,7 +26,7 @@ const withoutCommand =
 
 const placeOf = (type: string): number => entries.findIndex(({ event }) => event?.type === type);
 
-describe('verification finds and locates tampering:', () => {
+describe('Verifying an export detects and locates tampering:', () => {
   const at = placeOf('CommitmentMade');
   const first = async (changed: readonly string[]) => {
     const { faults, unmet } = await verified(changed, kept);
@@ -50,7 +50,7 @@ describe('verification finds and locates tampering:', () => {
     expect(await first(changed)).toEqual([at + 1, 'its attributes were changed, or belong to another log', 0]);
   });
 
-  it('the name of its stream was changed', async () => {
+  it('the name of an event’s stream was changed', async () => {
     const changed = lines.with(at, lines[at]!.replaceAll('"bulkPurchase-', '"0ulkPurchase-'));
     expect(await first(changed)).toEqual([at + 1, 'its content was changed: it has another hash', 0]);
   });
@@ -84,7 +84,7 @@ describe('verification finds and locates tampering:', () => {
     expect(await first(damaged)).toEqual([at + 1, 'it can’t be read: it was damaged or cut off', 1]);
   });
 
-  it('it is written so that two programs would read different things', async () => {
+  it('an event has a duplicate JSON key, so it is not canonical JSON', async () => {
     const body = entries[at]!.body.replace('"schemaVersion":1', '"schemaVersion":2,"schemaVersion":1');
     const changed = exported(entries.with(at, entryOf(at + 1, body)));
     expect(await first(changed)).toEqual([at + 1, 'it is not written in canonical JSON', 1]);
@@ -108,7 +108,7 @@ describe('verification finds and locates tampering:', () => {
     expect(faults).toEqual([expect.objectContaining({ sequence: at - 4, says })]);
   });
 
-  it('another key signed for it', async () => {
+  it('the checkpoint was signed with another key', async () => {
     const { privateKey: another } = generateKeyPairSync('ed25519');
     const says = expect.stringContaining('can’t be trusted') as string;
     expect(await first(exported(entries, another))).toEqual([entries.length, says, 0]);
@@ -163,7 +163,7 @@ describe('verification finds and locates tampering:', () => {
     ).toMatchObject({ says });
   });
 
-  it('a bill does not add up', async () => {
+  it('the lines of a bill do not add up to its total', async () => {
     const posted = placeOf('ItemPosted');
     const more = JSON.parse(entries[posted]!.body.replace(/"minor":(\d+)/, '"minor":1$1')) as [object, StoredEvent];
     const changed = exported(rewritten(posted, () => ({ data: more[1].data })));

@@ -56,7 +56,7 @@ describe('an export of a whole purchase', () => {
     expect([associations[0]!.confirmed, unmet]).toEqual([20, []]);
   });
 
-  it('names a restore as a possible reason why a checkpoint does not match', async () => {
+  it('mentions a restore of the log as a possible reason for a checkpoint that does not match', async () => {
     const place = { stream: logStream(testAssociation), revision: 0, type: 'LogRestored', data: { epoch: 1 } };
     const restored = entryOf(21, leafBody({ ...entries[20]!.event!, ...place }));
     const { unmet } = await verified(exported([...entries.slice(0, 20), restored]), kept);
@@ -74,7 +74,7 @@ describe('an export of a whole purchase', () => {
     ]);
   });
 
-  it('is compared with the figures that a server showed by the formulas of this build', async () => {
+  it('has the server’s shown figures checked only if their formula version is the current one', async () => {
     const [sequence, figure] = [entries.length, 'savings'];
     const shown = { is: 'shown', association: testAssociation, sequence, figure, digest: 'another' } as const;
     const by = (formula: number) => verified([...lines, exportLine(log, { ...shown, formula })], kept);
@@ -113,7 +113,7 @@ describe('an export of a whole purchase', () => {
   });
 });
 
-describe('an act under a revoked role', () => {
+describe('The audit of an action under a revoked role', () => {
   const story = purchase();
   const roles = associationStream(testAssociation);
   const { revision } = story.world.log.findLast(({ stream }) => stream === roles)!;
@@ -129,13 +129,13 @@ describe('an act under a revoked role', () => {
     return verified(exported(exportEntries.with(-1, entryOf(exportEntries.length, leafBody(acted)))));
   };
 
-  it('is a note, not an error, if both happened at the same moment', async () => {
+  it('gives a remark, not a fault, if action and revocation were concurrent', async () => {
     const { faults, remarks } = await relyingOn(revision);
     const says = expect.stringContaining('a later one ended this right at the same time') as string;
     expect([faults, remarks]).toEqual([[], [expect.objectContaining({ says })]]);
   });
 
-  it('is an error if the revocation was known', async () => {
+  it('gives a fault if the action relied on a revision after the revocation', async () => {
     const { faults } = await relyingOn(revision + 1);
     expect(faults[0]?.says).toContain(`${coordinator} was not allowed to`);
   });
@@ -151,7 +151,7 @@ it('hiding an event does not change its hash in the Merkle tree', () => {
   expect(entryOf(1, hideEntry(entry!).body).leaf).toEqual(entry!.leaf);
 });
 
-describe('the story of a shared asset', () => {
+describe('An export of a shared asset’s events', () => {
   const story = new AssetStory();
   story.book(1, january(12, '08:00'), january(12, '10:00'));
   story.book(2, january(12, '10:00'), january(12, '12:00'));
@@ -170,7 +170,7 @@ describe('the story of a shared asset', () => {
   });
 });
 
-describe('the story of a disputed bill', () => {
+describe('An export of a disputed bill’s events', () => {
   const story = purchase();
   const enterpriseId = story.members[0]!;
   const [lineId] = Object.keys(story.openOn(enterpriseId));

@@ -4,7 +4,7 @@ import { readBankList } from './read-list';
 const closingOf = async (...lines: string[]) =>
   (await readBankList(lines.join('\n'), { currency: 'KES', decimals: 2 })).closing;
 
-describe('The closing balance', () => {
+describe('The closing balance of a bank statement', () => {
   const head = 'Date,Details,Amount,Balance';
   const rows = ['2027-01-18,MILL,100.00,1100.00', '2027-01-19,FEE,-3.50,1096.50'];
   const closing = { day: '2027-01-19', amount: '1096.5' };
@@ -45,10 +45,10 @@ describe('The closing balance', () => {
   });
 });
 
-describe('A list beside the cash book', () => {
+describe('Comparing a bank statement with the cash book', () => {
   const on = (day: number, minor: number, reference = ''): Movement => ({ day: `2027-01-${day}`, minor, reference });
 
-  it('pairs equal amounts within a week, and leaves the one whose reference is missing', () => {
+  it('pairs equal amounts within a week, prefers a matching reference, and lists the rest', () => {
     const rows = [on(15, 500, 'MILL'), on(15, 500, 'PRESS'), on(20, -70), on(29, 9)];
     const lines = [on(15, 500, 'mill'), on(17, -70), on(21, 9)];
     expect(compare(rows, lines, '2027-01-15', 540)).toEqual({

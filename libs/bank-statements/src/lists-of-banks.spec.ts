@@ -7,8 +7,8 @@ async function read(lines: readonly string[], currency = 'EUR', decimals = 2): P
   return unread.length > 0 ? [...signed, unread.length] : signed;
 }
 
-describe('Lists as banks and mobile money write them', () => {
-  it('may have a table for each month, with other columns', async () => {
+describe('Statements from banks and mobile money providers', () => {
+  it('may have a table for each month, each with its own order of columns', async () => {
     const january = [
       'January',
       'Date;Text;Amount;Balance',
@@ -59,7 +59,7 @@ describe('Lists as banks and mobile money write them', () => {
     );
   });
 
-  it('have payments that failed or are not booked yet, which are named', async () => {
+  it('may have failed or pending payments, which are reported as unread', async () => {
     const rows = [
       '18/01/2026;A;Succès;5,00',
       '19/01/2026;B;Échec;6,00',
@@ -69,7 +69,7 @@ describe('Lists as banks and mobile money write them', () => {
     expect(await read(['Date;Client;Statut;Montant', ...rows])).toEqual(['01-18 +5', 3]);
   });
 
-  it('have payers whose names look like a total or a balance', async () => {
+  it('may have payers whose names contain "total" or "balance", which are read as payments', async () => {
     const payers = ['TOTAL ENERGIES', 'ENDALE BALANCE OF BILL 7', 'SOLDE FACTURE 12'].map(
       (payer) => `18/01/2026;${payer};5,00`,
     );
@@ -93,7 +93,7 @@ describe('Lists as banks and mobile money write them', () => {
     expect(await read([message], 'XOF', 0)).toEqual(['01-18 +5000']);
   });
 
-  it('in CAMT have payments that were booked together', async () => {
+  it('in CAMT may have a batch booking, which is split into its payments', async () => {
     const part = (amount: string, name: string): string =>
       `<TxDtls><Amt Ccy="EUR">${amount}</Amt><RltdPties><Dbtr><Nm>${name}</Nm></Dbtr></RltdPties></TxDtls>`;
     const entry = `<Amt Ccy="EUR">350.5</Amt><CdtDbtInd>CRDT</CdtDbtInd><BookgDt><Dt>2026-01-18</Dt></BookgDt>`;

@@ -14,7 +14,7 @@ const read = async (text: string, books = birr, answers: Answers = {}): Promise<
   ];
 };
 
-describe('A bank’s list', () => {
+describe('readBankList: a bank statement', () => {
   it('is read with its columns in any order, below a title and above totals', async () => {
     const list = [
       'Banco del Valle;;;;',
@@ -45,7 +45,7 @@ describe('A bank’s list', () => {
     expect(await read(list)).toEqual(['2026-01-18 +5 CHEQUE', '2026-01-19 -5 RETURNED', '2026-01-20 -1 FEE']);
   });
 
-  it('says in words which way the money went, and the day of booking counts, wherever it stands', async () => {
+  it('may give the direction in words, and is dated by its booking day, not its value day', async () => {
     const list = [
       'F. Valor;F. Operación;Tipo;Concepto;Importe',
       '20/03/2026;18/03/2026;Pago recibido;A;5,00',
@@ -54,7 +54,7 @@ describe('A bank’s list', () => {
     expect(await read(list.join('\n'))).toEqual(['2026-03-18 +5 A', '2026-03-19 -6 B']);
   });
 
-  it('without headings is read by its only column of sums: a name may end with a number', async () => {
+  it('without headings is read by its only column of amounts, even if names end with a number', async () => {
     const list = '18 Jan 2026\t5000\tMEMBER 1\n19 Jan 2026\t6000\tMEMBER 2';
     expect(await read(list)).toEqual(['2026-01-18 +5000 MEMBER 1', '2026-01-19 +6000 MEMBER 2']);
   });
@@ -93,7 +93,7 @@ describe('A bank’s list', () => {
     await expect(read('13.01.2026\tA\t950\n14.01.2026\tB\t1.250', dinars)).rejects.toThrow('DECIMAL_MARK');
   });
 
-  it('is asked about where its days or decimals can be read in two ways, and read as answered', async () => {
+  it('raises a question if its dates or decimals are ambiguous, and is read with the answer', async () => {
     const days = 'Date,Text,Amount\n02/03/2026,A,5.00\n04/05/2026,B,6.00';
     await expect(read(days)).rejects.toMatchObject({ question: 'DAY_ORDER', example: '02/03/2026' });
     expect(await read(days, birr, { dayOrder: 'MONTH_FIRST' })).toEqual(['2026-02-03 +5 A', '2026-04-05 +6 B']);
@@ -108,7 +108,7 @@ describe('A bank’s list', () => {
     expect(await read(marks, dinars, { decimalMark: ',' })).toEqual(['2026-01-18 +12.75 A', '2026-01-19 +5.25 B']);
   });
 
-  it('names the row of a payment with an impossible amount as a spreadsheet shows it', async () => {
+  it('reports a row with an invalid day or amount by its row number in the spreadsheet', async () => {
     const rows = ['18/01/2026,ABAY,5.00,', 'soon,MILL,6.00,', '18/01/2026,GUNA,7.25,JPY', '18/01/2026,SARA,8.00,'];
     expect(await read(['Bank of Ambo', '', 'Date,Text,Amount,Currency', ...rows].join('\n'))).toEqual([
       ...['2026-01-18 +5 ABAY', '2026-01-18 +8 SARA'],
@@ -116,7 +116,7 @@ describe('A bank’s list', () => {
     ]);
   });
 
-  it('names what it can’t read, and money in another currency', async () => {
+  it('reports unreadable rows with a reason, and keeps the currency of a foreign amount', async () => {
     const rows = [
       'soon,A,5.00,,',
       '18/01/2026,B,many,,',
@@ -131,8 +131,8 @@ describe('A bank’s list', () => {
   });
 });
 
-describe('Messages of mobile money', () => {
-  it('are payments, without fees and balances', async () => {
+describe('Pasted mobile money messages', () => {
+  it('are read as payments, without their fees and balances', async () => {
     const messages = [
       'UBC1DE23FG Confirmed. You have received Ksh2,300.00 from AMANI WEAVERS 0700000201 on 3/2/26 at 9:05 AM New M-PESA balance is Ksh2,700.00.',
       'UBC1DE23FH Confirmed. Ksh150.00 paid to POSTA on 14/2/26 at 9:05 AM. New M-PESA balance is Ksh2,550.00. Transaction cost, Ksh5.00.',
@@ -153,10 +153,10 @@ describe('Messages of mobile money', () => {
   });
 });
 
-describe('Formats of banks', () => {
+describe('Standard formats of bank statements', () => {
   const euros = { currency: 'EUR', decimals: 2 };
 
-  it('MT940: the day of booking counts, also across the turn of the year, and a return goes the other way', async () => {
+  it('MT940 is dated by the booking day, also across New Year, and a reversal flips the direction', async () => {
     const list = [
       ':20:X',
       ':60F:C251230EUR10,00',
@@ -185,7 +185,7 @@ describe('Formats of banks', () => {
     ]);
   });
 
-  it('CAMT.053: a booking is named with its number, although payments before it were booked together', async () => {
+  it('CAMT.053: an unreadable entry is reported by its entry number, also after a batch booking', async () => {
     const part = '<TxDtls><Amt Ccy="EUR">2</Amt></TxDtls>';
     const entry = (day: string, details = '') =>
       `<Ntry><Amt Ccy="EUR">4</Amt><CdtDbtInd>CRDT</CdtDbtInd><BookgDt><Dt>${day}</Dt></BookgDt><NtryDtls>${details}</NtryDtls></Ntry>`;
@@ -193,14 +193,14 @@ describe('Formats of banks', () => {
     expect(await read(list, euros)).toEqual(['2026-01-05 +2', '2026-01-05 +2', '2 NO_DAY']);
   });
 
-  it('CAMT.053: entries that are not booked yet are named', async () => {
+  it('CAMT.053: a pending entry is reported as NOT_COMPLETED', async () => {
     const entry = (status: string, amount: string) =>
       `<Ntry><Amt Ccy="EUR">${amount}</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>${status}</Sts><BookgDt><Dt>2026-01-05</Dt></BookgDt></Ntry>`;
     const list = `<Document><BkToCstmrStmt><Stmt>${entry('BOOK', '3.10')}${entry('PDNG', '4')}</Stmt></BkToCstmrStmt></Document>`;
     expect(await read(list, euros)).toEqual(['2026-01-05 +3.10', '2 NOT_COMPLETED']);
   });
 
-  it('OFX without closing tags', async () => {
+  it('OFX is read without closing tags', async () => {
     const list =
       'OFXHEADER:100\n\n<OFX><STMTRS><CURDEF>USD<STMTTRN><DTPOSTED>20260105120000<TRNAMT>-3.10<FITID>7<NAME>A &amp; B\n</STMTTRN></STMTRS></OFX>';
     expect(await read(list, euros)).toEqual(['2026-01-05 -3.10USD A & B']);
@@ -209,7 +209,7 @@ describe('Formats of banks', () => {
   it.each([
     '<OFX><STMTRS><STMTTRN><TRNAMT>3.10</TRNAMT><NAME>A</NAME></STMTTRN></STMTRS></OFX>',
     '<Document><BkToCstmrStmt><Ntry><Amt Ccy="EUR">3.10</Amt><CdtDbtInd>CRDT</CdtDbtInd></Ntry></BkToCstmrStmt></Document>',
-  ])('name a booking without a day: %s', async (list) => {
+  ])('a booking without a day is reported as NO_DAY: %s', async (list) => {
     expect(await read(list, euros)).toEqual(['1 NO_DAY']);
   });
 });

@@ -1,6 +1,6 @@
 import { countryOf, phonesIn } from '.';
 
-describe('A telephone number as people write it', () => {
+describe('phonesIn: a typed telephone number', () => {
   it.each([
     ['ET', '0911 00 01 01', '+251911000101'],
     ['ET', '911000104', '+251911000104'],
@@ -18,7 +18,7 @@ describe('A telephone number as people write it', () => {
     ['ET', '0911000203,0922000204', '+251911000203', '+251922000204'],
     ['ET', '0911 000 203-0922 000 204', '+251911000203', '+251922000204'],
     ['ET', ' '],
-  ] as const)('of %s, %j, is kept as it is dialled from anywhere', (country, text, ...phones) => {
+  ] as const)('of %s, %j, is converted to international format', (country, text, ...phones) => {
     expect(phonesIn(text, country)).toEqual({ phones });
   });
 
@@ -42,14 +42,14 @@ describe('A telephone number as people write it', () => {
   });
 });
 
-it('An association dials from the country of its language, or else of its time zone', () => {
+it('countryOf takes an association’s country from its locale, or else from its time zone', () => {
   expect(countryOf({ timeZone: 'Africa/Addis_Ababa' })).toBe('ET');
   expect(countryOf({ timeZone: 'Africa/Abidjan', locale: 'fr-SN' })).toBe('SN');
   expect(countryOf({ timeZone: 'Africa/Abidjan', locale: 'fr' })).toBe('CI');
   expect(countryOf({ timeZone: 'UTC', locale: null })).toBeUndefined();
 });
 
-it('reads a Mexican number with its former 1, and an Ivorian one that lost its zero', () => {
+it('phonesIn reads a Mexican number with the obsolete 1, and an Ivorian one without its leading zero', () => {
   expect(phonesIn('+52 1 55 1234 5678')).toEqual({ phones: ['+525512345678'] });
   expect(phonesIn('707123456', 'CI')).toEqual({ phones: ['+2250707123456'] });
 });

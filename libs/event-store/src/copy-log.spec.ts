@@ -89,7 +89,7 @@ test('copyLog can be interrupted anywhere and resumed, and keeps the order of ev
 
 const nothing: fc.Arbitrary<[StreamId, number][]> = fc.constant([]);
 
-test('a log is copied only to a target that holds its beginning', async () => {
+test('copyLog accepts only a target whose events are a prefix of the source’s', async () => {
   await fc.assert(
     fc.asyncProperty(histories, fc.nat({ max: 60 }), fc.oneof(nothing, histories), async (history, shared, more) => {
       const [from, target] = [await logOf(history), await logOf([...history.slice(0, shared), ...more])];
@@ -106,7 +106,7 @@ test('a log is copied only to a target that holds its beginning', async () => {
 const [seed, oil] = streams as [StreamId, StreamId];
 const [elsewhere, farOff] = [streams[2]!, streams[4]!];
 
-describe('A copy is refused if the two logs differ', () => {
+describe('copyLog refuses a target that differs from the source', () => {
   const whyNot = async (history: History, other: History): Promise<string> => {
     const [from, target] = [await logOf(history), await logOf(other)];
     const error = await copyLog({ from, target, to: target }).catch((fault: Error) => fault);
@@ -114,7 +114,7 @@ describe('A copy is refused if the two logs differ', () => {
     return (error as LogsDiffer).message;
   };
 
-  test('by associations that only the target has: they are named', async () => {
+  test('by associations that only the target has, and names them', async () => {
     expect(
       await whyNot(
         [[seed, 2]],

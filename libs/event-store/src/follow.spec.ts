@@ -29,7 +29,7 @@ const start = (log: Growing, more: Partial<Source> = {}) => {
 const through = async (batches: AsyncGenerator<FeedBatch>): Promise<Position | undefined> =>
   ((await batches.next()).value as FeedBatch | undefined)?.through;
 
-test('a reader at the head is woken only by a notification', async () => {
+test('A follower at the end of the log reads again only after a notification', async () => {
   const log = new Growing();
   const { bell, batches, stop } = start(log);
   expect(await through(batches)).toBe(0n);
@@ -57,7 +57,7 @@ test('a lost notification delays a reader only until its timeout', async () => {
   stop.abort();
 });
 
-test('waiting a hundred times leaves no listener behind', async () => {
+test('A follower leaves no abort listener behind after waiting a hundred times', async () => {
   const log = new Growing();
   const { bell, batches, stop } = start(log);
   await through(batches);

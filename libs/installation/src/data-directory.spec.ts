@@ -10,14 +10,14 @@ describe('The data directory', () => {
   beforeAll(() => writeFileSync(file, ''));
   afterAll(() => rmSync(base, { recursive: true }));
 
-  it('is made for its owner alone, and left as it is the next time', () => {
+  it('is created with mode 0700, and keeps it at the next start', () => {
     const directory = join(base, 'a', 'b');
     makeDataDirectory(directory);
     makeDataDirectory(directory);
     expect(statSync(directory).mode & 0o777).toBe(0o700);
   });
 
-  it('that others could read is closed to them', () => {
+  it('is changed from mode 0755 to 0700', () => {
     const directory = join(base, 'open');
     mkdirSync(directory);
     chmodSync(directory, 0o755);
@@ -28,13 +28,13 @@ describe('The data directory', () => {
   it.each([
     ['a file', file],
     ['inside a file', join(file, 'x')],
-  ])('can’t be %s: one sentence names the setting', (_, directory) => {
+  ])('is refused if it is %s, and the error names JOINTLY_DATA_DIR', (_, directory) => {
     expect(() => makeDataDirectory(directory)).toThrow(UnusableDataDirectory);
     expect(() => makeDataDirectory(directory)).toThrow(/^Nothing can be kept in .* set JOINTLY_DATA_DIR to another/);
   });
 
   it.each(['keys', 'bids', 'sign-in', 'first-data'])(
-    'has no %s of another user, as a command of root leaves them',
+    'is refused if its folder %s is not writable, such as after a command run as root',
     (part) => {
       const directory = join(base, `of-two-${part}`);
       mkdirSync(directory);

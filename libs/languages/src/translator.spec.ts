@@ -4,7 +4,7 @@ import { translatorFor } from './translator';
 
 const [en, fr] = [translatorFor('en'), translatorFor('fr-SN')];
 
-it('A tag finds the file of its language, and any other text finds none', () => {
+it('findLanguage maps a language tag to a supported language, and anything else to none', () => {
   expect(['fr-SN', 'ES', 'en'].map(findLanguage)).toEqual(['fr', 'es', 'en']);
   expect(['frr', '', null, '../fr', 'constructor'].map(findLanguage).filter(Boolean)).toEqual([]);
   expect(translatorFor('zxx')).toBe(en);
@@ -14,7 +14,7 @@ it('Each language uses its own plural forms', () => {
   expect([en, fr].map((t) => t('people.members.count', { count: 0 }))).toEqual(['0 members', '0 membre']);
 });
 
-it('What a user wrote stays text, also in a message with tags', () => {
+it('The translator does not interpret tags or placeholders inside a value', () => {
   const day = "<b>{day}</b> '{x}' $& #";
   const [, bold] = en.rich('purchase.answer.changeUntilClosed', { day, b: (content) => ({ content }) }) as unknown[];
   expect(bold).toEqual({ content: [day] });
@@ -33,7 +33,7 @@ describe('A refusal', () => {
   });
 });
 
-it('The direction of writing follows from the script', () => {
+it('directionOf gives rtl or ltr by the script of a language tag', () => {
   expect(['ar', 'ur-PK', 'he', 'qaa-Arab'].map(directionOf)).toEqual(['rtl', 'rtl', 'rtl', 'rtl']);
   expect(['en-GB', 'am-ET', 'tr', 'qaa'].map(directionOf)).toEqual(['ltr', 'ltr', 'ltr', 'ltr']);
 });

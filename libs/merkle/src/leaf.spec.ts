@@ -9,7 +9,7 @@ const vectors = readFileSync(join(__dirname, '../../../docs/log-format-vectors.j
 const first = (JSON.parse(vectors) as { leaves: { event: StoredEvent }[] }).leaves[0]!.event;
 const leafOf = (event: StoredEvent) => hashLeaf(leafBody(event)).toString('hex');
 
-describe('The leaf of an event', () => {
+describe('The Merkle leaf of an event', () => {
   test('is split into a public header and the rest, whatever the event’s data contains', () => {
     const tricky = { ...first, data: { data: [{ a: 1 }, { data: '},{"data":' }] } };
     const [place, rest] = leafParts(leafBody(tricky)).map((part) => JSON.parse(part) as object);

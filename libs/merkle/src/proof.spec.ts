@@ -35,7 +35,7 @@ const roots = [
 const rootsOf = (spans: readonly Span[], of: readonly Uint8Array[] = leaves): Uint8Array[] =>
   spans.map(({ from, to }) => rootOf(of.slice(from, to).reduce(withLeaf, emptyFrontier)));
 
-describe('a proof by RFC 6962', () => {
+describe('A Merkle proof by RFC 6962', () => {
   it('gives the known root for every leaf of every tree size', () => {
     for (const [index, root] of roots.entries()) {
       const size = index + 1;
@@ -70,7 +70,7 @@ describe('a proof by RFC 6962', () => {
   const many = Array.from({ length: 70 }, (_, index) => createHash('sha256').update(String(index)).digest());
   const treeOf = (of: readonly Uint8Array[]) => ({ size: of.length, root: rootOf(of.reduce(withLeaf, emptyFrontier)) });
 
-  it('shows that a tree begins with an earlier one, and that another one doesn’t', () => {
+  it('of consistency holds only if the earlier tree is an unchanged prefix of the later one', () => {
     fc.assert(
       fc.property(anyTrees, ({ size, first, changed }) => {
         const all = many.slice(0, size);

@@ -37,13 +37,13 @@ test('a saved and loaded tree continues like the original', () => {
   );
 });
 
-test('growing a tree leaves the smaller one as it was', () => {
+test('withLeaf does not change the tree that it is given', () => {
   const small = leaves(3).reduce(withLeaf, emptyFrontier);
   const root = hex(rootOf(small));
   withLeaf(small, leaves(4)[3]!);
   expect([small.size, hex(rootOf(small))]).toEqual([3, root]);
 });
 
-test('an empty tree has the hash of nothing', () => {
+test('The root of an empty tree is the SHA-256 of no bytes', () => {
   expect(hex(rootOf(emptyFrontier))).toBe(hex(sha256(new Uint8Array())));
 });

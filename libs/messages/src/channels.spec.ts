@@ -50,15 +50,23 @@ test.each([
   ['onRcptTo', 450, '4.1.1 Try again later', false],
   ['onMailFrom', 530, '5.7.0 Authentication required', false],
   ['onMailFrom', 550, '5.1.0 Sender unknown', false],
-])('A mail server answers %s with "%s %s", so the address is wrong: %s', async (step, responseCode, words, isWrong) => {
-  const refuse = (_address: unknown, _session: unknown, done: (error: Error) => void) =>
-    done(Object.assign(new Error(words), { responseCode }));
-  const smtp = new SMTPServer({ authOptional: true, disabledCommands: ['STARTTLS'], closeTimeout: 50, [step]: refuse });
-  await once(smtp.listen(0, '127.0.0.1'), 'listening');
-  const smtpUrl = `smtp://127.0.0.1:${(smtp.server.address() as AddressInfo).port}`;
-  const { EMAIL: send } = openChannels({ smtpUrl, mailFrom: 'jointly@example.org' });
-  const letter = { type: 'tasks.waiting', language: 'en', subject: '', text: 'Seed', short: 'Seed', parts: {} };
-  const failure = (await send!('hawi@example.org', 'message_1', letter).catch((error: unknown) => error)) as Error;
-  await new Promise<void>((done) => smtp.close(() => done()));
-  expect([failure instanceof AddressRefused, failure.message]).toEqual([isWrong, expect.stringContaining(words)]);
-});
+])(
+  'If a mail server answers %s with "%s %s", the error is AddressRefused: %s',
+  async (step, responseCode, words, isWrong) => {
+    const refuse = (_address: unknown, _session: unknown, done: (error: Error) => void) =>
+      done(Object.assign(new Error(words), { responseCode }));
+    const smtp = new SMTPServer({
+      authOptional: true,
+      disabledCommands: ['STARTTLS'],
+      closeTimeout: 50,
+      [step]: refuse,
+    });
+    await once(smtp.listen(0, '127.0.0.1'), 'listening');
+    const smtpUrl = `smtp://127.0.0.1:${(smtp.server.address() as AddressInfo).port}`;
+    const { EMAIL: send } = openChannels({ smtpUrl, mailFrom: 'jointly@example.org' });
+    const letter = { type: 'tasks.waiting', language: 'en', subject: '', text: 'Seed', short: 'Seed', parts: {} };
+    const failure = (await send!('hawi@example.org', 'message_1', letter).catch((error: unknown) => error)) as Error;
+    await new Promise<void>((done) => smtp.close(() => done()));
+    expect([failure instanceof AddressRefused, failure.message]).toEqual([isWrong, expect.stringContaining(words)]);
+  },
+);

@@ -9,17 +9,17 @@ it.each([
   [`${'a'.repeat(152)}€${'a'.repeat(152)}`, 3],
   ['ሀ'.repeat(70), 1],
   [`ê${'a'.repeat(134)}`, 3],
-])('An operator charges for the segments of text %#', (text, segments) => {
+])('segmentsOf counts the SMS segments of text %#', (text, segments) => {
   expect(segmentsOf(text)).toBe(segments);
 });
 
-it('French and Spanish keep the accents that GSM-7 has, and lose the others', () => {
+it('inGsm keeps the French and Spanish accents that GSM-7 has, and replaces the others', () => {
   expect(inGsm('Reçu\u00a0: 1\u202f200 – l’œuf « prêt » à côté… ¿Mañana? Está')).toBe(
     'Recu : 1 200 - l\'oeuf "pret" à coté... ¿Mañana? Esta',
   );
 });
 
-it('A text in another script stays as it is', () => {
+it('inGsm replaces no accents in a text that also has Ethiopic letters', () => {
   expect(inGsm('ሰላም, Inés Núñez’s')).toBe('ሰላም, Inés Núñez’s');
 });
 

@@ -21,7 +21,7 @@ describe('A paper of several photos', () => {
     expect(found).toEqual(Array.from({ length: 11 }, (_, index) => `${index + 1}`));
   });
 
-  it.each(Object.entries(heldUpright))('shows a photo upright if the phone was held so: %s', (_order, exif) => {
+  it.each(Object.entries(heldUpright))('rotates a photo by its EXIF orientation: %s', (_order, exif) => {
     const pdf = joinedPaper([photo(exif), photo()]).toString('latin1');
     expect(pdf.match(/Rotate \d+/g)).toEqual(['Rotate 90', 'Rotate 0']);
   });
@@ -32,11 +32,11 @@ describe('A paper of several photos', () => {
       expect(() => joinedPaper([photo(), other])).toThrow('File 2 is not a JPEG photo.');
   });
 
-  it('is refused above the limit', () => {
+  it('is refused if it has more than maxPhotos photos', () => {
     expect(() => joinedPaper(Array.from({ length: maxPhotos + 1 }, () => photo()))).toThrow(UnsupportedPaper);
   });
 });
 
-it('A paper of one file stays as it is', () => {
+it('joinedPaper returns a single photo unchanged, and makes no PDF', () => {
   expect(joinedPaper([photo()])).toEqual(photo());
 });

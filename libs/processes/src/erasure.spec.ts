@@ -2,7 +2,7 @@ import type { RecordedEvent } from '@jointly/kernel';
 import { EntryCorrected, EntryErased } from '@jointly/domain';
 import { erasure } from '.';
 
-it('the keys of whoever was erased are destroyed, and of nobody else', async () => {
+it('The erasure process destroys a person’s key on an erasure event, and ignores other events', async () => {
   const destroyed: string[] = [];
   const process = erasure((association, subject) => destroyed.push(`${association} ${subject}`));
   for (const [type, subjectId] of [

@@ -9,7 +9,7 @@ afterEach(() => runs.stop());
 afterAll(() => runs.remove());
 
 describe('a process manager that meets a fault', () => {
-  it('waits out an overload and a lost answer', async () => {
+  it('retries after Overloaded and OutcomeUnknown, and applies each command once', async () => {
     const fair = market();
     const troubles = [new Overloaded(1), new OutcomeUnknown('s' as never, 'lost'), new Overloaded(1)];
     const flaky = toPurses(fair, (dispatch) => async (request) => {
@@ -46,7 +46,7 @@ describe('a process manager that meets a fault', () => {
     expect(running.status()).toMatchObject([{ state: 'parked', position: await fair.store.head() }]);
   });
 
-  it('whose command is refused says why, and holds back that stream alone', async () => {
+  it('parks only the stream whose command is refused, and reports the reason', async () => {
     const fair = market();
     await fair.sell('a', 'torn');
     await fair.sell('b');
@@ -87,7 +87,7 @@ describe('a process manager that meets a fault', () => {
     expect([await fair.coins('mended'), await fair.coins('d')]).toEqual([2, 1]);
   });
 
-  it('starts over where its file is damaged', async () => {
+  it('processes the log from its start if its database file is damaged', async () => {
     const fair = market();
     const path = newPath();
     writeFileSync(path, 'not a database'.repeat(1_000));
@@ -96,7 +96,7 @@ describe('a process manager that meets a fault', () => {
     expect(await fair.coins('a')).toBe(1);
   });
 
-  it('does again what a restored log has lost', async () => {
+  it('sends its commands again if a restored log has lost their events', async () => {
     const path = newPath();
     const lost = market();
     await lost.sell('a', 'b');

@@ -30,7 +30,7 @@ describe('a process manager', () => {
     });
   });
 
-  it('keeps the order of the log', async () => {
+  it('sends its commands in the order of the log', async () => {
     const fair = market();
     const asked: unknown[] = [];
     const noting = toPurses(fair, (dispatch) => (request) => (asked.push(request.data['purse']), dispatch(request)));
@@ -94,7 +94,7 @@ describe('a process manager', () => {
     expect(seen.sort()).toEqual(['new: Sold', 'new: StallOpened', 'old: Sold', 'old: StallOpened']);
   });
 
-  it('passes what it ignores without handling it', async () => {
+  it('advances its checkpoint past ignored events without handling them', async () => {
     const fair = market();
     const seen: string[] = [];
     const handle = ({ type }: { readonly type: string }): void => void seen.push(type);

@@ -49,8 +49,8 @@ const ended = async ({ log }: ReturnType<typeof market>) =>
     .filter(({ type }) => type === 'StallEnded')
     .map(({ data, recordedAt }) => `${data['name'] as string} at ${recordedAt.slice(0, 10)}`);
 
-describe('deadlines', () => {
-  it('are recorded at their due times, in their order across streams, as time is moved on', async () => {
+describe('The timers for deadlines', () => {
+  it('record deadlines at their due times, in order across streams, as the clock advances', async () => {
     const { fair, ...room } = await running();
     await fair.open('a', { third: '2026-05-20', first: '2026-05-03' });
     await fair.open('b', { second: '2026-05-10', fourth: '2026-06-01' });
@@ -59,7 +59,7 @@ describe('deadlines', () => {
     expect(fair.clock.now()).toBe(instant('2026-05-25'));
   });
 
-  it('are recorded only after the consequences of earlier deadlines', async () => {
+  it('record a deadline only after the consequences of earlier deadlines', async () => {
     const { fair, ...room } = await running();
     await fair.open('a', { first: '2026-05-03', second: '2026-05-10' });
     await advance(fair.clock, instant('2026-05-25'), room);
@@ -67,7 +67,7 @@ describe('deadlines', () => {
     expect(recorded.slice(1)).toEqual(['StallEnded 05-03', 'Credited 05-03', 'StallEnded 05-10', 'Credited 05-10']);
   });
 
-  it('stay known over a restart, and those that passed meanwhile are recorded at once', async () => {
+  it('survive a restart, and record at once the deadlines that passed meanwhile', async () => {
     const fair = market();
     const path = newPath();
     const first = await running(fair, {}, path);
@@ -83,7 +83,7 @@ describe('deadlines', () => {
     expect(second.timers.next()).toMatchObject({ name: 'second' });
   });
 
-  it('of one stream use one timer, for the earliest of them', async () => {
+  it('keep one row for each stream, for its earliest deadline', async () => {
     const path = newPath();
     const { fair, ...room } = await running(market(), {}, path);
     await fair.open('a', { third: '2026-05-20', first: '2026-05-03', second: '2026-05-10' });
@@ -99,7 +99,7 @@ describe('deadlines', () => {
     expect(waiting()).toEqual(['second']);
   });
 
-  it('that were moved do not fire at their old time', async () => {
+  it('do not fire at the old time of a deadline that was moved', async () => {
     const { fair, ...room } = await running();
     await fair.open('a', { closing: '2026-05-03' });
     await fair.open('a', { closing: '2026-06-03' });
@@ -108,7 +108,7 @@ describe('deadlines', () => {
     expect(room.timers.next()).toMatchObject({ due: instant('2026-06-03') });
   });
 
-  it('are looked up in a state that is no older than the event that set them', async () => {
+  it('load a stream at least up to the event that set its deadline', async () => {
     const fair = market();
     const executor = fair.node();
     const asked: number[] = [];
@@ -121,7 +121,7 @@ describe('deadlines', () => {
     expect(Math.max(...asked)).toBe(1);
   });
 
-  it('fired twice are recorded once', async () => {
+  it('record a deadline once, even if they fire several times at once', async () => {
     const { fair, timers, processes } = await running();
     await fair.open('a', { closing: '2026-05-03' });
     await processes.settled();
@@ -134,7 +134,7 @@ describe('deadlines', () => {
   it.each([
     ['an overload', new Overloaded(1)],
     ['a log that is away', new LogUnreachable('it is down')],
-  ])('are retried after %s', async (_, trouble) => {
+  ])('retry a deadline after %s', async (_, trouble) => {
     const fair = market();
     const executor = fair.node();
     let troubles = 2;
@@ -149,7 +149,7 @@ describe('deadlines', () => {
     expect(room.faults).toEqual([]);
   });
 
-  it('that a stream does not record are reported, and hold up no other stream', async () => {
+  it('report a deadline that its stream does not record, and go on with other streams', async () => {
     const fair = market();
     const executor = fair.node();
     const tick = (stream: Parameters<typeof executor.recordDueDeadlines>[0]) =>
@@ -162,7 +162,7 @@ describe('deadlines', () => {
     expect(await ended(fair)).toEqual(['closing at 2026-05-03']);
   });
 
-  it('that fail are reported, hold up no other stream, and are tried again when their stream moves', async () => {
+  it('report a failing deadline, go on with other streams, and retry at the stream’s next event', async () => {
     const fair = market();
     const executor = fair.node();
     let broken = true;
@@ -180,7 +180,7 @@ describe('deadlines', () => {
     expect(await ended(fair)).toEqual(['closing at 2026-05-03', 'early at 2026-05-04', 'late at 2026-05-04']);
   });
 
-  it('fire by themselves where the clock moves by itself', async () => {
+  it('fire without being called when they run on the wall clock', async () => {
     const fair = market();
     const executor = fair.node();
     const woken: string[] = [];

@@ -29,25 +29,25 @@ async function indexedAt(feed: FixtureLog, directory: string, projections: reado
   return [...seen.values()];
 }
 
-describe('On a long log', () => {
-  it('a first start makes the indexes just before it reaches the end', async () => {
+describe('Indexes of read models on a long log', () => {
+  it('are created just before the first start reaches the end of the log', async () => {
     expect(await indexedAt(logOf(numbers(30)), temporaryDirectory(), [ledger], 30n)).toEqual([false, false, true]);
   });
 
-  it('the next start makes them if the first one was interrupted', async () => {
+  it('are created by the next start if the first one was interrupted', async () => {
     const [log, directory] = [logOf(numbers(40)), temporaryDirectory()];
     expect(await indexedAt(log, directory, [ledger], 20n)).toEqual([false, false]);
     await foldAll(log, directory, [ledger]);
     expect(hasIndex(directory, ledger)).toBe(true);
   });
 
-  it('a read model that is made again beside others keeps its indexes, so that it never holds them up', async () => {
+  it('exist from the beginning for a read model that is rebuilt beside running ones', async () => {
     const [log, directory] = [logOf(numbers(100)), temporaryDirectory()];
     await foldAll(log, directory, [totals]);
     expect(await indexedAt(log, directory, [totals, ledger], 100n)).not.toContain(false);
   });
 
-  it('a table gets its indexes as soon as the fold searches it', async () => {
+  it('are created early for a table as soon as the fold searches it', async () => {
     const amending = defineProjection({
       ...ledger,
       fold({ data }: Recorded<Counted>, { entries }) {

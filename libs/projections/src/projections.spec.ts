@@ -78,7 +78,7 @@ describe('A projection', () => {
     for (const projection of projections) expect(contents(apart, projection)).toEqual(contents(together, projection));
   });
 
-  it('is live as soon as there is nothing more to fold', async () => {
+  it('has the state "running" as soon as it has reached the end of the log', async () => {
     const directory = temporaryDirectory();
     const log = logOf([1, 2]);
     await foldAll(log, directory, projections);
@@ -113,7 +113,7 @@ describe('A projection', () => {
   });
 });
 
-describe('Exactly once', () => {
+describe('Folding each event exactly once', () => {
   const log = logOf(numbers(24));
 
   it.each(numbers(11))('holds when the projector stops after batch %i and starts again', async (batches) => {

@@ -1,6 +1,6 @@
 import { writtenDay } from './day';
 
-describe('A day that somebody writes', () => {
+describe('writtenDay: a typed date', () => {
   it.each([
     '2027-03-09',
     '2027/3/9',

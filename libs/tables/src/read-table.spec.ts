@@ -6,7 +6,7 @@ import { textOf } from './text-of';
 const rowsIn = async (content: Uint8Array | string) => (await readTable(content)).rows;
 const latin = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 
-describe('A list that somebody brings', () => {
+describe('readTable: an uploaded text table', () => {
   const rows = [
     ['Nom', 'Ville'],
     ['Élan & Fils', 'Thiès'],
@@ -36,7 +36,7 @@ describe('A list that somebody brings', () => {
     expect(await rowsIn(Uint8Array.from([...word, 0x3b, 0x31]))).toEqual([[text, '1']]);
   });
 
-  it.each(['\t', ';', '|', ','])('may part its cells with %j', async (separator) => {
+  it.each(['\t', ';', '|', ','])('may separate its cells with %j', async (separator) => {
     const lines = [`Name${separator}Town`, `"Ada${separator} ""Ltd"""${separator}Wenchi`];
     for (const end of ['\n', '\r\n', '\r'])
       expect(await rowsIn(lines.join(end))).toEqual([
@@ -45,7 +45,7 @@ describe('A list that somebody brings', () => {
       ]);
   });
 
-  it('may have commas in every figure, and columns set with spaces', async () => {
+  it('may have commas in every figure, or columns that are aligned with spaces', async () => {
     expect(await rowsIn('Tag;Betrag\n1.2.2026;12,50\n2.2.2026;3,10')).toMatchObject([{}, ['1.2.2026', '12,50'], {}]);
     const spaced = 'Day       Out        In\n1 Feb                1,250.00\n2 Feb     10.00\n';
     expect(await rowsIn(spaced)).toEqual([
@@ -63,7 +63,7 @@ describe('A list that somebody brings', () => {
     ]);
   });
 
-  it('loses no row to a quote that nothing closes', async () => {
+  it('keeps all rows after an unclosed quote', async () => {
     expect(await rowsIn('a,b\n"12" pipe,c\nd,e')).toEqual([
       ['a', 'b'],
       ['"12" pipe', 'c'],
@@ -100,7 +100,7 @@ describe('A workbook', () => {
     expect((await textOf(latin('é;1'))).text).toBe('é;1');
   });
 
-  it('is refused where it unpacks to more than is read, before it is unpacked', async () => {
+  it('is refused as TOO_LARGE before unpacking if it would unpack to more than 100 MB', async () => {
     const packed = workbook(['<row r="1"/>'], { 'xl/more.xml': new Uint8Array(101 * 2 ** 20) });
     expect(packed.length).toBeLessThan(2 ** 20);
     await expect(readTable(packed)).rejects.toMatchObject({ reason: 'TOO_LARGE' });
@@ -111,7 +111,7 @@ describe('A workbook', () => {
     await expect(readTable(workbook([sheet]))).rejects.toMatchObject({ reason: 'TOO_MANY_CELLS' });
   });
 
-  it('is read if a far cell has only a format', async () => {
+  it('is read if a distant cell has a format but no value', async () => {
     const sheet = '<row r="1"><c r="A1"><v>1</v></c></row><row r="90000"><c r="XFD90000" s="1"/></row>';
     expect(await rowsIn(workbook([sheet]))).toEqual([[1]]);
   });
@@ -144,7 +144,7 @@ describe('A workbook', () => {
     });
   });
 
-  it('is read if a telephone number has the format of a day', async () => {
+  it('gives "###" for a telephone number in a cell that is formatted as a date', async () => {
     const sheet = '<row r="1"><c r="A1" s="1"><v>251911223344</v></c></row>';
     expect(await rowsIn(workbook([sheet]))).toEqual([['###']]);
   });

@@ -6,7 +6,7 @@ import { typedFigure, type TypedFigure } from './typed-figure';
 const read = (language: Language, of: string, decimals: number, text: string): TypedFigure =>
   typedFigure(text, { language, decimals, of: /^[A-Z]{3}$/.test(of) ? { currency: of } : { unit: of } });
 
-describe('A figure that somebody types', () => {
+describe('typedFigure: a typed number', () => {
   it.each([
     ['en', 'bags', 0, '3.400', '3400'],
     ['en', 'l', 3, '3,400', '3400'],
@@ -24,7 +24,7 @@ describe('A figure that somebody types', () => {
     ['am-ET', 'ETB', 2, '3,400', '3400'],
     ['tr', 'TRY', 2, '3.400', '3400'],
     [undefined, 'kg', 3, '007', '7'],
-  ] as const)('is clear: %s, %s with %d decimals, %j', (language, of, decimals, text, value) => {
+  ] as const)('is parsed if it is unambiguous: %s, %s with %d decimals, %j', (language, of, decimals, text, value) => {
     expect(read(language, of, decimals, text)).toEqual({ value });
   });
 
@@ -80,7 +80,7 @@ describe('A figure that somebody types', () => {
   });
 });
 
-it('reads "3.600" bags as thousands and "1,508.000 JD" as dinars, and asks about "2.000" kg', () => {
+it('typedFigure reads "3.600" bags as 3600 and "1,508.000 JD" as 1508, and asks about "2.000" kg', () => {
   expect(typedFigure('3.600', { of: { unit: 'bag' }, language: 'en' })).toEqual({ value: '3600' });
   expect(typedFigure('2.000', { of: { unit: 'kg' }, language: 'en' })).toEqual({ either: ['2000', '2'] });
   expect(typedFigure('1,508.000 JD', { of: { currency: 'JOD' }, decimals: 3, language: 'en' })).toEqual({

@@ -48,7 +48,7 @@ describe('The command line as a client of the server', () => {
     expect(asked.map(({ headers }) => headers['jointly-at-least'])).toEqual([undefined, 'seen-1']);
   });
 
-  it('tells a refusal with the server’s own sentence and code', async () => {
+  it('throws Refused with the server’s message and code', async () => {
     answers.push({ data: { registerDemand: refused } });
     await expect(client.mutate('registerDemand', {})).rejects.toThrow(
       new Refused('registerDemand', refused.userErrors),
@@ -62,7 +62,7 @@ describe('The command line as a client of the server', () => {
     await expect(client.query('{ now }')).rejects.toThrow('Not yours. (FORBIDDEN)');
   });
 
-  it('says how far a server is that still prepares its data', async () => {
+  it('reports the percentage while the server still builds its read models', async () => {
     const preparing = (percent: number) => ({
       errors: [{ message: 'Wait.', extensions: { code: 'PROJECTION_BEHIND', percent } }],
     });
@@ -72,7 +72,7 @@ describe('The command line as a client of the server', () => {
     );
   });
 
-  it('names the server that does not take its token: it may be another one than was meant', async () => {
+  it('names the server’s URL if the token is refused', async () => {
     answers.push({ errors: [{ message: 'Get a new one.', extensions: { code: 'UNAUTHENTICATED' } }] });
     await expect(client.query('{ now }')).rejects.toThrow(
       `${url} does not take the token. Get a new one. (UNAUTHENTICATED)`,
@@ -89,7 +89,7 @@ describe('The command line as a client of the server', () => {
     await new Promise((closed) => proxy.close(closed));
   });
 
-  it('says where it looked when there is no server', async () => {
+  it('names the URL and the error code if the connection is refused', async () => {
     const gone = createServer();
     await new Promise<void>((listening) => gone.listen(0, '127.0.0.1', listening));
     const nowhere = `http://127.0.0.1:${(gone.address() as AddressInfo).port}`;

@@ -135,7 +135,7 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     expect(await books()).toMatchObject({ owed: [0, 206.44, 0, 116.19], kept: '1 of 1' });
   });
 
-  await auditedStep('keeps what a dispute decided through a credit note, and after that note is voided', async () => {
+  await auditedStep('keeps a dispute’s outcome when a credit note is recorded and then voided', async () => {
     const mediators = [];
     for (const name of ['university', 'chamber'])
       mediators.push(await giveRole(server, village, name, { role: 'MEDIATOR' }));

@@ -128,7 +128,7 @@ describe('bad input about shared assets', () => {
     expect((await village.by.coordinator.does('requestBooking', paper, 'bookingId')).bookingId).toBeNull();
   });
 
-  it('with a key that was used for another slot is refused, and books the first once', async () => {
+  it('with an idempotency key that was used for another slot is refused, and the first booking stays', async () => {
     const { by } = village.members[0]!;
     const mine = wish({ ...slot(7, '14:00', '15:00'), idempotencyKey: 'one-hour' });
     const first = await by.does('requestBooking', mine, 'bookingId');
@@ -149,7 +149,7 @@ describe('bad input about shared assets', () => {
     expect(await treasurer.isRefused('proposeDistribution', { actionId: assetId })).toBe('NOTHING_TO_SHARE_OF');
   });
 
-  describe('in questions', () => {
+  describe('in queries', () => {
     const reason = async (selection: string) => {
       const { by } = village.members[0]!;
       const { body } = await by.send(ofAsset(selection), { id: assetId });
@@ -183,7 +183,7 @@ describe('bad input about shared assets', () => {
       expect(await reason(selection)).toMatchObject({ code: 'BAD_USER_INPUT', field });
     });
 
-    it('is bounded: a document that asks for too much is refused before it runs', async () => {
+    it('is refused before it runs if the query asks for too many fields', async () => {
       const much = `query { sharedAssets(first: 100) { nodes { bookings(first: 100) { nodes { id } } } } }`;
       const { status, body } = await village.by.coordinator.send(much);
       expect([status, body.errors[0].extensions.code]).toEqual([400, 'GRAPHQL_VALIDATION_FAILED']);

@@ -3,7 +3,7 @@ import { afterTest, step } from '../../harness/story';
 import { found, type Village } from '../../scenes/village';
 import { local, ofAsset, pressInService, slot } from '../../scenes/workshop';
 
-test('an hour that many want', async () => {
+test('A time slot that many members want to book', async () => {
   const clients = 30;
   let winner: Village['members'][number];
   let bookingId: string;

@@ -32,7 +32,7 @@ test('a custodian’s late entry from paper', async () => {
       ({ status }) => status === 'NO_SHOW',
     );
 
-  await step('makes a use of what looked like a no-show, billed as any other and without a fee', async () => {
+  await step('turns a no-show into a use, which is billed as usual and without the fee', async () => {
     const { inspector } = village.by;
     const bookingId = await books(0, 6, '09:00', '11:00');
     await moveClock(server, '2026-01-06T14:00:00.000Z');

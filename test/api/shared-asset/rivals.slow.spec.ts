@@ -20,7 +20,7 @@ test('members who share an asset and compete', async () => {
     return (await by.ask(ofAsset(selection), { id })).sharedAsset;
   };
 
-  await step('are never judged by a custodian from their own firm', async () => {
+  await step('can’t approve, hand over or take back a booking of a firm that they act for', async () => {
     const { coordinator, inspector } = village.by;
     const [first, second] = village.members;
     const assetId = await pressInService(village, { approval: 'REQUIRED' });
@@ -81,7 +81,7 @@ test('members who share an asset and compete', async () => {
     ]);
   });
 
-  await step('can’t tell each other’s use from the meter', async () => {
+  await step('can’t read the meter, which would reveal each other’s use', async () => {
     const { coordinator, inspector } = village.by;
     const metered = { ...press(village, await personOf(inspector)), meterUnit: 'kg' };
     const { assetId } = await coordinator.does('registerAsset', metered, 'assetId');

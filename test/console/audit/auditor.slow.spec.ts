@@ -78,7 +78,7 @@ beforeAll(async () => {
 afterAll(() => server?.discard());
 
 test('An auditor', async () => {
-  await step('is invited and approved, and signing in is not recorded as a look', async () => {
+  await step('is invited and approved, and signing in is not logged as reading the records', async () => {
     await open(coordinator, 'audit/auditors/new');
     await send(coordinator, 'Invite auditor', {
       Name: 'Selam',
@@ -127,21 +127,24 @@ test('An auditor', async () => {
     ]);
   });
 
-  await step('sees a purchase, books and indicators at a past event, and what the next one changed', async () => {
-    await open(auditor, `audit/replay?of=${purchaseId}&day=2026-01-06`);
-    expect(await text(auditor)).toContain('Phase committing');
-    await follow(auditor, 'Next event');
-    expect(await text(auditor)).toMatch(/Presser 0 committed to 300 kg.*What it changed.*Orders.*Presser 0, 300 kg/);
-    for (const [of, figure] of [
-      ['books', 'To receive 48,000.00 ETB'],
-      ['indicators', '12,000.00'],
-    ] as const) {
-      await open(auditor, `audit/replay?of=${of}&day=2026-01-06`);
-      expect(await text(auditor)).not.toContain(figure);
-      await open(auditor, `audit/replay?of=${of}&day=2026-02-11`);
-      expect(await text(auditor)).toContain(figure);
-    }
-  });
+  await step(
+    'replays a purchase, the books and the indicators to a past day, and steps to the next event',
+    async () => {
+      await open(auditor, `audit/replay?of=${purchaseId}&day=2026-01-06`);
+      expect(await text(auditor)).toContain('Phase committing');
+      await follow(auditor, 'Next event');
+      expect(await text(auditor)).toMatch(/Presser 0 committed to 300 kg.*What it changed.*Orders.*Presser 0, 300 kg/);
+      for (const [of, figure] of [
+        ['books', 'To receive 48,000.00 ETB'],
+        ['indicators', '12,000.00'],
+      ] as const) {
+        await open(auditor, `audit/replay?of=${of}&day=2026-01-06`);
+        expect(await text(auditor)).not.toContain(figure);
+        await open(auditor, `audit/replay?of=${of}&day=2026-02-11`);
+        expect(await text(auditor)).toContain(figure);
+      }
+    },
+  );
 
   await step('gets nothing from outside the period of a permit, and a member gets nothing at all', async () => {
     const scope = { purpose: 'Loan', end: '2026-01-10T00:00:00Z' };

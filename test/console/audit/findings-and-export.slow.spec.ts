@@ -158,19 +158,22 @@ test('Three purchases of 99,000 under a limit of 100,000, two of them with a tri
     expect(await village.by.treasurer.isRefused('answerFinding', note)).toBe('NOT_FOUND');
   });
 
-  await step('an export under a permit hides other purchases and names, and records each look', async () => {
-    const lines = (await (await exportFor('dawit@bank')).text())
-      .trim()
-      .split('\n')
-      .map((line) => JSON.parse(line));
-    const typesIn = (id: string) =>
-      new Set(lines.filter(({ subject }) => subject?.endsWith(id)).map(({ type }) => type));
-    expect(typesIn(ids[0]!)).toContain('AwardApproved');
-    expect([...typesIn(ids[1]!)]).toEqual(['jointly.hidden']);
-    expect(lines.filter(({ type }) => /^jointly\.(opened|shown)/.test(type))).toEqual([]);
-    const views = lines.filter(({ type }) => type === 'LogInspected').map(({ data }) => data[1].data.view);
-    expect(views).toEqual(expect.arrayContaining(['FINDINGS', 'REPORT', 'EXPORT']));
-  });
+  await step(
+    'an export under a limited permit hides other purchases and names, and each access is logged',
+    async () => {
+      const lines = (await (await exportFor('dawit@bank')).text())
+        .trim()
+        .split('\n')
+        .map((line) => JSON.parse(line));
+      const typesIn = (id: string) =>
+        new Set(lines.filter(({ subject }) => subject?.endsWith(id)).map(({ type }) => type));
+      expect(typesIn(ids[0]!)).toContain('AwardApproved');
+      expect([...typesIn(ids[1]!)]).toEqual(['jointly.hidden']);
+      expect(lines.filter(({ type }) => /^jointly\.(opened|shown)/.test(type))).toEqual([]);
+      const views = lines.filter(({ type }) => type === 'LogInspected').map(({ data }) => data[1].data.view);
+      expect(views).toEqual(expect.arrayContaining(['FINDINGS', 'REPORT', 'EXPORT']));
+    },
+  );
 
   if (!hasBrowser('the offline verifier')) return;
   await step('The offline verifier', async () => {

@@ -54,12 +54,12 @@ test('A bank’s loan to shoemakers, in the pages of two officers of their conso
     expect(await shoemaker.getByRole('row').filter({ hasText: 'Due 31 Dec' }).innerText()).toContain('33,333.');
   });
 
-  await step('can’t be lent by a member without an office', async () => {
+  await step('has a money page that answers 403 to a member without an office', async () => {
     const answer = await shoemaker.goto(`${company}/money`);
     expect(answer!.status()).toBe(403);
   });
 
-  await step('is paid back', async () => {
+  await step('is repaid by its first instalment, which leaves two instalments due', async () => {
     await chair.goto(`${company}/money`);
     await chair.getByRole('link', { name: 'To receive' }).click();
     expect(await chair.getByText(/^Due /).allInnerTexts()).toEqual(['Due 31 Oct', 'Due 30 Nov', 'Due 31 Dec']);

@@ -31,7 +31,7 @@ test('A meeting', async () => {
     });
   const elect = () => ({ subject: 'ELECT', personId: village.members[0]!.personId, office: 'CHAIR' });
 
-  await step('takes votes from phones and by proxy, and says why a motion passed', async () => {
+  await step('takes votes from members’ phones, also by proxy, and explains the result', async () => {
     const [voter, second, third] = members as [Page, Page, Page];
     const expelled = { subject: 'EXCLUDE', enterpriseId: village.members[3]!.enterpriseId };
     await call({ agenda: [elect(), expelled] }, '2026-02-02');
@@ -82,80 +82,83 @@ test('A meeting', async () => {
     await coordinator.getByText('Needed: 1/2, which is 2 (art. 7).').waitFor();
   });
 
-  await step('is called by its chair, counted by tellers, checked by a second person, and minuted', async () => {
-    const [chair] = members as [Page];
-    await coordinator.goto(`${server.url}/village/consortia/${consortiumId}`);
-    expect(await flawsOf(coordinator)).toEqual([]);
-    await coordinator.getByRole('link', { name: 'Call a meeting' }).click();
-    const calling = await withScript(coordinator);
-    const candidates = calling.locator('details', { hasText: 'Candidates for treasurer' });
-    await candidates.locator('summary').click();
-    for (const name of ['Presser 1', 'Presser 2']) await candidates.getByLabel(`Delegate of ${name}`).check();
-    await calling.getByLabel('Dissolve the consortium').check();
-    await calling.getByLabel('Question 1', { exact: true }).fill('Shall we open on Sundays?');
-    const amendment = calling.locator('.unfolds', { hasText: 'Change the statutes' });
-    await amendment.getByRole('checkbox').check();
-    await amendment.getByRole('textbox').fill('14');
-    await calling.getByLabel('Title and place').fill('Second meeting');
-    await calling.getByLabel('In the room, counted by tellers').check();
-    await calling.getByLabel('Begins').fill('2026-02-04T11:00');
-    await calling.getByLabel('Ends').fill('2026-02-20T13:00');
-    expect(await flawsOf(calling)).toEqual([]);
-    await calling.getByRole('button', { name: 'Call meeting' }).click();
-    await calling.getByRole('alert').getByText('7 days before it begins').waitFor();
-    await amendment.getByRole('checkbox').uncheck();
-    await calling.getByLabel('Begins').fill('2026-02-20T11:00');
-    await calling.getByRole('button', { name: 'Call meeting' }).click();
-    await calling.getByRole('link', { name: 'Second meeting' }).waitFor();
+  await step(
+    'is called by its chair, counted by tellers, checked by a second person, and has printed minutes',
+    async () => {
+      const [chair] = members as [Page];
+      await coordinator.goto(`${server.url}/village/consortia/${consortiumId}`);
+      expect(await flawsOf(coordinator)).toEqual([]);
+      await coordinator.getByRole('link', { name: 'Call a meeting' }).click();
+      const calling = await withScript(coordinator);
+      const candidates = calling.locator('details', { hasText: 'Candidates for treasurer' });
+      await candidates.locator('summary').click();
+      for (const name of ['Presser 1', 'Presser 2']) await candidates.getByLabel(`Delegate of ${name}`).check();
+      await calling.getByLabel('Dissolve the consortium').check();
+      await calling.getByLabel('Question 1', { exact: true }).fill('Shall we open on Sundays?');
+      const amendment = calling.locator('.unfolds', { hasText: 'Change the statutes' });
+      await amendment.getByRole('checkbox').check();
+      await amendment.getByRole('textbox').fill('14');
+      await calling.getByLabel('Title and place').fill('Second meeting');
+      await calling.getByLabel('In the room, counted by tellers').check();
+      await calling.getByLabel('Begins').fill('2026-02-04T11:00');
+      await calling.getByLabel('Ends').fill('2026-02-20T13:00');
+      expect(await flawsOf(calling)).toEqual([]);
+      await calling.getByRole('button', { name: 'Call meeting' }).click();
+      await calling.getByRole('alert').getByText('7 days before it begins').waitFor();
+      await amendment.getByRole('checkbox').uncheck();
+      await calling.getByLabel('Begins').fill('2026-02-20T11:00');
+      await calling.getByRole('button', { name: 'Call meeting' }).click();
+      await calling.getByRole('link', { name: 'Second meeting' }).waitFor();
 
-    await moveClock(server, '2026-02-20T08:00:00Z');
-    const toDo = coordinator.getByRole('listitem').filter({ hasText: 'Second meeting' }).getByRole('link');
-    await eventually(
-      () => coordinator.goto(`${server.url}/village`).then(() => toDo.count()),
-      (count) => count > 0,
-    );
-    await toDo.click();
-    for (const [question, ...votes] of [
-      ['Shall we dissolve the consortium?', '1', '2', '1'],
-      ['Shall Delegate of Presser 1 be our treasurer?', '4', '0', '0'],
-      ['Shall Delegate of Presser 2 be our treasurer?', '3', '0', '1'],
-      ['Shall we open on Sundays?', '3', '1', '0'],
-    ]) {
-      const form = coordinator.locator('form', { hasText: question! });
+      await moveClock(server, '2026-02-20T08:00:00Z');
+      const toDo = coordinator.getByRole('listitem').filter({ hasText: 'Second meeting' }).getByRole('link');
       await eventually(
-        () => coordinator.reload().then(() => form.count()),
+        () => coordinator.goto(`${server.url}/village`).then(() => toDo.count()),
         (count) => count > 0,
       );
-      for (const [place, name] of ['for', 'against', 'abstained'].entries())
-        await form.getByLabel(name, { exact: true }).fill(votes[place]!);
-      await form.getByLabel('Signed attendance list').setInputFiles(paper);
-      await form.getByRole('button', { name: 'Record count' }).click();
-      await form.waitFor({ state: 'detached' });
-    }
-    expect(await coordinator.getByText('The count is waiting for a second person').count()).toBe(4);
+      await toDo.click();
+      for (const [question, ...votes] of [
+        ['Shall we dissolve the consortium?', '1', '2', '1'],
+        ['Shall Delegate of Presser 1 be our treasurer?', '4', '0', '0'],
+        ['Shall Delegate of Presser 2 be our treasurer?', '3', '0', '1'],
+        ['Shall we open on Sundays?', '3', '1', '0'],
+      ]) {
+        const form = coordinator.locator('form', { hasText: question! });
+        await eventually(
+          () => coordinator.reload().then(() => form.count()),
+          (count) => count > 0,
+        );
+        for (const [place, name] of ['for', 'against', 'abstained'].entries())
+          await form.getByLabel(name, { exact: true }).fill(votes[place]!);
+        await form.getByLabel('Signed attendance list').setInputFiles(paper);
+        await form.getByRole('button', { name: 'Record count' }).click();
+        await form.waitFor({ state: 'detached' });
+      }
+      expect(await coordinator.getByText('The count is waiting for a second person').count()).toBe(4);
 
-    await chair.goto(coordinator.url());
-    for (const count of ['For 1', 'Against 2', 'Abstained 1']) await chair.getByText(count).first().waitFor();
-    for (let count = 0; count < 4; count++)
-      await chair.getByRole('button', { name: 'Approve', exact: true }).first().click();
-    const outcomes = await chair
-      .locator('section', { hasText: /Item \d of 4/ })
-      .locator('header > .badge')
-      .allInnerTexts();
-    expect(outcomes).toEqual(['Not passed', 'Passed', 'Not elected', 'Passed']);
-    expect(await chair.getByRole('link', { name: 'Signed attendance list' }).count()).toBe(4);
+      await chair.goto(coordinator.url());
+      for (const count of ['For 1', 'Against 2', 'Abstained 1']) await chair.getByText(count).first().waitFor();
+      for (let count = 0; count < 4; count++)
+        await chair.getByRole('button', { name: 'Approve', exact: true }).first().click();
+      const outcomes = await chair
+        .locator('section', { hasText: /Item \d of 4/ })
+        .locator('header > .badge')
+        .allInnerTexts();
+      expect(outcomes).toEqual(['Not passed', 'Passed', 'Not elected', 'Passed']);
+      expect(await chair.getByRole('link', { name: 'Signed attendance list' }).count()).toBe(4);
 
-    await coordinator.reload();
-    await coordinator.getByLabel('Signed minutes').setInputFiles(paper);
-    await coordinator.getByRole('button', { name: 'File minutes' }).click();
-    await coordinator.getByRole('link', { name: 'Signed minutes' }).waitFor();
+      await coordinator.reload();
+      await coordinator.getByLabel('Signed minutes').setInputFiles(paper);
+      await coordinator.getByRole('button', { name: 'File minutes' }).click();
+      await coordinator.getByRole('link', { name: 'Signed minutes' }).waitFor();
 
-    await coordinator.getByRole('link', { name: 'Minutes', exact: true }).click();
-    await coordinator.getByText('4 of 4 present, 1 for, 2 against, 1 abstained').waitFor();
-    await coordinator.getByText('Shall we open on Sundays?').waitFor();
-    await coordinator.getByText('REOP plc, ET-REOP').waitFor();
-    await isOnOnePage(coordinator);
-  });
+      await coordinator.getByRole('link', { name: 'Minutes', exact: true }).click();
+      await coordinator.getByText('4 of 4 present, 1 for, 2 against, 1 abstained').waitFor();
+      await coordinator.getByText('Shall we open on Sundays?').waitFor();
+      await coordinator.getByText('REOP plc, ET-REOP').waitFor();
+      await isOnOnePage(coordinator);
+    },
+  );
 
   await step('is not needed for spending that the statutes leave to the chair', async () => {
     const [chair] = members as [Page];

@@ -31,7 +31,7 @@ test('People open all pages and send all forms, on the data of a release', async
       ['an auditor of a period', permit({ start: '2026-01-01T00:00:00Z' })],
       ['a mediator', { role: 'MEDIATOR' }],
     ] as const)
-      await step(`says so to ${who}, and shows no empty list or download`, async () => {
+      await step(`answers 403 to ${who}, instead of an empty list or download`, async () => {
         const open = await appoint(who, role);
         for (const path of ['/reop/money', '/reop/money?download=csv', '/reop/people/suppliers']) {
           const page = await open(path);
@@ -45,7 +45,7 @@ test('People open all pages and send all forms, on the data of a release', async
         expect([...pages].filter(([, { status }]) => status >= 500).map(([path]) => path)).toEqual([]);
       });
 
-    await step('shows them to an auditor whose permit has no limits', async () => {
+    await step('shows the accounts to an auditor whose permit has no limits', async () => {
       const open = await appoint('an auditor of everything', permit({}));
       const home = await (await open('/reop')).text();
       expect(home).not.toContain('You see only what your audit permit covers');
@@ -65,7 +65,7 @@ test('People open all pages and send all forms, on the data of a release', async
     ] as [string, string][];
     const forms = new Map<string, Form & { readonly open: Browsing }>();
 
-    await step('are neither withheld nor broken', async () => {
+    await step('never answer 403 or a server error', async () => {
       const failed: string[] = [];
       const countsByRole = new Map(
         ['coordinator', 'treasurer', 'member-1'].map((role) => [role, new Map<string, number>()]),

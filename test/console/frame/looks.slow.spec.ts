@@ -38,7 +38,7 @@ describeInBrowser('The console', () => {
       .split(';')[0]!;
   };
 
-  it('takes 20 KB at most at the first visit, all that belongs to the page included', async () => {
+  it('transfers at most 20 KB at the first visit, including all assets', async () => {
     const context = await (await browser()).newContext();
     const page = await context.newPage();
     const sizes: Promise<number>[] = [];
@@ -105,7 +105,7 @@ describeInBrowser('The console', () => {
     expect(await page.locator('.figure b').first().innerText()).toBe('600.00');
   });
 
-  it('asks members at home to give for a campaign, and shows them what they pay and where the money goes', async () => {
+  it('asks a member on its home page to pledge for a campaign, and shows its share and the budget', async () => {
     const { coordinator, approver } = village.by;
     const opening = { clusterId: village.clusterId, title: 'Fair of Quito', purpose: 'To find buyers.' };
     const { campaignId } = await coordinator.does(
@@ -163,7 +163,7 @@ describeInBrowser('The console', () => {
     expect(await page.getByRole('heading', { name: 'Oilseed for spring' }).isVisible()).toBe(true);
   });
 
-  it('keeps no page for the next person once somebody signs out', async () => {
+  it('clears its offline pages when a person signs out', async () => {
     const page = await onPhone(links[2]!);
     await page.evaluate(
       () => (navigator as unknown as { serviceWorker: { ready: Promise<void> } }).serviceWorker.ready,
@@ -177,7 +177,7 @@ describeInBrowser('The console', () => {
     await expect(page.goto(`${server.url}${purchase}`)).rejects.toThrow();
   });
 
-  it('does not take a form that another site sends', async () => {
+  it('answers 403 to a form that is posted from another origin', async () => {
     const cookie = await sessionCookie();
     const send = (origin: string) =>
       fetch(`${server.url}/village/leave`, {
@@ -190,7 +190,7 @@ describeInBrowser('The console', () => {
     expect((await send(server.url)).status).toBe(303);
   });
 
-  it('has a cookie that the API does not accept', async () => {
+  it('has a session cookie that gives 401 at /graphql', async () => {
     const cookie = await sessionCookie();
     const answer = await fetch(`${server.url}/graphql`, {
       method: 'POST',
@@ -200,7 +200,7 @@ describeInBrowser('The console', () => {
     expect(answer.status).toBe(401);
   });
 
-  it('keeps the firm that a delegate of two firms has chosen', async () => {
+  it('keeps the chosen firm from page to page for a person who acts for two', async () => {
     const [delegate, , other] = village.members;
     await appoint(village, delegate!, { enterpriseId: other!.enterpriseId, scopes: ['COMMIT'] });
     const page = await enter(links[0]!);

@@ -68,7 +68,7 @@ describe('The forms under "More actions"', () => {
     await member.getByText('There is nothing more that you can do here now').waitFor();
   });
 
-  it('take rows, and offer people and parts by their names', async () => {
+  it('accept rows of fields, and offer people and grants by name instead of by id', async () => {
     const { coordinator: officer } = village.by;
     const { me } = await officer.ask('{ me { person { id name } } }');
     const { assetId } = await officer.does('registerAsset', press(village, me.person.id), 'assetId');

@@ -13,7 +13,7 @@ describe('A figure that can be read in two ways', () => {
   });
   afterAll(() => server?.discard());
 
-  it('is asked on the page, and nothing is recorded before it is clear', async () => {
+  it('makes the page ask which is meant, and nothing is recorded until it is corrected', async () => {
     const fill = (name: string, value: string) => coordinator.locator(`[name="${name}"]`).fill(value);
     await coordinator.goto(`${server.url}/village/purchases/new?language=fr`);
     await fill('title', 'Graines');

@@ -21,7 +21,7 @@ test('A whole purchase from the console alone', async () => {
   const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${purchase}`);
   const stage = (page: Page) => page.locator('.steps [aria-current]').innerText();
 
-  await step('is opened, and every member says how much', async () => {
+  await step('is opened by a coordinator, and every member requests a quantity', async () => {
     const { coordinator } = staff;
     await coordinator.goto(`${server.url}/village/purchases/new`);
     await send(coordinator, 'Create purchase', {

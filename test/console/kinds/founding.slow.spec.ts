@@ -80,7 +80,7 @@ test('A shared machine and a consortium, from nothing, in the pages of two offic
     await coordinator.getByText('1 EUR = 150 ETB, NBE').waitFor();
   });
 
-  await step('has forms that everybody can use', async () => {
+  await step('has forms without accessibility faults', async () => {
     for (const form of ['equipment/new', 'consortia/new?law=ethiopia_plc']) {
       await coordinator.goto(`${server.url}/village/${form}`);
       for (const folded of await coordinator.locator('main summary').all()) await folded.click();
@@ -88,7 +88,7 @@ test('A shared machine and a consortium, from nothing, in the pages of two offic
     }
   });
 
-  await step('ends with its registration, which also enters it among the enterprises', async () => {
+  await step('registers the consortium, which then appears among the enterprises', async () => {
     await coordinator.goto(company);
     await send(coordinator, 'Found consortium');
     await send(coordinator, 'Record registration', { 'Registration number': 'ET-77' });

@@ -32,7 +32,7 @@ const prices = [millPrices, 'Spices\t\t\t\t\t\t', ...spices].join('\n');
 
 // Each test continues where the one before it ended.
 test('Order rounds in the pages', async () => {
-  await step('a coordinator imports a price list, and answers a question without choosing the file again', async () => {
+  await step('a coordinator imports a price list, and adds a missing tax rate without uploading it again', async () => {
     await open(coordinator, 'rounds');
     await link(coordinator, 'Import a price list').click();
     await coordinator

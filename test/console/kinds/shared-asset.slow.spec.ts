@@ -26,7 +26,7 @@ test('The page of a shared asset', async () => {
   const open = (page: Page, asset = press) => page.goto(`${server.url}/village/equipment/${asset}`);
   const times = (form: Locator, label: string) => form.getByLabel(label).locator('option').allTextContents();
 
-  await step('keeps what a member paid early for its booking, until the booking is given back', async () => {
+  await step('offers no refund of a booking’s prepayment until the booking is released', async () => {
     const { treasurer, cashier } = village.by;
     const { enterpriseId: id, by } = village.members[1]!;
     const request = { assetId: press, enterpriseId: id, ...slot(9, '08:00', '12:00') };
@@ -53,29 +53,32 @@ test('The page of a shared asset', async () => {
     expect((await times(free, 'Until')).at(-1)).toBe('18:00');
   });
 
-  await step('shows a full day, on which a member can wait for a part that another member gives back', async () => {
-    await books(7, '08:00', '18:00');
-    await open(second);
-    const full = second.locator('details', { hasText: 'Fully booked: 8:00 – 18:00' });
-    expect(await full.count()).toBe(1);
-    await send(second, 'Join waiting list');
-    await second.getByText('You are on the waiting list').waitFor();
+  await step(
+    'lets a member join the waitlist of a full day, and confirm a slot that another one releases',
+    async () => {
+      await books(7, '08:00', '18:00');
+      await open(second);
+      const full = second.locator('details', { hasText: 'Fully booked: 8:00 – 18:00' });
+      expect(await full.count()).toBe(1);
+      await send(second, 'Join waiting list');
+      await second.getByText('You are on the waiting list').waitFor();
 
-    await open(first);
-    const booking = first.getByRole('row').filter({ hasText: 'Wednesday' });
-    await booking.locator('summary', { hasText: 'Shorten' }).click();
-    await booking.getByLabel('From').selectOption('10:00');
-    await booking.getByRole('button', { name: 'Shorten booking' }).click();
-    await first.getByText('10:00 – 18:00').first().waitFor();
-    const kept =
-      'query ($id: ID!) { sharedAsset(id: $id) { bookings(first: 9, statuses: [CONFIRMED]) { nodes { purpose } } } }';
-    const { sharedAsset } = await village.members[0]!.by.ask(kept, { id: press });
-    expect(sharedAsset.bookings.nodes).toEqual([{ purpose: 'Sesame' }, { purpose: 'Sesame' }]);
-    await open(second);
-    await send(second, 'Confirm booking');
-    expect(await second.getByText('You are on the waiting list').count()).toBe(0);
-    expect(await flawsOf(first)).toEqual([]);
-  });
+      await open(first);
+      const booking = first.getByRole('row').filter({ hasText: 'Wednesday' });
+      await booking.locator('summary', { hasText: 'Shorten' }).click();
+      await booking.getByLabel('From').selectOption('10:00');
+      await booking.getByRole('button', { name: 'Shorten booking' }).click();
+      await first.getByText('10:00 – 18:00').first().waitFor();
+      const kept =
+        'query ($id: ID!) { sharedAsset(id: $id) { bookings(first: 9, statuses: [CONFIRMED]) { nodes { purpose } } } }';
+      const { sharedAsset } = await village.members[0]!.by.ask(kept, { id: press });
+      expect(sharedAsset.bookings.nodes).toEqual([{ purpose: 'Sesame' }, { purpose: 'Sesame' }]);
+      await open(second);
+      await send(second, 'Confirm booking');
+      expect(await second.getByText('You are on the waiting list').count()).toBe(0);
+      expect(await flawsOf(first)).toEqual([]);
+    },
+  );
 
   await step('lets a coordinator book for a member without a phone, from what the member signed', async () => {
     await open(coordinator);
@@ -116,7 +119,7 @@ test('The page of a shared asset', async () => {
     expect(await eventually(seen, (count) => count === 0)).toBe(0);
   });
 
-  await step('is where a custodian hands it over and takes it back, as the home page says', async () => {
+  await step('lets a custodian record the hand-over and the return from tasks on the home page', async () => {
     const exchange = async (title: string, button: string): Promise<void> => {
       const link = custodian.getByRole('listitem').filter({ hasText: title }).getByRole('link');
       await eventually(

@@ -172,7 +172,7 @@ test('The first day of an association, by two people with their list of members'
     await page.getByText('62 members', { exact: true }).waitFor();
   });
 
-  await step('lets an officer speak for a member with the same sign-in', async () => {
+  await step('makes an officer the contact person of a member, without a second sign-in', async () => {
     await coordinator.goto(`${server.url}/adama/members?q=Late`);
     await coordinator.getByRole('link', { name: 'Late Press' }).click();
     await coordinator.getByText('Add an officer as contact person').click();
@@ -243,7 +243,7 @@ test('The first day of an association, by two people with their list of members'
     await successor.getByRole('link', { name: 'Money' }).first().waitFor();
   });
 
-  await step('finds out at home whose codes ran out, and asks for new ones', async () => {
+  await step('leads to a task on the home page to renew sign-in codes that expired unused', async () => {
     await moveClock(server, '2026-01-11T08:00:00Z');
     const renew = coordinator.getByRole('link', { name: /Make new codes for \d+ people who could not sign in yet/ });
     await eventually(

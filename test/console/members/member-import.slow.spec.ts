@@ -27,7 +27,7 @@ test('A coordinator imports a list of members', async () => {
     await page.getByRole('button', { name: button }).click();
   }
 
-  await step('says what unknown columns contain, and corrects a cell', async () => {
+  await step('assigns meanings to unknown columns, and corrects a cell in the preview', async () => {
     await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Ambo\nSara Alemu;0922;Ambo');
     await page.getByText('No members were found.').waitFor();
     await page.getByLabel('Column A: Kundi contains').selectOption('Business name');

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { found, opening } from '../../scenes/village';
 import { enter } from '../driver';
 
-describe('An agent’s day', () => {
+describe('The page "My day" of an agent', () => {
   let server: SpawnedServer;
   beforeAll(async () => {
     server = await SpawnedServer.here();

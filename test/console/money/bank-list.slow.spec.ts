@@ -46,7 +46,7 @@ test('A bank’s list in the console', async () => {
     await treasurer.getByText('1 entered already').waitFor();
   });
 
-  await step('is asked about where its days can be read in two ways', async () => {
+  await step('makes the page ask which date is meant if its dates are ambiguous', async () => {
     const page = await withScript(treasurer);
     await bring('list.csv', 'Date,Text,Amount\n02/03/2026,PRESSER 1,5.00', page);
     await page.getByRole('button', { name: '3 February' }).click();
@@ -96,7 +96,7 @@ test('A bank’s list in the console', async () => {
     expect(answer.statusCode).toBe(401);
   });
 
-  await step('can be completed by money from before the first entry, which a second person confirms', async () => {
+  await step('is complemented by an opening cash balance, which a second person confirms', async () => {
     await treasurer.goto(`${server.url}/village/money/surplus`);
     await treasurer.getByLabel('Account', { exact: true }).selectOption('Cash');
     await send(treasurer, 'Record extra money', { Amount: '1,000', Reason: 'Opening balance' });
@@ -108,7 +108,7 @@ test('A bank’s list in the console', async () => {
     expect(await flawsOf(treasurer)).toEqual([]);
   });
 
-  await step('can be completed by cash that was taken to the bank, which a second person may refuse', async () => {
+  await step('is complemented by a transfer from cash to the bank, which a second person can reject', async () => {
     await treasurer.goto(`${server.url}/village/money/transfer`);
     await send(treasurer, 'Record a transfer', { Amount: '300', Reason: 'Slip 1' });
     const entry = coordinator.getByRole('row').filter({ hasText: '−300.00 in cash, +300.00 in the bank' });

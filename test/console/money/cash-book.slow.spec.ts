@@ -58,7 +58,7 @@ test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => 
     await billsOf(4);
   });
 
-  await step('sees who owes how much for how long', async () => {
+  await step('sees the members’ debts by age', async () => {
     await moveClock(server, '2026-04-20T08:00:00Z');
     const { by, members } = village;
     [treasurer, coordinator, member] = await signIn(server, village, [by.treasurer, by.coordinator, members[0]!.by]);
@@ -111,7 +111,7 @@ test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => 
     expect(await words(treasurer)).toMatch(/49\.50.*Small difference, no longer owed 0\.30 ETB/);
   });
 
-  await step('enters both amounts of the bank’s paper, and the bill is settled', async () => {
+  await step('records the payment in dollars and in birr, and the approver sees the exchange gain', async () => {
     await open(treasurer, 'money/pay');
     await treasurer.getByRole('row').filter({ hasText: 'U-1' }).getByRole('link', { name: 'Seed Union' }).click();
     expect(await treasurer.getByLabel('Sent to the supplier (USD)').inputValue()).toBe('4.15');

@@ -105,7 +105,7 @@ test('A treasurer who starts to keep the books here', async () => {
     expect(await repeat()).toMatch(/1 of 2 members will be charged/);
   });
 
-  await step('shows a member neither the runs nor another member’s dispute, and refuses an unknown party', async () => {
+  await step('hides dues runs and others’ disputes from a member, and refuses an unknown party', async () => {
     const { by } = village.members[0]!;
     const { duesRuns } = await village.by.treasurer.ask('{ duesRuns { id } }');
     expect(await by.ask('{ duesRuns { id } }')).toEqual({ duesRuns: null });

@@ -55,43 +55,49 @@ test('A member’s record in the pages', async () => {
   const terms = { freight: birr(0), paidAhead: true, waivedForGoodRecord: true };
   const { agreementId } = await agreed(village, millPrices, terms);
 
-  await step('a treasurer is warned that a late entry harms the record, and a receipt corrects it', async () => {
-    const bill = await billed('2026-01-10T00:00:00Z');
-    await on('2026-02-25');
-    await open(treasurer, `money/items/${bill}`);
-    await treasurer.getByLabel('Paid on').fill('2026-02-01');
-    await treasurer.getByRole('button', { name: 'Record payment' }).click();
-    expect(await text(treasurer)).toContain('the member’s record counts this payment from 18 February');
-    await treasurer.getByLabel('Save without a receipt').check();
-    await send(treasurer, 'Record payment');
-    const waiting = await village.by.cashier.ask('{ proposals { id } }');
-    await village.by.cashier.does('decide', verdict(waiting));
-    await open(member, 'money');
-    expect(await text(member)).toContain('counts in the record from 18 February');
+  await step(
+    'a treasurer is warned that a late entry harms the member’s record, and a receipt corrects it',
+    async () => {
+      const bill = await billed('2026-01-10T00:00:00Z');
+      await on('2026-02-25');
+      await open(treasurer, `money/items/${bill}`);
+      await treasurer.getByLabel('Paid on').fill('2026-02-01');
+      await treasurer.getByRole('button', { name: 'Record payment' }).click();
+      expect(await text(treasurer)).toContain('the member’s record counts this payment from 18 February');
+      await treasurer.getByLabel('Save without a receipt').check();
+      await send(treasurer, 'Record payment');
+      const waiting = await village.by.cashier.ask('{ proposals { id } }');
+      await village.by.cashier.does('decide', verdict(waiting));
+      await open(member, 'money');
+      expect(await text(member)).toContain('counts in the record from 18 February');
 
-    await open(treasurer, `money/items/${(await latestPayment()).id}`);
-    await treasurer.getByLabel('Receipt').setInputFiles(paper);
-    await send(treasurer, 'Submit receipt');
-    expect(await text(treasurer)).toContain('A receipt for this payment is waiting for approval.');
-    await open(cashier, 'tasks');
-    expect(await text(cashier)).toContain('Accept this evidence for the payment?');
-    await send(cashier, 'Approve');
-    await open(member, 'money');
-    expect(await text(member)).not.toContain('counts in the record from');
-  });
+      await open(treasurer, `money/items/${(await latestPayment()).id}`);
+      await treasurer.getByLabel('Receipt').setInputFiles(paper);
+      await send(treasurer, 'Submit receipt');
+      expect(await text(treasurer)).toContain('A receipt for this payment is waiting for approval.');
+      await open(cashier, 'tasks');
+      expect(await text(cashier)).toContain('Accept this evidence for the payment?');
+      await send(cashier, 'Approve');
+      await open(member, 'money');
+      expect(await text(member)).not.toContain('counts in the record from');
+    },
+  );
 
-  await step('a bank’s list that is imported late is the evidence of its rows', async () => {
-    await billed('2026-03-01T00:00:00Z');
-    await on('2026-04-20');
-    const list = 'Date;Text;Amount\n2026-03-20;PRESSER 0;500.00';
-    await open(treasurer, 'money/bank');
-    await send(treasurer, 'Match payments', { 'Or paste its rows': list });
-    await treasurer.getByRole('button', { name: /^Enter/ }).click();
-    await village.by.cashier.does('decide', verdict(await village.by.cashier.ask(`{ ${proposals} }`)));
-    const { countedAt, evidence: kept } = await latestPayment();
-    const stored = await (await fetch(`${server.url}${kept.path}`)).text();
-    expect([countedAt, stored.split(/\r?\n/)]).toEqual([null, list.split('\n')]);
-  });
+  await step(
+    'a bank statement that is imported late is stored as evidence, so its payments keep their dates',
+    async () => {
+      await billed('2026-03-01T00:00:00Z');
+      await on('2026-04-20');
+      const list = 'Date;Text;Amount\n2026-03-20;PRESSER 0;500.00';
+      await open(treasurer, 'money/bank');
+      await send(treasurer, 'Match payments', { 'Or paste its rows': list });
+      await treasurer.getByRole('button', { name: /^Enter/ }).click();
+      await village.by.cashier.does('decide', verdict(await village.by.cashier.ask(`{ ${proposals} }`)));
+      const { countedAt, evidence: kept } = await latestPayment();
+      const stored = await (await fetch(`${server.url}${kept.path}`)).text();
+      expect([countedAt, stored.split(/\r?\n/)]).toEqual([null, list.split('\n')]);
+    },
+  );
 
   await step('a member that paid on time learns that it need not pay its basket ahead', async () => {
     const roundId = await filled('2026-04-25T00:00:00Z');

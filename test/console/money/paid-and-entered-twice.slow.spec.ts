@@ -146,7 +146,7 @@ test('A member reports a payment, and officers merge what was entered twice', as
       expect(await delegatesOf(0)).toEqual(['Delegate of Presser 0', 'Delegate of Presser 2']);
     });
 
-    await step('is not entered again by the list that doubled it', async () => {
+    await step('is not registered again when the list with the duplicate is imported again', async () => {
       const members = [{ name: 'Presser 2', registrationNumber: 'ET-Presser 2' }];
       await village.by.coordinator.does('registerEnterprises', { members, evidence });
       expect(await listed()).toEqual(['Presser 0', 'Presser 1', 'Presser 3']);

@@ -48,7 +48,7 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
     expect(await words(treasurer, 'Seed Union')).toMatch(/100\.00 60\.00 40\.00/);
   });
 
-  await step('finds a member’s bill by name, and is asked about more than is owed', async () => {
+  await step('finds a member’s bill by name, and is warned of a payment above what is owed', async () => {
     await open(treasurer, 'money/receive?q=presser+0');
     expect(await row(treasurer, 'Presser').count()).toBe(1);
     await treasurer.getByRole('link', { name: 'Record payment' }).click();
@@ -117,7 +117,7 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
     expect(await words(treasurer, 'Slip 5521')).toMatch(/5 Jun 20\.00 Waiting for approval/);
   });
 
-  await step('sees the books, which members can’t', async () => {
+  await step('has money pages that answer 403 to a member', async () => {
     for (const path of ['money/receive', 'money/transfer']) expect((await open(member, path))!.status()).toBe(403);
   });
 });

@@ -149,7 +149,7 @@ test('A treasurer keeps the books of a year and of the next January', async () =
     expect((await statementOf(end)).closing).toMatchObject({ number: 1 });
   });
 
-  await step('finds a late invoice on 1 January, and the closed year as it was', async () => {
+  await step('finds a late invoice booked on 1 January, and the closed year unchanged', async () => {
     const closed = await statementOf(end);
     await recordsInvoice('A-2', '2026-12-20');
     await by.treasurer.does('billRound', { roundId });
@@ -197,7 +197,7 @@ test('A treasurer keeps the books of a year and of the next January', async () =
     expect(await jointly(server.directory, ['audit', 'verify', file, '--checkpoint', kept])).toMatchObject({ code: 0 });
   });
 
-  await step('hands over journals in which hledger finds the balance of each account', async () => {
+  await step('downloads journals in which hledger computes the same balance for each account', async () => {
     if (!machineHas(['hledger'], 'the journals of a treasurer’s year')) return;
     for (const [period, yearEndsAt] of [
       ['from=2026-01-01&until=2026-12-31', end],
@@ -210,7 +210,7 @@ test('A treasurer keeps the books of a year and of the next January', async () =
     }
   });
 
-  await step('sets account numbers, and downloads real dates and numbers', async () => {
+  await step('sets account numbers, and downloads the journal as Excel and CSV with them', async () => {
     await treasurer.goto(`${money}/account-numbers`);
     await send(treasurer, 'Save numbers', { Bank: '512' });
     const period = 'from=2026-12-31&until=2026-12-31';

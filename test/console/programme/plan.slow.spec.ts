@@ -63,7 +63,7 @@ test('A cluster’s plan', async () => {
     expect(await agent.getByText('950').count()).toBe(0);
   });
 
-  await step('begins with a study of where the cluster stands', async () => {
+  await step('has a study that records the cluster’s strengths and obstacles', async () => {
     await agent.getByRole('link', { name: 'Organisation' }).click();
     await agent.getByText('Record a study').click();
     await agent.getByLabel('Too much to organise').check();
@@ -126,7 +126,7 @@ test('A cluster’s plan', async () => {
     await agent.getByRole('link', { name: 'Oil content of seed' }).click();
   });
 
-  await step('loses a training that did not take place', async () => {
+  await step('no longer lists a training after the agent removes it', async () => {
     await agent.getByText('Remove this training').first().click();
     await agent.getByLabel('Why').fill('It rained.');
     await agent.getByRole('button', { name: 'Remove this training' }).click();
@@ -235,21 +235,24 @@ test('A cluster’s plan', async () => {
     expect(await member.getByRole('main').innerText()).toMatch(/Adama\s+It has no leader[^]*1 member[^]*Presser 0/);
   });
 
-  await step('can be the limit of a role, and the proposed role can be removed again', async () => {
-    await coordinator.goto(`${server.url}/village/people`);
-    await coordinator.getByText('Add an officer').click();
-    const form = coordinator.locator('form', { has: coordinator.getByLabel('Only in this cluster') });
-    await form.locator('[name=personId]').selectOption({ label: 'treasurer' });
-    await form.locator('[name=role]').selectOption('coordinator');
-    await form.getByLabel('Only in this cluster').selectOption('Pressers');
-    await form.getByRole('button', { name: 'Assign role' }).click();
-    const given = coordinator.getByRole('row').filter({ hasText: /Pressers\s*waiting for approval/ });
-    await given.getByRole('button', { name: 'Remove role' }).click();
-    await given.waitFor({ state: 'detached' });
-    expect(await form.locator('option').first().innerText()).toBe('treasurer');
-  });
+  await step(
+    'is of a cluster to which a proposed role can be limited, and that role can be removed again',
+    async () => {
+      await coordinator.goto(`${server.url}/village/people`);
+      await coordinator.getByText('Add an officer').click();
+      const form = coordinator.locator('form', { has: coordinator.getByLabel('Only in this cluster') });
+      await form.locator('[name=personId]').selectOption({ label: 'treasurer' });
+      await form.locator('[name=role]').selectOption('coordinator');
+      await form.getByLabel('Only in this cluster').selectOption('Pressers');
+      await form.getByRole('button', { name: 'Assign role' }).click();
+      const given = coordinator.getByRole('row').filter({ hasText: /Pressers\s*waiting for approval/ });
+      await given.getByRole('button', { name: 'Remove role' }).click();
+      await given.waitFor({ state: 'detached' });
+      expect(await form.locator('option').first().innerText()).toBe('treasurer');
+    },
+  );
 
-  await step('is on the pages of an agent whose role is limited to it', async () => {
+  await step('can be revised by an agent whose role is limited to the cluster, who gets 403 for money', async () => {
     const limited = await giveRole(server, village, 'limited', { role: 'CDA', clusterIds: [village.clusterId] });
     const [page] = await signIn(server, village, [limited]);
     const statusOf = async (path: string) => [path, (await page.goto(`${server.url}${path}`))!.status()];

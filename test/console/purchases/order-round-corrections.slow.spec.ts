@@ -68,7 +68,7 @@ test('Corrections in the pages of an order round', async () => {
     expect(await textAt(coordinator, agreement)).not.toContain('My brother owns it');
   });
 
-  await step('every role gets a page or a plain refusal at every address', async () => {
+  await step('every role gets 200, 403 or 404 at every address, and never a server error', async () => {
     const parts = ['', '/baskets', '/no-answer', '/order', '/slips', '/receipt', '/invoice', '/billing', '/members/x'];
     const lists = [
       'rounds',

@@ -42,7 +42,7 @@ test('A purchase of bags that members pay for before the order, in the console',
     await send(coordinator, 'Invite members');
   });
 
-  await step('takes whole bags, and adds one with each press', async () => {
+  await step('accepts only whole bags, and has a link that adds one bag', async () => {
     const [page] = members as [Page];
     await at(page);
     await page.getByText('Sold in packs of 25 kg.').waitFor();
@@ -109,7 +109,7 @@ test('A purchase of bags that members pay for before the order, in the console',
     await send(coordinator, 'Confirm purchase');
   });
 
-  await step('owes the money back when it is called off, and the treasurer pays it', async () => {
+  await step('refunds the prepayments after it is cancelled', async () => {
     await send(coordinator, 'Cancel purchase', { Why: 'The supplier has none.' });
     const back = () => cashier.getByRole('row').filter({ hasText: 'Presser' }).allInnerTexts();
     await eventually(

@@ -118,7 +118,7 @@ test('Sealed bids from phones', async () => {
     await send(approver, 'Approve');
   });
 
-  await step('are opened by two officers and ranked by cost, and the dearest needs a reason', async () => {
+  await step('are opened by two officers and ranked by cost, and choosing the dearest needs a reason', async () => {
     await coordinator.goto(purchase);
     await send(coordinator, 'Open bids');
     await approver.goto(purchase);
@@ -154,7 +154,7 @@ test('Sealed bids from phones', async () => {
     for (const name of names) await coordinator.getByText(name).waitFor();
   });
 
-  await step('are needed above an amount, which a second person has to agree to raise', async () => {
+  await step('are required above a limit, and raising that limit needs a second person’s approval', async () => {
     const settings = `${server.url}/village/people/settings`;
     const amount = async (): Promise<string> => {
       await coordinator.goto(settings);

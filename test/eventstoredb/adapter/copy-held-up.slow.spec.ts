@@ -14,7 +14,7 @@ afterEach(async () => {
   standIn.stop();
 });
 
-describe('a reader of the local copy of a log', () => {
+describe('A reader of the local copy of an EventStoreDB log', () => {
   test('is told why the copy has stopped, instead of waiting for it', async () => {
     const log = await nodes.open(standIn, { callTimeout: 3_000 });
     await log.append(exampleAppend(sesame));

@@ -28,7 +28,7 @@ afterEach(async () => {
 const open = (options?: Partial<EventStoreDbOptions>): Promise<Log> => nodes.open(standIn, options);
 const newDirectory = (): string => nodes.newDirectory();
 
-describe('the local copy of a log', () => {
+describe('The local copy of an EventStoreDB log', () => {
   test('has the same sequences, positions and trees on two nodes, although their subscriptions are cut', async () => {
     const [here, there] = [newDirectory(), newDirectory()];
     const [one, other] = [await open({ directory: here }), await open({ directory: there })];
@@ -76,7 +76,7 @@ describe('the local copy of a log', () => {
     expect((await deliveredAfter(again)).events).toHaveLength(3);
   });
 
-  test('stays as it is where the server has lost its last events, and is moved aside once the restore is recorded', async () => {
+  test('is kept if the server lost its last events, and is moved aside once the restore is recorded', async () => {
     const directory = newDirectory();
     const log = await open({ directory });
     await log.append(exampleAppend(sesame, noStream, 3));
@@ -102,7 +102,7 @@ describe('the local copy of a log', () => {
     await again.close();
   });
 
-  test('belongs to one process', async () => {
+  test('throws LogLocked if it is opened a second time', async () => {
     const directory = newDirectory();
     await open({ directory });
     await expect(open({ directory })).rejects.toThrow(LogLocked);
@@ -132,7 +132,7 @@ describe('the local copy of a log', () => {
     expect(checkpointIn(directory)).toBeLessThan(2n ** 63n);
   });
 
-  test('takes an event that is delivered twice once, and does not begin again for it', async () => {
+  test('stores an event that is delivered twice only once, without resubscribing', async () => {
     const mended: string[] = [];
     const log = await open({ onMended: (what) => mended.push(what) });
     standIn.faults.deliveries = 2;

@@ -76,7 +76,7 @@ async function expectAllOnceInOrder(): Promise<void> {
 const eventIdOf = (metadata: Uint8Array): string =>
   (JSON.parse(Buffer.from(metadata).toString()) as { eventId: string }).eventId;
 
-describe('appends', () => {
+describe('Each event is stored once and in order despite appends', () => {
   test.each(['refuse', 'drop the answer', 'time out', 'not leader', 'stall', 'stall after commit'] as const)(
     'that the server answers with "%s"',
     async (fault) => {
@@ -103,7 +103,7 @@ describe('appends', () => {
     await expectAllOnceInOrder();
   });
 
-  test('that are answered later than anybody waits', async () => {
+  test('that are answered only after their timeout', async () => {
     await write(async () => {
       standIn.faults.delay = 1_000;
       await sleep(1_500);
@@ -139,7 +139,7 @@ describe('appends', () => {
   });
 });
 
-describe('the feed', () => {
+describe('The subscription to EventStoreDB', () => {
   test.each<Cut>(['unavailable', 'cancelled', 'too slow', 'ended without a word'])(
     'goes on where its subscription is cut: %s',
     async (cut) => {
@@ -173,14 +173,14 @@ describe('the feed', () => {
     await expectAllOnceInOrder();
   });
 
-  test('takes an event that is delivered twice once', async () => {
+  test('stores an event that is delivered twice only once', async () => {
     standIn.faults.deliveries = 2;
     await write(() => undefined);
     await expectAllOnceInOrder();
     standIn.faults.deliveries = 1;
   });
 
-  test('finds out that it was not given an event, and asks again', async () => {
+  test('notices a skipped event, and fetches it again', async () => {
     await write(async () => {
       await sleep(20);
       standIn.faults.withhold = 1;
@@ -189,13 +189,13 @@ describe('the feed', () => {
   });
 });
 
-describe('the client survives', () => {
-  test('a leader that is not named', async () => {
+describe('The EventStoreDB client', () => {
+  test('survives a "not leader" error that names no leader', async () => {
     await write(() => standIn.faults.onAppend('not leader, unexplained', 3));
     await expectAllOnceInOrder();
   });
 
-  test('an identity in gossip that is no UUID', async () => {
+  test('survives a node id in gossip that is no UUID', async () => {
     standIn.instanceId = new UUID().setStructured(
       new UUID.Structured().setMostSignificantBits('-1').setLeastSignificantBits('-1'),
     );
@@ -207,7 +207,7 @@ describe('the client survives', () => {
     await rm(elsewhere, { recursive: true });
   });
 
-  test('its batch stream and its list of features, which are not used', () => {
+  test('never calls BatchAppend or the list of server features', () => {
     expect(standIn.calls).toMatchObject({ batchAppend: 0, features: 0 });
   });
 });

@@ -52,7 +52,7 @@ async function copyWithStops(from: Feed, { to, target }: End): Promise<void> {
   expect(await copyLog({ from, target, to })).toBe(events);
 }
 
-test('a log that moves there and back gives the same events in the same order, though it was stopped everywhere', async () => {
+test('A log copied to EventStoreDB and back keeps its events and order, despite interruptions', async () => {
   const [first, copy, back] = [nodes.newDirectory(), nodes.newDirectory(), nodes.newDirectory()];
   const from = await embeddedLog(first);
   const there = await nodes.open(standIn, { directory: copy });
@@ -69,7 +69,7 @@ test('a log that moves there and back gives the same events in the same order, t
   expect([treeIn(copy), treeIn(back)]).toEqual([treeIn(first), treeIn(first)]);
 });
 
-test('a copy tells how far it is, in the positions of the log that is copied', async () => {
+test('copyLog reports its progress as positions of the source log', async () => {
   const from = await embeddedLog(nodes.newDirectory());
   const there = await nodes.open(standIn);
   const positions: bigint[] = [];

@@ -72,7 +72,7 @@ describe('an acknowledged event that the feed leaves out', () => {
     expect(await read(again)).toEqual(written());
   });
 
-  test('is asked for again where its answer was lost and it was found by reading', async () => {
+  test('is fetched again also if its acknowledgement was lost and it was found by reading', async () => {
     const log = await open();
     await until(() => log.status().state === 'running');
     standIn.faults.withhold = 1;

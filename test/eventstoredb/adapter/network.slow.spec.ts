@@ -56,7 +56,7 @@ describe('a node that is not the leader any more', () => {
   beforeEach(() => (nodes = new Nodes()));
   afterEach(() => nodes.discard());
 
-  test('names the one that is, and commands and the feed go on there', async () => {
+  test('names the new leader, where appends and the feed continue', async () => {
     const leader = await startStandIn({ log: standIn.log });
     const log = await nodes.open(standIn);
     await log.append(exampleAppend(sesame));

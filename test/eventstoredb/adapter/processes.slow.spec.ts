@@ -45,7 +45,7 @@ async function start(log: Log, process: Process): Promise<RunningProcesses> {
 
 const stateOf = (processes: RunningProcesses): string => processes.status()[0]!.state;
 
-describe('while the log is away, a process', () => {
+describe('While EventStoreDB is down, a process manager', () => {
   test('waits for it in the midst of an event, and goes on when it is back', async () => {
     const log = await open();
     await log.append(exampleAppend(sesame));

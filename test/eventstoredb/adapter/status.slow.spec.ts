@@ -24,8 +24,8 @@ const open = (options?: Partial<EventStoreDbOptions>): Promise<Log> =>
 
 const stateOf = (log: Log): LogStatus['state'] => log.status().state;
 
-describe('the status of a copy', () => {
-  test('it catches up, then follows', async () => {
+describe('The status of the local copy of an EventStoreDB log', () => {
+  test('goes from "catching-up" to "running"', async () => {
     const seen: LogStatus['state'][] = [];
     const log = await open({ onStatus: ({ state }) => seen.push(state) });
     await until(() => stateOf(log) === 'running');
@@ -34,7 +34,7 @@ describe('the status of a copy', () => {
     expect(log.status().error).toBeUndefined();
   });
 
-  test('it shows the error and the failed attempts while it retries, and reports recovery only after progress', async () => {
+  test('shows the error and the failed attempts during retries, and recovery only after progress', async () => {
     const log = await open();
     await until(() => stateOf(log) === 'running');
     standIn.faults.onSubscribe('refuse', 4);
@@ -47,7 +47,7 @@ describe('the status of a copy', () => {
     expect(log.status()).toMatchObject({ failedAttempts: 0 });
   });
 
-  test('it stops at an event that somebody else wrote to a stream of ours, and names it', async () => {
+  test('is "stopped" at a foreign event in one of our streams, and names that event', async () => {
     const log = await open();
     await until(() => stateOf(log) === 'running');
     const [contentType, metadata] = ['application/json', new Uint8Array()];
@@ -59,7 +59,7 @@ describe('the status of a copy', () => {
     expect(mended).toEqual([]);
   });
 
-  test('it stops where its file refuses an event for good, and says where to look', async () => {
+  test('is "stopped" if the copy’s file permanently refuses an event, and names the folder', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory });
     await until(() => stateOf(log) === 'running');
@@ -71,7 +71,7 @@ describe('the status of a copy', () => {
     expect(log.status().error).toMatch(/can't be written: no more.*log-copy/);
   });
 
-  test('it stops where the server comes back with another log than it went away with', async () => {
+  test('is "stopped" if the server comes back without events that the copy has', async () => {
     const log = await open();
     await log.append(exampleAppend(sesame, noStream, 2));
     await deliveredAfter(log);
@@ -82,7 +82,7 @@ describe('the status of a copy', () => {
     expect(mended).toEqual([]);
   });
 
-  test('it runs again with a new client after its client died', async () => {
+  test('is "running" again with a new client after the client died', async () => {
     const log = await open();
     await until(() => stateOf(log) === 'running');
     standIn.faults.onAppend('not leader, unexplained');
@@ -92,7 +92,7 @@ describe('the status of a copy', () => {
     expect((await deliveredAfter(log)).events).toHaveLength(1);
   });
 
-  test('it shows the error while a new client can’t open the copy, and recovers when it can', async () => {
+  test('shows the error while a new client can’t open the copy, and recovers when it can', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory });
     await until(() => stateOf(log) === 'running');
@@ -110,7 +110,7 @@ describe('the status of a copy', () => {
     expect(mended).toHaveLength(1);
   });
 
-  test('it counts clients that die in a row, and reports recovery only after progress', async () => {
+  test('counts clients that die in a row, and reports recovery only after progress', async () => {
     const log = await open();
     await until(() => stateOf(log) === 'running');
     standIn.faults.onRead('not leader, unexplained', 6);

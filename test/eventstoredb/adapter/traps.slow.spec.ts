@@ -49,7 +49,7 @@ const decidedElsewhere = ({ events, ...append }: Append): Append => ({
   events: events.map((event) => ({ ...event, metadata: { ...event.metadata, salt: 'BBBBBBBBBBBBBBBBBBBBBB' } })),
 });
 
-describe('an append with an unclear answer', () => {
+describe('Appending to EventStoreDB with lost or repeated answers', () => {
   test('an append whose answer got lost is found by reading, and reported as a repeat', async () => {
     const log = await open();
     standIn.faults.onAppend('drop the answer');
@@ -102,8 +102,8 @@ describe('an append with an unclear answer', () => {
   });
 });
 
-describe('a silent server', () => {
-  test('ends a read in time', async () => {
+describe('An EventStoreDB server that does not answer', () => {
+  test('makes a read fail with LogUnreachable after the timeout', async () => {
     const log = await open({ patience: 10_000 });
     standIn.faults.onRead('stall', 50);
     const reading = allOf(log.readStream(sesame));
@@ -112,12 +112,12 @@ describe('a silent server', () => {
     await expect(reading).rejects.toMatchObject({ cause });
   });
 
-  test('ends an attempt to open the log in time', async () => {
+  test('makes opening the log fail with LogUnreachable after the timeout', async () => {
     standIn.faults.onRead('stall', 50);
     await expect(open(hurried)).rejects.toThrow(LogUnreachable);
   });
 
-  test('that is stopped makes opening the log fail with LogUnreachable', async () => {
+  test('because it is stopped makes opening the log fail with LogUnreachable', async () => {
     const { url } = standIn;
     standIn.stop();
     await expect(open({ url, ...hurried })).rejects.toThrow(LogUnreachable);
@@ -126,7 +126,7 @@ describe('a silent server', () => {
 });
 
 describe('credentials', () => {
-  test('a server with TLS is asked with credentials, and says no to wrong ones for good', async () => {
+  test('a TLS server accepts the right password, and a wrong one gives LogRefused without showing it', async () => {
     const directory = newDirectory();
     const [key, certificate] = [join(directory, 'key.pem'), join(directory, 'certificate.pem')];
     const subject = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost'];
@@ -155,7 +155,7 @@ describe('credentials', () => {
     expect(String(fault.cause)).toMatch(/certificate file/);
   });
 
-  test('a connection string that the client would misread is refused before anybody is asked', async () => {
+  test('a connection string that the client would misread is refused before any request', async () => {
     const opening = open({ url: `esdb://admin:p@ss@127.0.0.1:${standIn.port}` });
     await expect(opening).rejects.toThrow(InvalidEventStoreUrl);
     expect(standIn.calls.read).toBe(0);
@@ -169,7 +169,7 @@ describe('the identity of a log', () => {
     expect(standIn.log.streams.get('log-identity')).toHaveLength(1);
   });
 
-  test('holds the kind of clock', async () => {
+  test('records the kind of clock, so that opening with another throws ClockMismatch', async () => {
     await open();
     await expect(open({ clock: 'wall' })).rejects.toThrow(ClockMismatch);
   });
@@ -198,7 +198,7 @@ describe('the identity of a log', () => {
 });
 
 describe('foreign streams and events', () => {
-  test("streams that can't be ours are passed over", async () => {
+  test('streams with names that are not ours are skipped', async () => {
     const log = await open();
     const event = {
       id: 'a',
@@ -213,7 +213,7 @@ describe('foreign streams and events', () => {
     expect(await log.head()).toBe((await deliveredAfter(log)).events[0]!.position);
   });
 
-  test('an event that somebody else wrote to a stream of ours stops the reader, and says where it stands', async () => {
+  test('a foreign event in one of our streams fails the read with the name of the stream', async () => {
     const log = await open();
     const event = {
       id: 'a',

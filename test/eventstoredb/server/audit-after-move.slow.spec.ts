@@ -76,7 +76,7 @@ afterAll(async () => {
 });
 
 test('An auditor who kept the key and a checkpoint', async () => {
-  await step('verifies an export after a move to EventStoreDB, and is told the key under its new name', async () => {
+  await step('verifies an export after a move to EventStoreDB, and is shown the key for the new log id', async () => {
     await moveTo(databases[0]!.url);
     await keep('second');
     const result = await verify(await exportTo('second.ndjson'));

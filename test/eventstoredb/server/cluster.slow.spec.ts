@@ -22,7 +22,7 @@ afterEach(async () => {
 
 const open = (options: Parameters<Nodes['open']>[1] = {}) => servers.open(first, { url: cluster.url, ...options });
 
-describe('A server on three nodes', () => {
+describe('A server on an EventStoreDB cluster of three nodes', () => {
   it('goes on when another node becomes the leader', async () => {
     const log = await open();
     await log.append(exampleAppend(sesame));
@@ -97,7 +97,7 @@ describe('While a node hangs', () => {
     expect(first.calls.append).toBe(append);
   });
 
-  it('a server starts without waiting for it', async () => {
+  it('a server starts without waiting for that node', async () => {
     for (const node of [first, second]) node.faults.hanging = true;
     cluster.leader = third;
     const log = await open({ url: `${cluster.url}&gossipTimeout=60`, ...endless });
@@ -139,17 +139,17 @@ describe('While nodes that have just started deny every user but administrators'
   });
 });
 
-describe('If the user really lacks rights', () => {
+describe('If the EventStoreDB user permanently lacks rights', () => {
   const namesRights = /may read \$all and may read and write/;
 
-  it('a start ends and names them', async () => {
+  it('the start fails, and the error names the missing rights', async () => {
     first.faults.denying = true;
     const starting = open({ patience: 500, accessPatience: 1_000 });
     await expect(starting).rejects.toThrow(LogRefused);
     await expect(starting).rejects.toThrow(namesRights);
   });
 
-  it('a running server names them, refuses requests for the time being, and works again once they are given', async () => {
+  it('a running server names the rights, refuses requests, and works again once they are granted', async () => {
     const denials: string[] = [];
     const log = await open({ patience: 1_000, onDenied: (why) => denials.push(why) });
     first.faults.denying = true;

@@ -69,8 +69,8 @@ async function startAndShare() {
   return { server, data };
 }
 
-describe('a new server', () => {
-  it('starts with what another one has made of the log, and follows the log from there', async () => {
+describe('A new server on a shared log', () => {
+  it('starts from the read models that another server shared, and follows the log from there', async () => {
     const { server } = await startAndShare();
     standIn.faults.silence = true;
     const second = await start();
@@ -95,7 +95,7 @@ describe('a new server', () => {
     expect(await second.models.acrossAssociations.associationIds()).toEqual([association]);
   });
 
-  it('takes no data that the log does not hold', async () => {
+  it('refuses shared data from another epoch, or whose last event the log does not have', async () => {
     const { server } = await startAndShare();
     const directory = nodes.newDirectory();
     const data = sharedBy(server, directory);

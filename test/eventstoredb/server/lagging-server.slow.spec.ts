@@ -65,7 +65,7 @@ describe('A server that has not reached the end that the log had at its start', 
     expect((await coordinator.send(suppliers)).body.data.suppliers.nodes).toHaveLength(count);
   }
 
-  it('is not ready with an empty data directory, and shows no part as the whole', async () => {
+  it('is not ready with an empty data directory, and refuses queries until it has caught up', async () => {
     holdCopies();
     await start('start');
     // This reads the list of associations without a query, and must not take the code for a wrong one.
@@ -73,7 +73,7 @@ describe('A server that has not reached the end that the log had at its start', 
     await expectBehindUntilReleased(1);
   });
 
-  it('is not ready after a stop, and counts in events what it has missed', async () => {
+  it('is not ready after a restart, and reports its lag as a number of events', async () => {
     await caughtUp(other());
     await other().stop();
     for (let n = 0; n < 20; n++) await village.by.coordinator.does('registerSupplier', { name: `Supplier ${n}` });
@@ -92,7 +92,7 @@ describe('A server whose read models lag', () => {
     holdCopies();
   });
 
-  it('waits with a token of another server until it has what was written there', async () => {
+  it('delays a query with another server’s consistency token until it has that write', async () => {
     const { coordinator } = village.by;
     const { consistencyToken: atLeast } = await coordinator.does('registerSupplier', { name: 'Just now' });
     const ask = async () => (await coordinator.on(other()).send(suppliers, {}, { atLeast })).body;
@@ -138,7 +138,7 @@ describe('A server whose read models lag', () => {
     return waiting.proposals.filter((one: { reference: string }) => one.reference === reference).length;
   }
 
-  it('says that a payment is recorded, with its token, and which fields it has left out', async () => {
+  it('confirms a recorded payment with its token, and names the fields that it can’t read yet', async () => {
     const input = { idempotencyKey: 'first', payments: [paymentOf('First')] };
     const selection = 'token: consistencyToken userErrors { code } proposals { id } query { association { name } }';
     const { status, body } = await enter(input, selection);

@@ -8,7 +8,7 @@ import { jointly as run, type Ran } from '../../harness/command-line';
 import { Nodes } from '../nodes';
 import { startStandIn, type StandIn } from '../stand-in/stand-in';
 
-describe('An operator who moves a log at the command line', () => {
+describe('An operator who migrates a log at the command line', () => {
   let standIn: StandIn;
   let nodes: Nodes;
   let data: string;
@@ -52,7 +52,7 @@ describe('An operator who moves a log at the command line', () => {
     expect(err).toMatch(/^jointly: .*\n$/);
   };
 
-  test('moves it there and back with one end in the environment, and a second time changes nothing', async () => {
+  test('copies it to EventStoreDB and back, and a second run changes nothing', async () => {
     await embeddedLog();
     for (let times = 0; times < 2; times++) {
       const { out, err } = await migrate(standIn.url, '--from', 'sqlite:');
@@ -79,7 +79,7 @@ describe('An operator who moves a log at the command line', () => {
     moved.store.close();
   });
 
-  test('removes keys that were destroyed from the disks of the server', async () => {
+  test('removes destroyed keys from the database’s disks with the command scavenge', async () => {
     await embeddedLog();
     const { store } = openKeys(join(data, 'keys'));
     const [gone, kept] = [store.keyFor(kaffa, 'gone'), store.keyFor(kaffa, 'kept')];
@@ -107,13 +107,13 @@ describe('An operator who moves a log at the command line', () => {
     expect((await jointly('sqlite:', 'scavenge')).err).toMatch(/an erasure is final at once/);
   });
 
-  test('is told which sources and targets exist', async () => {
+  test('is told that one end must be sqlite: and the other esdb', async () => {
     await embeddedLog();
     for (const [url, ...args] of [['sqlite:', '--from', 'sqlite:'], ['', '--to', 'sqlite:'], [standIn.url]] as const)
       await refused(/One end has to be sqlite: and the other esdb/, url, ...args);
   });
 
-  test('never reads the password, wherever it was given', async () => {
+  test('never sees the database password in the output', async () => {
     await embeddedLog();
     const url = 'esdb://jointly:sesame@h:2113?tls=maybe';
     await refused(/esdb:\/\/\*\*\*@h.*tls is true or false/, url, '--from', 'sqlite:');
@@ -144,7 +144,7 @@ describe('An operator who moves a log at the command line', () => {
       await refused(/Another process has the log .*log-copy open\. Stop it first/, standIn.url, end, 'sqlite:');
   });
 
-  test('is told whose events the target has', async () => {
+  test('is told which other associations have events in the target', async () => {
     await embeddedLog();
     const other = await nodes.open(standIn);
     await other.append(exampleAppend(purchase('seed', sidama)));
@@ -165,7 +165,7 @@ describe('An operator who moves a log at the command line', () => {
     expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(/^jointly: The target holds another log/) });
   });
 
-  test('is told that the target keeps another kind of time', async () => {
+  test('is told if the target uses another kind of clock', async () => {
     await embeddedLog();
     await (await nodes.open(standIn, { clock: 'wall' })).close();
     await refused(/keeps wall time and can't be opened with a controlled clock/, standIn.url, '--from', 'sqlite:');
@@ -179,7 +179,7 @@ describe('An operator who moves a log at the command line', () => {
     await refused(/holds a log of its own, not a copy/, standIn.url, '--from', 'sqlite:');
   });
 
-  test('is told that nobody answers, where and why', async () => {
+  test('is told the address and the cause if EventStoreDB does not answer', async () => {
     await embeddedLog();
     const { url } = standIn;
     standIn.stop();

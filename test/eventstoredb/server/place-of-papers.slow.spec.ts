@@ -62,7 +62,7 @@ describe('Several servers on one log', () => {
     }
   });
 
-  it('start also if the folder can’t be written, and do not take it for the shared one', async () => {
+  it('start with a warning if the papers folder can’t be written, and do not register it as shared', async () => {
     const refuses = jest.spyOn(SharedFolder.prototype, 'write').mockRejectedValue(new Error('EACCES'));
     const unknown = expect.stringContaining('it is not known');
     expect(await warningsWith(nodes.newDirectory())).toEqual([unknown]);

@@ -35,7 +35,7 @@ describe('A server whose database is restored from a backup', () => {
     await expect(log.append(exampleAppend(linseed))).rejects.toThrow(LogStopped);
   }
 
-  it('records nothing, not even in a stream that has lost no event, and says how many only its copy has', async () => {
+  it('records nothing more in any stream, and reports how many events only its local copy has', async () => {
     const { log, backup } = await withBackup();
     await log.append(exampleAppend(sesame, 1, 3));
     await deliveredAfter(log);
@@ -85,7 +85,7 @@ describe('A server whose database is restored from a backup', () => {
     expect((await deliveredAfter(log)).events).toHaveLength(4);
   });
 
-  it('does not say that nothing was recorded if a command was under way, since its events may come back', async () => {
+  it('throws OutcomeUnknown for an append that was under way, since its events may come back', async () => {
     const { log, backup } = await withBackup();
     await log.append(exampleAppend(sesame, 1));
     standIn.faults.onAppend('stall after commit');
@@ -95,7 +95,7 @@ describe('A server whose database is restored from a backup', () => {
     expect(await outcome).toBeInstanceOf(OutcomeUnknown);
   });
 
-  it('lets processes that wait for its copy try again, since the events may come back', async () => {
+  it('gives waiting readers a transient error, since the events may come back', async () => {
     const { log, backup } = await withBackup();
     standIn.faults.silence = true;
     await log.append(exampleAppend(sesame, 1));

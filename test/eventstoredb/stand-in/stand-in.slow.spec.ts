@@ -41,7 +41,7 @@ async function idsOf(stream: string): Promise<string[]> {
 describe.each([
   ['Append', { credentials }],
   ['BatchAppend', {}],
-] as const)('%s', (method, options) => {
+] as const)('Appending through %s', (method, options) => {
   test('uses the expected gRPC method', async () => {
     await client.appendToStream('s-1', event(1), { ...options, expectedRevision: 'no_stream' });
     expect([standIn.calls.append, standIn.calls.batchAppend]).toEqual(method === 'Append' ? [1, 0] : [0, 1]);
@@ -58,7 +58,7 @@ describe.each([
     expect(second.position!.prepare).toBe(second.position!.commit);
   });
 
-  test('a wrong version tells the current one, and no_stream where there is none', async () => {
+  test('reports the current revision for a wrong expected one, or no_stream for a missing stream', async () => {
     await client.appendToStream('s-1', event(1), options);
     const wrong = client.appendToStream('s-1', event(2), { ...options, expectedRevision: 7n });
     await expect(wrong).rejects.toMatchObject({ type: ErrorType.WRONG_EXPECTED_VERSION, actualVersion: 0n });
@@ -99,7 +99,7 @@ describe.each([
     expect(await idsOf('s-1')).toEqual(['a', 'a']);
   });
 
-  test('more than 1 MiB is too much, counted in data alone', async () => {
+  test('refuses more than 1 MiB of data, and does not count metadata', async () => {
     const data = { note: 'x'.repeat(1024 * 1024) };
     const large = jsonEvent({ type: 'Large', data });
     await expect(client.appendToStream('s-1', large, options)).rejects.toMatchObject({
@@ -109,14 +109,14 @@ describe.each([
     expect(await client.appendToStream('s-1', metadata, options)).toMatchObject({ success: true });
   });
 
-  test('a tombstoned stream is deleted', async () => {
+  test('fails with STREAM_DELETED on a tombstoned stream', async () => {
     standIn.log.tombstones.add('s-1');
     await expect(client.appendToStream('s-1', event(1), options)).rejects.toMatchObject({
       type: ErrorType.STREAM_DELETED,
     });
   });
 
-  test('an answer can get lost after the commit', async () => {
+  test('can store the events and still fail with UNAVAILABLE if the answer is dropped', async () => {
     await client.appendToStream('s-1', events('a'), { ...options, expectedRevision: 'no_stream' });
     standIn.faults.onAppend('drop the answer');
     const lost = client.appendToStream('s-1', events('b'), { ...options, expectedRevision: 0n });
@@ -124,7 +124,7 @@ describe.each([
     expect(await idsOf('s-1')).toEqual(['a', 'b']);
   });
 
-  test('another node may be the leader', async () => {
+  test('fails with NOT_LEADER and the leader’s address on a follower', async () => {
     standIn.faults.onAppend('not leader');
     await expect(client.appendToStream('s-1', event(1), options)).rejects.toMatchObject({
       type: ErrorType.NOT_LEADER,
@@ -133,8 +133,8 @@ describe.each([
   });
 });
 
-describe('reading', () => {
-  test('a stream from a revision, in both directions, with positions', async () => {
+describe('Reading from the EventStoreDB stand-in', () => {
+  test('gives a stream from a revision, in both directions, with positions', async () => {
     await client.appendToStream('s-1', [event(0), event(1), event(2)]);
     const positions = standIn.log.streams.get('s-1')!.map(({ position }) => position);
     const read = async (options: Parameters<typeof client.readStream>[1]): Promise<bigint[]> => {
@@ -151,7 +151,7 @@ describe('reading', () => {
     expect(await read({ fromRevision: 3n })).toEqual([]);
   });
 
-  test('a stream that is not there is not found', async () => {
+  test('fails with STREAM_NOT_FOUND for a missing stream', async () => {
     await expect(idsOf('s-9')).rejects.toMatchObject({ type: ErrorType.STREAM_NOT_FOUND });
   });
 
@@ -199,7 +199,7 @@ describe('subscriptions to $all', () => {
     while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5));
   }
 
-  test('deliver what is there, say that they have caught up, deliver what comes', async () => {
+  test('deliver stored events, signal that they have caught up, and then deliver new events', async () => {
     await client.appendToStream('s-1', events('a', 'b'));
     const seen = subscribe();
     await until(() => seen.caughtUp === 1);
@@ -208,7 +208,7 @@ describe('subscriptions to $all', () => {
     await until(() => seen.events.length === 3);
   });
 
-  test('start behind the position that they are given', async () => {
+  test('start after the position that they are given', async () => {
     const { position } = await client.appendToStream('s-1', events('a'));
     await client.appendToStream('s-1', events('b'));
     const seen = subscribe(position);
@@ -280,7 +280,7 @@ describe('subscriptions to $all', () => {
   });
 });
 
-test('a restart keeps the log and cuts every connection', async () => {
+test('A restart of the EventStoreDB stand-in keeps its events', async () => {
   await client.appendToStream('s-1', events('a'), { credentials });
   await standIn.restart();
   const again = EventStoreDBClient.connectionString(standIn.url);

@@ -99,7 +99,7 @@ test('a bulk purchase, from its opening to what it saved', async () => {
     });
   });
 
-  await step('tells each person which actions are available now', async () => {
+  await step('lists the commands that each person may send, with the refusal for those not possible now', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const query = `query ($id: ID!, $enterpriseId: ID) {
       bulkPurchase(id: $id) { viewerActions(enterpriseId: $enterpriseId) { command refusal { code } } }
@@ -204,7 +204,7 @@ test('a bulk purchase, from its opening to what it saved', async () => {
     expect([Number(amount.amount) > 0, memberTotal]).toEqual([true, { lineAmount: null, totalWeight: null }]);
   });
 
-  await step('needs an approval for a cost above the price that members agreed to', async () => {
+  await step('gives officers a task if costs exceed members’ maximum prices', async () => {
     const spent = mutationsOf(village);
     const { treasurer, cashier } = village.by;
     const duty = { number: 'D-1', lines: [{ kind: 'DUTY', amount: birr('5000') }], evidence };
@@ -246,7 +246,7 @@ test('a bulk purchase, from its opening to what it saved', async () => {
     expect(await phase(cashier)).toBe('CLOSED');
   });
 
-  await step('takes 20 mutations of the association’s officers at most', () => {
+  await step('needed at most 20 mutations from the association’s officers', () => {
     expect(mutationsOf(village) - before).toBeLessThanOrEqual(20);
   });
 
@@ -282,7 +282,7 @@ test('a bulk purchase, from its opening to what it saved', async () => {
 
   await checkClusterFigures({ server, village, purchaseId });
 
-  await step('is all there after the server was killed and started again', async () => {
+  await step('is still listed as closed after the server was killed and restarted', async () => {
     const { directory } = server;
     await server.stop('SIGKILL');
     server = await SpawnedServer.here(directory);

@@ -139,7 +139,7 @@ test('a campaign', async () => {
     return { cookie: cookies.join('; '), origin: server.url };
   };
 
-  await step('shows on a member’s home page, with its saving and its sales apart', async () => {
+  await step('appears on a member’s home page with its saving, and separately with its extra sales', async () => {
     const headers = await enters(village.members[0]!.by);
     const home = await (await fetch(`${server.url}/village`, { headers })).text();
     const text = home.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
@@ -147,7 +147,7 @@ test('a campaign', async () => {
     expect(text).toContain('from joint campaigns: 5,000.00 ETB');
   });
 
-  await step('refuses wrong input by name, and records none of it', async () => {
+  await step('refuses invalid commands with their codes, and records nothing for them', async () => {
     const { coordinator, treasurer } = village.by;
     const { campaignId, grantId } = await raised();
     const withdrawn = { grantId, reason: 'The council voted it down.' };
@@ -181,7 +181,7 @@ test('a campaign', async () => {
     await coordinator.does('endCampaign', { campaignId, reason: 'It rains.' });
   });
 
-  await step('gives everything back where it is called off', async () => {
+  await step('refunds all contributions if it is cancelled', async () => {
     const { coordinator } = village.by;
     const { campaignId } = await raised();
     for (const { enterpriseId } of village.members) await pays('MEMBER', enterpriseId, 'IN', 300);

@@ -107,7 +107,7 @@ test('a consortium', async () => {
     expect(await open()).toEqual([]);
   });
 
-  await step('has its own officers asked where somebody disputes its figures, and not the association’s', async () => {
+  await step('gives the task to answer a dispute to its own officers, not to the association’s', async () => {
     const [chair, leaver] = village.members;
     const { enterpriseId, by } = leaver!;
     const items =
@@ -126,7 +126,7 @@ test('a consortium', async () => {
     await by.does('withdrawDispute', { disputeId });
   });
 
-  await step('takes votes after many later meetings were called, and hides agendas from strangers', async () => {
+  await step('accepts votes after later meetings were called, and hides agendas from non-members', async () => {
     const [voter, stranger] = village.members;
     for (const day of ['2026-06-10', '2026-11-01', '2026-11-02', '2026-11-03'])
       await village.by.coordinator.does('callMeeting', {

@@ -11,7 +11,7 @@ describe('networks', () => {
   });
   afterAll(() => server.discard());
 
-  it('act through their elected leaders, and each family is named as bound and counted once at every level', async () => {
+  it('act through their elected leaders, and count each member once at every level', async () => {
     const { coordinator } = village.by;
     const formed = async (name: string, parentId?: string) =>
       (await coordinator.does('formNetwork', { name, parentId }, 'networkId')).networkId as string;

@@ -100,7 +100,7 @@ test('an order round over HTTP', async () => {
     });
   });
 
-  await step('marks the baskets that are paid ahead, and makes no refund of that credit', async () => {
+  await step('marks baskets that are paid ahead, and gives no task to refund that credit', async () => {
     const { coordinator, treasurer, cashier } = village.by;
     const party = { kind: 'MEMBER', id: ama.enterpriseId };
     const payment = { party, direction: 'IN', amount: birr(800), paidAt: '2026-01-05T08:00:00Z', reference: 'Ahead' };

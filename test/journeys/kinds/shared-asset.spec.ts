@@ -44,7 +44,7 @@ test('a filter press, from its funding to the surplus that it brings', async () 
     expect(await phase()).toBe('FUNDING');
   });
 
-  await step('is replayed without a change at an event of its funding', async () => {
+  await step('shows no changed field if it is replayed at an event of its funding', async () => {
     const query = 'query ($id: ID!) { replayAction(actionId: $id) { lastEntry { type } changes { field } } }';
     const { replayAction } = await village.by.coordinator.ask(query, { id: assetId });
     expect(replayAction).toEqual({ lastEntry: { type: 'ContributionCalled' }, changes: [] });
@@ -197,7 +197,7 @@ test('a filter press, from its funding to the surplus that it brings', async () 
     expect(await inspector.isRefused('recordReturn', { ...use, reading: '500', condition: 'GOOD' })).toBe('NOT_IN_USE');
   });
 
-  await step('is paid for, by two people', async () => {
+  await step('has its bill paid, which one officer enters and another confirms', async () => {
     expect(await pays(village.members[0]!)).toBe('100.00');
   });
 
@@ -279,7 +279,7 @@ test('a filter press, from its funding to the surplus that it brings', async () 
     expect(reliability.n).toBeGreaterThanOrEqual(3);
   });
 
-  await step('is all there after a restart', async () => {
+  await step('still shows the billed booking after a restart', async () => {
     const { directory } = server;
     await server.stop();
     server = await SpawnedServer.here(directory);

@@ -66,7 +66,7 @@ test('Members’ payments of a year give their reliability', async () => {
       });
     });
 
-    await step('gains seven days at most by a back-dated payment, until two people add its evidence', async () => {
+    await step('counts a back-dated payment at most seven days early, until two people add its evidence', async () => {
       const { treasurer, cashier } = village.by;
       await paid({ backdated: 40_000 }, fifteenth(3));
       const itemId = await latestPayment('backdated');

@@ -179,7 +179,7 @@ test('an association keeps its books for a year, takes entries back, and goes on
     return waived?.amount;
   }
 
-  await auditedStep('spares a member paying ahead after two months in which it paid 500.00 on time', async () => {
+  await auditedStep('waives paying ahead for a member that paid 500.00 on time for two months', async () => {
     ({ agreementId } = await agreed(village, millPrices, {
       freight: birr(0),
       paidAhead: true,
@@ -272,7 +272,7 @@ test('an association keeps its books for a year, takes entries back, and goes on
     [book, first, second, year] = [consortiumId, ama.by, bekele.by, 2027];
     await pays({ kind: 'BOOK', id: 'association' }, 60_000, '2027-02-01');
 
-    await auditedStep('charges dues, lets a small difference go, pays rent, and closes its year', async () => {
+    await auditedStep('charges dues, waives a small difference, pays rent, and closes its year', async () => {
       expect(await books()).toMatchObject({ bank: 60_000, owed: [0, 0, 0], income: 0 });
       await chargesDues(300, '2027-03-01');
       await pays(party(chaltu), 299.5, '2027-02-01');

@@ -86,7 +86,7 @@ test('An installation that is restored from a backup', async () => {
     expect(await names()).toEqual(['Seed Union', 'Monday Seeds']);
   });
 
-  await step('accepts lost commands again, and recognises the keys of those that it kept', async () => {
+  await step('records a lost command again, and recognises a repeated one that it kept', async () => {
     await register('Tuesday Seeds');
     await register('Monday Seeds');
     expect(await names()).toEqual(['Seed Union', 'Monday Seeds', 'Tuesday Seeds']);

@@ -57,7 +57,7 @@ test('An operator at the command line', async () => {
     expect(err).toMatch(/^jointly: createAssociation was refused\. .*\(ASSOCIATION_EXISTS\)\n$/);
   });
 
-  await step('founds one at the second try, where the first named a currency that there is not', async () => {
+  await step('can found an association after a first try with an unknown currency', async () => {
     const create = (currency: string): Promise<Ran> =>
       jointly(
         'association',
@@ -76,7 +76,7 @@ test('An operator at the command line', async () => {
     expect((await create('ETB')).code).toBe(0);
   });
 
-  await step('prints a link for each of the first two, which signs them in', async () => {
+  await step('gets a working sign-in link for each of the two founding officers', async () => {
     const hawi = ['--subject', 'hawi'];
     const { err } = await jointly('association', 'create', 'ambo', ...founding, ...coordinator, ...treasurer, ...hawi);
     const links = [...err.matchAll(/^(.+): (http\S+)\/enter\/(\w{10})$/gm)].map(([, who, url, code]) => ({
@@ -94,7 +94,7 @@ test('An operator at the command line', async () => {
     }
   });
 
-  await step('prints another link for each association that somebody is in', async () => {
+  await step('gets a new sign-in link for each association of a person', async () => {
     const { code, out, err } = await jointly('sign-in', 'hawi');
     expect([code, err]).toEqual([0, 'ambo:\njimma:\n']);
     const entered = await Promise.all(

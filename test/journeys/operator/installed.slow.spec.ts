@@ -41,11 +41,11 @@ describe('The package, installed in an empty folder', () => {
     expect(product.filter((file) => /\.(tsx?|map)$|\.spec\.|\/testing\//.test(file))).toEqual([]);
   });
 
-  it('plays the demonstration, by the same command', () => {
+  it('has the command "jointly demo"', () => {
     expect(jointly('demo', '--help')).toContain('--json');
   });
 
-  it('starts a server, on which members ask for their part of a purchase', async () => {
+  it('starts a server that accepts members’ demands and writes a log that verifies', async () => {
     const start = 'cd "$0" && exec node_modules/jointly/dist/apps/cli/src/main.js start';
     const server = await SpawnedServer.start(join(folder, 'data'), {}, ['sh', '-c', start, folder]);
     const village = await found(server, 'village', 1);

@@ -26,7 +26,7 @@ describe('An operator, while no server runs,', () => {
   const at = (...path: string[]): string => join(directory, ...path);
   const jointly = (args: readonly string[], settings: object = {}): Promise<Ran> => run(directory, args, settings);
 
-  it('backs up the sealed bids too, with settings that are empty', async () => {
+  it('backs up the sealed bids too, also if settings are empty strings', async () => {
     mkdirSync(at('bids'));
     writeFileSync(at('bids', 'tender_1'), 'sealed');
     const settings = { JOINTLY_PAPERS_DIR: '', JOINTLY_EVENT_STORE_URL: '' };
@@ -34,7 +34,7 @@ describe('An operator, while no server runs,', () => {
     expect(readFileSync(at('backup', 'bids', 'tender_1'), 'utf8')).toBe('sealed');
   });
 
-  it('backs up the sealed bids as they were before and after the log was copied', async () => {
+  it('backs up the sealed bids that exist before the log is copied and those that exist after', async () => {
     mkdirSync(at('bids'));
     writeFileSync(at('bids', 'tender_1'), 'sealed');
     const backup = jointly(['store', 'backup', at('backup')]);
@@ -45,7 +45,7 @@ describe('An operator, while no server runs,', () => {
     expect(readdirSync(at('backup', 'bids'))).toEqual(['tender_1', 'tender_2']);
   });
 
-  it('has no part of a sealed bid after a restore that was killed', async () => {
+  it('is left with no partial file of a sealed bid after a restore that was killed', async () => {
     const size = 50 * 1_048_576;
     mkdirSync(at('bids'));
     writeFileSync(at('bids', 'tender_1'), Buffer.alloc(size));
@@ -60,7 +60,7 @@ describe('An operator, while no server runs,', () => {
     expect(existsSync(bid) ? statSync(bid).size : size).toBe(size);
   });
 
-  it('gets a one-sentence error if the master key is in the settings of the server', async () => {
+  it('is told in one sentence to set JOINTLY_MASTER_KEY if master.key is missing', async () => {
     rmSync(at('keys', 'master.key'));
     const { code, err } = await jointly(['audit', 'key']);
     expect([code, err]).toEqual([1, expect.stringMatching(/^jointly: .* set JOINTLY_MASTER_KEY.*\n$/)]);

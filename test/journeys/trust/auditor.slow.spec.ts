@@ -84,7 +84,7 @@ test('an auditor', async () => {
     expect(await rate(other, '2025-06-01T00:00:00Z')).not.toEqual(await rate(coordinator, '2025-06-01T00:00:00Z'));
   });
 
-  await step('has each look recorded, which the association can read', async () => {
+  await step('has each access logged, and the coordinator can read that', async () => {
     const { coordinator } = village.by;
     const { body } = await eventually(
       () => history(coordinator, auditorId),
@@ -102,7 +102,7 @@ test('an auditor', async () => {
       (all: string[]) => all.some((says) => says.includes('looked at records')),
     );
 
-  await step('reads all of the purchase that the permit names, and the look is recorded', async () => {
+  await step('reads the whole purchase that the permit names, and the access is logged', async () => {
     const query = `query ($id: ID!) { bulkPurchase(id: $id) { ${purchase} } }`;
     const schedule = [{ from: '0', unitPrice: birr('700') }];
     const baseline = { basis: 'STANDALONE', source: 'Merkato', quotedAt: '2026-01-04T00:00:00Z', evidence, schedule };
@@ -155,7 +155,7 @@ test('an auditor', async () => {
     });
   });
 
-  await step('has no permit any more when it is over', async () => {
+  await step('gets ASSOCIATION_UNKNOWN once the permit has expired', async () => {
     await moveClock(server, '2026-03-01T00:00:00.000Z');
     const { body } = await history(auditor, purchaseId);
     expect(body).toMatchObject({ data: { history: null }, errors: [{ extensions: { code: 'ASSOCIATION_UNKNOWN' } }] });

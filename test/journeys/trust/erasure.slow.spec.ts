@@ -68,7 +68,7 @@ test('a person who asks to be forgotten', async () => {
     expect(everythingKept(server.directory)).not.toContain(name);
   });
 
-  await step('first gives back the roles they hold', async () => {
+  await step('can’t be erased while they hold roles', async () => {
     const erasure = { id: personId, reason: 'CONSENT_WITHDRAWN' };
     expect(await village.by.coordinator.isRefused('eraseEntry', erasure)).toBe('HOLDS_ROLES');
     expect(await nameShown()).toBe(name);
@@ -81,7 +81,7 @@ test('a person who asks to be forgotten', async () => {
     expect(await nameShown()).toBeNull();
   });
 
-  await step('is nameless like an enterprise and a supplier that were erased', async () => {
+  await step('has a null name, as do an erased enterprise and an erased supplier', async () => {
     const { coordinator } = village.by;
     const { clusterId, supplierId } = village;
     const firm = { name, registrationNumber: 'ET-1', kind: 'ARTISAN', size: 'MICRO', clusterId, sector: 'Oil' };
@@ -102,11 +102,11 @@ test('a person who asks to be forgotten', async () => {
     expect(names).toEqual({ enterprise: { name: null }, suppliers: { edges: [{ node: { name: null } }] } });
   });
 
-  await step('has no key any more', async () => {
+  await step('has their encryption key destroyed', async () => {
     expect(await keyIsGone()).toBe(true);
   });
 
-  await step('can not act any more', async () => {
+  await step('gets ASSOCIATION_UNKNOWN with their old login', async () => {
     const them = await Client.of(server, 'zewditu', 'village');
     const { body } = await them.send('{ me { roles } }');
     expect(body.errors[0].extensions.code).toBe('ASSOCIATION_UNKNOWN');

@@ -83,7 +83,7 @@ test('a coordinator who acts alone, with made-up people, firms and papers', asyn
     await expect(isSomebody('hawii')).rejects.toThrow('ASSOCIATION_UNKNOWN');
   });
 
-  await step('has codes sent to no other phone until another person confirms it', async () => {
+  await step('can’t change a person’s phone number until a second person confirms it', async () => {
     const { coordinator, treasurer } = village.by;
     const entered = { person: { ...person('almaz'), phone: '+251911000001' } };
     const { personId } = await coordinator.does('registerPerson', entered, 'personId');
@@ -100,7 +100,7 @@ test('a coordinator who acts alone, with made-up people, firms and papers', asyn
     expect(now).toEqual({ phone: '+251911000002', newPhone: null });
   });
 
-  await step('can’t bind a member', async () => {
+  await step('can’t commit a member to a purchase', async () => {
     const { coordinator, approver, verifier } = village.by;
     const [member, ...others] = village.members;
     const enterpriseIds = village.members.map((one) => one.enterpriseId);
@@ -143,7 +143,7 @@ test('a coordinator who acts alone, with made-up people, firms and papers', asyn
     return bulkPurchase.participants.nodes[0]?.commitment ?? null;
   };
 
-  await step('learns why another person rejected a paper. So does the member, but no other', async () => {
+  await step('sees why a paper was rejected, as does its member, but no other member', async () => {
     const { coordinator, treasurer } = village.by;
     const waiting = (await treasurer.ask('{ proposals { id kind } }')).proposals;
     const recorded = waiting.filter(({ kind }: { kind: string }) => kind === 'WORD');

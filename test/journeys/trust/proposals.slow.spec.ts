@@ -89,7 +89,7 @@ test('a proposal', async () => {
     expect(await inspector.isRefused('decide', approval)).toBe('NOT_AWAITING_APPROVAL');
   });
 
-  await step('says who could decide, and is decided together with others, each by itself', async () => {
+  await step('names who can decide it, and is accepted in a batch in which another decision fails', async () => {
     const { by, enterpriseId } = village.members[0]!;
     const { inspector } = village.by;
     const wish = { assetId, enterpriseId };

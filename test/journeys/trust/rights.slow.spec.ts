@@ -69,7 +69,10 @@ it('A member can’t open the signed list of a training that was recorded throug
   expect(dispute.statements).toEqual([{ evidence: { path: null } }]);
 });
 
-it.each(['hawi,bekele@example.org', 'Hawi bekele@example.org'])('The address %s is refused', async (email) => {
-  const { userErrors } = await village.by.coordinator.say('registerSupplier', { name: 'Gojam Grain', email });
-  expect(userErrors).toMatchObject([{ code: 'INVALID_INPUT', path: 'email' }]);
-});
+it.each(['hawi,bekele@example.org', 'Hawi bekele@example.org'])(
+  'registerSupplier refuses the e-mail address %s',
+  async (email) => {
+    const { userErrors } = await village.by.coordinator.say('registerSupplier', { name: 'Gojam Grain', email });
+    expect(userErrors).toMatchObject([{ code: 'INVALID_INPUT', path: 'email' }]);
+  },
+);

@@ -121,7 +121,7 @@ test('Before the bids are opened', async () => {
     expect(await differing(everyRole)).toEqual([]);
   });
 
-  await step('after the opening, the log shows the bids', async () => {
+  await step('the same comparison does find a difference in the log once the bids are opened', async () => {
     for (const server of servers) {
       await moveClock(server, '2026-01-12T16:00:00Z');
       for (const who of ['coordinator', 'approver'])
@@ -131,7 +131,7 @@ test('Before the bids are opened', async () => {
   });
 });
 
-it('A supplier who looks again and again adds one version to a bucket with versioning', async () => {
+it('A supplier’s repeated visits to its bid page add only one version to a versioned bucket', async () => {
   const store = await startBucket();
   const server = await SpawnedServer.here(undefined, { JOINTLY_PAPERS_DIR: store.setting });
   try {

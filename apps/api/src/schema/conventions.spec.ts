@@ -45,7 +45,7 @@ interface Named {
 }
 
 describe('the conventions of the API', () => {
-  it('every payload says what was written, what was refused and what waits for whom', () => {
+  it('every payload type implements MutationPayload', () => {
     expect(payloads.filter((type) => !isA(type, 'MutationPayload')).map(({ name }) => name)).toEqual([]);
   });
 
@@ -57,7 +57,7 @@ describe('the conventions of the API', () => {
     expect(bare.filter((field) => !within.test(field))).toEqual([]);
   });
 
-  it('an input names a part alone, never the joint action that it belongs to', () => {
+  it('an input that has the id of a part does not also need the id of its joint action', () => {
     const actions = schema.getPossibleTypes(schema.getType('JointAction') as never).map(({ name }) => name);
     const whole = new Set<string>([
       ...actions,
@@ -95,12 +95,12 @@ describe('the conventions of the API', () => {
     );
   });
 
-  it('a description says more than the name: the unit, the source, or when the field is null', () => {
+  it('no description only repeats the name of its field or type', () => {
     expect(onlyRepeats('Booking.requestedAt', 'When it was requested.')).toBe(true);
     expect(types.flatMap(descriptionsIn).filter(([path, text]) => onlyRepeats(path, text))).toEqual([]);
   });
 
-  it('a moment ends in At, and a span has start and end', () => {
+  it('the name of a DateTime field ends in At, or is at, asOf, start or end', () => {
     const fields = types
       .filter((type) => isObjectType(type) || isInputObjectType(type))
       .flatMap((type) => Object.values<Named>(type.getFields()).map((field) => [type.name, field] as const));
@@ -136,7 +136,7 @@ describe('the conventions of the API', () => {
     expect(new Set(figures.map(({ type }) => getNamedType(type).name))).not.toContain('String');
   });
 
-  it('shared fields are in an interface that describes each of them', () => {
+  it('every field of the four interfaces has a description', () => {
     const interfaces = types.filter(isInterfaceType);
     expect(interfaces.map(({ name }) => name).sort()).toEqual(['JointAction', 'MutationPayload', 'Node', 'Party']);
     for (const type of interfaces)

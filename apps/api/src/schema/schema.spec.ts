@@ -70,7 +70,7 @@ describe('schema.graphql', () => {
     expect(offered.filter((name) => name !== 'decide' && !decided.has(capital(name)) && !ofMany(name))).toEqual([]);
   });
 
-  it('gives every mutation one input with a key, and a payload of its own', () => {
+  it('gives every mutation one input with an idempotency key, and its own payload type', () => {
     const schema = buildSchema(actual);
     for (const { name, args, type } of Object.values(schema.getMutationType()!.getFields())) {
       const capital = name.charAt(0).toUpperCase() + name.slice(1);
@@ -83,7 +83,7 @@ describe('schema.graphql', () => {
     }
   });
 
-  it('lets nobody backdate a membership or a member’s answer, which would change past figures', () => {
+  it('offers occurredAt only on commands that may be recorded later, never for memberships or roles', () => {
     const datedBack = [...actual.matchAll(/^input (\w+)Input \{[^}]*\n {2}occurredAt:/gm)].map(([, name]) => name);
     const afterwards = allCommands.filter(({ mayBeRecordedLater }) => mayBeRecordedLater);
     expect(datedBack.sort()).toEqual(afterwards.map(({ type }) => type).sort());

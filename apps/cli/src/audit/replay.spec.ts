@@ -6,7 +6,7 @@ import { PurchaseStory } from '@jointly/domain/testing';
 import { leafBody } from '@jointly/kernel';
 import { replay } from './replay';
 
-describe('The replay of one thing in an export', () => {
+describe('Replaying one stream from an audit export', () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-replay-'));
   afterAll(() => rmSync(directory, { recursive: true }));
 
@@ -30,14 +30,14 @@ describe('The replay of one thing in an export', () => {
   it.each([
     ['first', own[0]!],
     ['last', own.at(-1)!],
-  ])('says that some of its events are hidden if the %s one is', async (_which, hidden) => {
+  ])('fails with "events are hidden" if the %s event is hidden', async (_which, hidden) => {
     await expect(replay(exportWithout(hidden), id, {})).rejects.toMatchObject({
       name: 'Failure',
       message: expect.stringContaining('are hidden here'),
     });
   });
 
-  it('says that there are no events of something else', async () => {
+  it('fails with "no events" for an id that the export does not have', async () => {
     await expect(replay(exportWithout(own[0]!), 'purchase_other', {})).rejects.toThrow('There are no events of');
   });
 });

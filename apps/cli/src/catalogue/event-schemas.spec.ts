@@ -12,14 +12,14 @@ const schema = JSON.parse(readFileSync(join(root, 'docs/event-schemas.json'), 'u
 const { $defs: published } = schema;
 
 describe('docs/event-schemas.json', () => {
-  it('has what events look like today (if it has not: npm run generated)', () => {
+  it('matches the current event schemas (if it does not: npm run generated)', () => {
     const { $defs: today } = JSON.parse(JSON.stringify(eventSchemas(new EventRegistry(allEvents).all()))) as {
       readonly $defs: object;
     };
     expect(published).toMatchObject(today);
   });
 
-  it('has every version that was ever written', () => {
+  it('has a schema for every event version in test/golden-events', () => {
     const written = readdirSync(join(root, 'test/golden-events')).flatMap(
       (file) => /^(\w+\.v\d+)\.json$/.exec(file)?.[1] ?? [],
     );

@@ -85,12 +85,12 @@ const findFields = (tag: string) =>
 const inputs = ['Input', 'CheckboxList'].flatMap(findFields);
 const placesOf = (all: typeof inputs): string[] => all.map(({ place }) => place);
 
-it('Every Input names a field of its mutation', () => {
+it('Every <Input> on a page names a field of its mutation', () => {
   expect(inputs.length).toBeGreaterThan(350);
   expect(placesOf(inputs.filter(({ field }) => !field))).toEqual([]);
 });
 
-it('No Field stands for a field of its mutation, where an Input belongs', () => {
+it('No page uses <Field> for an input field of a mutation, which needs <Input>', () => {
   expect(placesOf(findFields('Field').filter(({ field }) => field))).toEqual([]);
 });
 

@@ -9,7 +9,7 @@ const check = async (name: string, fields: Readonly<Record<string, string>>) =>
 const requestsAfter = async (...form: Parameters<typeof check>) =>
   splitIntoRequests((await check(...form)) as FormData);
 
-it('A row of a bank list is for the name that was typed, and for nobody if the name is unknown', async () => {
+it('typedParties books a bank row to the party whose name was typed, and to nobody if it is unknown', async () => {
   const [sent] = await requestsAfter('typedParties', {
     parties: JSON.stringify({ 'Gera Press': 'party.kind=MEMBER&party.id=gera' }),
     'each.payments.0.': 'party.id=abay&obligationId=item_1',

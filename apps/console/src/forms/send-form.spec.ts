@@ -11,7 +11,7 @@ it.each([
   ['registerPerson', false],
   ['constructor', false],
   ['', false],
-])('A form that names "%s" is sent only if a page has a form for it: %s', (name, isSent) => {
+])('findMutation accepts the form name "%s" only if a page has a form for it: %s', (name, isSent) => {
   expect(findMutation(coordinator, toForm([['do', name]]))).toBe(isSent ? name : undefined);
 });
 

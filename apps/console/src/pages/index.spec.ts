@@ -4,11 +4,11 @@ import { formatterFor } from '../texts/formatter.fixture';
 import { downloaded, noMore, shown, visitBy, type Asked } from '../shown-pages.fixture';
 import { pages } from '.';
 
-describe('The pages for lists that somebody brings', () => {
+describe('The import pages for lists', () => {
   it.each([
     ['money', 'bank'],
     ['members', 'import'],
-  ])('are only for people who can use them: /%s/%s', async (name, part) => {
+  ])('are not found for a member without a role: /%s/%s', async (name, part) => {
     expect(await pages[name]!(visitBy([]), part)).toBeUndefined();
   });
 
@@ -21,7 +21,7 @@ describe('The pages for lists that somebody brings', () => {
     );
   });
 
-  it('name the columns that are not taken', async () => {
+  it('mark columns with unknown headings as "Not used"', async () => {
     const form = new FormData();
     form.set('cells', 'Name\tVillage\tAge\t\nMill\tAmbo\t45\tx');
     const answer = () => ({
@@ -43,12 +43,12 @@ describe('The pages for lists that somebody brings', () => {
     return shown(visitBy(['COORDINATOR'], answer, { form, tableOf: readTable }), 'members', 'import');
   }
 
-  it('have the button that imports members before the rows', async () => {
+  it('show the import button above the rows of the preview', async () => {
     const inOrder = ['2 members found', 'Import 2 members', '>Mill 1<'];
     expect((await previewOf(2)).match(new RegExp(inOrder.join('|'), 'g'))).toEqual(inOrder);
   });
 
-  it('write thousands of members in one way', async () => {
+  it('format every count of members with a thousands separator', async () => {
     expect((await previewOf(1_000)).match(/1,?000 (members found|new)/g)).toEqual(['1,000 members found', '1,000 new']);
   });
 });
@@ -106,13 +106,16 @@ it('Officers, suppliers and disputes can be downloaded', async () => {
   ]);
 });
 
-it.each(['purchases', 'sales'])('A form writes the steps of quantities as the language does: /%s/new', async (name) => {
-  const format = formatterFor('fr-FR', 'UTC', '2026-03-01T08:00:00Z');
-  const t = translatorFor('fr');
-  expect(await shown(visitBy(['COORDINATOR'], undefined, { t, format }), name, 'new')).toContain('>0,001<');
-});
+it.each(['purchases', 'sales'])(
+  'The form at /%s/new shows quantity steps with a decimal comma in French',
+  async (name) => {
+    const format = formatterFor('fr-FR', 'UTC', '2026-03-01T08:00:00Z');
+    const t = translatorFor('fr');
+    expect(await shown(visitBy(['COORDINATOR'], undefined, { t, format }), name, 'new')).toContain('>0,001<');
+  },
+);
 
-it('The page about messages says why they do not reach somebody', async () => {
+it('The messages page shows the reason why a person gets no messages', async () => {
   const answer = () => ({ messages: [{ obstacle: 'STOPPED', person: { name: 'Sara' }, subjects: [] }] });
   expect(await shown(visitBy(['COORDINATOR'], answer), 'people', 'messages')).toContain('wants no more messages');
 });
@@ -156,11 +159,11 @@ describe('The page of a purchase for officers', () => {
     expect(await pageOf({ phase: 'OPEN', viewerActions })).toMatch(nextStep);
   });
 
-  it('says what exactly is bought', async () => {
+  it('shows the product with its specification', async () => {
     expect(await pageOf({})).toContain('Seed, 95% clean');
   });
 
-  it('has the agreed freight and time of delivery in the order', async () => {
+  it('includes the agreed freight and delivery time in the order text', async () => {
     const charges = [{ kind: 'FREIGHT', amount: { amount: '1200.00', currency: 'ETB' } }];
     const supplier = { id: 'supplier_1', name: 'Union' };
     const offer = { id: 'offer_1', supplier, tiers: [], charges, deliveryDays: 14, expiresAt: '2026-04-01T00:00:00Z' };
@@ -190,7 +193,7 @@ describe('The page of a purchase for officers', () => {
   });
 });
 
-it('The home page sends only members who bought something to collect it', async () => {
+it('The home page asks a member to collect goods only for purchases in which it has a binding order', async () => {
   const purchase = (title: string, status: string) => ({
     id: title,
     title,

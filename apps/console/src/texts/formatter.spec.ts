@@ -114,12 +114,12 @@ it('A deadline is shown as "last day" before it passes, and as "deadline passed"
   expect(said).toEqual(['last day', 'deadline passed', 'deadline passed']);
 });
 
-it('name says in the reader’s language that a name was erased', () => {
+it('The formatter’s name() writes "(name erased)" in the reader’s language', () => {
   expect([{ name: 'Hawi' }, 'Hawi', { name: null }].map(english.name)).toEqual(['Hawi', 'Hawi', '(name erased)']);
   expect(french.inZone('UTC').name(null)).toBe('(nom effacé)');
 });
 
-it('deadline names midnight by the day before, and any other moment with its time', () => {
+it('The formatter’s deadline() writes midnight as the day before, and other moments with their time', () => {
   expect(english.deadline('2026-02-09T21:00:00.000Z')).toBe('9 February');
   expect(english.deadline('2026-02-09T14:00:00.000Z')).toBe('9 February, 17:00');
 });

@@ -30,16 +30,16 @@ function expelledByCoordinatorOf(clusterId: string) {
   return verifiedWith(story.world.log, 'MembershipEnded', local);
 }
 
-describe('A log of an earlier release', () => {
-  it('verifies if the coordinator of a cluster ended a membership in that cluster', async () => {
+describe('The audit of a log from an earlier release', () => {
+  it('accepts that a cluster’s coordinator ended a membership in that cluster', async () => {
     expect(await expelledByCoordinatorOf(oilCluster)).toEqual(onlyANote);
   });
 
-  it('has a fault if the coordinator of another cluster did', async () => {
+  it('reports a fault if another cluster’s coordinator ended that membership', async () => {
     expect((await expelledByCoordinatorOf('cluster_other'))[0]).toEqual([expect.stringContaining('was not allowed')]);
   });
 
-  it('verifies if a custodian scheduled maintenance over a booking of its own enterprise', async () => {
+  it('accepts that a custodian scheduled maintenance over a booking of its own enterprise', async () => {
     const own = delegateOf(memberId(1));
     const story = new AssetStory().knows(own);
     story.does(NameCustodians, { custodians: [own] });

@@ -28,7 +28,7 @@ function faultsAfter(type: string, text: string, replacement: string): string[] 
 }
 
 describe('the audit of an order round', () => {
-  it('finds no fault in a round as it was decided', () => expect(faultsAfter('', '', '')).toEqual([]));
+  it('finds no fault in an unchanged round', () => expect(faultsAfter('', '', '')).toEqual([]));
 
   it.each([
     ['ArticleAllotted', '"quantity":"2"', '"quantity":"3"', 'enterprise_1 is allotted more of SALT than it accepted'],

@@ -26,7 +26,7 @@ function exportWith(note: string, events: readonly Entry[] = entries): string[] 
   ];
 }
 
-describe('The export of a log that has another id than the kept key names', () => {
+describe('An export whose log id differs from the one in the auditor’s key', () => {
   const note = noteOf(entries);
 
   it('is accepted if that key signed it, and the verdict names the id', async () => {

@@ -31,7 +31,7 @@ function proofOf(sequence: number): string {
   return prover.proof();
 }
 
-describe('a proof of one event', () => {
+describe('An inclusion proof of one event', () => {
   const checker = resolve(__dirname, '../../../../docs/check-proof.mjs');
   const directory = mkdtempSync(join(tmpdir(), 'jointly-proof-'));
   const file = join(directory, 'proof');

@@ -40,7 +40,7 @@ const matched = (rows: readonly BankRow[], over: Partial<Known> = {}) =>
     [certainty, partyId, ...itemIds].join(' '),
   );
 
-describe('A row of the bank', () => {
+describe('A row of a bank statement', () => {
   it('matches the one item whose name and amount fit, and no item is matched twice', () => {
     const paid = row('ABAY EDIBLE OIL PLC', '90661.23');
     expect(matched([paid, paid])).toEqual(['SURE abay bill1', 'UNKNOWN abay']);
@@ -112,7 +112,7 @@ describe('A row of the bank', () => {
     expect(matched([row('CHALA D. 0912', '90661.23')], { payments: [before] })).toEqual(['SURE abay bill1']);
   });
 
-  describe('with a payment reference', () => {
+  describe('with a bill’s payment reference', () => {
     const bankText = (id: string): string => `CASH ${makePaymentReference(id).replace(' ', '-')}`;
 
     it('matches that bill whoever pays and however little, before rows that match only by name', () => {
@@ -124,13 +124,13 @@ describe('A row of the bank', () => {
       expect(matched(rows)).toEqual(['UNKNOWN abay', 'SURE abay bill1', 'SURE abay bill1']);
     });
 
-    it('is not sure where more is paid than is open, or where it names two bills', () => {
+    it('needs a choice if it pays more than is open, or names two bills', () => {
       expect(
         matched([row(bankText('bill1'), '90661.24'), row(`${bankText('bill1')} ${bankText('bill2')}`, '5')]),
       ).toEqual(['CHOOSE abay bill1', 'CHOOSE - bill1 bill2']);
     });
 
-    it('is not sure where that bill was paid or cancelled, though name and amount fit another one', () => {
+    it('needs a choice if that bill is no longer open, even if name and amount fit another one', () => {
       expect(matched([row(`ABAY ${bankText('paid')}`, '90661.23')])).toEqual(['CHOOSE abay bill1']);
     });
   });

@@ -69,7 +69,7 @@ describe('a deadline that passed while no server ran', () => {
     once(await events('SackSold'));
   });
 
-  it('is recorded by a single tick', async () => {
+  it('is recorded completely by one call of recordDueDeadlines', async () => {
     const { node, events } = await afterAnOutage();
     const appends: number[] = [];
     await node(({ events: appended }) => void appends.push(appended.length)).recordDueDeadlines(stream);

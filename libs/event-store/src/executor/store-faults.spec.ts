@@ -18,7 +18,7 @@ describe('when the store fails', () => {
     expect(await events()).toHaveLength(1);
   });
 
-  it('an overload reaches everybody in the batch, and nothing is recorded', async () => {
+  it('every command of the batch is rejected with Overloaded, and nothing is recorded', async () => {
     const { store, node, events } = openVillageLog();
     const executor = node(flaky(store, () => Promise.reject(new Overloaded(50))));
     const answers = await Promise.allSettled(['a', 'b'].map((key) => executor.execute(coin(key))));
@@ -29,7 +29,7 @@ describe('when the store fails', () => {
     expect(await events()).toHaveLength(0);
   });
 
-  it('an unknown outcome is never reported as a failure until the store has answered', async () => {
+  it('an append with an unknown outcome stays OutcomeUnknown, even if its retries fail otherwise', async () => {
     const { store, node } = openVillageLog();
     const faults = [new OutcomeUnknown(jarStream('a'), 'the disk'), new Overloaded(1), new LogStopped('it was closed')];
     const executor = node(flaky(store, () => Promise.reject(faults.shift()!)));

@@ -73,27 +73,27 @@ test('the last snapshot of each stream is there after a restart', () => {
   expect(faults).toEqual([]);
 });
 
-test('a file that is missing is made', () => {
+test('a missing snapshot file is created again', () => {
   kept((snapshots) => snapshots.write(hill, snapshot(3)));
   rmSync(path);
   expectAnew(open());
   expect(faults).toEqual([]);
 });
 
-test('a file that is no database is thrown away, and that is reported', () => {
+test('a snapshot file that is no database is replaced, and that is reported', () => {
   writeFileSync(path, 'x'.repeat(8_192));
   expectAnew(open());
   expect(faults).toEqual([expect.stringContaining('not a database')]);
 });
 
-test('a file that was cut off is thrown away, and that is reported', () => {
+test('a truncated snapshot file is replaced, and that is reported', () => {
   kept((snapshots) => snapshots.write(hill, { ...snapshot(3), commands: Buffer.alloc(100_000) }));
   truncateSync(path, statSync(path).size - 50_000);
   expectAnew(open());
   expect(faults).toHaveLength(1);
 });
 
-test('a file of another format is thrown away, and that is reported', () => {
+test('a snapshot file of another format version is replaced, and that is reported', () => {
   kept((snapshots) => snapshots.write(hill, snapshot(3)));
   change('PRAGMA user_version = 2');
   expectAnew(open());
@@ -108,7 +108,7 @@ test.each([
   ['state', `replace(state, 'millet', 'barley')`, hill],
   ['refusals', `'{}'`, hill],
   ['commands', `x'01020304'`, hill],
-])('a snapshot whose %s is not as it was written is never served', (column, value, of) => {
+])('a snapshot whose column %s was altered is discarded, and that is reported', (column, value, of) => {
   kept((snapshots) => snapshots.write(of as StreamId, snapshot(3)));
   change(`UPDATE snapshots SET ${column} = ${value}`);
   expectAnew(open());
@@ -133,7 +133,7 @@ test('a closed snapshot store ignores writes and reads without an error', () => 
   expect(faults).toEqual([]);
 });
 
-describe('a reader beside the writer', () => {
+describe('A read-only snapshot store beside the writer', () => {
   const reader = () => openSqliteSnapshotReader(path, (error) => faults.push((error as Error).message));
 
   test('sees snapshots that were saved since it was opened', () => {
@@ -146,7 +146,7 @@ describe('a reader beside the writer', () => {
     expect([beside.read(hill), faults]).toEqual([undefined, []]);
   });
 
-  test('leaves a damaged file to the writer', () => {
+  test('returns no snapshot from a damaged file, and does not delete the file', () => {
     kept((snapshots) => snapshots.write(hill, snapshot(3)));
     change(`UPDATE snapshots SET revision = 4`);
     const beside = reader();

@@ -63,7 +63,7 @@ test('a conflict in a group fails only its own append, and leaves no gap in sequ
   expect(kept).toEqual(anew);
 });
 
-test('when the disk is full the group is not written at all, and the next one is once there is room', () => {
+test('On a full disk no append of a group is written, and the group succeeds once there is room', () => {
   writer.write([append('a', -1, ['1'])]);
   const pages = db.pragma('page_count', { simple: true }) as number;
   db.pragma(`max_page_count = ${pages}`);
@@ -94,13 +94,13 @@ test('after a failed commit, the next append continues with the revision and pos
   expect(kept).toEqual(anew);
 });
 
-test('nobody changes or deletes an event', () => {
+test('The database refuses UPDATE and DELETE on the events table', () => {
   writer.write([append('a', -1, ['1'])]);
   expect(() => db.exec("UPDATE events SET body = 'forged'")).toThrow('an event is never changed');
   expect(() => db.exec('DELETE FROM events')).toThrow('an event is never deleted');
 });
 
-test('a commit is on disk when it returns', () => {
+test('The log’s database uses WAL with synchronous = FULL, so that commits are durable', () => {
   expect(db.pragma('journal_mode', { simple: true })).toBe('wal');
   expect(db.pragma('synchronous', { simple: true })).toBe(2); // FULL
 });

@@ -13,7 +13,7 @@ const held = (fruitless: number): LogStatus => ({
 });
 
 describe('the health of the log', () => {
-  it('is good while the log takes events, or the copy keeps up, however long nothing has happened', async () => {
+  it('is good while the log answers and is running', async () => {
     const probe = new LogProbe({ head: answering, status: () => running });
     expect(await probe.check()).toEqual({ ready: true, state: 'running', lag: 0 });
   });
@@ -50,7 +50,7 @@ describe('the health of the log', () => {
     });
   });
 
-  it('asks a silent log once, however often health is asked for', async () => {
+  it('sends only one probe to a log that does not answer, however often health is checked', async () => {
     let asked = 0;
     const head = () => (asked++, silent());
     const probe = new LogProbe({ head, status: () => running }, 5);

@@ -16,7 +16,7 @@ function machine() {
   };
 }
 
-describe('the clock that deadlines and decisions go by', () => {
+describe('TrustedClock', () => {
   it('follows the machine’s clock through small corrections and long pauses', () => {
     const on = machine();
     const clock = new TrustedClock([noon], undefined, on);

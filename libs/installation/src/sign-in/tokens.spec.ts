@@ -17,13 +17,16 @@ describe('the access token of an app', () => {
     ({ id: 'session', subject: 'code', expiresAt: instant(Date.now() + ms) }) as SessionGrant;
   const provider = { authJwksUrl: 'http://127.0.0.1/never-asked', authIssuer: 'urn:provider' };
 
-  it.each([{}, provider])('is valid until it expires, and no cookie stands in for it (%j)', async (settings) => {
-    const verifier = tokenVerifier({ authAudience: 'jointly', ...settings }, await local(), accessTokens(key));
-    const verify = (text: string) => verifier.verify(accessTokenPrefix + text);
-    expect(await verify(accessTokens(key).encode(grant(900_000)))).toMatchObject({ session: { id: 'session' } });
-    await expect(verify(accessTokens(key).encode(grant(0)))).rejects.toThrow('expired');
-    await expect(verify(sessionTokens(key).encode(grant(900_000)))).rejects.toThrow('not valid here');
-  });
+  it.each([{}, provider])(
+    'is valid until it expires, and a session cookie is not accepted in its place (%j)',
+    async (settings) => {
+      const verifier = tokenVerifier({ authAudience: 'jointly', ...settings }, await local(), accessTokens(key));
+      const verify = (text: string) => verifier.verify(accessTokenPrefix + text);
+      expect(await verify(accessTokens(key).encode(grant(900_000)))).toMatchObject({ session: { id: 'session' } });
+      await expect(verify(accessTokens(key).encode(grant(0)))).rejects.toThrow('expired');
+      await expect(verify(sessionTokens(key).encode(grant(900_000)))).rejects.toThrow('not valid here');
+    },
+  );
 });
 
 describe('a token of this installation', () => {
@@ -107,7 +110,7 @@ describe('a token of the association’s own identity provider', () => {
     await expect(verifier.verify(await own.mint('almaz', 60))).rejects.toBeInstanceOf(BadToken);
   });
 
-  it('is good while the provider is away, for a day after its keys were fetched', async () => {
+  it('is accepted for a day after the keys were fetched, while the provider is down', async () => {
     const verifier = tokenVerifier(settings, await local());
     await verifier.verify(await sign());
     await goAway();
@@ -118,7 +121,7 @@ describe('a token of the association’s own identity provider', () => {
     await expect(verifier.verify(await sign({ sub: 'hawi' }))).rejects.toMatchObject({ name: 'ProviderUnreachable' });
   });
 
-  it('is not needed for health to report that the provider is down or back', async () => {
+  it('need not arrive for the health check to notice that the provider is down or back', async () => {
     const { port } = provider.address() as AddressInfo;
     const verifier = tokenVerifier(settings, await local());
     const whenAway = async (away: boolean): Promise<void> => {
@@ -136,7 +139,7 @@ describe('a token of the association’s own identity provider', () => {
     await whenAway(false);
   });
 
-  it('is good when the provider’s clock is a minute ahead or behind', async () => {
+  it('is accepted if the provider’s clock is up to a minute ahead or behind', async () => {
     const verifier = tokenVerifier(settings, await local());
     const [early, late] = [await sign({ nbf: inSeconds(50) }), await sign({ exp: inSeconds(-50) })];
     expect([await verifier.verify(early), await verifier.verify(late)]).toHaveLength(2);

@@ -6,12 +6,12 @@ const atMost =
   ({ data }, state) =>
     data + state > limit ? { code: `ABOVE_${limit}`, message: `At most ${limit}.`, remedy: 'FIX_INPUT' } : undefined;
 
-describe('Rules that refuse', () => {
-  test('give the first refusal', () => {
+describe('firstRefusal', () => {
+  test('returns the refusal of the first rule that fails', () => {
     expect(firstRefusal([atMost(9), atMost(4), atMost(2)], command, 2, {})?.code).toBe('ABOVE_4');
   });
 
-  test('give no refusal if all of them pass', () => {
+  test('returns nothing if all rules pass', () => {
     expect(firstRefusal([atMost(9), atMost(5)], command, 2, {})).toBeUndefined();
     expect(firstRefusal([], command, 2, {})).toBeUndefined();
   });

@@ -11,17 +11,17 @@ const table = {
 const refusal = refusals(table);
 
 describe('A table of refusals', () => {
-  it('refuses with the sentence of the code', () => {
+  it('gives a code’s refusal with its message and remedy', () => {
     expect(refusal('CLOSED')).toStrictEqual({ code: 'CLOSED', message: 'It is closed.', remedy: 'REFRESH' });
   });
 
-  it('puts figures, amounts and quantities in words', () => {
+  it('formats numbers, amounts and quantities in the message', () => {
     const most = money(12_50, 'ETB');
     expect(refusal('TOO_MANY', { most, left: 3 }).message).toBe('At most 12.50 ETB, and 3 are left.');
     expect(refusal('TOO_MANY', { most, left: quantity('1.5', 'kg') }).message).toContain('1.5 kg are left.');
   });
 
-  it('keeps the figures for programs', () => {
+  it('keeps the unformatted values in the refusal', () => {
     const most = money(12_50, 'ETB');
     expect(refusal('TOO_MANY', { most, left: 3 }).values).toStrictEqual({ most, left: 3 });
   });
@@ -33,7 +33,7 @@ describe('A table of refusals', () => {
     expect(refusal('TAKEN')).toMatchObject({ remedy: 'ASK_SOMEBODY', field: 'start' });
   });
 
-  it('names the input field that the sentence is about, or the one that this call is about', () => {
+  it('names the input field from the table, unless the caller gives another', () => {
     expect(refusal('TOO_MANY', { most: 1, left: 0 }).field).toBe('amount');
     expect(refusal('TOO_MANY', { most: 1, left: 0, field: 'lines.2' }).field).toBe('lines.2');
     expect(refusal('CLOSED', { field: 'id' }).field).toBe('id');
@@ -48,7 +48,7 @@ describe('A table of refusals', () => {
     expect(refusal('TOO_MANY').code).toBe('TOO_MANY');
   });
 
-  it('lists its sentences', () => {
+  it('is listed by sentencesOf as pairs of code and message', () => {
     expect(sentencesOf(table)).toEqual([
       ['CLOSED', 'It is closed.'],
       ['TOO_MANY', 'At most {most}, and {left} are left.'],

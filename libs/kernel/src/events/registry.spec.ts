@@ -36,7 +36,7 @@ describe('The registry of events', () => {
     expect(() => new EventRegistry([gap])).toThrow('ClusterNamed version 2 has no upcaster to 3.');
   });
 
-  test('lists what it knows', () => {
+  test('lists its event definitions, and finds one by its type', () => {
     expect(registry.all()).toEqual([named, registered, LogRestored]);
     expect(registry.definition('ClusterNamed')).toBe(named);
     expect(registered.version).toBe(1);
@@ -60,12 +60,12 @@ describe('The registry of events', () => {
   test.each([
     ['a type it does not know', stored('Unheard', 1), 'Unheard version 1'],
     ['a version newer than its own', stored('ClusterNamed', 4), 'ClusterNamed version 4'],
-  ])('stops at %s', (_, event, what) => {
+  ])('throws UnknownEvent when it upcasts %s', (_, event, what) => {
     expect(() => registry.upcast(event)).toThrow(UnknownEvent);
     expect(() => registry.upcast(event)).toThrow(`The log holds ${what}, which this build does not know.`);
   });
 
-  test('lets a valid event be written', () => {
+  test('validates an event that fits its schema', () => {
     registry.validate({ type: 'ClusterNamed', data: { name: 'REOP', sector: 'oil', stage: 'PERFORMING' } });
     registry.validate({ type: 'PersonRegistered', data: { personId: 'per_1', name: 'Almaz' } });
   });
@@ -80,12 +80,12 @@ describe('The registry of events', () => {
       { personId: 'p', name: 'Almaz!' },
       'PersonRegistered/name',
     ],
-  ])('keeps %s from being written', (_, type, data, where) => {
+  ])('throws InvalidEvent when it validates %s', (_, type, data, where) => {
     expect(() => registry.validate({ type, data })).toThrow(InvalidEvent);
     expect(() => registry.validate({ type, data })).toThrow(`${where} is not as its schema says`);
   });
 
-  test('keeps an unknown event from being written', () => {
+  test('throws UnknownEvent when it validates an unknown type', () => {
     expect(() => registry.validate({ type: 'Unheard', data: {} })).toThrow(UnknownEvent);
   });
 });

@@ -20,7 +20,7 @@ const sharesArbitrary = fc
   .filter((shares) => shares.some(({ weight }) => !weight.isZero()));
 const minorArbitrary = fc.maxSafeInteger();
 
-describe('Sharing an amount', () => {
+describe('allocate, which splits an amount:', () => {
   test('100.00 among three gives one of them the odd cent', () => {
     expect(minors(allocate(money(10_000, 'ETB'), equal('a', 'b', 'c'), tie)).sort()).toEqual([3333, 3333, 3334]);
   });
@@ -48,7 +48,7 @@ describe('Sharing an amount', () => {
     expect(odd('ab', 'c')).not.toEqual(odd('a', 'bc'));
   });
 
-  test('a credit note shares as the invoice did, with the sign changed', () => {
+  test('a negative amount is split like the positive one, with the signs reversed', () => {
     fc.assert(
       fc.property(minorArbitrary, sharesArbitrary, (minor, shares) => {
         const there = allocate(money(minor, 'ETB'), shares, tie);
@@ -109,7 +109,7 @@ describe('Sharing an amount', () => {
   });
 });
 
-describe('Sharing a quantity', () => {
+describe('allocateQuantity, which splits a quantity:', () => {
   const texts = (parts: ReadonlyMap<string, Decimal>) => [...parts.values()].map((part) => part.toFixed());
 
   test('900 kg of 1,000 kg ordered are shared pro rata', () => {
@@ -117,7 +117,7 @@ describe('Sharing a quantity', () => {
     expect(texts(parts)).toEqual(['90', '270', '540']);
   });
 
-  test('pieces stay whole', () => {
+  test('a unit without decimals gives whole numbers', () => {
     const parts = allocateQuantity(new Decimal(10), by({ a: 4, b: 4, c: 4 }), 0, tie);
     expect(texts(parts).sort()).toEqual(['3', '3', '4']);
   });

@@ -5,13 +5,13 @@ import { defineEvent } from '../events/event';
 import { EventRegistry, InvalidEvent } from '../events/registry';
 import { inputRefusals } from '../commands/ill-formed';
 
-describe('A point in time', () => {
+describe('An Instant', () => {
   test.each([
     ['2025-03-01', '2025-03-01T00:00:00.000Z'],
     ['2025-03-01T08:30Z', '2025-03-01T08:30:00.000Z'],
     ['2025-03-01T08:30:15.5+03:00', '2025-03-01T05:30:15.500Z'],
     ['2024-02-29T23:59:59.999Z', '2024-02-29T23:59:59.999Z'],
-  ])('%s is kept as %s', (written, kept) => {
+  ])('normalises %s to %s', (written, kept) => {
     expect(instant(written)).toBe(kept);
   });
 
@@ -55,7 +55,7 @@ describe('A point in time', () => {
     expect(inputRefusals(dueAt, { dueAt: '2026-01-01T00:00:00.000Z' })).toEqual([]);
   });
 
-  test('compares as text', () => {
+  test('sorts as a string in the order of time', () => {
     const time = fc.integer({ min: -62_167_219_200_000, max: 253_402_300_799_999 });
     fc.assert(
       fc.property(time, time, (a, b) => {
@@ -65,7 +65,7 @@ describe('A point in time', () => {
     );
   });
 
-  test('moves by days', () => {
+  test('is moved by later() across a leap day', () => {
     expect(later(instant('2024-02-28'), days(2))).toBe('2024-03-01T00:00:00.000Z');
   });
 

@@ -37,7 +37,7 @@ describe('Ids', () => {
     ['key', commandId(hash, reop, person('per_1'), 'registerDemand', 'key-2', thing)],
     ['thing', commandId(hash, reop, person('per_1'), 'registerDemand', 'key-1', 'bulkPurchase-reop.bp_2')],
     ['boundary between parts', commandId(hash, reop, person('per_1'), 'registerDemandkey', '-1', thing)],
-  ])('of commands change with the %s', (_, other) => {
+  ])('of commands differ if the %s differs', (_, other) => {
     expect(other).not.toBe(command);
   });
 
@@ -53,8 +53,8 @@ describe('Ids', () => {
   });
 });
 
-describe("A stream's name", () => {
-  test('says its category, association and id', () => {
+describe('A stream id', () => {
+  test('is built from category, association and id, and is parsed back into them', () => {
     const stream = streamId('legalIdentity', associationId('re_op2'), 'a-Z_0');
     expect(stream).toBe('legalIdentity-re_op2.a-Z_0');
     expect(parseStreamId(stream)).toEqual({ category: 'legalIdentity', association: 're_op2', id: 'a-Z_0' });

@@ -36,7 +36,7 @@ describe('Money', () => {
     );
   });
 
-  test('is counted in every currency of ISO 4217 with the decimals it has there, and in nothing else', () => {
+  test('has the decimals of ISO 4217 in every currency, and refuses codes without a minor unit', () => {
     expect(minorUnits.size).toBeGreaterThan(170);
     for (const [code, minorUnit] of minorUnits)
       if (minorUnit === 'N.A.') expect(() => currencyDigits(code)).toThrow(InvalidMoney);
@@ -75,7 +75,7 @@ describe('Money', () => {
     expect(() => parseMoney(amount, currency)).toThrow(why);
   });
 
-  test('trailing zeros are no decimals too many', () => {
+  test('accepts surplus decimals that are zeros, such as "1.00" XOF', () => {
     expect(parseMoney('1.00', 'XOF')).toEqual(money(1, 'XOF'));
   });
 
@@ -97,7 +97,7 @@ describe('Money', () => {
     expect(roundMoney(new Decimal(amount), 'ETB')).toEqual(money(minor, 'ETB'));
   });
 
-  test('adds and takes away within one currency only', () => {
+  test('is added and subtracted only within one currency', () => {
     expect(addMoney(money(1, 'ETB'), money(2, 'ETB'))).toEqual(money(3, 'ETB'));
     expect(subtractMoney(money(1, 'ETB'), money(2, 'ETB'))).toEqual(money(-1, 'ETB'));
     expect(sumMoney([money(1, 'ETB'), money(2, 'ETB')], 'ETB')).toEqual(money(3, 'ETB'));
@@ -107,7 +107,7 @@ describe('Money', () => {
     expect(() => sumMoney([money(1, 'ETB')], 'XOF')).toThrow(InvalidMoney);
   });
 
-  test('a sum that is no longer exact is refused', () => {
+  test('refuses a sum above the largest safe integer', () => {
     expect(() => addMoney(money(Number.MAX_SAFE_INTEGER, 'ETB'), money(1, 'ETB'))).toThrow(InvalidMoney);
   });
 });

@@ -7,7 +7,7 @@ import { quantity } from './quantity';
 const due = instant('2025-03-01T00:00:00Z');
 const after = (count: number) => later(due, days(count));
 
-describe('The outcome of a payment', () => {
+describe('The reliability score of a payment', () => {
   test.each([
     ['early', -5, '1'],
     ['on the dot', 0, '1'],
@@ -19,12 +19,12 @@ describe('The outcome of a payment', () => {
     expect(paymentOutcome(due, after(daysLate), 30)).toBe(outcome);
   });
 
-  test('without grace a payment is on time or it is not', () => {
+  test('is 1 on time and 0 afterwards if there is no grace period', () => {
     expect(paymentOutcome(due, due, 0)).toBe('1');
     expect(paymentOutcome(due, later(due, 1), 0)).toBe('0');
   });
 
-  test('paying later never counts more', () => {
+  test('is never higher for a later payment', () => {
     fc.assert(
       fc.property(fc.integer({ min: -1e9, max: 1e10 }), fc.nat(1e9), fc.nat(60), (paid, delay, grace) => {
         const sooner = paymentOutcome(due, later(due, paid), grace);
@@ -45,14 +45,14 @@ describe('The outcome of a payment', () => {
     expect(observedWithin(due, hours(9), 4 * 3_600_000)).toBe(hours(4));
   });
 
-  test('it is observed on the day of payment, or at the end of the grace period at the latest', () => {
+  test('is dated on the day of payment, or at the end of the grace period at the latest', () => {
     expect(observedAt(due, after(-3), 30)).toBe(after(-3));
     expect(observedAt(due, after(12), 30)).toBe(after(12));
     expect(observedAt(due, after(45), 30)).toBe(after(30));
   });
 });
 
-describe('The outcome of taking a quantity', () => {
+describe('The reliability score for taking a committed quantity', () => {
   test.each([
     ['900', '1000', '0.9'],
     ['1000', '1000', '1'],

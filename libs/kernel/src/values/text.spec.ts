@@ -18,7 +18,7 @@ describe('An e-mail address', () => {
   ])('may not be %j', (address) => expect(isEmailAddress(address)).toBe(false));
 });
 
-it('A name becomes one line, and keeps the joiners that its script needs', () => {
+it('oneLine removes line breaks and control characters, and keeps zero-width non-joiners', () => {
   expect(oneLine('Abay\r\nOil\u0007\u2028Press\u202e\0')).toBe('Abay Oil Press');
   expect(oneLine('روغن\u200cکشی')).toBe('روغن\u200cکشی');
 });

@@ -32,7 +32,7 @@ describe('A sealed file', () => {
     expect(readdirSync(directory)).toEqual(['one']);
   });
 
-  it('is made once, and is not taken for an empty one when it is lost', async () => {
+  it('is not overwritten by a second make, and throws on a change once it is lost', async () => {
     await files.make('one');
     expect(await files.open('one')).toEqual({ price: '590' });
     await files.make('lost');
@@ -41,7 +41,7 @@ describe('A sealed file', () => {
     await expect(files.change('lost')).rejects.toThrow('The sealed file lost is lost.');
   });
 
-  it('lets other work go on while many are written', async () => {
+  it('does not block the event loop while ten are written', async () => {
     const names = Array.from({ length: 10 }, (_, n) => `many${n}`);
     const { result, turns } = await besides(async () => {
       await Promise.all(names.map((name) => files.make(name)));
@@ -63,7 +63,7 @@ describe('A sealed file', () => {
       (async () => { ${program} })();`,
     ]);
 
-  it('is changed by one process after the other, also if one is killed, and nothing else waits', async () => {
+  it('is changed by one process at a time, and a killed process releases its lock', async () => {
     await files.make('shared');
     const killed = start(`await files.change('shared', () => { console.log('in'); wait(60_000); });`);
     await once(killed.stdout!, 'data');
@@ -82,7 +82,7 @@ describe('A sealed file', () => {
     await files.remove('shared');
   });
 
-  it('stays as it was if it would become too large, and opens under no other name', async () => {
+  it('refuses content that is too large, and can’t be decrypted under another file name', async () => {
     await expect(files.change('one', () => ({ price: 'x'.repeat(8_000_000) }))).rejects.toThrow(/out of range/);
     expect(await files.open('one')).toEqual({ price: '590' });
     copyFileSync(join(directory, 'one'), join(directory, 'two'));

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SharedFolder } from './shared-folder';
 
-it('A shared folder has no part of a file that could not be stored', async () => {
+it('SharedFolder leaves no temporary file behind if a write fails', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-shared-'));
   mkdirSync(join(directory, 'taken'));
   await expect(new SharedFolder(directory).write('taken', Buffer.from('paper'))).rejects.toThrow();

@@ -36,13 +36,13 @@ describe.each([
     store.close();
   });
 
-  it('names keys without a trace of the subject', () => {
+  it('gives a key an opaque id that does not contain its subject', () => {
     const store = open();
     expect(store.keyFor(reop, 'person_1').id).toMatch(/^[\w-]{43}$/);
     store.close();
   });
 
-  it('forgets the key of a destroyed subject alone', () => {
+  it('destroys the key of one subject, and keeps the others', () => {
     const store = open();
     const gone = store.keyFor(reop, 'person_1');
     const kept = store.keyFor(samara, 'person_1');

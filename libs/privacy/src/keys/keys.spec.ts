@@ -53,7 +53,7 @@ describe('the key directory', () => {
     expect(() => openKeys(directory, Buffer.alloc(31))).toThrow(UnusableMasterKey);
   });
 
-  it('does not make a new master key where the old one was lost', () => {
+  it('refuses to open if master.key is lost, and creates no new one', () => {
     openKeys(directory).store.close();
     rmSync(join(directory, 'master.key'));
     expect(() => openKeys(directory)).toThrow(UnusableMasterKey);
@@ -92,7 +92,7 @@ describe('changing the master key', () => {
     return [secret, identityKey(reop, 'i', 's'), legalIdentityKey(reop, '1'), fingerprint('x'), String(hash('x'))];
   };
 
-  it('changes nothing that the log depends on, and makes the old key useless', () => {
+  it('keeps the derived secrets, and the old master key no longer opens them', () => {
     const marks = marksOf();
     const old = kept();
     rotateMasterKey(directory);
@@ -101,7 +101,7 @@ describe('changing the master key', () => {
     expect(() => marksOf(Buffer.from(old, 'base64url'))).toThrow(WrongMasterKey);
   });
 
-  it('takes the new one from whoever keeps the old one elsewhere', () => {
+  it('accepts the old and the new key as arguments if they are not kept in master.key', () => {
     const [from, to] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
     const marks = marksOf(from);
     rotateMasterKey(directory, { from, to });
@@ -109,7 +109,7 @@ describe('changing the master key', () => {
     expect(() => marksOf(from)).toThrow(WrongMasterKey);
   });
 
-  it('waits until no server works with the keys', () => {
+  it('throws KeysInUse while a server has the keys open', () => {
     const running = openKeys(directory);
     expect(() => rotateMasterKey(directory)).toThrow(KeysInUse);
     running.store.close();
@@ -129,16 +129,16 @@ describe('changing the master key', () => {
   });
 });
 
-describe('what is derived from the log’s secret', () => {
+describe('The values that deriveSecrets computes from the log’s secret', () => {
   const secrets = deriveSecrets(Buffer.alloc(32, 1));
 
-  it('has the same values as in earlier releases', () => {
+  it('are the same as in earlier releases', () => {
     expect(secrets.fingerprint('{}')).toBe('-sIU-Fha5EnY4WbOz8VorBjNxXQmUjXaRnMtoXewdjE');
     expect(secrets.identityKey(reop, 'https://id.example', 'u1')).toBe('fXxXYZpxivJXWUIsVlYg6gQ4zCOUwkRc4uY29xR5zO0');
     expect(secrets.legalIdentityKey(reop, 'ET/2004-17')).toBe('OocYZJUFrBIaAcig3LcxEccciRP9XAEW7jcL_xz755A');
   });
 
-  it('differs by purpose, by association and by log', () => {
+  it('differ by purpose, by association and by log', () => {
     const other = deriveSecrets(Buffer.alloc(32, 2));
     const marks = [
       secrets.fingerprint('["reop","a"]'),
@@ -157,13 +157,13 @@ describe('what is derived from the log’s secret', () => {
     expect(new Set(marks).size).toBe(marks.length);
   });
 
-  it('knows a registration number however it is typed', () => {
+  it('are equal for different spellings of one registration number', () => {
     const written = ['ET/2004-17', 'et 2004 17', ' ET.2004/17 ', 'ＥＴ２００４１７'];
     expect(new Set(written.map((number) => secrets.legalIdentityKey(reop, number))).size).toBe(1);
     expect(secrets.legalIdentityKey(reop, 'ET/2004-18')).not.toBe(secrets.legalIdentityKey(reop, 'ET/2004-17'));
   });
 
-  it('gives identity keys that are valid in a stream name', () => {
+  it('give identity keys that are valid in a stream name', () => {
     expect(streamId('identity', reop, secrets.identityKey(reop, 'i', 's'))).toMatch(/^identity-reop\.[\w-]{43}$/);
   });
 });

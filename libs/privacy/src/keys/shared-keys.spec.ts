@@ -24,7 +24,7 @@ class Stream implements KeyRecords {
   }
 }
 
-describe('keys beside the log', () => {
+describe('Encryption keys that servers share through EventStoreDB', () => {
   let stream: Stream;
   let data: string;
   const opened: SharedKeys[] = [];
@@ -129,7 +129,7 @@ describe('keys beside the log', () => {
     expect((await open('third')).store.find(id)).toMatchObject({ id });
   });
 
-  it('sign the tokens of all servers', async () => {
+  it('give all servers the same key pair for signing tokens', async () => {
     const sign = async (server: string, isNew = false) =>
       openLocalIssuer(join(data, server), await open(server, isNew));
     const before = await openLocalIssuer(join(data, 'one'));

@@ -8,11 +8,11 @@ const sealing = { secret, path: '/name', schemaVersion: 1, place };
 const seal = (value: JsonValue, path = '/name') => sealValue(value, { ...sealing, path });
 
 describe('a sealed value', () => {
-  it('has the same length whether a name is short or long, so that nothing of an erased one can be read', () => {
+  it('has the same length for a short and a long name', () => {
     expect(seal('Ali').ciphertext.length).toBe(seal('Almaz Bekele Tessema').ciphertext.length);
   });
 
-  it.each([60, 61, 62, 63])('opens at the edge of a block (%i characters)', (length) => {
+  it.each([60, 61, 62, 63])('is decrypted correctly at the boundary of a padding block (%i characters)', (length) => {
     const value = 'x'.repeat(length);
     const field = seal(value);
     expect(openField(field, fieldKey(field, secret, place), place)).toBe(value);

@@ -105,7 +105,7 @@ describe('sealing an event', () => {
     expect(Object.keys(sealer.seal(personRegistered, data, place))).toEqual(['personId', 'name', 'language']);
   });
 
-  it('hands back the very same data when nothing in it is personal', () => {
+  it('returns the same object if the event has no personal field', () => {
     const demand = defineEvent('Demanded', '.', { quantity: Type.String() });
     const data = { quantity: '1' };
     expect(setup().sealer.seal(demand, data, place)).toBe(data);
@@ -128,7 +128,7 @@ describe('sealing an event', () => {
     });
   });
 
-  it('seals the same words differently each time', () => {
+  it('gives a different nonce and ciphertext each time for the same value', () => {
     const { sealer } = setup();
     const [first, second] = [0, 1].map(() => fieldAt(sealer.seal(personRegistered, full, place), '/name'));
     expect(first!.keyId).toBe(second!.keyId);
@@ -154,7 +154,7 @@ describe('sealing an event', () => {
   });
 });
 
-describe('a broken seal is a fault', () => {
+describe('Decrypting throws BrokenSeal', () => {
   const { sealer } = setup();
   const name = fieldAt(sealer.seal(personRegistered, full, place), '/name');
 

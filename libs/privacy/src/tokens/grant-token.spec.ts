@@ -14,11 +14,11 @@ const grant: FeedGrant = {
 };
 
 describe('the token of a calendar feed', () => {
-  it('carries its grant to another node', () => {
+  it('is decoded to the same grant by another server with the same secret', () => {
     expect(feedTokens(secrets.feed).decode(tokens.encode(grant))).toEqual(grant);
   });
 
-  it('is short enough for calendar programs, and one that was issued as JSON still counts', () => {
+  it('is short enough for calendar programs, and the earlier JSON format is still accepted', () => {
     const id = '0123456789abcdef'.repeat(2);
     const long: FeedGrant = {
       ...grant,

@@ -26,7 +26,7 @@ describe('the local issuer', () => {
     await expect(jwtVerify(token, later.publicKey)).resolves.toBeDefined();
   });
 
-  it('lets nobody but its owner read the key', async () => {
+  it('stores its private key with mode 0600', async () => {
     const directory = fresh();
     await openLocalIssuer(directory);
     expect(statSync(join(directory, 'auth', 'token-key.json')).mode & 0o777).toBe(0o600);

@@ -8,7 +8,7 @@ const log = { logId: 'log-1', restoreEpoch: 0 };
 const tokens = consistencyTokens(key, log);
 
 describe('a consistency token', () => {
-  it('carries a position of any size to another node', () => {
+  it('is decoded to the same position by another server, also above 64 bits', () => {
     const far = 2n ** 80n + 1n;
     expect(consistencyTokens(key, log).decode(reop, tokens.encode(reop, far))).toEqual({ position: far });
   });

@@ -58,7 +58,7 @@ describe('Waiting for a projection', () => {
     expect(goOn).toHaveBeenCalledTimes(2);
   });
 
-  it('takes no notice of a projection that nobody asked for', async () => {
+  it('ignores a lagging projection that was not named', async () => {
     const known = status();
     report(known, 7n, 0n);
     await expect(known.waitFor(['directory'], 7n, 0)).resolves.toBeUndefined();
@@ -72,7 +72,7 @@ describe('Waiting for a projection', () => {
     expect(error).toMatchObject({ projection: 'accounts', lagEvents: 3, retryAfterMs: 250 });
   });
 
-  it('fails at once when a projection that stopped would be waited for', async () => {
+  it('throws ProjectionFaulted at once if the projection stops before the position', async () => {
     const known = status();
     const waiting = known.waitFor(['accounts'], 7n, 10_000);
     report(known, 4n, 4n, 'stopped');
@@ -106,7 +106,7 @@ describe('The status of the projections', () => {
 });
 
 describe('A projection that has not reached the end that the log had at the start', () => {
-  it('is not read, even without a token, and says how far it is', async () => {
+  it('refuses reads, even without a consistency token, and reports its progress in percent', async () => {
     const known = status(undefined, 8n);
     report(known, 8n, 2n);
     await known.waitFor(['directory'], 0n, 0);
@@ -124,7 +124,7 @@ describe('A projection that has not reached the end that the log had at the star
     expect(waits).not.toHaveBeenCalled();
   });
 
-  it('is not shown if it stops on the way, and the server is ready without it', async () => {
+  it('refuses reads if it stops before that end, and the server becomes ready without it', async () => {
     const known = status(undefined, 8n);
     report(known, 8n, 5n, 'stopped');
     await known.waitFor(['directory'], 0n, 0);

@@ -12,7 +12,7 @@ const projections = [totals, ledger];
 
 afterAll(removeTemporaryDirectories);
 
-describe('A log that was restored', () => {
+describe('The read models after a restore of the log', () => {
   const refusal = async (log: FixtureLog): Promise<unknown> => {
     const directory = temporaryDirectory();
     await foldAll(logOf([1, 2, 3, 4, 5]), directory, projections);
@@ -43,14 +43,14 @@ describe('A log that was restored', () => {
       new FixtureLog({ logId: 'log-2', restoreEpoch: 0, clock: 'controlled' }),
       /belongs to the log log-1/,
     ],
-  ])('%s is refused with the way out', async (_how, log, why) => {
+  ])('refuse a log that is restored %s, and the error names "jointly projections rebuild"', async (_how, log, why) => {
     const error = await refusal(log);
     expect(error).toBeInstanceOf(LogBehindReadModel);
     expect((error as Error).message).toMatch(why);
     expect((error as Error).message).toContain('jointly projections rebuild');
   });
 
-  it('is accepted again after a rebuild', async () => {
+  it('follow the restored log after a rebuild', async () => {
     const directory = temporaryDirectory();
     await foldAll(logOf([1, 2, 3, 4, 5]), directory, projections);
     const restored = logOf([1, 2, 3]);
@@ -96,7 +96,7 @@ describe('A rebuild', () => {
     );
   });
 
-  it('replaces what is there and tells how far it is', async () => {
+  it('replaces damaged rows, and reports its position after each batch', async () => {
     const directory = temporaryDirectory();
     const log = logOf(numbers(10));
     await foldAll(log, directory, projections);

@@ -29,7 +29,7 @@ describe('An event that makes a fold throw', () => {
     ]);
   });
 
-  it('is folded again after a restart with a fold that takes it', async () => {
+  it('is folded after a restart with a corrected fold, and the error is cleared', async () => {
     const directory = temporaryDirectory();
     await foldAll(unlucky(), directory, [superstitious]);
     const mended = { ...totals, name: 'superstitious' };
@@ -67,7 +67,7 @@ describe('An event that makes a fold throw', () => {
     expect(status).toMatchObject({ state: 'running', position: 6n });
   });
 
-  it('waits for a busy file instead of faulting', async () => {
+  it('is retried without stopping the projection if the error is a busy database', async () => {
     const directory = temporaryDirectory();
     const log = logOf([1, 2], 1);
     let busy = 2;

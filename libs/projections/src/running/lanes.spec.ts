@@ -21,7 +21,7 @@ async function afterUpdate(log: FixtureLog, options: Pick<ProjectionOptions, 'pr
   return { directory, seen };
 }
 
-describe('While a read model is made again', () => {
+describe('While one read model is rebuilt', () => {
   it('the others fold new events, and in the end all have the rows of a fold from the start', async () => {
     const log = logOf(numbers(200));
     const { directory, seen } = await afterUpdate(log, { projections: [totals, ledger] });
@@ -39,7 +39,7 @@ describe('While a read model is made again', () => {
     expect(seen.find(([, , first]) => first! >= 200)![1]).toBe(0);
   });
 
-  it('the others go on if it stops', async () => {
+  it('the others go on if the rebuild stops at a faulty event', async () => {
     const { seen } = await afterUpdate(logOf(numbers(200)), { projections: [totals, superstitious] });
     expect(seen.at(-1)).toEqual([260, 12]);
   });

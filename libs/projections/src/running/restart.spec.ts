@@ -24,7 +24,7 @@ async function readAfterStart(feed: FixtureLog, directory: string, projection: A
 }
 
 describe('A read model that has stopped', () => {
-  it('is not shown if it was never complete, however often the server starts', async () => {
+  it('refuses reads after every restart if it never reached the end of the log', async () => {
     const [log, directory] = [logOf([1, 2, 13, 4], 1), temporaryDirectory()];
     for (let starts = 0; starts < 2; starts++)
       await expect(readAfterStart(log, directory, superstitious)).rejects.toBeInstanceOf(ProjectionFaulted);

@@ -25,7 +25,7 @@ async function append(store: EventStore, revision: number): Promise<bigint> {
 
 afterAll(removeTemporaryDirectories);
 
-describe('The projections in their thread', () => {
+describe('The projections in their worker thread', () => {
   it('fold what is appended and let a reader wait for it', async () => {
     const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
     const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });
@@ -40,7 +40,7 @@ describe('The projections in their thread', () => {
     expect(contents(directory, totals)['documents']).toMatchObject([{ sum: 100, sequence: 20 }]);
   });
 
-  it('carry on after a stop where they were', async () => {
+  it('continue from their checkpoint after a restart', async () => {
     const [log, directory] = [temporaryDirectory(), temporaryDirectory()];
     const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });
     for (let revision = 0; revision < 3; revision++) {
@@ -102,7 +102,7 @@ describe('The projections in their thread', () => {
     expect(await waiting).toBeInstanceOf(ProjectionFaulted);
   });
 
-  it('refuse to start on another log, in a sentence for the operator', async () => {
+  it('refuse to start on another log, and tell the operator to rebuild', async () => {
     const [first, second, directory] = [temporaryDirectory(), temporaryDirectory(), temporaryDirectory()];
     for (const log of [first, second])
       await (await openSqliteEventStore({ directory: log, clock: 'controlled' })).close();
@@ -114,7 +114,7 @@ describe('The projections in their thread', () => {
     );
   });
 
-  it('show as stopped when their thread can not be loaded', async () => {
+  it('fail to start with the cause if their worker file can’t be loaded', async () => {
     await expect(startProjections('/nowhere/at/all.js', {}, [totals])).rejects.toThrow(/Cannot find module/);
   });
 });

@@ -92,11 +92,14 @@ describe('reading a price list', () => {
     });
   });
 
-  it.each(['#DIV/0!', 'NaN', '１２', '6 or 12'])('does not take a case of "%s" for a single piece', async (pack) => {
-    expect(await problems(['Name;Unit;Case;Price', `Oil;bottle;${pack};4.00`], { taxRate: '0' })).toEqual([
-      ['2', 'UNREADABLE', pack],
-    ]);
-  });
+  it.each(['#DIV/0!', 'NaN', '１２', '6 or 12'])(
+    'reports the case size "%s" as unreadable, instead of assuming one piece',
+    async (pack) => {
+      expect(await problems(['Name;Unit;Case;Price', `Oil;bottle;${pack};4.00`], { taxRate: '0' })).toEqual([
+        ['2', 'UNREADABLE', pack],
+      ]);
+    },
+  );
 
   it('asks for a missing decimal mark, price basis or tax rate, and uses the answers', async () => {
     const list = ['Name;Unit;Price', 'Oil;6 x 1 l;1,200'];

@@ -2,7 +2,7 @@ import type { RequestContext } from '../graphql/context';
 import type { MutationHandler } from './handler';
 import { Mutations } from './mutations.service';
 
-it('The consistency token of a mutation covers all its commands, also if it returns the result of an earlier one', async () => {
+it('A mutation’s consistency token covers its last command, even if it returns an earlier result', async () => {
   let position = 0n;
   const bus = { execute: async () => ({ position: ++position, stream: 'person-reop.person_1', state: {} }) };
   const mutations = new Mutations(

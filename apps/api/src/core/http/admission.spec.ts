@@ -67,7 +67,7 @@ describe('a busy server', () => {
     [0, 8],
     [4, 3],
     [50, 1],
-  ])('starts requests of %d ms at most %d in a turn', async (each, most) => {
+  ])('starts requests of %d ms in groups of at most %d for each turn of the event loop', async (each, most) => {
     expect(await mostInOneTurn(each)).toBe(most);
   });
 });

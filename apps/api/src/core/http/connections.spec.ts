@@ -2,7 +2,7 @@ import { get, type IncomingMessage } from 'node:http';
 import fastify from 'fastify';
 import { manageConnections } from './connections';
 
-describe('Connections', () => {
+describe('HTTP keep-alive connections', () => {
   const http = fastify();
   manageConnections(http);
   http.get('/', () => 'here');
@@ -20,14 +20,14 @@ describe('Connections', () => {
       );
     });
 
-  it('stay open longer than clients are told, so that no request meets one that is being closed', async () => {
+  it('stay open at least 10 seconds longer than the timeout that is announced to clients', async () => {
     const { connection, 'keep-alive': announced } = await headersFor('keep-alive');
     const seconds = Number(/^timeout=(\d+)$/.exec(announced as string)![1]);
     expect(connection).toBe('keep-alive');
     expect(http.server.keepAliveTimeout).toBeGreaterThanOrEqual((seconds + 10) * 1_000);
   });
 
-  it('are closed where the client asks for it', async () => {
+  it('are closed if the client sends "Connection: close"', async () => {
     expect((await headersFor('close')).connection).toBe('close');
   });
 });

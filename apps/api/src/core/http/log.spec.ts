@@ -23,7 +23,7 @@ describe('the log of a request', () => {
     },
   );
 
-  it('never holds a code to sign in', () => {
+  it('redacts a sign-in code in the path', () => {
     expect(logged('/enter/ABCDE23456?of=1a2b3c').path).toBe('/enter/(redacted)');
   });
 
@@ -33,7 +33,7 @@ describe('the log of a request', () => {
   });
 });
 
-it('a late read model is not logged as an error, and an unforeseen fault is', () => {
+it('ProjectionBehind is not logged as an error, but an unexpected TypeError is', () => {
   const lines: string[] = [];
   const log = nestLogger(createLogger('info', { write: (line) => void lines.push(line) }));
   log.error(new ProjectionBehind('accounts', 3, 250));

@@ -6,7 +6,7 @@ describe('The period of a statement for an asset’s owners', () => {
   const asked = (from: string, until: string) => () =>
     wholeMonths({ from: instant(from), until: instant(until) }, 'Africa/Addis_Ababa', now);
 
-  it('is whole past months in the asset’s time zone', () => {
+  it('may be whole past months in the asset’s time zone', () => {
     expect(asked('2025-12-31T21:00:00Z', '2026-02-28T21:00:00Z')).not.toThrow();
   });
 

@@ -4,7 +4,7 @@ import { QuestionHandler } from './queries.service';
 import { defineQuery } from './query';
 import type { Viewer } from '../rights/viewer';
 
-describe('a query', () => {
+describe('A query of the read models', () => {
   const status = new ProjectionStatus([{ name: 'proposals', foldVersion: 1 }]);
   const reach = (position: bigint) => {
     const reached = { projection: 'proposals', version: 1, position, state: 'running' as const };
@@ -28,14 +28,14 @@ describe('a query', () => {
     expect(await Promise.all(answers)).toEqual([6n, 7n]);
   });
 
-  it('from a page waits until the read model has every event from before the page was opened', async () => {
+  it('for a console page waits until the read model has all events from before the page was opened', async () => {
     reach(7n);
     const page = asks(false, 8n);
     setTimeout(() => reach(8n), 20);
     expect(await page).toBe(8n);
   });
 
-  it('of a page is answered from older data while the read model is stopped', async () => {
+  it('for a console page is answered from older data while the read model is stopped', async () => {
     expect(await asks(false, 9n)).toBe(8n);
   });
 });

@@ -10,7 +10,7 @@ function problemsOf(environment: Record<string, string>): readonly string[] {
   return [];
 }
 
-describe('settings', () => {
+describe('The server’s settings', () => {
   it('all have defaults that let a server start', () => {
     expect(readSettings({})).toEqual(new Settings());
   });
@@ -49,7 +49,7 @@ describe('settings', () => {
     expect(problemsOf({ [name]: value })[0]).toContain(`it must be ${wanted}`);
   });
 
-  it('accept the address of a page as it is typed, and store it as browsers send it', () => {
+  it('accept a URL in any case or with its default port, and normalise it to an origin', () => {
     const typed = {
       JOINTLY_PUBLIC_URL: 'https://Jointly.Example.org:443',
       JOINTLY_CORS_ORIGINS: 'HTTP://a.example:80',
@@ -62,7 +62,7 @@ describe('settings', () => {
     });
   });
 
-  it('never show a secret, even a bad one', () => {
+  it('leave an invalid master key out of the error message', () => {
     const [message] = problemsOf({ JOINTLY_MASTER_KEY: 'hunter2' });
     expect(message).toContain('JOINTLY_MASTER_KEY');
     expect(message).not.toContain('hunter2');
@@ -78,7 +78,7 @@ describe('settings', () => {
     expect(message).not.toContain('secret');
   });
 
-  it('keep papers in a directory or a bucket, and never show the secret of the bucket', () => {
+  it('accept a directory or a bucket for papers, and leave the bucket’s secret out of errors', () => {
     for (const place of ['./papers', '/mnt/jointly', 'https://id:secret@s3.example.org/papers?region=here'])
       expect(readSettings({ JOINTLY_PAPERS_DIR: place }).papersDir).toBe(place);
     for (const place of ['s3://papers', 'https://s3.example.org/papers', 'http://id:secret@s3.example.org/papers']) {
@@ -104,7 +104,7 @@ describe('settings', () => {
     expect(problemsOf({ ...address, JOINTLY_MESSAGE_HOOK_URL: 'https://gateway.example.org' })).toHaveLength(1);
   });
 
-  it('accept each example that the table shows', () => {
+  it('accept each example value in the table of settings', () => {
     const shown = settingsTable.filter((row) => !row.secret && !/^JOINTLY_(AUTH|MESSAGE_HOOK)_/.test(row.name));
     for (const { name, example } of shown) expect(problemsOf({ [name]: example })).toEqual([]);
   });

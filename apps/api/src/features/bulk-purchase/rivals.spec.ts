@@ -29,7 +29,7 @@ function spiedOn(rivalTakes: string): unknown[] {
   });
 }
 
-it('Demands from a purchase with coarse totals stay hidden when the association later opens its lists', () => {
+it('A purchase keeps its banded disclosure after the association switches to open disclosure', () => {
   const story = new PurchaseStory().commit();
   const rules = { ...defaultRules('ETB'), disclosure: 'OPEN', version: 2 };
   story.world.tell(associationStream(testAssociation), { type: 'RulesChanged', data: { rules } });

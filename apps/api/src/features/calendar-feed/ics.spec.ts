@@ -48,7 +48,7 @@ describe('an iCalendar feed', () => {
     );
   });
 
-  it('frees the time of what was cancelled', () => {
+  it('marks a cancelled booking as CANCELLED and as free time', () => {
     const lines = linesOf(text(event({ status: 'CANCELLED' })));
     expect(lines).toEqual(expect.arrayContaining(['STATUS:CANCELLED', 'TRANSP:TRANSPARENT']));
   });
@@ -75,7 +75,7 @@ describe('an iCalendar feed', () => {
   it.each([
     ['an empty one', []],
     ['one with an entry', [event({ summary: 'Fine; really, yes' })]],
-  ])('is read alike by two programs: %s', (_, events) => {
+  ])('is parsed to the same events by two iCalendar libraries: %s', (_, events) => {
     const ics = writeCalendar({ association: associationId('reop'), name: 'Press; old, and\nslow', events });
     const read = new ICAL.Component(ICAL.parse(ics) as unknown[]);
     const components = read.getAllSubcomponents('vevent').map((one) => new ICAL.Event(one));
@@ -91,7 +91,7 @@ describe('an iCalendar feed', () => {
     expect(read.getAllSubcomponents().length).toBeGreaterThan(0);
   });
 
-  it('counts each change, also where only the end moved', () => {
+  it('raises SEQUENCE at each change, also if only the end time moved', () => {
     const sequenceOf = (over: Partial<FeedEvent>) => Number(/SEQUENCE:(\d+)/.exec(text(event(over)))![1]);
     const later = { end: at('09:00'), changedAt: at('08:55') };
     expect(sequenceOf(later)).toBeGreaterThan(sequenceOf({}));

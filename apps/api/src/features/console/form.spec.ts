@@ -23,8 +23,8 @@ const read = async (fields: Readonly<Record<string, string>>) => {
   });
 };
 
-describe('A form', () => {
-  it('reads each figure in the unit or currency beside it', async () => {
+describe('Reading a posted form into a mutation’s input', () => {
+  it('parses each figure with the unit or currency of its neighbouring field', async () => {
     const { input, unclear } = await read({
       'parts.0.value': '1,250',
       'parts.0.unit': 'kg',
@@ -47,7 +47,7 @@ describe('A form', () => {
     expect(input).toEqual({ title: 'Seed', parts: [] });
   });
 
-  it('omits the rows that the console calls blank', async () => {
+  it('omits rows that have only preset or zero values', async () => {
     const form = { 'charges.0.kind': 'FREIGHT', 'charges.1.kind': 'OTHER', 'charges.1.amount.amount': '5' };
     const { input } = await read({ ...form, 'charges.0.amount.amount': '0' });
     expect(input).toMatchObject({ charges: [{ kind: 'OTHER' }] });
@@ -69,7 +69,7 @@ describe('A form', () => {
     ]);
   });
 
-  it('names every field that is unclear', async () => {
+  it('reports every figure or date that can’t be parsed, with its path', async () => {
     const { unclear } = await read({ 'parts.0.value': '?', 'parts.0.unit': 'kg', members: '?', 'dueAt.start': '?' });
     expect(unclear.map(({ code, path }) => `${code} ${path}`)).toEqual([
       'UNCLEAR parts.0.value',

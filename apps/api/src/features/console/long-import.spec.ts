@@ -49,7 +49,7 @@ it('A form is answered while its import runs, and a server that stops waits for 
   await closed;
 });
 
-it('An association’s second list is imported when the first one is over', async () => {
+it('A second import of one association waits until the first one has ended', async () => {
   const { ends, send } = await withImports('city');
   await send('first');
   const second = send('second');

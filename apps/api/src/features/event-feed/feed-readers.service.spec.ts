@@ -5,12 +5,12 @@ const scopes = ['MONEY', 'JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE'] as const;
 const scopesOf = (category: string, type: string) =>
   scopes.filter((scope) => isInScopes([scope], { type, stream: `${category}-village.one` } as StoredEvent));
 
-it('A key gets the result of a vote, and no ballot', () => {
+it('A program key’s feed includes VotesCounted, and never BallotCast', () => {
   expect(scopesOf('consortium', 'VotesCounted')).toEqual(['JOINT_ACTIONS']);
   expect(scopesOf('consortium', 'BallotCast')).toEqual([]);
 });
 
 it.each(['account', 'batch', 'financialYears', 'paymentRecord', 'invoiceNumbers', 'billingDetails'])(
-  'Only a key for money gets the events of %s',
+  'Only a program key with the scope MONEY gets the events of %s',
   (category) => expect(scopesOf(category, 'SomethingHappened')).toEqual(['MONEY']),
 );

@@ -25,14 +25,14 @@ async function reasonOfClosing(): Promise<string> {
   return (await once(client, 'close')).join(' ');
 }
 
-it('A client that stops reading is dropped with a reason once a megabyte waits for it', async () => {
+it('A WebSocket client that stops reading is closed with a reason once a megabyte is buffered', async () => {
   let sent = 0;
   for (; socket.isOpen && sent < 1_000; sent++) void socket.send('x'.repeat(100_000));
   expect(sent).toBeLessThan(1_000);
   expect(await reasonOfClosing()).toBe('1013 This client reads too slowly. Connect again.');
 });
 
-it('A client that answers no ping is dropped at the next one', async () => {
+it('A WebSocket client that does not answer a ping is closed at the next ping', async () => {
   socket.ping();
   expect(socket.isOpen).toBe(true);
   socket.ping();

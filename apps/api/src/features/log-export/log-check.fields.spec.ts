@@ -25,7 +25,7 @@ const logOf = (all: readonly LogRow[]) => ({
   },
 });
 
-it('A long log is checked in several requests', async () => {
+it('continueCheck verifies 25,000 events in one call, and the rest in the next', async () => {
   const rows = rowsOf(25_001);
   const [log, tree] = [logOf(rows), treeOf(rows)];
   const first = await continueCheck(log, tree, start);
@@ -37,7 +37,7 @@ it.each([
   ['a changed event', [{ ...rowOf(2, 999), leaf: rowOf(2).leaf }], 2],
   ['a missing event', [], 2],
   ['a changed event with a new hash', [rowOf(2, 999)], 3],
-])('The check finds %s', async (_, second, faultAt) => {
+])('continueCheck finds %s in the log', async (_, second, faultAt) => {
   const log = logOf([rowOf(1), ...second, rowOf(3)]);
   expect(await continueCheck(log, treeOf(rowsOf(3)), start)).toMatchObject({ faultAt });
 });

@@ -55,7 +55,7 @@ const fail = (why: object) => {
   throw new Error(JSON.stringify(why));
 };
 
-describe('Reminders of suppliers', () => {
+describe('Reminders to suppliers of a bid deadline', () => {
   it('are sent on the day before the deadline, but not at night', async () => {
     expect(await sentAt('2026-01-11T22:30:00.000Z')).toEqual([]);
     expect(await sentAt('2026-01-12T05:30:00.000Z')).toEqual(['+251911000007']);

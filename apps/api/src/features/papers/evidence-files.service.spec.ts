@@ -7,7 +7,7 @@ import { maxPaperBytes } from '@jointly/papers';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { EvidenceFiles } from './evidence-files.service';
 
-describe('A paper', () => {
+describe('An uploaded evidence file', () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-papers-'));
   afterAll(() => rmSync(directory, { recursive: true }));
   const installation = {
@@ -25,7 +25,7 @@ describe('A paper', () => {
       Buffer.concat([Buffer.from('%PDF-'), Buffer.alloc(size - 5)]),
     );
 
-  it('is shown only if it matches the recorded hash', async () => {
+  it('gets a download address only if it matches the recorded hash', async () => {
     const { uri, sha256 } = await sends('almaz', 100);
     const address = (hash: string) =>
       papers.addressOf(
@@ -36,7 +36,7 @@ describe('A paper', () => {
   });
 
   it.each(['none', 'village.1', 'village.1.2.3.4', ''])(
-    'is not found at an address that was never given: %j',
+    'is not found at an address that the server did not issue: %j',
     async (at) => {
       await expect(papers.read(at)).resolves.toBeUndefined();
     },

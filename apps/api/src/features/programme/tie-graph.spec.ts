@@ -4,16 +4,16 @@ import { buildGraph, countLinked, countLinkedWithoutFirst, findNeighbours } from
 const tie = (actionId: string, ...parties: string[]): Tie => ({ actionId, parties, recordedAt: '2026' as never });
 const members = new Set(['a', 'b', 'c', 'd', 'e', 'f']);
 
-describe('Members that acted together', () => {
+describe('The graph of members that acted together', () => {
   const graph = buildGraph(members, [tie('seed', 'a', 'b', 'c'), tie('fair', 'c', 'd'), tie('mill', 'e', 'former')]);
 
-  it('are linked directly or through others', () => {
+  it('counts members that are linked directly or through others', () => {
     expect(countLinked(graph, members)).toBe(4);
     expect([...findNeighbours(graph, 'c')].sort()).toEqual(['a', 'b', 'd']);
     expect(findNeighbours(graph, 'f').size).toBe(0);
   });
 
-  it('are counted again without the most active member, to show how much the network depends on it', () => {
+  it('counts the linked members again without the most active one', () => {
     expect(countLinkedWithoutFirst(graph, members)).toBe(2);
     expect(countLinkedWithoutFirst(buildGraph(members, []), members)).toBe(0);
   });

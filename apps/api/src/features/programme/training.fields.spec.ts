@@ -41,7 +41,7 @@ const counts = async (
   return counted;
 };
 
-describe('The sex and age of those who came to a training', () => {
+describe('Counts of a training’s attendees by sex and age', () => {
   it.each([1, 2])('are shown to coordinators but not to agents, if only %d came', async (came) => {
     expect(await counts('CDA', came)).toEqual({ members: came, women: null, men: null, under35: null });
     expect(await counts('COORDINATOR', came)).toEqual({ members: came, women: came, men: 0, under35: came });
@@ -51,7 +51,7 @@ describe('The sex and age of those who came to a training', () => {
     expect(await counts('CDA', 3)).toEqual({ members: 3, women: 3, men: 0, under35: 3 });
   });
 
-  it('are never counted for others, who could subtract one training from another', async () => {
+  it('are hidden from a commission member, who could compare trainings to identify people', async () => {
     expect(await counts('COMMISSION', 3)).toEqual({ members: 3, women: null, men: null, under35: null });
   });
 
@@ -61,12 +61,12 @@ describe('The sex and age of those who came to a training', () => {
     ['one whose time has not begun', { start: '2026-03-01T00:00:00.000Z' }],
     ['one whom nobody confirmed', { start: '2025-03-01T00:00:00.000Z', given: 'RECORDED_ON_BEHALF' }],
     ['the leader of a network', { start: '2025-03-01T00:00:00.000Z', given: 'ELECTED' }],
-  ])('are those of the present delegate, not of %s', async (_whom, terms) => {
+  ])('use the member’s present delegate, not %s', async (_whom, terms) => {
     const other = mandateOf('person_other', 0, terms);
     expect(await counts('COORDINATOR', 1, [...ownDelegates, other])).toMatchObject({ women: 1, men: 0, under35: 1 });
   });
 
-  it('are those of the elected officer who speaks for a consortium', async () => {
+  it('use the elected officer who speaks for a consortium', async () => {
     const officer = mandateOf('person_other', 0, { given: 'ELECTED' });
     expect(await counts('COORDINATOR', 1, [officer], 'CONSORTIUM')).toMatchObject({ women: 0, men: 1, under35: 0 });
   });

@@ -7,7 +7,7 @@ import { mayDecide } from './rights';
 
 const member = memberId(1);
 
-it('A refund stays a task of the second treasurer after the payment behind it bounced, until it is rejected', async () => {
+it('A refund whose underlying payment bounced stays the second treasurer’s task until it is rejected', async () => {
   const story = new PurchaseStory().charge();
   const paid = idIn(story.pay(member, 10_000_00), 'itemId');
   const refund = story.enter(member, 1_000_00, { direction: 'OUT' });

@@ -50,7 +50,7 @@ const visibility = ({
     },
   );
 
-describe('what viewers see of other users of a shared asset', () => {
+describe('What a viewer sees of the other users of a shared asset', () => {
   it.each<[string, Looks, { all: boolean; names: boolean; totals: boolean }]>([
     ['a member sees that time is taken', {}, { all: false, names: false, totals: false }],
     ['a member under open disclosure sees by whom', { disclosure: 'OPEN' }, { all: false, names: true, totals: true }],

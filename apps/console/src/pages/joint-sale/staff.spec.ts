@@ -12,7 +12,7 @@ const pageOf = (more: object, visit: object = {}) => {
   return shown(visitBy(['COORDINATOR'], answer, visit), 'sales', 'sale_1');
 };
 
-it('A delivery that was weighed wrongly is entered again in place of the earlier one', async () => {
+it('The form for a sale’s delivery offers an earlier delivery to correct', async () => {
   const delivery = { id: 'delivery_1', grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg('480') };
   const part = { enterprise: { id: 'mill', name: 'Mill' }, isExcused: false, promised: [], deliveries: [delivery] };
   const viewerActions = [{ command: 'recordSaleDelivery', refusal: null }];
@@ -21,7 +21,7 @@ it('A delivery that was weighed wrongly is entered again in place of the earlier
   );
 });
 
-it('A refused paper is shown to whoever recorded it, with the reason', async () => {
+it('The page of a sale lists rejected entries from paper, with the reason', async () => {
   const terms = [{ field: 'command', value: 'RecordSaleDelivery' }];
   const paper = { proposedAt: '2026-02-02T08:00:00Z', enterprise: { name: 'Mill' }, supplier: null, terms };
   const page = await pageOf({ rejectedPapers: [{ ...paper, reason: 'The slip says <b>48 kg.' }] });
@@ -29,11 +29,11 @@ it('A refused paper is shown to whoever recorded it, with the reason', async () 
   expect(page).toContain('Mill, delivered</span><small>February 2, The slip says &lt;b>48 kg.</small>');
 });
 
-describe('A cost that was entered wrongly', () => {
+describe('The form to correct a cost of a joint sale', () => {
   const amount = { amount: '1250.00', currency: 'ETB' };
   const costs = [{ id: 'cost_1', what: 'Transport', borneBy: 'SHORT', amount, supplier: { id: 'supplier_1' } }];
 
-  it('is corrected with the same creditor and the same bearers', async () => {
+  it('keeps the cost’s creditor, its bearers and its values', async () => {
     const page = await pageOf({ costs, viewerActions: [{ command: 'recordSaleCost', refusal: null }] });
     const [, form = ''] = /<summary>Edit<\/summary><form([^]*?)<\/form>/.exec(page) ?? [];
     const values = [...form.matchAll(/name="([\w.]+)" value="([^"]*)"/g)].map(([, name, value]) => [name, value]);
@@ -43,7 +43,7 @@ describe('A cost that was entered wrongly', () => {
     expect(form).toMatch(/value="Transport"[^]*value="1,?250(\.00?)?"/);
   });
 
-  it('is shown as it was typed if it was refused, and not in the form for a new cost', async () => {
+  it('keeps what was typed after a refusal, and leaves the form for a new cost empty', async () => {
     const form = new FormData();
     const fixed = { do: 'recordSaleCost', saleId: 'sale_1', costId: 'cost_1', borneBy: 'SHORT' };
     for (const [name, value] of Object.entries({ ...fixed, supplierId: 'supplier_1', what: 'Two trucks' }))
@@ -54,7 +54,7 @@ describe('A cost that was entered wrongly', () => {
     expect(page.match(/value="Two trucks"/g)).toHaveLength(1);
   });
 
-  it('is shown without a form to people who can’t record costs', async () => {
+  it('is hidden from people who can’t record costs', async () => {
     expect(await pageOf({ costs })).not.toContain('<summary>Edit');
   });
 });

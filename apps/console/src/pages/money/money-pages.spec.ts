@@ -10,7 +10,7 @@ import { noMore, shown, visitBy } from '../../shown-pages.fixture';
 const changesTo = (codes: Readonly<Record<string, string>>) =>
   Object.entries(codes).map(([field, text]) => ({ field, before: [], after: [{ field, type: 'CODE', text }] }));
 
-describe('The pages for money', () => {
+describe('The money pages', () => {
   const amount = { amount: '100.00', currency: 'ETB' };
 
   it('link to a supplier’s statement, where a wrong payment can be reversed', async () => {
@@ -45,13 +45,13 @@ describe('The pages for money', () => {
     expect(html.match(/Owes 30\.50|69\.50 more|It was 10\./g)).toEqual(['Owes 30.50', '69.50 more', 'It was 10.']);
   });
 
-  it('say that the money of the association is in the bank and in cash', () => {
+  it('label the association’s balance "In the bank and in cash"', () => {
     const of = { money: amount, receivables: amount, payables: amount };
     const html = renderToString(h(VisitContext.Provider, { value: visitBy([]), children: h(Balance, { of }) }));
     expect(html).toContain('In the bank and in cash');
   });
 
-  it('say what to check if more was paid out than came in', () => {
+  it('show a hint if the balance of money is negative', () => {
     const shownWith = (money: object) =>
       renderToString(
         h(VisitContext.Provider, {
@@ -110,7 +110,7 @@ describe('The page for a member’s money', () => {
   const firm = { id: 'enterprise_1', name: 'Mill' };
   const etb = (amount: string) => ({ amount, currency: 'ETB' });
 
-  it('shows only what this firm owes, and not another firm for which the same person acts', async () => {
+  it('shows only the chosen firm’s bills, not those of another firm with the same delegate', async () => {
     const bill = (id: string, amount: string) => ({
       ...{ id, party: { id }, open: etb(amount), dispute: null, book: { id: 'consortium_1' } },
       ...{ dueAt: '2026-03-09T00:00:00Z', standing: 'DUE' },

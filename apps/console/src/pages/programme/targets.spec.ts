@@ -1,6 +1,6 @@
 import { computeProgress } from './targets';
 
-it('A target is drawn by the way from its first figure, also if it is below that', () => {
+it('computeProgress measures from a target’s starting value, also for a target below that value', () => {
   expect([
     computeProgress('312', '312', '400'),
     computeProgress('312', '356', '400'),

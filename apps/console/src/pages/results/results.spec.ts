@@ -45,8 +45,8 @@ const textOf = async (visit: ReturnType<typeof visitWith>) =>
   (await shown(visit, 'results')).replaceAll(/(<[^>]*>|\s)+/g, ' ');
 const textWith = (...all: object[]) => textOf(visitWith(all));
 
-describe('The results of joint actions', () => {
-  it('have a total for each basis, which is the sum of its rows', async () => {
+describe('The results page', () => {
+  it('shows a total for each basis of comparison, which is the sum of its rows', async () => {
     const text = await textWith(buying, table, owning);
     expect(text).toMatch(
       /1,210\.10 USD Compared with buying alone.* Fair .* Cloth .* Total 5,500\.10 4,290\.00 1,210\.10/,
@@ -55,23 +55,23 @@ describe('The results of joint actions', () => {
     expect(text).not.toContain('845.10');
   });
 
-  it('say why totals are apart, if there are several', async () => {
+  it('explains the separate totals only if there are several bases', async () => {
     expect(await textWith(buying, table)).toContain('has its own total');
     expect(await textWith(buying)).not.toContain('has its own total');
   });
 
-  it('say how many joint actions are left out for lack of proof, and what share has proof', async () => {
+  it('says how many joint actions are left out for lack of proof, and what share has proof', async () => {
     const round = savings('BENCHMARK', [['Round', '30.00', '20.00', '10.00']], { kind: 'SOFT' });
     expect(await textWith(buying, table, owning, round)).toMatch(
       /1 joint action is not counted here.* With a proven price 75%/,
     );
   });
 
-  it('show the savings of each month', async () => {
+  it('shows the savings of each month', async () => {
     expect(await textWith(buying)).toContain('Jan 250 Feb 960.1');
   });
 
-  it('call the gain of a sale extra income, and no saving', async () => {
+  it('calls the gain of a sale "extra income", and not a saving', async () => {
     const text = await textWith(cocoa);
     expect(text).toMatch(
       /Gained by selling together 46,324\.00 .* Income alone \(USD\) Income together \(USD\) Extra income/,
@@ -79,14 +79,14 @@ describe('The results of joint actions', () => {
     expect(text).not.toContain('Saved');
   });
 
-  it('have their basis and their currency in a spreadsheet', async () => {
+  it('is downloaded with the basis and the currency of each row', async () => {
     const amounts = ['376.20', '153.90', '222.30', '0.00'].map((amount) => ({ amount }));
     expect((await downloaded(visitWith([table]), 'results'))?.rows).toEqual([
       ['Table', ...amounts, 'USD', 'Compared with hiring elsewhere'],
     ]);
   });
 
-  it('are headed "Saved or gained" in a download that includes a sale', async () => {
+  it('has the heading "Saved or gained" in a download that includes a sale', async () => {
     const headWith = async (...all: object[]) => (await downloaded(visitWith(all), 'results'))?.head[3];
     expect([await headWith(buying), await headWith(buying, cocoa)]).toEqual(['Saved', 'Saved or gained']);
   });
@@ -95,13 +95,13 @@ describe('The results of joint actions', () => {
     ['', '2025-04-01', '2026-03-02', null],
     ['?from=2025-01-01&until=2025-12-31&cluster=south', '2025-01-01', '2026-01-01', 'south'],
     ['?from=1900-01-01&until=2099-01-01&cluster=nowhere', '2024-06-10', '2026-03-02', null],
-  ])('at "%s" are those from %s until before %s', async (search, start, end, clusterId) => {
+  ])('at "%s" asks the API for the period from %s until before %s', async (search, start, end, clusterId) => {
     const asked = jest.fn();
     await textOf(visitWith([buying], search, asked));
     expect(asked.mock.calls).toEqual([[{ start: `${start}T00:00:00.000Z`, end: `${end}T00:00:00.000Z`, clusterId }]]);
   });
 
-  it('ask for other dates if the last day is before the first', async () => {
+  it('asks for other dates if the last day is before the first', async () => {
     expect(await textOf(visitWith([buying], '?from=2025-05-01&until=2025-04-01'))).toContain('Choose other dates.');
   });
 });

@@ -3,7 +3,7 @@ import { shown, visitBy } from '../../shown-pages.fixture';
 const birr = (amount: string) => ({ amount, currency: 'ETB' });
 const line = (kind: string, amount: string) => ({ kind, amount: birr(amount) });
 
-it('A calculation leaves out what a wrong invoice had charged', async () => {
+it('The page that explains a saving lists only the corrected invoice’s costs', async () => {
   const allocations = [
     { lines: [line('GOODS', '900.00'), line('DUTY', '5.00')] },
     { lines: [line('GOODS', '-900.00'), line('DUTY', '-5.00')] },

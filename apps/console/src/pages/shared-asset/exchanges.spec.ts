@@ -24,7 +24,7 @@ it.each([
   expect([page.includes('Record return'), page.includes('name="occurredAt.at"')]).toEqual([true, can]);
 });
 
-describe('The bookings that were not used', () => {
+describe('The list of an asset’s unused bookings', () => {
   const releasedLate = (id: string, late: boolean) => ({
     ...{ ...subject, id, enterprise: { id, name: id } },
     ending: { late },
@@ -39,14 +39,14 @@ describe('The bookings that were not used', () => {
     return renderToString(h(VisitContext.Provider, { value: visit, children: h(Missed, { asset }) }));
   };
 
-  it('are for a custodian, who enters a forgotten hand-over with its time', () => {
+  it('is shown only to a custodian, with a form for a forgotten hand-over and its time', () => {
     expect(page('person_2')).toBe('');
     expect(page('person_1')).toMatch(/Mill, Sunday[^]*name="occurredAt.at"[^>]* required/);
     expect(page('person_1').match(/Mill, Sunday[^<]+excused</g)).toHaveLength(1);
     expect(page('person_1', [], '2026-02-28T08:00:00Z')).not.toContain('occurredAt.at');
   });
 
-  it('can be excused if they were missed or released late, but not by somebody who acts for the member', () => {
+  it('offers to excuse a no-show or a late release, but not to somebody who acts for that member', () => {
     const excusable = (...own: string[]) =>
       [...page('person_1', own).matchAll(/<summary>(\w+)[^<]*<\/summary><form[^>]*>[^>]*value="excuseBooking"/g)].map(
         ([, name]) => name,

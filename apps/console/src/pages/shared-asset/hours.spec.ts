@@ -5,7 +5,7 @@ const addis = 'Africa/Addis_Ababa';
 const at = (day: number, time: string): string => new Date(`2026-01-0${day}T${time}:00+03:00`).toISOString();
 const limits = { minimumMinutes: 60, maximumMinutes: 10_080 };
 
-describe('The times to choose from', () => {
+describe('The start and end times that the booking form offers', () => {
   it('are full hours after a start such as 9:20', () => {
     const free = { start: at(5, '09:20'), end: at(5, '12:30') };
     expect(listHours(free, addis)).toEqual(['09:20', '10:00', '11:00', '12:00', '12:30'].map((time) => at(5, time)));

@@ -32,12 +32,12 @@ function pageFor(phone: string | null): string {
   return renderToString(h(VisitContext.Provider, { value: visit, children }));
 }
 
-describe('Codes to approve', () => {
-  it('show what the proposal changes', () => {
+describe('The page that approves sign-in codes', () => {
+  it('shows the changes of the proposal, such as an e-mail address', () => {
     expect(pageFor(null)).toContain('abebe@example.org');
   });
 
-  it('ask to compare unchecked telephone numbers only if there are any', () => {
+  it('warns of unchecked telephone numbers only if there are any', () => {
     expect(pageFor('+251911000000')).toContain(t('people.uncheckedContact'));
     expect(pageFor(null)).not.toContain(t('people.uncheckedContact'));
   });

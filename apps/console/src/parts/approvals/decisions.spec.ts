@@ -50,7 +50,7 @@ function page(...all: Proposal[]): string {
   return textOf(renderToString(h(VisitContext.Provider, { value: visit, children: h(ProposalsToDecide, { all }) })));
 }
 
-describe('Whoever decides on a proposal', () => {
+describe('The approver of a proposal', () => {
   it('reads every change in words, with the value that it replaces', () => {
     const text = page(
       waiting('RULES', [
@@ -77,7 +77,7 @@ describe('Whoever decides on a proposal', () => {
     expect(text).toContain('KindAmountfreight30.00 ETB');
   });
 
-  it('is asked about the supplier and the excess, and reads the articles by name beside what was agreed', () => {
+  it('of an invoice above the agreed prices sees the excess, and each article’s agreed price', () => {
     const line = (price: string) => [
       value('TEXT', { text: 'F1' }, 'article'),
       value('NUMBER', { text: '7' }, 'quantity'),
@@ -99,7 +99,7 @@ describe('Whoever decides on a proposal', () => {
     expect(text).toContain('Flour (F1)7 bags110.00 ETB (agreed: 100.00 ETB)');
   });
 
-  it('reads the kind, the direction and the account of a payment as one name', () => {
+  it('sees a payment’s kind, direction and account as one label, such as "Received in cash"', () => {
     const codes = Object.entries({ kind: 'PAYMENT', direction: 'IN', through: 'CASH' });
     const changes = codes.map(([field, text]) => change(field, [value('CODE', { text })]));
     expect(page(waiting('PAYMENT', changes))).toContain('|Entry Received in cash|');
@@ -141,7 +141,7 @@ describe('Whoever decides on a proposal', () => {
   it.each([
     [2, 2, 'You have 2 approvals'],
     [200, 400, 'You have at least 400 approvals'],
-  ])('sees %i of %i that wait, and reads “%s”', async (length, open, heading) => {
+  ])('who is shown %i of %i waiting proposals sees the heading “%s”', async (length, open, heading) => {
     const one = { ...waiting('MANDATE', []), samePaper: { total: open, open } };
     const answer = () => ({ proposals: Array.from({ length }, (_, n) => ({ ...one, id: `proposal_${n}` })) });
     const html = await shown(visitBy(['TREASURER'], answer), 'tasks');

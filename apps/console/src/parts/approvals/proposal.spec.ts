@@ -1,7 +1,7 @@
 import { proposalFields } from './proposal';
 
-describe('What pages ask of a proposal to decide on it', () => {
-  it('has its changes, and not its terms, which list only some of them', () => {
+describe('The GraphQL fields that approval pages load for a proposal', () => {
+  it('include changes, and not the incomplete terms', () => {
     expect(proposalFields).toMatch(/\bchanges \{/);
     expect(proposalFields).not.toMatch(/\bterms \{/);
   });

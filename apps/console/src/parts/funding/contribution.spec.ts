@@ -13,7 +13,7 @@ it.each([
   ['RECEIVED', 'You paid', '500.00'],
   // The member may still owe this amount.
   ['RETURNED', 'Your final share', '300.00'],
-])('A member sees what became of its contribution: %s', (status, title, amount) => {
+])('A member’s funding card shows the status and amount of its contribution: %s', (status, title, amount) => {
   const borne = status === 'RETURNED' ? birr('300.00') : null;
   const amounts = { amount: birr('500.00'), called: birr('500.00'), borne };
   const pledge = { enterprise: mill, status, dueAt: '2026-04-01T00:00:00Z', ...amounts };

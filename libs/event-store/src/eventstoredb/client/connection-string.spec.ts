@@ -8,7 +8,7 @@ test.each([
   'esdb+discover://admin:changeit@cluster.example.org:2113/?gossipTimeout=5&keepAliveInterval=10000',
   'kurrentdb://localhost:2113?tls=false',
   'kurrentdb+discover://admin:changeit@node1:2113,node2:2113,node3:2113',
-])('%s is taken as it is', (url) => {
+])('checkConnectionString accepts %s unchanged', (url) => {
   expect(checkConnectionString(url)).toBe(url);
 });
 
@@ -34,7 +34,7 @@ test.each([
   ['an option without a value', 'esdb://h?tls=', /no value/],
   ['a word where a number belongs', 'esdb://h?tls=false&defaultDeadline=soon', /whole number/],
   ['tls neither on nor off', 'esdb://h?tls=maybe', /true or false/],
-])('%s is refused', (_, url, why) => {
+])('checkConnectionString refuses %s', (_, url, why) => {
   expect(() => checkConnectionString(url)).toThrow(why);
   expect(() => checkConnectionString(url)).toThrow(InvalidEventStoreUrl);
 });

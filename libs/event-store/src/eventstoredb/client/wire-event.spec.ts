@@ -60,7 +60,7 @@ const { object } = fc.letrec((tie) => ({
   object: fc.dictionary(fc.string({ unit: 'grapheme' }), tie('value')),
 }));
 
-test('any event is read back with the same leaf', () => {
+test('Any event has the same Merkle leaf after a round trip through EventStoreDB’s format', () => {
   fc.assert(
     fc.property(object, (data) => {
       const given = event(data as JsonObject);
@@ -69,14 +69,14 @@ test('any event is read back with the same leaf', () => {
   );
 });
 
-test('an event comes back field by field, without those that it did not have', () => {
+test('fromWire restores an event’s fields, and adds no optional field that was absent', () => {
   const { onBehalfOf, refusal, ...metadata } = event({}).metadata;
   expect([onBehalfOf, refusal?.code]).toEqual(['ent_1', 'TOO_LATE']);
   const given = event({ note: 'ቡና' }, { metadata });
   expect(fromWire(recorded(given))).toEqual(given);
 });
 
-test('correlation and causation go by the names that the server and its tools know', () => {
+test('toWire stores the correlation and causation ids under EventStoreDB’s own metadata keys', () => {
   expect(toWire(leafBody(event({}))).metadata).toMatchObject({ $correlationId: 'request-1', $causationId: 'cause-1' });
 });
 
@@ -89,7 +89,7 @@ test('the id that is sent to the server depends only on the event’s bytes', ()
   expect(wireId(body)).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-5[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
 });
 
-test('a BigInt never reaches the client, which would wait for ever', () => {
+test('leafBody throws on a BigInt, on which the EventStoreDB client would hang', () => {
   expect(() => leafBody(event({ position: 7n } as unknown as JsonObject))).toThrow();
 });
 

@@ -22,7 +22,7 @@ const commands = (count: number, at: (index: number) => number): [CommandId, Dat
     },
   ]);
 
-describe('packed commands', () => {
+describe('Commands in PackedCommands', () => {
   it('are all found again after packing in several parts, and unknown ones are not', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 40 }), { maxLength: 5 }), (parts) => {

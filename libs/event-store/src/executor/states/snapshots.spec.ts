@@ -88,7 +88,7 @@ describe('a stream with a snapshot', () => {
     fc.constant('restart' as const),
   );
 
-  it('decides as one that is folded from its beginning, wherever the snapshots fall', async () => {
+  it('gives the same decisions as a stream without one, at any snapshot interval', async () => {
     const history = fc.array(step, { minLength: 1, maxLength: 60 });
     await fc.assert(
       fc.asyncProperty(history, fc.integer({ min: 1, max: 9 }), async (steps, every) => {
@@ -111,7 +111,7 @@ describe('a stream with a snapshot', () => {
     );
   });
 
-  it('is read from the snapshot on', async () => {
+  it('is loaded by folding only the events after the snapshot', async () => {
     const { open, foldedBy } = hill();
     const { snapshots, revision } = snapshotsInMemory();
     await storeMany(open(snapshots), 10);
@@ -136,7 +136,7 @@ describe('a stream with a snapshot', () => {
     }).then((count) => expect(count).toBeLessThan(4));
   });
 
-  it('gets one also when it is only loaded, and the next load uses it', async () => {
+  it('gets its snapshot also from a mere load, and the next load uses it', async () => {
     const { open, foldedBy } = hill();
     await storeMany(open(), 10);
     const { snapshots, revision } = snapshotsInMemory();
@@ -147,7 +147,7 @@ describe('a stream with a snapshot', () => {
     expect(await foldedBy(() => open(snapshots).load(stream, 9))).toBe(0);
   });
 
-  it('gets a new one after a set number of events, not after each command', async () => {
+  it('gets a new snapshot after a set number of events, not after each command', async () => {
     const { open } = hill({ every: 4 });
     const { snapshots, revision } = snapshotsInMemory();
     const executor = open(snapshots);
@@ -187,7 +187,7 @@ describe('a snapshot is ignored', () => {
     return foldedBy(async () => expect(await open(snapshots).load(stream)).toEqual(known));
   };
 
-  it('when the aggregate’s form has another version', async () => {
+  it('when the aggregate’s snapshot version has changed', async () => {
     const { open, snapshots } = await withSnapshot();
     let folded = 0;
     const known = await open(
@@ -212,7 +212,7 @@ describe('a snapshot is ignored', () => {
     expect(await started(before, before.snapshots)).toBe(2);
   });
 
-  it('when the log ends before it', async () => {
+  it('when the stream is shorter than the snapshot’s revision', async () => {
     const { snapshots } = await withSnapshot();
     const shorter = hill();
     await storeMany(shorter.open(), 5);

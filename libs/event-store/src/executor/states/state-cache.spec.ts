@@ -4,7 +4,7 @@ import { StateCache } from './state-cache';
 const streams = (count: number, kind = 'jar'): StreamId[] =>
   Array.from({ length: count }, (_, n) => `${kind}-reop/${n}` as StreamId);
 
-describe('A cache of a million bytes', () => {
+describe('A state cache of a million bytes', () => {
   let cache: StateCache<object>;
   beforeEach(() => (cache = new StateCache(1_000_000)));
 
@@ -30,18 +30,18 @@ describe('A cache of a million bytes', () => {
     expect([first, later]).toEqual([600, [500, 0, 0]]);
   });
 
-  it('keeps heavy streams at once, however many others pass', () => {
+  it('keeps large states from their first use, however many small ones are read afterwards', () => {
     use(streams(50, 'account'), 10_000);
     use(streams(5_000), 1_000);
     expect(use(streams(50, 'account'), 10_000)).toBe(0);
   });
 
-  it('drops the least recently used of the heavy streams when it is full', () => {
+  it('evicts the least recently used large states when it is full', () => {
     use(streams(200), 10_000);
     expect(keptOf(streams(200))).toEqual(streams(200).slice(-90));
   });
 
-  it('has only the latest state of a stream that has become heavy', () => {
+  it('returns the latest state of a stream that grew from small to large', () => {
     const [stream] = streams(1) as [StreamId];
     const grown = { revision: 2 };
     cache.set(stream, { revision: 1 }, 1_000);

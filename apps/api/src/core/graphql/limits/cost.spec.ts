@@ -7,7 +7,7 @@ const schema = buildSchema(`
 
 const refused = (query: string, limit: number): boolean => validate(schema, parse(query), [costRule(limit)]).length > 0;
 
-describe('the cost of a document', () => {
+describe('The cost limit of a GraphQL document', () => {
   it.each([
     ['{ things { name } }', 2],
     ['{ things(first: 10) { name } }', 11],
@@ -15,20 +15,20 @@ describe('the cost of a document', () => {
     ['query ($n: Int) { things(first: $n) { name } }', 101],
     ['{ things(first: 2) { ...parts } } fragment parts on Thing { name ... on Thing { things { name } } }', 7],
     ['{ a: things { name } b: things { name } }', 4],
-  ])('%s counts as %i fields', (query, cost) => {
+  ])('counts %s as %i fields', (query, cost) => {
     expect([refused(query, cost - 1), refused(query, cost)]).toEqual([true, false]);
   });
 
-  it('is quick to compute for nested fragments', () => {
+  it('is checked quickly for 60 layers of nested fragments', () => {
     const layers = Array.from({ length: 60 }, (_, n) => `fragment f${n} on Thing { ...f${n + 1} ...f${n + 1} }`);
     expect(refused(`{ things { ...f0 } } ${layers.join(' ')} fragment f60 on Thing { name }`, 10_000)).toBe(true);
   });
 
-  it('is finite for fragments that refer to each other', () => {
+  it('does not loop on fragments that refer to each other', () => {
     expect(refused('{ things { ...a } } fragment a on Thing { things { ...a } }', 10)).toBe(false);
   });
 
-  it('is cached, and includes the cost that a field declares wherever it is used', () => {
+  it('uses a cached cost that includes a field’s declared cost at each use', () => {
     const document = parse('{ things(first: 10) { ...a } } fragment a on Thing { ... { things { name } } }');
     schema.getQueryType()!.getFields()['things']!.extensions = { cost: 100 };
     (schema.getType('Thing') as GraphQLObjectType).getFields()['things']!.extensions = { cost: 30 };

@@ -17,15 +17,15 @@ async function readings(documents: readonly string[], most: number): Promise<Rec
   return read;
 }
 
-describe('parsed documents', () => {
-  it('are cached', async () => {
+describe('The cache of parsed GraphQL documents', () => {
+  it('parses a repeated document only once', async () => {
     expect(await readings(['{ seed }', '{ oil }', '{ seed }', '{ seed }'], 20)).toEqual({
       '{ seed }': 1,
       '{ oil }': 1,
     });
   });
 
-  it('are evicted when the cache is too large, whether they are valid or not', async () => {
+  it('evicts valid and invalid documents when it is over its size limit', async () => {
     const wrong = '{ neitherOfThem }';
     expect(await readings(['{ seed }', wrong, '{ seed }', wrong], 20)).toEqual({ '{ seed }': 2, [wrong]: 2 });
   });

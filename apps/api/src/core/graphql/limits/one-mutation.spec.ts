@@ -9,17 +9,17 @@ const schema = buildSchema(`
 const complaints = (query: string): string[] =>
   validate(schema, parse(query), [oneMutation]).map(({ message }) => message);
 
-describe('a document', () => {
+describe('The limit of one mutation for each request', () => {
   it.each([
     ['by an alias', 'mutation { make { name } again: make { name } }'],
     ['in a fragment', 'mutation { make { name } ...more } fragment more on Mutation { make { name } }'],
-  ])('with a second mutation %s is refused', (_where, query) => {
+  ])('refuses a second mutation %s', (_where, query) => {
     expect(complaints(query)).toEqual([
       'A request can have only one mutation. Send make in a request of its own, after make.',
     ]);
   });
 
-  it('may have many queries, but only one mutation', () => {
+  it('accepts a document with one mutation, or with many queries', () => {
     expect(complaints('mutation { __typename make { name } }')).toEqual([]);
     expect(complaints('{ thing { name } other: thing { name } }')).toEqual([]);
   });

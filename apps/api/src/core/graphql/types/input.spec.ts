@@ -21,8 +21,8 @@ const invoice = (...amounts: object[]) => ({
 const wrongIn = ({ input }: Pick<AnyCommandDefinition, 'input'>, written: object) =>
   Object.fromEntries(inputRefusals(input, domainData(input, written)).map(({ field, message }) => [field, message]));
 
-describe('the input of a mutation', () => {
-  it('gets one spelling for each decimal', () => {
+describe('domainData, which converts a mutation’s input,', () => {
+  it('normalises decimals, such as "007" to "7" and "1.50" to "1.5"', () => {
     const written = ['007', '1.50', '2.0', '00.5', '0.0', '0', '100', '0.05', '1.0000000'];
     const lines = written.map((quantity) => ({ quantity }));
     const read = ['7', '1.5', '2', '0.5', '0', '0', '100', '0.05', '1.0000000'];

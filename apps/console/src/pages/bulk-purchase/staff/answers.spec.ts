@@ -8,7 +8,7 @@ const kg = (value: string) => ({ value, unit: 'kg' });
 const member = (name: string, more: object) => ({ enterprise: { id: name, name }, allocations: [], ...more });
 const ordered = (value: string) => ({ commitment: { status: 'BINDING', quantity: kg(value) } });
 
-describe('The members of a purchase', () => {
+describe('The members on the officers’ page of a purchase', () => {
   const visit = visitBy(['COORDINATOR']);
   const listed = (phase: string, participants: readonly object[]): string =>
     renderToString(
@@ -45,13 +45,13 @@ describe('The members of a purchase', () => {
     expect(listed('SETTLING', [member('Mill', { ...ordered('200'), allocations: bills })])).toContain('|15,000.00|');
   });
 
-  it('are listed only as having declined if they had asked for something before', () => {
+  it('are listed as declined, without the quantity that they had requested before', () => {
     const declined = member('Mill', { demand: { quantity: kg('350') }, response: 'DECLINED' });
     expect(listed('COMMITTING', [declined]).match(/Mill|[\w ]+ \(1\)|350/g)).toEqual(['Declined (1)', 'Mill']);
     expect(askedNotOrdered({ participants: [declined] } as never)).toBe(0);
   });
 
-  it('count as not ordered only the demands of those who have not ordered, whatever the others ordered', () => {
+  it('add to the unordered total only with their demand, and only if they have not ordered', () => {
     const participants = [
       member('Mill', { demand: { quantity: kg('350') } }),
       member('Press', { demand: { quantity: kg('210') }, ...ordered('160') }),

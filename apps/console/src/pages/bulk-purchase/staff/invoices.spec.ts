@@ -32,7 +32,7 @@ describe('A supplier’s invoice', () => {
     expect(stepsIn('ORDERED', [])).toEqual(['Record the supplier’s invoice']);
   });
 
-  it('can be taken back if it is wrong, also after the purchase is closed', () => {
+  it('can be voided, also after the purchase is closed', () => {
     const step = ['Void an invoice', 'A-1, 540.00'];
     expect(stepsIn('CLOSED', [{ ...invoice, voided: false }])).toEqual(step);
     expect(stepsIn('SETTLING', [{ ...invoice, voided: false }])).toEqual(['Record the supplier’s invoice', ...step]);

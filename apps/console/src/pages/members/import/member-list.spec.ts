@@ -9,13 +9,13 @@ const read = async (...lines: string[]): Promise<string[]> => {
   );
 };
 
-describe('A list of members', () => {
+describe('An imported list of members', () => {
   it('may have family names in a column called only "Name"', async () => {
     expect(await read('Prénom;Nom;Village', 'Awa;NDIAYE;Thiès')).toEqual(['Awa NDIAYE, Awa NDIAYE, Thiès']);
     expect(await read('First name;Father name;Village', 'Sara;Alemu;Ambo')).toEqual(['Sara Alemu, Sara Alemu, Ambo']);
   });
 
-  it('may have telephone numbers below a heading that names a person', async () => {
+  it('may have telephone numbers under the heading "Contact Person Phone"', async () => {
     const list = ['Group Name,Contact Person Name,Contact Person Phone', 'Ambo Mill,Joyce,0911223344'];
     expect(await read(...list)).toEqual(['Ambo Mill, Joyce, +251911223344']);
   });
@@ -29,12 +29,12 @@ describe('A list of members', () => {
     },
   );
 
-  it('may have e-mail addresses below a heading that names a person', async () => {
+  it('may have e-mail addresses under the heading "Person email"', async () => {
     const { rows } = await readTable('Enterprise;Person;Person email\nAmbo Mill;Joyce;joyce@ambo.example');
     expect(readMembers(rows, 'ET').members).toMatchObject([{ person: 'Joyce', email: 'joyce@ambo.example' }]);
   });
 
-  it('says what each column was taken for', async () => {
+  it('is returned with the meaning that was detected for each column', async () => {
     const lines = ['N°;Enterprise;Tipo de persona;Phone;Age;;Empty', '1;Ambo Mill;Natural;0911223344;45;x;'];
     const { rows } = await readTable(lines.join('\n'));
     expect(readMembers(rows, 'ET')).toMatchObject({
@@ -48,7 +48,7 @@ describe('A list of members', () => {
     expect(await read(...list)).toEqual(['Sara, Ambo', 'Sara, Holeta']);
   });
 
-  it('may have several tables, with other columns', async () => {
+  it('may have several tables, each with its own order of columns', async () => {
     const men = ['Men;;', 'Name;Phone;Village', 'Abebe;0911223344;Ambo'];
     const women = ['Women;;', 'Name;Village;Phone', 'Sara;Holeta;0922334455'];
     expect(await read(...men, ...women)).toEqual(['Abebe, +251911223344, Ambo', 'Sara, +251922334455, Holeta']);

@@ -23,7 +23,7 @@ it('A coordinator who left the page learns on coming back that the import stoppe
   expect(await shown(withImport('DONE'), 'members', 'import')).not.toContain('stopped');
 });
 
-it('A server that knows only an earlier import does not show it as the one that was just started', async () => {
+it('The progress page does not show an earlier import with another row count as the current one', async () => {
   const progressOf = (rows: number) =>
     shown(withImport('DONE', { address: new URL(`http://localhost/?rows=${rows}`) }), 'members', 'import', 'progress');
   expect(await progressOf(2_000)).toContain('1,200 members added');

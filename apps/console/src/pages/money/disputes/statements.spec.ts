@@ -12,7 +12,7 @@ describe('A dispute that waits for a mediator', () => {
       'dispute_1',
     );
 
-  it('tells coordinators whom to name if nobody can decide', async () => {
+  it('tells a coordinator to appoint two mediators if nobody can decide it', async () => {
     const advice = 'Give the mediator role to two people who are not involved.';
     expect(await pageFor('COORDINATOR', [])).toContain(advice);
     expect(await pageFor('COORDINATOR', [{ id: 'person_1' }])).not.toContain(advice);

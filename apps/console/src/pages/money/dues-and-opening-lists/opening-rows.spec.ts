@@ -17,7 +17,7 @@ function read(list: string, more: Partial<Known> = {}) {
   return [...items, ...wrong.map(({ cell, why }) => `${cell} ${why}`)];
 }
 
-describe('A list of open items', () => {
+describe('An imported list of opening debts', () => {
   it('reads a member’s amount as receivable and a supplier’s as payable, and a minus as the opposite', () => {
     expect(
       read(

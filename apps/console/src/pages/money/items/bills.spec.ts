@@ -16,7 +16,7 @@ describe('The purpose of a bill', () => {
       ]);
   });
 
-  it('is shown where a payment on the bank’s list may be meant for it', async () => {
+  it('is shown for each bill that a row of a bank statement may pay', async () => {
     const form = new FormData();
     form.set('rows', 'a list');
     const items = ['12', '13'].map((invoiceNumber) => ({
@@ -48,7 +48,7 @@ describe('The purpose of a bill', () => {
     ]);
   });
 
-  it('is shown on the member’s own page, also beside the reference of its payment', async () => {
+  it('is shown on the member’s money page, also beside the payment reference', async () => {
     const bills = ['12', '13'].map((invoiceNumber) => ({
       ...{ id: invoiceNumber, party: firm, open: amount, dispute: null, book: null, standing: 'DUE' },
       ...{ action: { title: 'Seed' }, invoiceNumber, dueAt: '2026-03-09T00:00:00Z' },

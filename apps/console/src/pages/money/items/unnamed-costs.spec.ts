@@ -28,7 +28,7 @@ describe('A cost that was recorded without a supplier', () => {
     ]);
   });
 
-  it('keeps its name while its payment waits for a second person', async () => {
+  it('is still shown with its purpose while its payment waits for approval', async () => {
     const { text } = await toPay([{ settles: { id: 'cost_1' }, furtherBills: [] }]);
     expect(text).toContain('Table Power and fuel, no payee named Waiting for approval');
   });

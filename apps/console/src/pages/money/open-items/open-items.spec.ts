@@ -18,7 +18,7 @@ describe('The list “To receive”', () => {
     expect(text).toMatch(/5 unpaid bills 200\.00 ETB is overdue.*February 10 days overdue.*Due Mar 31.*Total 500\.00/);
   });
 
-  it('has amounts that are due on the same day by name', async () => {
+  it('sorts bills with the same due day by the party’s name', async () => {
     const bills = ['Zewdu', 'Émile', 'Abebe', 'Fana'].map((name, n) => due(name, 'DUE', `2026-04-01T0${5 - n}:00:00Z`));
     const { text } = await opened(treasurerWith(bills), 'receive');
     expect(text.match(/Zewdu|Émile|Abebe|Fana/g)).toEqual(['Abebe', 'Émile', 'Fana', 'Zewdu']);
@@ -27,14 +27,14 @@ describe('The list “To receive”', () => {
   it.each([
     ['first', '', true],
     ['last', '?after=next', false],
-  ])('keeps the order of the whole list on the %s page of many', async (_, query, hasNextPage) => {
+  ])('keeps the API’s order on the %s page of a list with several pages', async (_, query, hasNextPage) => {
     const nodes = ['Zewdu', 'Abebe'].map((name) => due(name, 'DUE', '2026-04-01T00:00:00Z'));
     const accountItems = { nodes, pageInfo: { hasNextPage, endCursor: 'next' } };
     const { text } = await opened(treasurerWith([], { accountItems }, query), 'receive');
     expect(text.match(/Zewdu|Abebe/g)).toEqual(['Zewdu', 'Abebe']);
   });
 
-  it('gives no total for one page of many, and all pages in the file', async () => {
+  it('shows no total on one page of several, and downloads all pages', async () => {
     const answer = ({ after }: Asked) => ({
       accountItems: after
         ? page([item({ party: member('Press') })])
@@ -66,7 +66,7 @@ describe('The list “To pay”', () => {
   });
 });
 
-describe('The page of an item', () => {
+describe('The page of a bill or credit', () => {
   const pageOf = (node: object, more: object = {}) => opened(treasurerWith([], { node, ...more }), 'items', 'item_1');
 
   it('offers no payment form while a payment waits for approval, also if that is on a later page of the list', async () => {
@@ -92,13 +92,13 @@ describe('The page of an item', () => {
     expect([await offered(true), await offered(false)]).toEqual([['paid for “Seed”'], ['enterPayments']]);
   });
 
-  it('returns a deposit from the party’s credit, and not as the payment of a debt', async () => {
+  it('refunds a deposit without an obligationId, and pays an invoice with one', async () => {
     const namesBill = async (kind: string) =>
       (await pageOf({ ...invoice('item_1'), kind })).html.includes('obligationId');
     expect([await namesBill('DEPOSIT'), await namesBill('INVOICE')]).toEqual([false, true]);
   });
 
-  it('offers to write off a bill that is not due, and says when it is', async () => {
+  it('offers to write off a bill before its due date, and names that date', async () => {
     const { html } = await pageOf(item({ dueAt: '2026-04-01T00:00:00Z' }));
     expect(html.match(/not due until March 31|beforeDue/g)).toEqual(['beforeDue', 'not due until March 31']);
   });

@@ -36,7 +36,7 @@ describe('The list of payments', () => {
     expect([column('Money in'), column('Money out')]).toEqual([[100], [30]]);
   });
 
-  it('is still at the address of the cash book for a link that filters it', async () => {
+  it('is shown at /money if the address has a filter such as ?show=waiting', async () => {
     expect((await opened(treasurerWith(entries, {}, '?show=waiting'))).text).toContain('Forge Payment received');
   });
 
@@ -61,12 +61,12 @@ describe('The list of payments', () => {
   });
 });
 
-it('The form for a transfer suggests cash that was taken to the bank', async () => {
+it('The transfer form preselects a transfer from cash to the bank', async () => {
   const { html } = await opened(treasurerWith([]), 'transfer');
   expect(html.match(/(?<=name=")(from|to)\b|(?<=value=")\w+(?=" selected)/g)).toEqual(['from', 'CASH', 'to', 'BANK']);
 });
 
-it('The first page of a book says how much money is where, and which entries wait', async () => {
+it('The money overview shows the balance of each account, and the entries that await approval', async () => {
   const trialBalance = [{ account: 'cash', balance: etb('100.00') }];
   const more = { trialBalance, cashBook: page([]) };
   const { text, html } = await opened(treasurerWith([payment('Forge', { status: 'ENTERED' })], more));
