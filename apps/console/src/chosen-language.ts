@@ -17,11 +17,11 @@ const cookie = (name: string, value: string, seconds: number) =>
 export const languageNames = (): Record<string, string> =>
   Object.fromEntries(languageTags().map((tag) => [tag, translatorFor(tag).languageName]));
 
-/** Only a code of two letters can be recorded. */
+/** The field `language` of `chooseMessages`. It takes only a code of two letters, so other tags give no field. */
 export const languageOfMessages = (tag: string) => (/^..\b/.test(tag) ? { language: tag.slice(0, 2) } : {});
 
 /** The same page in another language. */
-function inLanguage(address: URL, language: string): Response {
+function redirectInLanguage(address: URL, language: string): Response {
   address.searchParams.delete('language');
   // A path that begins with two slashes would lead to another site.
   const page = sentTo(`${address.pathname.replace(/^\/+/, '/')}${address.search}`);
@@ -37,7 +37,7 @@ async function recordLanguage(server: Server, language: string): Promise<void> {
   for (const [name, value] of Object.entries({ idempotencyKey: randomUUID(), ...languageOfMessages(language) }))
     form.set(name, value);
   const { data, errors } = await server.ask('{ myMessages { stopped } }');
-  // Without this answer, the messages that they have stopped would begin again.
+  // `chooseMessages` replaces the list of stopped channels. So the present list has to be known, and is sent again.
   const unavailable = unavailableBy(errors);
   if (unavailable) throw unavailable;
   for (const one of (data as Stopped)?.myMessages?.stopped ?? []) form.append('stopped', one);
@@ -48,7 +48,7 @@ async function recordLanguage(server: Server, language: string): Promise<void> {
 export async function choosingLanguage(request: Request, server: Server, language: string): Promise<Response> {
   const isRecorded = request.method === 'POST' && server.signedIn;
   if (isRecorded) await recordLanguage(server, language);
-  const page = inLanguage(new URL(request.url), language);
+  const page = redirectInLanguage(new URL(request.url), language);
   page.headers.append('set-cookie', cookie('chose', '1', isRecorded ? 0 : year));
   return page;
 }

@@ -64,7 +64,7 @@ async function writeWorkbook({ head, rows }: Sheet): Promise<Buffer> {
 
 /** A file that the browser saves. */
 export function fileResponse(name: string, extension: string, type: string, content: Buffer): Response {
-  // In this header, the four marks have to be encoded too.
+  // `encodeURIComponent` leaves ' ( ) and * as they are, but this header does not allow them.
   const encoded = encodeURIComponent(`${name}.${extension}`).replace(
     /['()*]/g,
     (mark) => `%${mark.charCodeAt(0).toString(16)}`,

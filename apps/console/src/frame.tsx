@@ -24,7 +24,10 @@ export interface PageContent {
 
 const isSignedIn = (visit: Visit): visit is MemberVisit => 'who' in visit;
 
-/** The pages of the audit say it in their header. An auditor who is offered the books has a permit for everything. */
+/**
+ * Whether to tell an auditor that the permit limits what the page shows. The audit's own pages say so in their header,
+ * and an auditor whose navigation has the books has a full permit.
+ */
 const needsPermitNotice = (visit: MemberVisit): boolean =>
   isOnlyAuditor(visit) &&
   !visit.sections?.some(({ page }) => page === 'money') &&

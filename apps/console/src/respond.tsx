@@ -119,7 +119,7 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
     return sentTo(readText(form, 'then') || member.linkTo(...path), sayingDone(member, form, sent.awaitsApproval));
   const refused = sent && !secret ? { form: form!, reasons: sent.reasons } : undefined;
   // Some rows of a refused form may have been done, and one of them may have ended the person's own role.
-  const viewer = sent ? await loadMember(server, visit, association).catch(asBefore(member)) : member;
+  const viewer = sent ? await loadMember(server, visit, association).catch(fallBackTo(member)) : member;
   const shown = { ...(await withNavigation(viewer, request, server)), form, refused, secret, done: readDone(request) };
   try {
     return forgettingDone(shown, await pageAt(path, shown, request));
@@ -130,8 +130,11 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   }
 }
 
-/** What became of a form is told even if the person can't be loaded again now. */
-const asBefore = (member: MemberVisit) => (error: unknown) => {
+/**
+ * Keeps the person as loaded before if the server is unavailable now, so that the form's outcome is still told.
+ * `asUnavailable` throws every other error.
+ */
+const fallBackTo = (member: MemberVisit) => (error: unknown) => {
   asUnavailable(error);
   return member;
 };
@@ -141,7 +144,7 @@ async function withNavigation(member: MemberVisit, request: Request, server: Ser
   const viewer = { ...member, sentSheets: readSentSheets(request, member) };
   const [sections, taskCount] = await Promise.all([
     sectionsFor(viewer, server, Object.keys(pages)),
-    // A page is worth more than the count beside its navigation.
+    // If the tasks can't be counted, the page is shown without their number.
     countOfTasks(viewer).catch(() => undefined),
   ]);
   return { ...viewer, sections, taskCount };
@@ -151,17 +154,19 @@ async function withNavigation(member: MemberVisit, request: Request, server: Ser
 async function pageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
   const [name = 'home', ...rest] = path;
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
-  const content = (page && choiceOfFirm(member, path)) ?? (await page?.(member, ...rest)) ?? nothingFor(member);
+  const content = (page && choiceOfFirm(member, path)) ?? (await page?.(member, ...rest)) ?? notFoundPage(member);
   const { file } = content;
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', Buffer.from(file.text));
-  const asked: [Sheet, Format][] = [];
-  const onDownload = (sheet: Sheet, format: Format) => void asked.push([sheet, format]);
+  // While the page is rendered, a table whose download the address asks for hands over its sheet, which is sent
+  // instead.
+  const downloads: [Sheet, Format][] = [];
+  const onDownload = (sheet: Sheet, format: Format) => void downloads.push([sheet, format]);
   const shown = renderPage({ ...member, onDownload }, { ...content, ...(member.refused && { status: 422 }) });
-  const download = asked.at(-1);
+  const download = downloads.at(-1);
   return download ? downloadResponse(...download, getLocale(request.headers, member.t.language)) : shown;
 }
 
-function nothingFor(member: MemberVisit): PageContent {
+function notFoundPage(member: MemberVisit): PageContent {
   const { t } = member;
   const [title, status] = takesPart(member) ? [t('frame.notFound'), 404] : [t('frame.noRole'), 403];
   return { title, body: <h1>{title}</h1>, status };

@@ -58,9 +58,11 @@ export interface WithActions {
   readonly viewerActions: readonly { readonly command: string; readonly refusal: object | null }[];
 }
 
-/** The rare commands that the viewer may send now. */
+/** The rare commands that the viewer may send now. One that `viewerActions` lacks is judged by its `like`. */
 export const declaredFor = ({ viewerActions }: WithActions): Declared[] =>
   declaredCommands.filter((name) => {
-    const [own, like] = [name, getOffer(name).like].map((one) => viewerActions.find(({ command }) => command === one));
-    return (own ?? like)?.refusal === null;
+    const [action, standIn] = [name, getOffer(name).like].map((one) =>
+      viewerActions.find(({ command }) => command === one),
+    );
+    return (action ?? standIn)?.refusal === null;
   });

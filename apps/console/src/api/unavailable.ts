@@ -27,7 +27,11 @@ export function unavailableBy(errors: readonly ApiError[] = []): Unavailable | u
   return new Unavailable(isLate, isLate && percents.length > 0 ? Math.min(...percents) : undefined);
 }
 
-/** What is read without a query, such as the codes to sign in, throws the error of its read model. @throws all others */
+/**
+ * Turns the error of a late or faulted read model into `Unavailable`. Reads that bypass GraphQL, such as those of
+ * sign-in codes, fail with such errors.
+ * @throws any other error again
+ */
 export function asUnavailable(error: unknown): Unavailable {
   if (error instanceof Unavailable) return error;
   const { name, percent } = error as Error & { readonly percent?: number };

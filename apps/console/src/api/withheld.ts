@@ -5,7 +5,7 @@ import type { Answer } from '@jointly/console-contract';
 export class Withheld extends Error {}
 
 /** Pages use these only for choices in forms and for seals on printouts, and leave those out if they are null. */
-const leftOut: readonly string[] = ['suppliers', 'checkpoint', 'history'];
+const optionalFields: readonly string[] = ['suppliers', 'checkpoint', 'history'];
 
 /** Makes each withheld field of an answer throw `Withheld` when it is read. */
 export function guardWithheld({ data, extensions }: Answer): void {
@@ -13,7 +13,7 @@ export function guardWithheld({ data, extensions }: Answer): void {
     const parent = path
       .slice(0, -1)
       .reduce<unknown>((part, step) => (part as Record<string, unknown> | null)?.[step], data);
-    if (reason !== 'FORBIDDEN' || !parent || leftOut.includes(path.at(-1)!)) continue;
+    if (reason !== 'FORBIDDEN' || !parent || optionalFields.includes(path.at(-1)!)) continue;
     Object.defineProperty(parent, path.at(-1)!, {
       get: () => {
         throw new Withheld(path.join('.'));

@@ -30,7 +30,7 @@ function roundUp(value: number): number {
   return [1, 2, 3, 4, 5, 10].map((step) => step * power).find((round) => round >= value)!;
 }
 
-/** The values of the axis. It always has zero. */
+/** The values at which the vertical axis has a line. Zero is always among them. */
 export function chooseTicks(values: readonly number[]): number[] {
   const [low, high] = [Math.min(0, ...values), Math.max(0, ...values)];
   const step = roundUp(Math.max((high - low) / 2, 1));
@@ -77,16 +77,19 @@ function Frame({ title, across, labels, series, isShare, isSmall, draw }: FrameP
   );
 }
 
-/** As many labels as fit, counted back from the last. A narrow chart shows every third of them. */
+/**
+ * As many labels as fit, counted back from the last: about 64 letters, or 22 in a narrow chart, which hides `minor`
+ * ones.
+ */
 function Labels({ labels, x, y }: Pick<ChartProps, 'labels'> & Pick<Scale, 'x'> & { readonly y: number }) {
   const letters = labels.length * (Math.max(...labels.map(({ length }) => length)) + 1);
-  const every = Math.ceil(letters / 64);
-  const onNarrow = every * Math.ceil(letters / every / 22);
+  const interval = Math.ceil(letters / 64);
+  const narrowInterval = interval * Math.ceil(letters / interval / 22);
   return labels.map((label, index) => {
     const fromEnd = labels.length - 1 - index;
     return (
-      fromEnd % every === 0 && (
-        <text class={fromEnd % onNarrow ? 'minor' : undefined} x={toPercent(x(index))} y={y} text-anchor="middle">
+      fromEnd % interval === 0 && (
+        <text class={fromEnd % narrowInterval ? 'minor' : undefined} x={toPercent(x(index))} y={y} text-anchor="middle">
           {label}
         </text>
       )

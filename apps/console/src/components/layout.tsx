@@ -64,6 +64,7 @@ export const Menu = ({ label, children }: WithChildren & { readonly label: strin
 
 /** A list in which entries that do not apply can stand as `false`. */
 export type Some<Entry> = readonly (Entry | false | null | undefined | '')[];
+/** The entries that apply. */
 export const present = <Entry,>(entries: Some<Entry>): Entry[] => entries.filter(Boolean) as Entry[];
 
 const Count = ({ of }: { readonly of: number }) => <span class="count">{useVisit().format.number(of)}</span>;

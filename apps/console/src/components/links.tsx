@@ -16,18 +16,21 @@ export function actionsOfEach(members: number, actions: Actions): Set<number>[] 
   return each;
 }
 
-/** The pairs that shared the most joint actions, and how many they shared at least. Equal pairs are all in or all out. */
+/**
+ * The pairs of members that shared the most joint actions, about `mostLines` of them. `least` is how many a pair has to
+ * share. Pairs with the same number are kept or left out together.
+ */
 export function regularPairs(each: readonly ReadonlySet<number>[]) {
   const linked = each
-    .flatMap((own, one) =>
+    .flatMap((ofOne, one) =>
       each
         .slice(0, one)
-        .map((theirs, other) => ({ one, other, shared: [...own].filter((action) => theirs.has(action)).length })),
+        .map((ofOther, other) => ({ one, other, shared: [...ofOne].filter((action) => ofOther.has(action)).length })),
     )
     .filter(({ shared }) => shared > 0);
   const pairs = orderBy(linked, ['shared'], ['desc']);
-  const above = pairs[mostLines]?.shared ?? 0;
-  const least = Math.min(above + 1, pairs[0]?.shared ?? 1);
+  const firstLeftOut = pairs[mostLines]?.shared ?? 0;
+  const least = Math.min(firstLeftOut + 1, pairs[0]?.shared ?? 1);
   return { least, pairs: pairs.filter(({ shared }) => shared >= least) };
 }
 
@@ -97,8 +100,8 @@ interface LinksProps {
 
 export function Links({ names, actions, partners = [] }: LinksProps) {
   const { t, format } = useVisit();
-  const all = actionsOfEach(names.length, actions).map((own, place) => ({ own, place, name: names[place] }));
-  const mostActive = orderBy(all, [({ own }) => own.size], ['desc']).slice(0, mostDots);
+  const everyone = actionsOfEach(names.length, actions).map((own, place) => ({ own, place, name: names[place] }));
+  const mostActive = orderBy(everyone, [({ own }) => own.size], ['desc']).slice(0, mostDots);
   const members = sortBy(mostActive, ['place']);
   const { least, pairs } = regularPairs(members.map(({ own }) => own));
   const rows = Math.ceil(members.length / 2);
@@ -113,7 +116,7 @@ export function Links({ names, actions, partners = [] }: LinksProps) {
   return (
     <figure class="chart">
       <small class="wide-only">
-        {t('links.help', { count: least })} {all.length > mostDots && t('links.mostActive', { count: mostDots })}
+        {t('links.help', { count: least })} {everyone.length > mostDots && t('links.mostActive', { count: mostDots })}
       </small>
       <div class="wide-only">
         <svg class="links" viewBox={`0 0 ${width} ${height}`} role="img" aria-label={t('links.label')}>

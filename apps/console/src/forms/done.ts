@@ -25,13 +25,13 @@ export function readDone({ headers }: Request): string | undefined {
   return value && Buffer.from(value, 'base64url').toString();
 }
 
-/** The sentence is shown once. */
+/** Deletes the cookie, so that the sentence is shown only once. */
 export function forgettingDone(visit: MemberVisit, page: Response): Response {
   if (visit.done) page.headers.append('set-cookie', cookie(visit, '', 0));
   return page;
 }
 
-/** While a page has to wait, the sentence stays for it. */
+/** Sets the cookie again on the waiting page, so that the sentence is still there when the real page can be shown. */
 export function keepingDone(visit: Visit, page: Response): Response {
   if (visit.done) page.headers.append('set-cookie', cookie(visit, visit.done));
   return page;

@@ -13,7 +13,7 @@ const isFree = ({ amount }: Row): boolean => Number(amount?.amount) === 0;
 const blankRows: Readonly<Record<string, (row: Row) => boolean>> = {
   OfferChargeInput: isFree,
   InvoiceLineInput: isFree,
-  // A member's row without a quantity says nothing. Without lines, it would empty the basket.
+  // A member's row without any quantity is skipped. If it were sent without lines, it would empty the member's basket.
   ListedBasketInput: ({ lines }) => lines?.length === 0,
 };
 

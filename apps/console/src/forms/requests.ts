@@ -35,17 +35,20 @@ interface Row {
 /** The path in the mutation's input that the field with this name gets. */
 export const pathInRequest = (name: string): string => name.replace(/^each\.+/, '');
 
-/** If no row is chosen, the rest of the form is sent, and the API says what is missing. */
+/**
+ * The requests that a form stands for. If it has rows and none is chosen, the rest is sent, and the API says what is
+ * missing.
+ */
 export function splitIntoRequests(sent: FormData): FormData[] {
   const form = unpack(sent);
   for (const [name, source] of fieldsAfter('same.', form)) form.set(name, form.get(source as string) ?? '');
   for (const [name, value] of fieldsAfter('else.', form)) if (!readText(form, name).trim()) form.set(name, value);
   const { rows, shared } = findRows(form);
   if (rows.length === 0) return [form];
-  const separate = rows.filter(({ list, fields, choice }) => list === '' && (choice ?? fields.some(isQuantity)));
+  const singleRows = rows.filter(({ list, fields, choice }) => list === '' && (choice ?? fields.some(isQuantity)));
   const requests =
-    separate.length > 0
-      ? separate.map(({ fields, choice = [] }) => [...fields, ...choice, ...shared])
+    singleRows.length > 0
+      ? singleRows.map(({ fields, choice = [] }) => [...fields, ...choice, ...shared])
       : batchChosen(rows, form.has('isOneRequest') ? rows.length : batchSize).map((batch) => [...shared, ...batch]);
   const key = readText(form, 'idempotencyKey');
   return requests.map((fields, place) => {

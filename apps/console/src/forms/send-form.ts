@@ -33,9 +33,11 @@ export async function sendForm(
   for (const request of splitIntoRequests(checked)) {
     // A row can have a mutation of its own, which stands before that of the form.
     const sent = await server.act(findMutation(member, request) ?? mutation, request, readerFor(member.format));
+    // Of several requests, a certain `true` outweighs `'unknown'`.
     if (sent.awaitsApproval && awaitsApproval !== true) awaitsApproval = sent.awaitsApproval;
     if (sent.secret) return { reasons, awaitsApproval, secret: sent.secret };
     completeNextPage(form, sent);
+    // A form that was not split is its own request, and its refusals need not name a row.
     for (const reason of sent.refused)
       reasons.push({ ...reason, about: request === checked ? undefined : nameRow(request, reason) });
   }

@@ -29,9 +29,9 @@ const document = graphql(
   [lostPhoneFields, toDoFields],
 );
 
-const noList = () => Promise.reject(new TypeError('A message reads no lists.'));
+const refuseList = () => Promise.reject(new TypeError('A message reads no lists.'));
 
-/** The usual texts of these tasks name an amount. */
+/** The texts that replace those with an amount, for a message that must state no amounts. */
 const withoutAmounts: Partial<Record<Key, Key>> = {
   'task.paySupplier': 'message.paySupplierTask',
   'task.payCost': 'message.payCostTask',
@@ -45,7 +45,7 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
     t: input.withAmounts ? t : Object.assign((key: Key, values?: Values) => t(withoutAmounts[key] ?? key, values), t),
     format: new Formatter(t, 'UTC', server.now),
   };
-  const member = await loadMember({ ...server, textOf: noList, tableOf: noList }, visit, input.association);
+  const member = await loadMember({ ...server, textOf: refuseList, tableOf: refuseList }, visit, input.association);
   const { lostPhones, me } = await member.query(document);
   const reports = (lostPhones ?? []).filter(({ status }) => status === 'CONFIRMED' && input.isAboutLostPhone);
   const warnings = lostPhoneToDos(member, reports).map(({ title, href }) => ({
@@ -59,24 +59,24 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
 }
 
 /** A name with a line break could pass for a line that the association wrote. */
-const inLines = <Parts extends Readonly<Record<string, string>>>(parts: Parts): Parts =>
+const withoutLineBreaks = <Parts extends Readonly<Record<string, string>>>(parts: Parts): Parts =>
   mapValues(parts, oneLine) as Parts;
 
 /** The message with a code to sign in. */
 export function codeMessage(requestedLanguage: string, given: CodeParts): Letter {
-  const parts = inLines(given);
+  const parts = withoutLineBreaks(given);
   const { person, association, code, link } = parts;
   const t = translatorFor(requestedLanguage);
-  const [hello, yours] = [t('message.hello', { person }), t('message.code.text', { association, code })];
+  const [hello, codeText] = [t('message.hello', { person }), t('message.code.text', { association, code })];
   // The browser that asked for the code remembers the next page, so a text message can leave it out.
   const shortLink = link.split('?')[0]!;
   return {
     type: 'sign_in.code',
     language: t.language,
     subject: t('message.signInSubject', { association }),
-    text: [t('message.greeting', { person }), `${yours}\n${link}`, t('message.code.help'), association].join('\n\n'),
+    text: [t('message.greeting', { person }), `${codeText}\n${link}`, t('message.code.help'), association].join('\n\n'),
     short: textMessage(
-      [`${hello} ${yours} ${t('message.code.secret')}`, `${hello} ${yours}`, `${code} ${person}`],
+      [`${hello} ${codeText} ${t('message.code.secret')}`, `${hello} ${codeText}`, `${code} ${person}`],
       `\n${shortLink}`,
     ),
     parts,
@@ -91,7 +91,7 @@ export function bidReminder(
   requestedLanguage: string,
   given: BidReminderParts & { readonly restoredAt?: string },
 ): Letter {
-  const parts = inLines(given);
+  const parts = withoutLineBreaks(given);
   const t = translatorFor(requestedLanguage);
   const { association, title, closesAt, timeZone } = parts;
   const format = new Formatter(t, timeZone, closesAt);

@@ -21,7 +21,7 @@ export interface Paragraph {
   readonly bill?: { readonly title: string; readonly afterInvoice: Sentences } | undefined;
 }
 
-const joined = (sentences: Sentences): string => oneLine(sentences.filter(Boolean).join(' '));
+const joinSentences = (sentences: Sentences): string => oneLine(sentences.filter(Boolean).join(' '));
 
 export const withFullStop = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`);
 
@@ -41,7 +41,7 @@ export function writeLetter(visit: MemberVisit, all: readonly Paragraph[], input
   const linkTo = (href: string): string => `${origin}${href}${href.includes('?') ? '&' : '?'}to=${to}`;
   const paragraphs = all.map((one) => withMember(visit, one));
   const shown = paragraphs.slice(0, mostInMail);
-  const texts = shown.map(({ sentences, details = [] }) => joined([...sentences, ...details]));
+  const texts = shown.map(({ sentences, details = [] }) => joinSentences([...sentences, ...details]));
   const [{ headline, href }] = all as [Paragraph];
   const link = linkTo(all.every((one) => one.href === href) ? href : visit.linkTo());
   const body = [
@@ -73,16 +73,20 @@ function withMember({ t, who }: MemberVisit, paragraph: Paragraph): Paragraph {
 function listWordings({ t }: MemberVisit, all: readonly Paragraph[], association: string, person: string): string[] {
   const hello = t('message.hello', { person });
   const brief = ({ headline }: Paragraph): string => withFullStop(headline);
-  // Sentences give way to headlines from the end, and then headlines to their number.
+  // To shorten the text, paragraphs shrink to their headlines, the last ones first. Then the last headlines are
+  // replaced by their number.
   const counts = [5, 4, 3, 2, 1].filter((count) => count <= all.length);
   const more = (count: number) => count < all.length && t('message.more', { count: all.length - count });
-  const spelled = (count: number) => all.flatMap((one, at) => (at < count ? one.sentences : [brief(one)]));
-  const listed = (count: number) => [...all.slice(0, count).map(brief), more(count)];
+  const inFull = (count: number) => all.flatMap((one, at) => (at < count ? one.sentences : [brief(one)]));
+  const asHeadlines = (count: number) => [...all.slice(0, count).map(brief), more(count)];
   const bodies = [
     all.flatMap(({ sentences, details = [] }) => [...sentences, ...details]),
-    ...counts.map(spelled),
-    ...counts.map(listed),
+    ...counts.map(inFull),
+    ...counts.map(asHeadlines),
   ];
   // The person's name is the last thing to go, since several people may share a phone.
-  return [...bodies.map((body) => joined([`${association}:`, hello, ...body])), joined([`${person}:`, ...listed(1)])];
+  return [
+    ...bodies.map((body) => joinSentences([`${association}:`, hello, ...body])),
+    joinSentences([`${person}:`, ...asHeadlines(1)]),
+  ];
 }

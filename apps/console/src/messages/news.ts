@@ -14,7 +14,9 @@ const pages: Readonly<Record<string, string>> = {
   meeting: 'meetings',
 };
 
-/** An item of an account is on the member's statement. */
+/**
+ * The page of a piece of news: the invoice if it has a number, the member's account for an item, or else its subject.
+ */
 function getPagePath({ subjectId: id, number }: News): string[] {
   if (number) return ['invoices', id];
   return id.startsWith('item_') ? ['money'] : [pages[id.split('_')[0]!]!, id];
@@ -22,20 +24,21 @@ function getPagePath({ subjectId: id, number }: News): string[] {
 
 /** The news, and then the tasks. An invoice and its bill make one paragraph. */
 export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: readonly Paragraph[]): Paragraph[] {
-  const left = new Set(tasks);
-  const told = input.news.map((news): Paragraph => {
+  const otherTasks = new Set(tasks);
+  const newsParagraphs = input.news.map((news): Paragraph => {
     const paragraph = newsInWords(visit, news);
     const isItsBill = ({ bill, enterpriseId }: Paragraph): boolean =>
       news.became === 'INVOICE' && bill?.title === news.title && enterpriseId === news.enterpriseId;
-    const [task, ...others] = [...left].filter(isItsBill);
+    const [task, ...others] = [...otherTasks].filter(isItsBill);
+    // If several bills have the invoice's title, it is unclear which one belongs to it, and none is joined.
     if (task && others.length === 0) {
-      left.delete(task);
+      otherTasks.delete(task);
       return { ...task, headline: paragraph.headline, sentences: [...paragraph.sentences, ...task.bill!.afterInvoice] };
     }
     const { sentences = [], details = [] } = moreAbout(visit, news, input.withAmounts);
     return { ...paragraph, sentences: [...paragraph.sentences, ...sentences], details };
   });
-  return [...told, ...left];
+  return [...newsParagraphs, ...otherTasks];
 }
 
 function newsInWords({ t, format, linkAs }: MemberVisit, news: News): Paragraph {

@@ -6,7 +6,10 @@ import type { Waiting } from '../parts/tasks/to-do.query';
 import type { MemberVisit } from '../visit';
 import { withFullStop, withPrefix, type Paragraph } from './letter';
 
-/** The tasks among `all` that the message is about. Those with sentences of their own come first. */
+/**
+ * The tasks among `all` that the message is about. Bills, requests and steps that have texts for messages come first.
+ * The others are worded as on the home page, and those in which the person stands in for somebody come last.
+ */
 export function tasksInWords(visit: MemberVisit, all: readonly Waiting[], input: MessageInput): Paragraph[] {
   const chosen = input.tasks.flatMap((task) => {
     const waiting = all.find(
@@ -14,20 +17,21 @@ export function tasksInWords(visit: MemberVisit, all: readonly Waiting[], input:
         subject?.id === task.subjectId && command === task.command && enterprise?.id === task.enterpriseId,
     );
     if (!waiting) return [];
+    // The paragraph of a task that has texts of its own for messages.
     const own = writeBill(visit, waiting, input) ?? writeRequest(visit, waiting) ?? writeStep(visit, waiting);
     return { ...task, waiting, own };
   });
-  const others = (standsIn: boolean): Paragraph[] => {
+  const asOnPage = (standsIn: boolean): Paragraph[] => {
     const tasks = chosen.filter((one) => !one.own && one.standsIn === standsIn).map(({ waiting }) => waiting);
     return listToDos(visit, tasks).map((toDo) => writeAsOnPage(visit, toDo, standsIn));
   };
   const withSentences = chosen.flatMap(({ own, isRepeated, enterpriseId }) =>
     own ? { ...(isRepeated ? withPrefix(visit.t('message.reminder'), own) : own), enterpriseId } : [],
   );
-  return [...withSentences, ...others(false), ...others(true)];
+  return [...withSentences, ...asOnPage(false), ...asOnPage(true)];
 }
 
-/** Each bill has its own amount and its own day. */
+/** The paragraph about a bill to pay, with its amount and its due date. Undefined for any other task. */
 function writeBill(visit: MemberVisit, waiting: Waiting, { withAmounts }: MessageInput): Paragraph | undefined {
   const { t, format, linkAs } = visit;
   const { command, subject, dueAt, enterprise } = waiting;

@@ -136,6 +136,7 @@ export class DateFormatter {
     const isIso = /^\d{4}-\d\d-\d\d(T\d\d:\d\d)?$/.test(text);
     const { day, monthFirst, yearFirst } =
       isIso || edge === 'at' ? { day: text } : (writtenDay(text, this.language) ?? {});
+    // A typed day such as 03/04 can have a second reading. The person is then asked which one is meant.
     const otherDay = monthFirst ?? yearFirst;
     if (day && otherDay)
       return unclear('DAY_IN_TWO_WAYS', {

@@ -139,7 +139,8 @@ export class Formatter extends DateFormatter {
         (decimals) => Number(intendedValue(writtenFigure(text)!, decimals, this.language)?.value) === Number(value),
       );
     const clear = [grouped, plain].find(isClear);
-    // Only three decimals can be mistaken for thousands; four can't.
+    // If both forms are ambiguous, the number has three decimals, which look like thousands. A fourth decimal settles
+    // it.
     return clear ?? `${plain}0`;
   }
 

@@ -10,16 +10,17 @@ function getUnits(language: string): Map<string, Inflect> {
   return new Map(
     names.flatMap((name) => {
       const inflect: Inflect = (count) => t(`unit.${name as NameIn<'unit'>}`, { count });
+      // 1 gives the singular, and 5 the plural.
       return [1, 5].map((count) => [inflect(count), inflect] as const);
     }),
   );
 }
 
-let known: ReadonlyMap<string, ReadonlyMap<string, Inflect>> | undefined;
+let unitsByLanguage: ReadonlyMap<string, ReadonlyMap<string, Inflect>> | undefined;
 
 /** The form of a unit that goes with this number. It stays in the language in which it was typed. */
 export function unitFor(count: number, unit: string, locale: string): string {
-  known ??= new Map(languageTags().map((tag) => [tag, getUnits(tag)]));
-  const languages = [known.get(translatorFor(locale).language), ...known.values()];
+  unitsByLanguage ??= new Map(languageTags().map((tag) => [tag, getUnits(tag)]));
+  const languages = [unitsByLanguage.get(translatorFor(locale).language), ...unitsByLanguage.values()];
   return languages.find((units) => units?.has(unit))?.get(unit)?.(count) ?? unit;
 }

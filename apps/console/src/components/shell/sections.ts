@@ -46,7 +46,9 @@ const document = graphql(`
   }
 `);
 
-/** Asking for a list or for the books would be recorded as a look at them, on every page. */
+/**
+ * An auditor's permit decides on the entry for money. Asking for the books would be recorded as a look, on every page.
+ */
 const permitDocument = graphql(`
   query PermitOfSections {
     auditAccess {
@@ -84,7 +86,7 @@ const all: readonly Entry[] = [
   { page: 'people', icon: 'settings', group: 'association', isFor: hasRole },
 ];
 
-/** The entries that the viewer may use, of those that have one of these pages. */
+/** The entries of the navigation for this viewer. Only those that are among `pages` are offered. */
 export async function sectionsFor(visit: MemberVisit, server: Server, pages: readonly string[]): Promise<Section[]> {
   const isAuditor = Boolean(visit.who.me?.roles.includes('AUDITOR'));
   // A list that the viewer may not see is null, and must not keep the page from being shown.
@@ -95,10 +97,10 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
   // A list whose read model is late is not known, and keeps its entry.
   const late = errors.filter((error) => unavailableBy([error])).map(({ path }) => path?.[0]);
   const lists: Lists = Object.fromEntries(Object.entries(data ?? {}).filter(([page]) => !late.includes(page)));
-  const isEmpty = (page: string) => lists[page]?.nodes.length === 0;
+  const hasNone = (page: string) => lists[page]?.nodes.length === 0;
   // An association that has done nothing yet is offered order rounds, with which most begin.
   const isNew = all.every(({ page, group }) => group !== 'actions' || !lists[page]?.nodes.length);
   return all
     .filter(({ page, isFor }) => pages.includes(page) && lists[page] !== null && (isFor?.(visit, isFull) ?? true))
-    .map((section) => ({ ...section, isUnused: isEmpty(section.page) && !(isNew && section.page === 'rounds') }));
+    .map((section) => ({ ...section, isUnused: hasNone(section.page) && !(isNew && section.page === 'rounds') }));
 }

@@ -44,7 +44,7 @@ export const getCurrency = (value: Value) =>
 const getUnit = (value: Value) => (typeof value === 'object' && value && 'unit' in value ? value.unit : '');
 
 /** @param currency that of the heading, which is not repeated */
-export function written(value: Value, format: Formatter, currency = ''): string {
+export function writeValue(value: Value, format: Formatter, currency = ''): string {
   if (typeof value === 'number') return format.number(value);
   if (!value || typeof value === 'string') return value ?? '';
   if ('at' in value) return format.shortDay(value.at);
@@ -75,6 +75,6 @@ export function getSortKey(value: Value): string | number | undefined {
 export function forSheet(value: Value, format: Formatter, currency: string): SheetCell {
   if (typeof value === 'object' && value && 'at' in value) return { day: format.field(value.at) };
   const isPlainFigure = getFigure(value) !== undefined && !getUnit(value) && getCurrency(value) === currency;
-  if (!isPlainFigure) return written(value, format);
+  if (!isPlainFigure) return writeValue(value, format);
   return typeof value === 'number' ? value : { amount: getFigure(value)! };
 }

@@ -36,7 +36,7 @@ export function Toolbar<Row>({
   // A phone has no headings to order by.
   const orders = columns
     .filter(({ isSortable }) => isSortable)
-    .flatMap(({ name: by, label }) => [[by, `${label} ↑`] as const, [`-${by}`, `${label} ↓`] as const]);
+    .flatMap(({ name: column, label }) => [[column, `${label} ↑`] as const, [`-${column}`, `${label} ↓`] as const]);
   if (!hasSearch && !filters) return null;
   return (
     <form class="toolbar" role="search" aria-label={name}>
@@ -79,7 +79,10 @@ export function Toolbar<Row>({
   );
 }
 
-/** The API's pages only lead forward, so the way back is to the first. Without a toolbar, the download is here. */
+/**
+ * The links to other pages, and the download if there is no toolbar. The API's cursors only lead forward, so the way
+ * back is to the first page.
+ */
 export function Pages<Row>({ list, hasDownload, hasSearch, filters }: TableProps<Row> & { list: List<Row> }) {
   const { t } = useVisit();
   const { state, connection, page, pages, start, shown, matching } = list;

@@ -5,7 +5,7 @@ import type { Visit } from '../../visit';
 import type { MutationFormProps } from '../form';
 import type { CardProps } from '../layout';
 import { getCurrency, getFigure, forSheet, type Column, type TableColumns } from './columns';
-import { found, rowsPerPage, sorted, TableState } from './state';
+import { searchRows, rowsPerPage, sortRows, TableState } from './state';
 import type { Connection } from '../../api/all';
 
 /** The name says what the rows are, for screen readers and for the file. A table with a title needs no other name. */
@@ -63,15 +63,16 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
   const connection = 'nodes' in props.rows ? props.rows : undefined;
   const all = 'nodes' in props.rows ? props.rows.nodes : props.rows;
   const columns = buildColumns(props, all);
-  const asked = state.get('sort');
-  const isAllowed = columns.some(({ name, isSortable }) => isSortable && name === asked?.replace(/^-/, ''));
-  const sort = isAllowed ? asked! : (props.sort ?? '');
+  const askedSort = state.get('sort');
+  const isAllowed = columns.some(({ name, isSortable }) => isSortable && name === askedSort?.replace(/^-/, ''));
+  const sort = isAllowed ? askedSort! : (props.sort ?? '');
   const matching = connection ? all : matchingRows(all, { ...props, sort }, columns, state, visit);
   const size = Math.min(connection ? Infinity : (props.pageSize ?? rowsPerPage), matching.length || 1);
   const pages = Math.ceil(matching.length / size) || 1;
   const page = Math.min(Math.max(Math.trunc(Number(state.get('page'))) || 1, 1), pages);
   const start = (page - 1) * size;
   const isNarrowed = (['q', 'show', 'after'] as const).some((parameter) => state.get(parameter));
+  // An empty page from the API may be due to a search or a filter. The toolbar then has to stay.
   const isEmpty = all.length === 0 && !(connection && (isNarrowed || props.filters));
   return {
     name: props.name ?? props.title,
@@ -116,11 +117,11 @@ function matchingRows<Row>(
   visit: Visit,
 ): readonly Row[] {
   const chosen = Object.entries(filters).find(([name]) => name === state.get('show'))?.[1] ?? Object.values(filters)[0];
-  const kept = typeof chosen === 'object' ? all.filter(chosen.keeps) : all;
+  const filtered = typeof chosen === 'object' ? all.filter(chosen.keeps) : all;
   const search = hasSearch && state.get('q');
-  const matching = search ? found(kept, columns, search, visit) : kept;
-  const by = columns.find(({ name }) => name === sort.replace(/^-/, ''));
-  return by ? sorted(matching, by, sort.startsWith('-'), visit) : matching;
+  const matching = search ? searchRows(filtered, columns, search, visit) : filtered;
+  const sortColumn = columns.find(({ name }) => name === sort.replace(/^-/, ''));
+  return sortColumn ? sortRows(matching, sortColumn, sort.startsWith('-'), visit) : matching;
 }
 
 /** All matching rows for a spreadsheet. */

@@ -2,7 +2,7 @@
 import { loadAll, asOnePage, type Connection } from '../../api/all';
 import { Withheld } from '../../api/withheld';
 import type { Visit } from '../../visit';
-import { getSortKey, written, type Column } from './columns';
+import { getSortKey, writeValue, type Column } from './columns';
 
 export const rowsPerPage = 50;
 
@@ -72,9 +72,14 @@ export async function loadPage<Row>(
 const simplified = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** The rows that have every word of the search, whatever the case and the accents. */
-export function found<Row>(rows: readonly Row[], columns: readonly Column<Row>[], search: string, { format }: Visit) {
+export function searchRows<Row>(
+  rows: readonly Row[],
+  columns: readonly Column<Row>[],
+  search: string,
+  { format }: Visit,
+) {
   const words = simplified(search).split(/\s+/);
-  const textsOf = (row: Row) => columns.flatMap(({ value, note }) => [written(value?.(row), format), note?.(row)]);
+  const textsOf = (row: Row) => columns.flatMap(({ value, note }) => [writeValue(value?.(row), format), note?.(row)]);
   return rows.filter((row) => {
     const text = simplified(
       textsOf(row)
@@ -86,7 +91,7 @@ export function found<Row>(rows: readonly Row[], columns: readonly Column<Row>[]
 }
 
 /** Rows without a value come last in both directions. */
-export function sorted<Row>(rows: readonly Row[], { value }: Column<Row>, isDescending: boolean, { format }: Visit) {
+export function sortRows<Row>(rows: readonly Row[], { value }: Column<Row>, isDescending: boolean, { format }: Visit) {
   return rows
     .map((row) => ({ row, key: getSortKey(value?.(row)) }))
     .sort(({ key: a }, { key: b }) => {

@@ -5,7 +5,7 @@ import { MutationForm } from '../form';
 import { classes, Icon } from '../icon';
 import { Card } from '../layout';
 import { Badge, EmptyState } from '../status';
-import { sumValues, written } from './columns';
+import { sumValues, writeValue } from './columns';
 import { Pages, Toolbar } from './controls';
 import { buildList, buildSheet, type List, type ShownColumn, type TableProps } from './list';
 import { sendIfAsked } from '../download';
@@ -91,7 +91,7 @@ function Rows<Row>({ select, list }: Listed<Row>) {
             {select && (
               <td class="pick">
                 <Checkbox name={select.name} value={select.value(row)} checked={select.isTicked ?? false}>
-                  <span class="hide">{t('table.select', { name: written(columns[0]!.value?.(row), format) })}</span>
+                  <span class="hide">{t('table.select', { name: writeValue(columns[0]!.value?.(row), format) })}</span>
                 </Checkbox>
               </td>
             )}
@@ -109,7 +109,7 @@ function Rows<Row>({ select, list }: Listed<Row>) {
             {select && <td class="pick" />}
             {columns.map((column, index) => (
               <Cell column={column} isFirst={index === 0}>
-                {written(totalOf(column), format, column.currency) || (index === 0 && t('table.total'))}
+                {writeValue(totalOf(column), format, column.currency) || (index === 0 && t('table.total'))}
               </Cell>
             ))}
           </tr>
@@ -186,7 +186,7 @@ function Content<Row>({
   row: Row;
 }) {
   const { format } = useVisit();
-  const content = cell ? cell(row) : written(value?.(row), format, currency);
+  const content = cell ? cell(row) : writeValue(value?.(row), format, currency);
   const shown = tone ? <Badge tone={tone(row)}>{content}</Badge> : content;
   const [link, secondLine] = [href?.(row), note?.(row)];
   return (

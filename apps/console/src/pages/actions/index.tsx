@@ -55,7 +55,10 @@ export const actions: Page = async (visit, id, name) => {
   );
 };
 
-/** Undefined if the command needs a part, and the joint action has none. */
+/**
+ * Splits a command's fields into those that the page fills in and those that the person does. Undefined if a required
+ * id has nothing to choose from, such as a cost where there is none.
+ */
 function offer(
   visit: MemberVisit,
   subject: Subject & { id: string },
@@ -73,10 +76,10 @@ function offer(
   };
   const hasNoChoice = ({ name, type }: InputField) => type === 'ID' && !parties[name] && !parts[name]?.length;
   // A member who acts for itself signs no paper.
-  const open = all.filter(({ name }) => !(name in given) && !(ownId && name === 'evidence'));
-  if (open.some((one) => one.isRequired && hasNoChoice(one))) return undefined;
+  const toFill = all.filter(({ name }) => !(name in given) && !(ownId && name === 'evidence'));
+  if (toFill.some((one) => one.isRequired && hasNoChoice(one))) return undefined;
   const fixed = Object.fromEntries(Object.entries(given).filter(([name]) => all.some((one) => one.name === name)));
-  return { command, fixed, inputs: open.filter((one) => !hasNoChoice(one)) };
+  return { command, fixed, inputs: toFill.filter((one) => !hasNoChoice(one)) };
 }
 
 /** The present values of what a command replaces as a whole. */
@@ -97,9 +100,9 @@ async function commandPage(
   const { t, format, who } = visit;
   const parts = listParts(visit, subject);
   // Present custodians stay in the list, whatever else they are.
-  const kept = (name: string) => (name === 'custodians' && 'custodians' in subject ? subject.custodians : []);
+  const presentChoices = (name: string) => (name === 'custodians' && 'custodians' in subject ? subject.custodians : []);
   const choicesOf = async ({ name }: InputField) => {
-    const all: readonly Named[] = parts[name] ?? [...kept(name), ...((await parties[name]?.(visit)) ?? [])];
+    const all: readonly Named[] = parts[name] ?? [...presentChoices(name), ...((await parties[name]?.(visit)) ?? [])];
     return [name, format.namesById(all)] as const;
   };
   const choices = Object.fromEntries(await Promise.all(inputs.filter(({ type }) => type === 'ID').map(choicesOf)));

@@ -14,7 +14,7 @@ interface Known {
 export const codeInWords = ({ t }: Pick<Visit, 't'>, code: string): string | undefined =>
   t.optional(`choice.${code}`) ?? t.optional(`code.${code}`);
 
-/** Periods begin before they end. */
+/** These required fields come first, in this order. */
 const leadingNames = ['title', 'start', 'end'];
 
 /** What a command is about comes first, then what is required, and its paper last. */

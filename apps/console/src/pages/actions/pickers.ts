@@ -8,7 +8,8 @@ import type { ResultField } from '../../api/graphql';
 
 export type Subject = Extract<ResultField<typeof subjectDocument, 'node'>, { viewerActions: unknown }>;
 
-const named = <Part extends { readonly id: string }>(
+/** The parts as options of a field, each named by its `words`. Empty if the viewer may not see them. */
+const toOptions = <Part extends { readonly id: string }>(
   parts: () => readonly Part[] | null | undefined,
   words: (part: Part) => readonly (string | null | undefined)[],
 ): Named[] =>
@@ -16,14 +17,14 @@ const named = <Part extends { readonly id: string }>(
 
 /** The parts of a joint action, by the name of the field that takes their id. */
 export function listParts({ format }: MemberVisit, subject: Subject): Readonly<Record<string, readonly Named[]>> {
-  const grantId = named(
+  const grantId = toOptions(
     () => ('fundings' in subject ? subject.fundings.flatMap(({ grants }) => grants) : []),
     (one) => [one.grantor, format.money(one.amount)],
   );
   switch (subject.__typename) {
     case 'BulkPurchase':
       return {
-        deliveryId: named(
+        deliveryId: toOptions(
           () => subject.deliveries,
           (one) => [format.day(one.recordedAt), format.quantity(one.quantity)],
         ),
@@ -31,7 +32,7 @@ export function listParts({ format }: MemberVisit, subject: Subject): Readonly<R
     case 'Campaign':
       return {
         grantId,
-        costId: named(
+        costId: toOptions(
           () => subject.campaignCosts,
           (one) => [`${one.line}`, format.money(one.amount)],
         ),
@@ -39,7 +40,7 @@ export function listParts({ format }: MemberVisit, subject: Subject): Readonly<R
     case 'Consortium':
       return {
         grantId,
-        guaranteeId: named(
+        guaranteeId: toOptions(
           () => subject.guarantees,
           (one) => [one.enterprise?.name, format.money(one.debt)],
         ),
@@ -47,19 +48,19 @@ export function listParts({ format }: MemberVisit, subject: Subject): Readonly<R
     case 'SharedAsset':
       return {
         grantId,
-        costId: named(
+        costId: toOptions(
           () => subject.assetCosts?.nodes.filter(({ voidedAt }) => !voidedAt),
           (one) => [format.day(one.incurredAt), format.money(one.amount)],
         ),
-        maintenanceId: named(
+        maintenanceId: toOptions(
           () => subject.maintenance.nodes.filter(({ completedAt }) => !completedAt),
           (one) => [one.title, one.start && format.day(one.start)],
         ),
-        readingId: named(
+        readingId: toOptions(
           () => subject.readings?.nodes,
           (one) => [format.day(one.at), format.number(one.reading)],
         ),
-        runId: named(
+        runId: toOptions(
           () => subject.runs.nodes,
           (one) => [one.title, format.day(one.start)],
         ),

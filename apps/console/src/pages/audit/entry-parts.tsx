@@ -94,5 +94,6 @@ export function Papers({ of: { papers } }: { readonly of: Pick<Entry, 'papers'> 
 
 function reasonForNoPaper(t: Visit['t'], uri: string | null): string {
   if (uri === null) return t('audit.entry.paperErased');
+  // An address that ends in a hash is that of a stored paper, which the viewer may not open.
   return /:[0-9a-f]{64}$/.test(uri) ? t('audit.entry.paperWithheld') : t('audit.entry.paperElsewhere', { uri });
 }

@@ -119,7 +119,7 @@ function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total
       ({ field }) => field,
     ).values(),
   ].map(([part]) => part!);
-  const [own, rest] =
+  const [ownColumns, rest] =
     parts.length > mostColumns ? [parts.slice(0, mostColumns - 1), parts.slice(mostColumns - 1)] : [parts, []];
   const columnOf = (label: string, shown: readonly Value[]): Column<Field> => ({
     label,
@@ -130,7 +130,7 @@ function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total
     },
   });
   const columns = {
-    ...Object.fromEntries(own.map((part) => [part.field, columnOf(getHeading(visit, part), [part])])),
+    ...Object.fromEntries(ownColumns.map((part) => [part.field, columnOf(getHeading(visit, part), [part])])),
     rest: rest.length > 0 && columnOf(t('common.details'), rest),
   };
   const note = total && t('audit.replay.lastRows', { count: rows.length, total });

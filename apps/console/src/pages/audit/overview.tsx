@@ -90,6 +90,7 @@ async function loadSavingsCard(visit: AuditVisit, { actions }: Subjects) {
 async function loadHistoryCard(visit: AuditVisit, { actions }: Subjects) {
   const { t, access, linkTo } = visit;
   const aboutId = access.actionCount ? actions[0]?.id : null;
+  // Null asks for the whole association. Undefined means that a permit for some joint actions opens none.
   if (aboutId === undefined) return null;
   const { logEntries } = await visit.query(entriesDocument, { first: 6, aboutId, topics: [...usualTopics] });
   const entries = (logEntries?.nodes ?? []).map((entry) => ({

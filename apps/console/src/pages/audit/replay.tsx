@@ -104,8 +104,8 @@ export const replay: AuditPage = async (visit) => {
   return inAuditFrame(visit, { title: t('audit.tabs.replay'), body });
 };
 
-/** Of a member, its indicators are shown. */
-function ask(visit: AuditVisit, of: string, moment: { asOf: string | null; sequence: number | null }) {
+/** `of` is "books", "indicators", the id of a member (for its indicators) or that of a joint action. */
+function queryReplay(visit: AuditVisit, of: string, moment: { asOf: string | null; sequence: number | null }) {
   if (of === 'books') return visit.query(ofBooks, moment);
   if (of === 'indicators') return visit.query(ofIndicators, moment);
   if (of.startsWith('enterprise_')) return visit.query(ofIndicators, { ...moment, enterpriseId: of });
@@ -117,7 +117,7 @@ async function loadReplay(visit: AuditVisit, of: string, end: string | null): Pr
   const entry = /^[1-9]\d{0,8}$/.exec(readId(visit, 'entry') ?? '')?.[0];
   const moment = { asOf: end && lastMomentBefore(end), sequence: entry ? Number(entry) : null };
   try {
-    const data = await ask(visit, of, moment);
+    const data = await queryReplay(visit, of, moment);
     return unlessWithheld(() => data.replay) ?? visit.t('audit.outsidePeriod');
   } catch (error) {
     if (error instanceof QueryFailed && error.errors[0]?.extensions?.['field'] === 'sequence')

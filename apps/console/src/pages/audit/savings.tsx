@@ -74,6 +74,7 @@ export const savings: AuditPage = async (visit, ...path) => {
   if (!actionId && !access.isFull) return inAuditFrame(visit, { title, body: await permittedActions(visit) });
   const data = await visit.query(document, { actionId, enterpriseId });
   const trace = unlessWithheld(() => data.savingTrace);
+  // Null means that there is no such trace. Undefined means that it is withheld.
   if (trace === null) return undefined;
   const body = trace ? (
     <>

@@ -2,7 +2,7 @@ import { graphql } from '../../api/graphql';
 import { loadAll } from '../../api/all';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
-import { jointActionList, listed } from '../../parts/joint-actions/list';
+import { jointActionList, toListRow } from '../../parts/joint-actions/list';
 import type { MemberVisit } from '../../visit';
 import { purchaseProgress } from './stage';
 
@@ -34,7 +34,7 @@ const document = graphql(`
 export async function purchaseList(visit: MemberVisit): Promise<PageContent> {
   const all = await loadAll(async (after) => (await visit.query(document, { after })).bulkPurchases);
   const rows = all.map((one) => ({
-    ...listed(visit, one, purchaseProgress(one, visit)),
+    ...toListRow(visit, one, purchaseProgress(one, visit)),
     supplier: unlessWithheld(() => (one.award?.approvalsOutstanding === 0 ? one.award.supplier?.name : undefined)),
   }));
   return jointActionList(visit, 'purchases', 'truck', rows);

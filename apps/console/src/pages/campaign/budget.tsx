@@ -4,7 +4,7 @@ import type { Money } from '../../texts/formatter';
 import { useVisit } from '../../visit';
 import type { Campaign, CampaignData } from './query';
 
-/** With as many decimals as the amounts of the campaign's budget have. */
+/** The sum of the amounts, with as many decimals as those of the campaign's budget have. */
 export function toBudgetMoney(
   { currency, budget, proposedBudget }: Campaign,
   all: readonly { readonly amount: Money }[],

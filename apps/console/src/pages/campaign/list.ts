@@ -1,7 +1,7 @@
 import { graphql } from '../../api/graphql';
 import { loadAll } from '../../api/all';
 import type { PageContent } from '../../frame';
-import { jointActionList, listed } from '../../parts/joint-actions/list';
+import { jointActionList, toListRow } from '../../parts/joint-actions/list';
 import type { MemberVisit } from '../../visit';
 import { campaignProgress } from './stage';
 
@@ -25,6 +25,6 @@ const document = graphql(`
 
 export async function campaignList(visit: MemberVisit): Promise<PageContent> {
   const all = await loadAll(async (after) => (await visit.query(document, { after })).campaigns);
-  const rows = all.map((one) => listed(visit, one, campaignProgress(one, visit)));
+  const rows = all.map((one) => toListRow(visit, one, campaignProgress(one, visit)));
   return jointActionList(visit, 'campaigns', 'campaign', rows);
 }

@@ -9,7 +9,9 @@ import type { Campaign, CampaignData } from './query';
 
 export const isOver = ({ phase }: Campaign): boolean => ['SETTLING', 'CLOSED', 'CANCELLED'].includes(phase);
 
-/** A campaign that has begun to spend without a funding is paid by the association. */
+/**
+ * Whether raising money is the next step. It is not once there are costs without a funding: the association pays those.
+ */
 export const needsMoney = (campaign: Campaign): boolean =>
   campaign.phase === 'UNDERWAY' && !isFunded(campaign) && campaign.costs.length === 0;
 

@@ -64,8 +64,8 @@ export function MeetingTimes() {
   );
 }
 
-/** The statutes can leave these to officers. */
-const forOfficers = ['ADMIT', 'TRANSFER', 'SPEND', 'CALL_CAPITAL', 'INVEST', 'AWARD', 'BORROW', 'GUARANTEE'];
+/** The subjects of motions that the statutes can leave to officers. */
+const delegableSubjects = ['ADMIT', 'TRANSFER', 'SPEND', 'CALL_CAPITAL', 'INVEST', 'AWARD', 'BORROW', 'GUARANTEE'];
 
 /** An officer decides what the statutes leave to officers. */
 export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -76,7 +76,7 @@ export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<P
   const limitOf = (subject: string) =>
     limits.find((one) => one.subject === subject) ?? limits.find((one) => !one.subject);
   const motions = listMotions(visit, data).filter(
-    ({ values: { subject } }) => forOfficers.includes(subject) && Number(limitOf(subject)?.value) > 0,
+    ({ values: { subject } }) => delegableSubjects.includes(subject) && Number(limitOf(subject)?.value) > 0,
   );
   const [title, back] = [t('consortium.decide.title'), linkTo('consortia', id)];
   return withHeader(

@@ -7,7 +7,7 @@ import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
 import { provenByBuying, splitSavings, stageFields } from '../../parts/money/gain';
 import { RecordCard, loadRecord } from '../../parts/members/record';
-import { ownTasks } from '../../parts/tasks/own';
+import { loadOwnTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { FirstSteps, firstSteps } from './first-steps';
@@ -74,7 +74,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
   const { format } = visit;
   const [data, { toDos, waiting }, steps, record] = await Promise.all([
     visit.query(document, { firm: firm.id }),
-    ownTasks(visit),
+    loadOwnTasks(visit),
     firstSteps(visit),
     loadRecord(visit, firm.id, { hasTrend: false }),
   ]);
@@ -111,7 +111,10 @@ const toCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): ToDo[] =>
       icon: 'truck',
     }));
 
-/** An officer's tasks about payments have a command. A consortium's bill is paid to its own account. */
+/**
+ * What the member owes the association, and where to pay. Its bills are the tasks without a command. Those with a
+ * `book` are left out, since they are paid to a consortium's own account.
+ */
 function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Waiting[] }) {
   const { t, linkAs } = useMemberVisit();
   const bills = waiting.flatMap(({ command, subject, enterprise }) =>

@@ -20,7 +20,7 @@ import { joinWithDots } from '../../texts/join';
 import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { balanceFields } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
-import { ownTasks } from '../../parts/tasks/own';
+import { loadOwnTasks } from '../../parts/tasks/own';
 import { Achievements, loadAchievements } from './achievements';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
@@ -53,7 +53,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
   const { t, format, who, linkTo } = visit;
   const [data, { toDos }, steps, achievements] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
-    ownTasks(visit),
+    loadOwnTasks(visit),
     firstSteps(visit),
     keepsBooks(visit) && loadAchievements(visit),
   ]);

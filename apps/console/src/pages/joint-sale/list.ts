@@ -1,7 +1,7 @@
 import { graphql } from '../../api/graphql';
 import { loadAll } from '../../api/all';
 import type { PageContent } from '../../frame';
-import { jointActionList, listed } from '../../parts/joint-actions/list';
+import { jointActionList, toListRow } from '../../parts/joint-actions/list';
 import type { MemberVisit } from '../../visit';
 import { saleProgress } from './stage';
 
@@ -25,6 +25,6 @@ const document = graphql(`
 
 export async function saleList(visit: MemberVisit): Promise<PageContent> {
   const all = await loadAll(async (after) => (await visit.query(document, { after })).jointSales);
-  const rows = all.map((one) => listed(visit, one, saleProgress(one, visit)));
+  const rows = all.map((one) => toListRow(visit, one, saleProgress(one, visit)));
   return jointActionList(visit, 'sales', 'tag', rows);
 }

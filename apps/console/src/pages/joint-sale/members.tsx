@@ -11,7 +11,9 @@ export const sumQuantities = (all: readonly { readonly quantity: Quantity }[], u
 
 const tones = { missing: 'wait', complete: 'good', excused: undefined, notBound: undefined } as const;
 
-/** Under a contract, only promises whose lowest price the buyer pays are binding. */
+/**
+ * A row for each member. Under a contract, a promise binds only if the buyer pays at least the member's lowest price.
+ */
 function buildRows({ parts, contract, item }: StaffSale) {
   // The buyer's price in the sale's currency, in which members state their least price. If the buyer takes no goods of
   // this grade, the price is -1, and no promise of it is binding.

@@ -19,7 +19,7 @@ function unsentDeliveries({ parts, lots }: StaffSale) {
 }
 type Delivery = ReturnType<typeof unsentDeliveries>[number];
 
-/** Those that can be sent together, since a lot contains only one grade. */
+/** The unsent deliveries that have the same grade as the first one, since a lot contains only one grade. */
 const nextLot = (sale: StaffSale): Delivery[] =>
   unsentDeliveries(sale).filter(({ grade }, _place, [first]) => grade === first!.grade);
 
@@ -77,14 +77,12 @@ const fields = {
       </>
     );
   },
-  proposeSaleContract: ({ sale: { offers } }: StepProps) => {
-    return (
-      <>
-        <Input name="buyerId" options={offers.flatMap(({ buyer }) => buyer ?? [])} />
-        <ReasonField />
-      </>
-    );
-  },
+  proposeSaleContract: ({ sale: { offers } }: StepProps) => (
+    <>
+      <Input name="buyerId" options={offers.flatMap(({ buyer }) => buyer ?? [])} />
+      <ReasonField />
+    </>
+  ),
   recordSaleDelivery: ({ sale, data }: StepProps) => {
     const { item, terms } = sale;
     const visit = useVisit();

@@ -18,7 +18,7 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
   const { t } = visit;
   const { id, name, village, membership } = enterprise;
   const speaking = currentMandates(visit, enterprise).map(({ person }) => person?.id);
-  const formers = enterprise.mandates.flatMap(({ person }) =>
+  const formerContacts = enterprise.mandates.flatMap(({ person }) =>
     person && !speaking.includes(person.id) ? [person] : [],
   );
   return (
@@ -51,7 +51,7 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
         <Form mutation="admitMember" values={{ enterpriseId: id }} submit={t('people.members.readmit')} look="plain" />
       )}
       <a href={`${visit.linkTo('members', 'duplicate')}?member=${id}`}>{t('people.join.title')}</a>
-      <Erase of={[...(membership === 'MEMBER' ? [] : [enterprise]), ...formers]} />
+      <Erase of={[...(membership === 'MEMBER' ? [] : [enterprise]), ...formerContacts]} />
     </Card>
   );
 }

@@ -143,7 +143,9 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
-/** A role that is limited to a cluster shows the figures of its members only. */
+/**
+ * The member with null for each withheld figure. A role that is limited to a cluster sees only its members' figures.
+ */
 function withVisibleFigures(one: Member): Member {
   const { id, name, memberNumber, village, mandates } = one;
   const figure = <Name extends keyof Member>(field: Name) => unlessWithheld(() => one[field]) ?? null;

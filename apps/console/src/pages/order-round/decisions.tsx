@@ -23,16 +23,17 @@ type Proposal = ResultOf<typeof waitingFields>;
 export function RoundDecisions({ all }: { readonly all: readonly Proposal[] }) {
   const visit = useMemberVisit();
   const { t, format, who } = visit;
-  const isOwn = ({ waitsFor }: Proposal) => waitsFor.some(({ id }) => id === who.me?.person?.id);
-  const others = all.filter((one) => !isOwn(one));
-  const names = format.either(others[0]?.waitsFor.map(format.name) ?? []);
-  const what =
-    others[0]?.kind === 'WORD' ? t('round.paper.waiting', { count: others.length }) : t('round.invoice.waiting');
+  const waitsForViewer = ({ waitsFor }: Proposal) => waitsFor.some(({ id }) => id === who.me?.person?.id);
+  const forOthers = all.filter((one) => !waitsForViewer(one));
+  // The notice describes all of them by the first one.
+  const names = format.either(forOthers[0]?.waitsFor.map(format.name) ?? []);
+  const title =
+    forOthers[0]?.kind === 'WORD' ? t('round.paper.waiting', { count: forOthers.length }) : t('round.invoice.waiting');
   return (
     <>
-      <ProposalsToDecide all={all.filter(isOwn)} />
-      {others.length > 0 && (
-        <Notice tone="wait" title={`${what}.`}>
+      <ProposalsToDecide all={all.filter(waitsForViewer)} />
+      {forOthers.length > 0 && (
+        <Notice tone="wait" title={`${title}.`}>
           {names ? t('round.waitingFor', { names }) : t('round.waitingForNobody')}
         </Notice>
       )}

@@ -13,11 +13,12 @@ interface FiguresProps {
 /** What people reported because the log can't know it, each with its source, and the form for the next figure. */
 export function Figures({ clusterId, plan, figures }: FiguresProps) {
   const { t, format, who } = useMemberVisit();
-  // The system computes the targets with an indicator. People count the others.
-  const own = (plan?.targets ?? []).filter(
+  // Targets with an indicator are computed, and not reported. Planners, who get `figures`, report any other target, and
+  // other people only those that name them as reporter.
+  const reportable = (plan?.targets ?? []).filter(
     ({ indicator, reporter }) => !indicator && (figures ?? (reporter && reporter.id === who.me?.person?.id)),
   );
-  const names = own.map(({ name }) => [name, name] as const);
+  const names = reportable.map(({ name }) => [name, name] as const);
   if (!figures && names.length === 0) return null;
   return (
     <Card title={t('programme.figures.title')} note={t('programme.figures.about')}>

@@ -135,9 +135,10 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
       )}
     </>
   );
-  // The form offers everybody who acts for a member, which can be thousands. So a plan is shown without it.
-  const isAskedFor = address.searchParams.has('revise') || data.cluster!.plans.length === 0;
-  const hasForm = props.isPlanner && part !== 'organisation' && isAskedFor;
+  // The form offers everybody who acts for a member, which can be thousands. So it is loaded only on request, or if
+  // there is no plan yet.
+  const wantsForm = address.searchParams.has('revise') || data.cluster!.plans.length === 0;
+  const hasForm = props.isPlanner && part !== 'organisation' && wantsForm;
   const people = hasForm ? await parties['custodians']!(visit) : undefined;
   const badge = <Badge>{t(`code.${data.cluster!.stage}`)}</Badge>;
   const body = (

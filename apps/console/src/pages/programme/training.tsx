@@ -21,7 +21,7 @@ interface RowProps {
   readonly training: Training;
 }
 
-/** Only people who may see who came get a link. */
+/** A training as a row of the plan. It has a link only for people who may see who came. */
 export function TrainingRow({ clusterId, training: { id, topic, place, heldAt, attendance, trainer } }: RowProps) {
   const visit = useMemberVisit();
   return (

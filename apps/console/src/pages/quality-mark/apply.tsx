@@ -14,21 +14,21 @@ export function Apply({ mark, members }: ApplyProps) {
   const visit = useMemberVisit();
   // The member that the viewer acts for. Undefined for people with a role, who apply for one of `members`.
   const { t, firm } = visit;
-  const own = mark.holders.find(({ enterprise }) => enterprise?.id === firm?.id);
+  const holder = mark.holders.find(({ enterprise }) => enterprise?.id === firm?.id);
   // Versions are numbered from 1, so the number of versions is the latest one.
   const values = { markId: mark.id, enterpriseId: firm?.id, criteriaVersion: mark.criteria.length };
-  const isHeld = own?.standing === 'VALID' || own?.standing === 'SUSPENDED';
+  const isHeld = holder?.standing === 'VALID' || holder?.standing === 'SUSPENDED';
   if (firm ? !maySend(mark, 'applyForMark') : members.length === 0) return null;
-  const products = [...(own?.licences.at(-1)?.products ?? []), ...Array<undefined>(10)];
-  const ending = t(own?.application ? 'qualityMark.apply.withdraw' : 'qualityMark.apply.giveUp');
+  const products = [...(holder?.licences.at(-1)?.products ?? []), ...Array<undefined>(10)];
+  const ending = t(holder?.application ? 'qualityMark.apply.withdraw' : 'qualityMark.apply.giveUp');
   return (
     <>
-      {firm && own && maySend(mark, 'answerMarkNotice') && isToAnswer(own, visit.format.now) && (
-        <Answer mark={mark} firm={firm.id} own={own} />
+      {firm && holder && maySend(mark, 'answerMarkNotice') && hasOpenNotice(holder, visit.format.now) && (
+        <Answer mark={mark} firm={firm.id} own={holder} />
       )}
       <FoldedForm
         title={t(isHeld ? 'qualityMark.apply.renew' : firm ? 'qualityMark.apply.title' : 'qualityMark.apply.onPaper')}
-        isOpen={firm !== undefined && !own}
+        isOpen={firm !== undefined && !holder}
         mutation="applyForMark"
         values={values}
         submit={t('qualityMark.apply.submit')}
@@ -49,7 +49,7 @@ export function Apply({ mark, members }: ApplyProps) {
         {!firm && <Input name="evidence" label={t('equipment.onBehalf.paper')} required />}
       </FoldedForm>
       {/* Without products, the mutation withdraws the application or gives the licence up. */}
-      {firm && (isHeld || own?.application) && (
+      {firm && (isHeld || holder?.application) && (
         <FoldedForm title={ending} mutation="applyForMark" values={values} submit={ending} look="danger" />
       )}
     </>
@@ -62,7 +62,7 @@ const openNotice = ({ audits }: Holder, now: string) =>
 
 const isAgainst = (decision: string | null): boolean => decision === 'SUSPEND' || decision === 'REVOKE';
 
-const isToAnswer = (own: Holder, now: string): boolean => openNotice(own, now) !== undefined;
+const hasOpenNotice = (own: Holder, now: string): boolean => openNotice(own, now) !== undefined;
 
 interface AnswerProps {
   readonly mark: Mark;

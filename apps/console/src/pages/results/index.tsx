@@ -65,7 +65,7 @@ async function loadResults(visit: MemberVisit, period: Period, clusterId: string
       {record && <AssociationRecord of={record} />}
     </>
   );
-  return { body, sheet: () => buildSheet(visit, hardOnes(found), unpaid) };
+  return { body, sheet: () => buildSheet(visit, hardSavings(found), unpaid) };
 }
 
 async function loadUnpaid(visit: MemberVisit): Promise<Unpaid> {
@@ -78,7 +78,7 @@ async function loadUnpaid(visit: MemberVisit): Promise<Unpaid> {
     });
 }
 
-const hardOnes = ({ savings }: Results) => savings.filter((one) => one.class === 'HARD');
+const hardSavings = ({ savings }: Results) => savings.filter((one) => one.class === 'HARD');
 
 const collectActionIds = (savings: Results['savings']) =>
   new Set(
@@ -94,7 +94,8 @@ interface AllSavingsProps {
 function AllSavings({ of, unpaid, isUnfinished }: AllSavingsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const groups = hardOnes(of);
+  const groups = hardSavings(of);
+  // The number of joint actions that have a saving, but no hard one.
   const unproven = collectActionIds(of.savings).size - collectActionIds(groups).size;
   return (
     <>

@@ -24,16 +24,16 @@ export function Prepare({ data, sheets }: PrepareProps) {
   const ticked = address.searchParams.get('all');
   const signedIn = new Set(data.signInProgress?.persons.map(({ id }) => id));
   const offered = needingCodes(visit, data, sheets).filter(({ isOfficer }) => ticked !== 'members' || !isOfficer);
-  const lacking = offered.filter(({ id }) => !signedIn.has(id));
-  const all = ticked ? lacking : offered;
+  const notSignedIn = offered.filter(({ id }) => !signedIn.has(id));
+  const all = ticked ? notSignedIn : offered;
   return (
     <>
       <Card title={t('people.codes.choosePeople')} note={t('people.codes.twoPeopleHelp')}>
         <Search found={all.length} />
-        {!ticked && lacking.length > 0 && (
+        {!ticked && notSignedIn.length > 0 && (
           <p>
             <a href={withParameter(visit, 'all', 'people')}>
-              {t('people.codes.selectLacking', { count: lacking.length })}
+              {t('people.codes.selectLacking', { count: notSignedIn.length })}
             </a>
           </p>
         )}

@@ -26,8 +26,8 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
   const { t, format, firm } = visit;
   const rows = bookings.filter(({ status }) => status !== 'DISPLACED');
   if (rows.length === 0 && !isStaff(visit)) return null;
-  const isOwn = ({ enterprise }: Booking) => firm !== undefined && enterprise?.id === firm.id;
-  const showsOthers = !rows.every(isOwn);
+  const isOfFirm = ({ enterprise }: Booking) => firm !== undefined && enterprise?.id === firm.id;
+  const showsOthers = !rows.every(isOfFirm);
   return (
     <Table
       name={asset.title}
@@ -60,7 +60,7 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
         actions: (firm !== undefined || isCoordinator(visit)) && {
           label: t('equipment.booking.actions'),
           cell: (booking) =>
-            isOwn(booking) ? (
+            isOfFirm(booking) ? (
               <Actions asset={asset} booking={booking} />
             ) : (
               isCoordinator(visit) && <CancelOnPaper asset={asset} booking={booking} />

@@ -88,13 +88,13 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
 }
 
 function describeTime({ t, format }: MemberVisit, { day, isFull }: ShownDay, choice: Slot): string {
-  const time = isWhole(choice, day)
+  const time = isAllDay(choice, day)
     ? t('equipment.booking.allDay')
     : `${format.time(choice.start)} – ${format.time(choice.end)}`;
   return isFull ? t('equipment.booking.taken', { time }) : time;
 }
 
-const isWhole = ({ start, end }: Slot, { span }: Day): boolean => start === span.start && end === span.end;
+const isAllDay = ({ start, end }: Slot, { span }: Day): boolean => start === span.start && end === span.end;
 
 /** The times to choose from for bookings that begin in one of the `parts`. Each may end later in the same whole. */
 const listChoices = (parts: readonly Slot[], wholes: readonly Slot[], { rules, timeZone }: Asset): Choice[] =>
@@ -103,11 +103,11 @@ const listChoices = (parts: readonly Slot[], wholes: readonly Slot[], { rules, t
     return (whole && buildChoice(part, whole, rules, timeZone)) ?? [];
   });
 
-const quarter = 900_000;
+const quarterHour = 900_000;
 
 /** When the asset is still open on a day, from the next quarter of an hour. */
 function openAfter(now: string, { open }: Day): Slot[] {
-  const next = new Date(Math.ceil(Date.parse(now) / quarter) * quarter).toISOString();
+  const next = new Date(Math.ceil(Date.parse(now) / quarterHour) * quarterHour).toISOString();
   return open.filter(({ end }) => end > next).map(({ start, end }) => ({ start: start < next ? next : start, end }));
 }
 

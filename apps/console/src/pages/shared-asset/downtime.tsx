@@ -21,7 +21,7 @@ export function OutOfService({ asset }: OutOfServiceProps) {
   return reason ? <Notice tone={asset.retiredAt ? undefined : 'bad'} title={reason} /> : null;
 }
 
-/** A downtime may last longer than was expected. */
+/** Why the asset can't be used. The expected end of a downtime is named only while it lies ahead. */
 function whyUnusable({ t, format }: MemberVisit, { downtime, retiredAt }: OutOfServiceProps['asset']) {
   if (retiredAt) return t('equipment.retiredSince', { day: format.day(retiredAt) });
   if (!downtime) return undefined;

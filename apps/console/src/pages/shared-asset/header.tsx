@@ -45,15 +45,16 @@ export function Header({ asset }: AssetProps) {
     label: t(`equipment.tabs.${name}`),
   });
   const isOfficer = isStaff(visit);
-  const keepsIt = isOfficer || custodians.some((one) => one.id === who.me?.person?.id);
-  const isUsed = !isBeingSetUp(asset);
+  const looksAfterIt = isOfficer || custodians.some((one) => one.id === who.me?.person?.id);
+  const isSetUp = !isBeingSetUp(asset);
   const tabs = [
-    isOfficer && isUsed && tab('finances'),
-    keepsIt && isUsed && tab('upkeep'),
-    isUsed && (maySend(asset, 'scheduleRun') || asset.runs.nodes.length > 0) && tab('runs'),
-    (isUsed || phase === 'ACQUIRED') && (isOfficer || fundings.length > 0) && tab('funding'),
+    isOfficer && isSetUp && tab('finances'),
+    looksAfterIt && isSetUp && tab('upkeep'),
+    isSetUp && (maySend(asset, 'scheduleRun') || asset.runs.nodes.length > 0) && tab('runs'),
+    (isSetUp || phase === 'ACQUIRED') && (isOfficer || fundings.length > 0) && tab('funding'),
     (maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline')) && tab('settings'),
   ];
+  // The index among the steps below: 0 while money is raised, 1 for the purchase, and 2 for the price of use.
   const stage = phase === 'ACQUIRED' ? 2 : Number(getPhase(asset) === 'FUNDED' || priceWaits(asset));
   return (
     <>
@@ -64,7 +65,7 @@ export function Header({ asset }: AssetProps) {
         actions={<MoreActions of={asset} />}
         note={memberRateInWords(visit, asset)}
       />
-      {!isUsed && (
+      {!isSetUp && (
         <Steps
           steps={Object.values(t.labels('equipment.stages', ['funding', 'purchase', 'price', 'use']))}
           current={stage}
@@ -76,7 +77,7 @@ export function Header({ asset }: AssetProps) {
         <Tabs
           label={title}
           tabs={[
-            { href: linkTo('equipment', id), label: t(isUsed ? 'equipment.tabs.bookings' : 'equipment.tabs.setUp') },
+            { href: linkTo('equipment', id), label: t(isSetUp ? 'equipment.tabs.bookings' : 'equipment.tabs.setUp') },
             ...tabs,
           ]}
         />

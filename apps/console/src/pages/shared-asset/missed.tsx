@@ -21,9 +21,9 @@ export function Missed({ asset }: MissedProps) {
   const { who } = visit;
   const { missed, released } = asset;
   if (!isCoordinator(visit) && !asset.custodians.some(({ id }) => id === who.me?.person?.id)) return null;
-  const own = new Set(who.me?.enterprises.map(({ id }) => id));
+  const viewerFirms = new Set(who.me?.enterprises.map(({ id }) => id));
   const toExcuse = [...missed.nodes, ...released.nodes.filter(({ ending }) => ending?.late)].filter(
-    ({ excused, enterprise }) => !excused && enterprise && !own.has(enterprise.id),
+    ({ excused, enterprise }) => !excused && enterprise && !viewerFirms.has(enterprise.id),
   );
   return (
     <>

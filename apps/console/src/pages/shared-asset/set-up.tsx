@@ -31,7 +31,7 @@ export const suppliersFor = async (visit: MemberVisit) =>
   visit.firm ? undefined : (await visit.query(suppliersDocument, { search: searchedSupplier(visit) })).suppliers;
 
 /** The target, the pledges and the grants, with what the viewer can do about them. */
-async function money(visit: MemberVisit, asset: Asset) {
+async function fundingSection(visit: MemberVisit, asset: Asset) {
   const { firm } = visit;
   const funding = asset.fundings.at(-1);
   const needsMoney = isToBeBought(asset) && !isFunded(asset) && !priceWaits(asset);
@@ -67,7 +67,7 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
         <RejectedPapers of={asset} />
       </VisitContext.Provider>
       {!isMoneyFirst && ownSteps}
-      {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await money(visit, asset)}
+      {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await fundingSection(visit, asset)}
       {isMoneyFirst && ownSteps}
     </>
   );
@@ -112,7 +112,7 @@ const ownershipDocument = graphql(`
 /** Who paid for the asset, and who owns it. */
 export async function fundingTab(visit: MemberVisit, asset: Asset) {
   const ownership = (await visit.query(ownershipDocument, { id: asset.id })).sharedAsset!;
-  return [<Ownership of={ownership} />, await money(visit, asset)];
+  return [<Ownership of={ownership} />, await fundingSection(visit, asset)];
 }
 
 function Ownership({ of }: { readonly of: ResultField<typeof ownershipDocument, 'sharedAsset'> }) {

@@ -10,14 +10,14 @@ const amounts = ['nonMember', ...fees] as const;
 /** A new tariff replaces the whole of the last one. So the form shows all of that, and begins with its values. */
 export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }: AssetProps) {
   const { t, format } = useVisit();
-  const last = tariffs.at(-1);
+  const lastTariff = tariffs.at(-1);
   // Members with bookings first get time to give them back for nothing: the hours until the cut-off and one day. One
   // more day is added, since a price begins at the start of a day.
   const earliest = shift(format.now, (rules.cutOffHours + 48) * 3_600_000);
   const bases = meterUnit ? (['HOUR', 'METER', 'BOOKING'] as const) : (['HOUR', 'BOOKING'] as const);
   return (
     <>
-      {last && (
+      {lastTariff && (
         <Input
           name="startsAt"
           day="start"
@@ -31,7 +31,7 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
         name="member"
         label={t('equipment.tariffFields.member', { currency })}
         currency={currency}
-        value={last?.member}
+        value={lastTariff?.member}
       />
       <Input
         name="basis"
@@ -39,10 +39,10 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
         options={Object.fromEntries(
           bases.map((basis) => [basis, t(`equipment.per.${basis}`, { unit: meterUnit ?? '' })]),
         )}
-        value={last?.basis}
+        value={lastTariff?.basis}
       />
       {amounts.map((name) =>
-        name === 'nonMember' && !last && !rules.nonMembers ? (
+        name === 'nonMember' && !lastTariff && !rules.nonMembers ? (
           // While others can't book, their price is that of members.
           <Hidden values={{ 'same.nonMember.amount': 'member.amount', 'nonMember.currency': currency }} />
         ) : (
@@ -50,7 +50,7 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
             name={name}
             label={t(`equipment.tariffFields.${name}`, { currency })}
             currency={currency}
-            value={last?.[name]}
+            value={lastTariff?.[name]}
           />
         ),
       )}

@@ -51,7 +51,7 @@ export function signInPage({ t, address }: Visit, code = '', extraContent?: Comp
   );
 }
 
-/** The halves of codes are kept as long as codes for a meeting can be valid. */
+/** How long the cookie keeps half of a code, in seconds: as long as codes for a meeting can be valid. */
 const aMonth = 32 * 86_400;
 
 /**

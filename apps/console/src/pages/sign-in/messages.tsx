@@ -70,7 +70,10 @@ function SendCode({ then }: { readonly then: string }) {
   );
 }
 
-/** The answer does not tell who is known here. The browser remembers the next page for an hour. */
+/**
+ * Sends a code to the contact in the form. The answer is the same for an unknown contact. A cookie keeps the next page
+ * for an hour.
+ */
 export function codeAsked(visit: Visit, messages: MessageServer, form: FormData): Response {
   const then = readText(form, 'then');
   messages.sendCodes(readText(form, 'to'), then);

@@ -11,7 +11,7 @@ import { getDecisionPath, titleAbout } from '../../parts/tasks/proposal-place';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { decidedRequests } from './decided';
 import { othersTaskFields, OthersTasks, listOthersTasks } from './of-others';
-import { hasCard, ownTasks } from '../../parts/tasks/own';
+import { hasCard, loadOwnTasks } from '../../parts/tasks/own';
 import { ToDos } from '../../parts/tasks/rows';
 import { route } from '../../page';
 
@@ -67,11 +67,11 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
   const { proposals, signInSheets } = await visit.query(document);
   const all = (proposals ?? []).filter(hasCard);
   const shown = new Set(all.map(({ id }) => id));
-  const { toDos, waiting } = await ownTasks(visit, ({ subject }) => !shown.has(subject?.id ?? ''));
+  const { toDos, waiting } = await loadOwnTasks(visit, ({ subject }) => !shown.has(subject?.id ?? ''));
   const sheets = signInSheets ?? [];
   const isCut = proposals?.length === mostProposals;
-  const ofPapers = isCut ? all.map((one) => unlessWithheld(() => one.samePaper)?.open ?? 0) : [];
-  const counts = { approvals: Math.max(all.length, ...ofPapers), others: toDos.length };
+  const openByPaper = isCut ? all.map((one) => unlessWithheld(() => one.samePaper)?.open ?? 0) : [];
+  const counts = { approvals: Math.max(all.length, ...openByPaper), others: toDos.length };
   const summary =
     all.length > 0
       ? t(isCut ? 'tasks.summaryAtLeast' : 'tasks.summary', counts)

@@ -23,7 +23,10 @@ export const othersTaskFields = graphql(
   [toDoFields],
 );
 
-/** Payments that wait are one task, which began with the first of them. */
+/**
+ * The tasks of other officers as rows. Tasks with the same title and page, such as waiting payments, are shown as the
+ * first one.
+ */
 export function listOthersTasks(visit: MemberVisit, all: readonly ResultOf<typeof othersTaskFields>[] | null) {
   const rows = (all ?? []).flatMap((task) => listToDos(visit, [task]).map((toDo) => ({ ...task, ...toDo })));
   return uniqBy(rows, ({ title, href }) => `${href} ${title}`).map((one) => ({

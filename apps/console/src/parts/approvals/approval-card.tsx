@@ -9,7 +9,7 @@ import { RecordInBrief } from '../members/record-in-brief';
 import { getNewValue, givesCredit, getQuestion, type Proposal } from './proposal';
 
 /** The texts `approval.ask.<name>` of a question, with the fields that each one states. The first that fits is used. */
-const asks: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<string, readonly string[]>>>> = {
+const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<string, readonly string[]>>>> = {
   AWARD: { offer: ['supplierId'], buyer: ['buyerId'] },
   BOOKING: { booking: ['enterpriseId'] },
   BUDGET: { budget: ['total'] },
@@ -31,7 +31,7 @@ const isDearer = (changes: readonly Change[]): boolean =>
 function getTitle(visit: Visit, proposal: Proposal): { title: string; stated: readonly string[] } {
   const question = getQuestion(proposal);
   const changes = proposal.changes ?? [];
-  for (const [name, stated] of Object.entries(asks[question] ?? {})) {
+  for (const [name, stated] of Object.entries(questions[question] ?? {})) {
     const values = stated.map((field) => [field, valuesInWords(visit, field, getNewValue(changes, field))] as const);
     if (values.some(([, words]) => !words) || (name === 'dearer' && !isDearer(changes))) continue;
     const title = visit.t.optional(`approval.ask.${name}`, Object.fromEntries(values));

@@ -65,7 +65,7 @@ export function ApproveCodes({ all, sheets }: ApproveCodesProps) {
     if (proposal.kind !== 'SIGN_IN') return null;
     const sheet = sheets.find((one) => one.proposal?.id === proposal.id);
     const count = (proposal.changes ?? []).filter(({ field }) => field === 'people').length;
-    const warning = sheet && aboutUnchecked(visit, sheet);
+    const warning = sheet && warnOfUnchecked(visit, sheet);
     return (
       <Approval
         proposal={proposal}
@@ -80,8 +80,8 @@ export function ApproveCodes({ all, sheets }: ApproveCodesProps) {
   });
 }
 
-/** Names the people whose telephone numbers no second person has checked, unless that holds for all. */
-function aboutUnchecked({ t, format }: MemberVisit, { persons }: Sheet): string | undefined {
+/** A warning about telephone numbers that no second person has checked. It names the people, unless it is about all. */
+function warnOfUnchecked({ t, format }: MemberVisit, { persons }: Sheet): string | undefined {
   const withPhone = persons.filter(({ phone }) => phone);
   const unchecked = withPhone.filter(({ confirmedContacts }) => !confirmedContacts.includes('PHONE'));
   if (unchecked.length === 0) return undefined;

@@ -81,7 +81,7 @@ function valueInWords(visit: Visit, value: Value): string | undefined {
   return type === 'NUMBER' ? format.number(text) : text;
 }
 
-/** The parts of a row have labels of their own, except names. */
+/** The values of a field as one text. In a row of several values, those that don't explain themselves get a label. */
 export function valuesInWords(visit: Visit, field: string, values: readonly Value[]): string {
   const parts = values.map((one) => {
     const words = valueInWords(visit, one);
@@ -112,8 +112,8 @@ function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Chang
   return [name, ...changes.filter((one) => !parts.includes(one))];
 }
 
-/** The changes, with the values that people read as one put together. */
-export const readable = (visit: Visit, changes: readonly Change[]): Change[] =>
+/** Combines values that people read as one: the name of an entry, and an article with its code and unit. */
+export const combineChanges = (visit: Visit, changes: readonly Change[]): Change[] =>
   withEntryName(visit, changes).map((one) => ({
     ...one,
     before: withArticle(one.before),

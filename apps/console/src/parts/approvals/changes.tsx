@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { groupBy } from '@jointly/kernel';
 import { BeforeAndAfter, Checks, Facts, Notice, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { getLabel, readable, valuesInWords, type Change, type changeFields, type Value } from './change-words';
+import { getLabel, combineChanges, valuesInWords, type Change, type changeFields, type Value } from './change-words';
 
 export { changeFields } from './change-words';
 
@@ -18,18 +18,19 @@ interface ChangesProps {
 export function Changes({ of, stated = [] }: ChangesProps & { readonly stated?: readonly string[] }) {
   const visit = useVisit();
   if (!of.changes) return <Notice>{visit.t('change.withheld')}</Notice>;
-  const fields = [...groupBy(readable(visit, of.changes), ({ field }) => field).values()];
+  const fields = [...groupBy(combineChanges(visit, of.changes), ({ field }) => field).values()];
   const isList = (rows: readonly Change[]) => rows.length > 1 || isRow(rows[0]!);
   const single = fields.flatMap((rows) => (isList(rows) ? [] : rows));
   const comparison = findComparison(visit, single);
   const rest = single.filter((one) => !comparison?.shows.includes(one));
   // The lines of an invoice replace nothing. They stand beside what was agreed.
-  const earlier = single.some(({ field }) => field === 'agreed') ? 'change.agreed' : 'change.before';
-  const replaced = rest.filter((one) => earlier === 'change.before' && isReplaced(visit, one));
+  const oldLabel = single.some(({ field }) => field === 'agreed') ? 'change.agreed' : 'change.before';
+  const replaced = rest.filter((one) => oldLabel === 'change.before' && isReplaced(visit, one));
+  // A field whose values are all warnings is shown as a list of checks, and not among the facts.
   const warned = rest.filter((one) => listWarnings(visit, one).length === one.after.length && one.after.length > 0);
-  const isShown = (one: Change) =>
+  const isShownElsewhere = (one: Change) =>
     [...replaced, ...warned].includes(one) || (stated.includes(one.field) && !isReplaced(visit, one));
-  const facts = rest.filter((one) => !isShown(one));
+  const facts = rest.filter((one) => !isShownElsewhere(one));
   return (
     <>
       {comparison && <BeforeAndAfter {...comparison} />}
@@ -37,8 +38,8 @@ export function Changes({ of, stated = [] }: ChangesProps & { readonly stated?: 
         <BeforeAndAfter {...describeSides(visit, one)} isSmall />
       ))}
       {warned.length > 0 && <Checks of={warned.flatMap((one) => listWarnings(visit, one))} />}
-      {facts.length > 0 && <Facts of={facts.map((one) => [getLabel(visit, one), oldAndNew(visit, one, earlier)])} />}
-      {fields.map((rows) => isList(rows) && <Rows rows={rows} earlier={earlier} />)}
+      {facts.length > 0 && <Facts of={facts.map((one) => [getLabel(visit, one), oldAndNew(visit, one, oldLabel)])} />}
+      {fields.map((rows) => isList(rows) && <Rows rows={rows} earlier={oldLabel} />)}
     </>
   );
 }
@@ -47,7 +48,7 @@ export function Changes({ of, stated = [] }: ChangesProps & { readonly stated?: 
 export function ChangesInBrief({ of, stated = [] }: ChangesProps & { readonly stated?: readonly string[] }) {
   const visit = useVisit();
   if (!of.changes) return <>{visit.t('change.withheld')}</>;
-  return readable(visit, of.changes).map((change) => {
+  return combineChanges(visit, of.changes).map((change) => {
     const value = oldAndNew(visit, change, 'change.before');
     if (!value || (stated.includes(change.field) && !isReplaced(visit, change))) return null;
     const speaksForItself = change.field === 'entry' || change.after[0]?.field === 'article';
@@ -118,14 +119,14 @@ function Rows({ rows, earlier }: { readonly rows: readonly Change[]; readonly ea
     ({ field }) => field,
   );
   const columnOf = (part: Value): Column<Change> => {
-    const own = (values: readonly Value[]) => values.filter(({ field }) => field === part.field);
+    const ofPart = (values: readonly Value[]) => values.filter(({ field }) => field === part.field);
     return {
       label: getLabel(visit, part),
       cell: ({ before, after }) =>
-        oldAndNew(visit, { field: part.field, before: own(before), after: own(after) }, earlier),
+        oldAndNew(visit, { field: part.field, before: ofPart(before), after: ofPart(after) }, earlier),
     };
   };
-  const readParts = [...parts].filter(([, values]) => valuesInWords(visit, '', values));
-  const columns = Object.fromEntries(readParts.map(([field, [part]]) => [field, columnOf(part!)]));
+  const filledParts = [...parts].filter(([, values]) => valuesInWords(visit, '', values));
+  const columns = Object.fromEntries(filledParts.map(([field, [part]]) => [field, columnOf(part!)]));
   return <Table name={getLabel(visit, rows[0]!)} rows={rows} columns={columns} pageSize={Infinity} isBare />;
 }

@@ -126,7 +126,7 @@ interface DecisionsProps<One> {
 export function ProposalsToDecide<One extends Proposal>({ all, asideOf }: DecisionsProps<One>) {
   const { t } = useVisit();
   const lists = enteredTogether(all.filter(({ kind }) => kind === 'WORD')).filter((list) => list.length > 1);
-  const listed = new Set(lists.flat());
+  const inLists = new Set(lists.flat());
   return (
     <>
       {lists.map((list) => (
@@ -139,7 +139,7 @@ export function ProposalsToDecide<One extends Proposal>({ all, asideOf }: Decisi
           {asideOf?.(list[0]!)}
         </ApproveTogether>
       ))}
-      {all.map((one) => !listed.has(one) && <ApprovalCard proposal={one} aside={asideOf?.(one)} />)}
+      {all.map((one) => !inLists.has(one) && <ApprovalCard proposal={one} aside={asideOf?.(one)} />)}
     </>
   );
 }

@@ -83,6 +83,7 @@ export function findingInWords({ t, format }: Visit, finding: Figures): string {
     usualPrice: priceOf(usualPrice),
     count: finding.count ?? 0,
     outOf: finding.outOf ?? 0,
+    // More than three days are rounded to whole days.
     time: format.hours((hours ?? 0) > 72 ? 24 * Math.round(hours! / 24) : (hours ?? 0)),
     month: finding.firstAt ? format.month(finding.firstAt) : '',
   };

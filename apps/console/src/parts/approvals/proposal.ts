@@ -76,7 +76,7 @@ export function getAction(proposal: Proposal) {
 
 type Asked = Pick<Proposal, 'kind'> & Parameters<typeof isSupplyTerms>[0] & { readonly asset: object | null };
 
-/** The key of the question in the texts. Assets have no agreed price with which an invoice could be compared. */
+/** The key of the question in the texts. An asset's invoice is asked about as a cost, since it has no agreed price. */
 export function getQuestion(proposal: Asked) {
   if (proposal.kind === 'AWARD' && isSupplyTerms(proposal)) return 'SUPPLY_TERMS';
   return proposal.kind === 'INVOICE' && proposal.asset ? 'COST' : proposal.kind;

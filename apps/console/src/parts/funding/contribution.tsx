@@ -9,29 +9,29 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
   const { t, format } = visit;
   const { currency } = action;
   const funding = action.fundings.at(-1);
-  const own = funding?.pledges.find((pledge) => pledge.enterprise?.id === firm.id && counts(pledge));
+  const ownPledge = funding?.pledges.find((pledge) => pledge.enterprise?.id === firm.id && counts(pledge));
   const mayChange = funding && maySend(action, 'pledge');
-  if (!own && !mayChange) return null;
+  if (!ownPledge && !mayChange) return null;
   const values = { actionId: action.id, enterpriseId: firm.id };
   return (
-    <Card title={own ? statusInWords(visit, own) : t('funding.yourPledge')} note={firm.name}>
-      {own && <Figure value={latestAmount(own)} />}
+    <Card title={ownPledge ? statusInWords(visit, ownPledge) : t('funding.yourPledge')} note={firm.name}>
+      {ownPledge && <Figure value={latestAmount(ownPledge)} />}
       {mayChange && (
         <Form
           mutation="pledge"
           values={values}
           submit={t('funding.pledgeFor', { firm: firm.name })}
-          look={own ? 'plain' : 'primary'}
+          look={ownPledge ? 'plain' : 'primary'}
         >
           <Input
             name="amount"
             hint={t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })}
             currency={currency}
-            value={own?.amount}
+            value={ownPledge?.amount}
           />
         </Form>
       )}
-      {own && maySend(action, 'withdrawPledge') && (
+      {ownPledge && maySend(action, 'withdrawPledge') && (
         <Form mutation="withdrawPledge" values={values} submit={t('funding.withdrawPledge')} look="danger" />
       )}
     </Card>

@@ -67,7 +67,10 @@ export interface Funded {
   readonly viewerActions: readonly { readonly command: string; readonly refusal: object | null }[];
 }
 
-/** A pledge is not called if too little money came together, or enough without it. */
+/**
+ * False for a pledge that was withdrawn or not called. It is not called if too little came together, or enough without
+ * it.
+ */
 export const counts = ({ status }: Pledge): boolean => status !== 'WITHDRAWN' && status !== 'NOT_CALLED';
 
 /** What a member bore in the end; before that, what it was asked to pay, or what it pledged. */

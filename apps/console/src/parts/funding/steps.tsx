@@ -6,6 +6,7 @@ import { NextSteps } from '../tasks/next-steps';
 import { membersByName } from '../pickers/members-by-name';
 import type { Funded } from './query';
 
+/** Whether the latest funding has no outcome yet. */
 export const isOpen = ({ fundings }: Pick<Funded, 'fundings'>): boolean => fundings.at(-1)?.outcome === null;
 
 /** Whether money is being raised or was raised. An attempt that failed does not count. */

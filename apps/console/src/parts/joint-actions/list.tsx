@@ -16,8 +16,8 @@ interface Listed {
   readonly timeLeft?: string | undefined;
 }
 
-/** The name of the present stage or, if the action is over, how it ended. */
-export function listed(
+/** A joint action as a row of its list. `stage` names its present stage or, if it is over, how it ended. */
+export function toListRow(
   { t }: MemberVisit,
   { id, title, phase, openedAt }: { id: string; title: string; phase: string; openedAt: string },
   progress: StageProgress,

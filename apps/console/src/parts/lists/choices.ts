@@ -21,33 +21,43 @@ export interface Understood {
  * @param meanings what a column of this kind of list can be taken for
  * @param columnsWith finds out what the columns are taken for with some choices
  */
-export async function understood(
+export async function understandList(
   { form = new FormData(), keptColumns }: Pick<MemberVisit, 'form' | 'keptColumns'>,
   meanings: readonly string[],
   columnsWith: (choices: Choices) => Promise<readonly ListColumn[]> | readonly ListColumn[],
 ): Promise<Understood> {
   const cells = readCorrections(form);
-  const found = await columnsWith({ columns: [], cells });
-  const kept = new URLSearchParams(keptColumns?.text);
-  const key = found.some(({ heading }) => heading)
-    ? hashHeadings([meanings, found.map(({ heading }) => heading)])
+  const detectedColumns = await columnsWith({ columns: [], cells });
+  const remembered = new URLSearchParams(keptColumns?.text);
+  // Choices are remembered by the list's headings, so a list without headings has no key.
+  const key = detectedColumns.some(({ heading }) => heading)
+    ? hashHeadings([meanings, detectedColumns.map(({ heading }) => heading)])
     : undefined;
-  const isAnswered = found.some(({ column }) => form.has(`column.${column}`));
-  const earlier = new URLSearchParams((key && kept.get(key)) ?? '');
-  const columns = found.flatMap(({ column, meaning: own }) => {
-    const meaning = (isAnswered ? readText(form, `column.${column}`) : earlier.get(column)) ?? own;
-    return meaning !== own && [...meanings, 'none'].includes(meaning) ? [{ column, meaning }] : [];
+  const isAnswered = detectedColumns.some(({ column }) => form.has(`column.${column}`));
+  const earlier = new URLSearchParams((key && remembered.get(key)) ?? '');
+  // Only meanings that differ from the detected ones are choices. They come from this form, or else from an earlier
+  // list.
+  const columns = detectedColumns.flatMap(({ column, meaning: detected }) => {
+    const meaning = (isAnswered ? readText(form, `column.${column}`) : earlier.get(column)) ?? detected;
+    return meaning !== detected && [...meanings, 'none'].includes(meaning) ? [{ column, meaning }] : [];
   });
-  if (isAnswered && key) keptColumns?.keep(withNewest(kept, key, columns));
+  if (isAnswered && key) keptColumns?.keep(withNewest(remembered, key, columns));
   const choices = { columns, cells };
   const isChosen = columns.length > 0;
-  return { choices, columns: isChosen ? await columnsWith(choices) : found, isRemembered: isChosen && !isAnswered };
+  return {
+    choices,
+    columns: isChosen ? await columnsWith(choices) : detectedColumns,
+    isRemembered: isChosen && !isAnswered,
+  };
 }
 
 const hashHeadings = (headings: object): string =>
   createHash('sha256').update(JSON.stringify(headings)).digest('hex').slice(0, 10);
 
-/** Browsers drop a cookie of more than 4 KB, and it is encoded once more. So the oldest choices are forgotten. */
+/**
+ * Adds the choices for one list to the remembered ones, and forgets the oldest beyond 1,500 characters. They are
+ * encoded once more for a cookie, and browsers drop one of more than 4 KB.
+ */
 function withNewest(kept: URLSearchParams, key: string, columns: readonly ColumnChoice[]): string {
   kept.delete(key);
   if (columns.length > 0) kept.append(key, columns.map(({ column, meaning }) => `${column}=${meaning}`).join('&'));

@@ -39,7 +39,9 @@ export function RecordBadge({ of }: { readonly of: { readonly overdue: number; r
   return of.goodRecord ? <Badge tone="good">{t('memberRecord.good')}</Badge> : null;
 }
 
-/** Nothing for a viewer who may not see it, such as another member. */
+/**
+ * A link to the member's record, with its reliability. Viewers who may not see it, such as other members, get nothing.
+ */
 export function RecordInBrief({ of }: { readonly of: Member | null }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;

@@ -70,7 +70,7 @@ const document = graphql(`
   }
 `);
 
-/** Undefined if the viewer may not see it. */
+/** A member's record with its reliability. Undefined if the viewer may not see it. */
 export async function loadRecord(visit: MemberVisit, id: string, { hasTrend }: { readonly hasTrend: boolean }) {
   const data = await visit.query(document, { id, hasTrend, ...lastTwelveMonths(visit) });
   const [record, reliability] =
@@ -88,7 +88,10 @@ interface RecordProps extends WithChildren {
   readonly isOwn?: boolean;
 }
 
-/** The children stand at the foot of the card. */
+/**
+ * A member's record as a card, with a table of the commitments that it did not keep. The children are the card's
+ * footer.
+ */
 export function RecordCard({ of, isOwn, children }: RecordProps) {
   const visit = useMemberVisit();
   const { t } = visit;
@@ -137,10 +140,11 @@ function Trend({ of: { months } }: RecordProps) {
   );
 }
 
-/** What would raise the figure. */
+/** Advice on what would raise the member's reliability. */
 function adviceFor(visit: Visit, { outlook, reliability, kept }: MemberRecord): string[] {
   const { t, format } = visit;
   const { overdueAmount, afterNextMonth, monthsToGoodRecord: count } = outlook;
+  // Reliability is shown in whole percent, rounded down. A smaller rise is not mentioned.
   const rises =
     afterNextMonth &&
     reliability.expected &&

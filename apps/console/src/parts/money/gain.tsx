@@ -41,11 +41,11 @@ export function Gain({ of, title, comparison, note }: GainProps) {
   if (!of || Number(of.saving.amount) <= 0) return null;
   const { baselineCost: alone, jointCost: together, saving } = of;
   // Together, a purchase costs less, but a sale brings more. So either of the two amounts can be the larger one.
-  const less = Math.min(Number(alone.amount), Number(together.amount));
+  const lower = Math.min(Number(alone.amount), Number(together.amount));
   const compared = t(comparison, { together: format.exact(together), alone: format.exact(alone) });
   return (
     <Card title={title} action={<Figure value={saving} />}>
-      <Meter value={Number(saving.amount)} of={less + Number(saving.amount)} tone="gold" isThick />
+      <Meter value={Number(saving.amount)} of={lower + Number(saving.amount)} tone="gold" isThick />
       <small>
         {compared} {note}
       </small>

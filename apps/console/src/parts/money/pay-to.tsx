@@ -21,7 +21,7 @@ export const cashierFields = graphql(`
 `);
 
 /** Members are told for 60 days that the account was changed. */
-const newFor = days(60);
+const warningPeriod = days(60);
 
 interface BillToPay extends Bill {
   readonly paymentReference: string | null;
@@ -40,7 +40,7 @@ export function PayTo({ bills, association }: PayToProps) {
   const account = who.association?.paymentAccount;
   if (!account) return <PayInCash association={association} />;
   const { provider, number, holder, confirmedAt, before: replacedAccount } = account;
-  const wasChangedLately = replacedAccount !== null && Date.parse(format.now) - Date.parse(confirmedAt) < newFor;
+  const wasChangedLately = replacedAccount !== null && Date.parse(format.now) - Date.parse(confirmedAt) < warningPeriod;
   const referenceOf = (bill: BillToPay) =>
     [
       <>

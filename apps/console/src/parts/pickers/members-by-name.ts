@@ -18,7 +18,10 @@ const document = graphql(`
   }
 `);
 
-/** For a list that is read whole: the API would sort all of it again for each of its pages. Erased names come last. */
+/**
+ * Sorts by name, with erased names last. A list that is read whole is sorted here, since the API would sort all of it
+ * again for each page.
+ */
 export function sortedByName<One extends { readonly name: string | null }>({ format }: Visit, all: readonly One[]) {
   return all.toSorted(
     ({ name: a }, { name: b }) => Number(a === null) - Number(b === null) || format.compare(a ?? '', b ?? ''),

@@ -7,7 +7,7 @@ import { monthNames } from './months';
 
 export const basisText = ({ t }: Visit, basis: string): string | undefined => t.optional(`results.bases.${basis}`);
 
-/** The amounts of a sale are income, not costs. */
+/** The labels for a saving's amounts. A sale has other ones, since its amounts are income and not costs. */
 export const wordsFor = ({ t }: Visit, { basis }: { readonly basis: string }) =>
   t.labels(basis === gatePrice ? 'results.sale' : 'results', ['saved', 'alone', 'together', 'saving']);
 

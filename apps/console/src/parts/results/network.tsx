@@ -55,26 +55,26 @@ interface NetworkProps extends WithChildren {
 export function Network({ of, children }: NetworkProps) {
   const { t, format, linkTo } = useMemberVisit();
   const actions = of.actions.map(({ places }) => places);
-  const shared = actionsOfEach(of.members, actions);
+  const actionsByMember = actionsOfEach(of.members, actions);
   const members = of.enterprises.map(({ id, name }, place) => ({
     link: <a href={linkTo('members', id)}>{format.name(name)}</a>,
-    count: shared[place]!.size,
+    count: actionsByMember[place]!.size,
   }));
   const active = members.filter(({ count }) => count > 0);
   const mostActive = orderBy(active, ['count'], ['desc']);
-  const alone = members.filter(({ count }) => count === 0);
-  const partners = of.partners.map(({ role, supplier, actions: own }) => ({
+  const unlinked = members.filter(({ count }) => count === 0);
+  const partners = of.partners.map(({ role, supplier, actions: partnerActions }) => ({
     name: format.name(supplier),
     role: t(`programme.partners.${role}`),
     places: new Set(
-      of.actions.flatMap(({ action, places }) => (own.some(({ id }) => id === action?.id) ? places : [])),
+      of.actions.flatMap(({ action, places }) => (partnerActions.some(({ id }) => id === action?.id) ? places : [])),
     ),
   }));
   const linked = t('programme.cycle.linked', { linked: format.number(of.linked), members: format.number(of.members) });
   return (
     <Card id="network" title={t('results.network')} note={linked}>
       <Links
-        names={shared.map((_, place) => of.enterprises[place]?.name ?? undefined)}
+        names={actionsByMember.map((_, place) => of.enterprises[place]?.name ?? undefined)}
         actions={actions}
         partners={partners}
       />
@@ -85,12 +85,12 @@ export function Network({ of, children }: NetworkProps) {
             <Facts of={mostActive.slice(0, 5).map(({ link, count }) => [link, t('results.actions', { count })])} />
           </Stack>
         )}
-        {alone.length > 0 && (
+        {unlinked.length > 0 && (
           <Stack isTight>
-            <h3>{t('results.notLinked', { count: alone.length })}</h3>
+            <h3>{t('results.notLinked', { count: unlinked.length })}</h3>
             <p>
-              {alone.slice(0, mostListed).map(({ link }, place) => [place > 0 && ', ', link])}
-              {alone.length > mostListed && ` ${t('results.andMore', { count: alone.length - mostListed })}`}
+              {unlinked.slice(0, mostListed).map(({ link }, place) => [place > 0 && ', ', link])}
+              {unlinked.length > mostListed && ` ${t('results.andMore', { count: unlinked.length - mostListed })}`}
             </p>
           </Stack>
         )}

@@ -41,33 +41,37 @@ const document = graphql(
 /** Many members never sign in, and answer on paper. So codes that ran out are a task for a week only. */
 const renewalMs = days(7);
 
-/** The navigation and the page both need the tasks, and ask only once in a request. */
-const asked = new WeakMap<MemberVisit['who'], Promise<ResultOf<typeof document>>>();
+/**
+ * The navigation and the page both need the tasks. Their copies of the visit share `who`, so it is the key of the
+ * request.
+ */
+const answers = new WeakMap<MemberVisit['who'], Promise<ResultOf<typeof document>>>();
 
 function loadTasks(visit: MemberVisit) {
-  const answer = asked.get(visit.who) ?? visit.query(document, { keepsBooks: isStaff(visit) && keepsBooks(visit) });
-  asked.set(visit.who, answer);
+  const answer = answers.get(visit.who) ?? visit.query(document, { keepsBooks: isStaff(visit) && keepsBooks(visit) });
+  answers.set(visit.who, answer);
   return answer;
 }
 
-/** Payments are compared with the bank's list, and supply terms with the earlier prices. Both have pages for that. */
+/** Whether a proposal is decided on a card of the tasks page. Payments and supply terms have pages of their own. */
 export const hasCard = (one: { readonly kind: string } & Parameters<typeof isSupplyTerms>[0]): boolean =>
   one.kind !== 'PAYMENT' && !isSupplyTerms(one);
 
 /** The approvals and other tasks on the page of tasks. */
 export async function countOfTasks(visit: MemberVisit): Promise<number> {
   const isApproval = ({ subject }: Waiting) => subject?.__typename === 'Proposal' && hasCard(subject);
-  const { waiting, toDos } = await ownTasks(visit, (one) => !isApproval(one));
+  const { waiting, toDos } = await loadOwnTasks(visit, (one) => !isApproval(one));
   return waiting.filter(isApproval).length + toDos.length;
 }
 
 /** The most urgent first. `keeps` chooses among the tasks of the API, which are all in `waiting`. */
-export async function ownTasks(visit: MemberVisit, keeps: (one: Waiting) => boolean = () => true) {
+export async function loadOwnTasks(visit: MemberVisit, keeps: (one: Waiting) => boolean = () => true) {
   const { t, format, linkTo } = visit;
   const data = await loadTasks(visit);
   const waiting = data.me?.toDo ?? [];
   const aboutCodes = { href: linkTo('people', 'codes'), icon: 'phone' } as const;
-  // Codes with ten letters are the viewer's own.
+  // The first sheet with halves that the viewer still has to send. A `half` of ten letters is a whole code of the
+  // viewer's own.
   const toSend = data.signInSheets?.find(
     ({ id, codes }) =>
       !visit.sentSheets?.includes(id) && codes?.some(({ half, isUsed }) => half.length !== 10 && !isUsed),

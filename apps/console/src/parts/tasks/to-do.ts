@@ -59,13 +59,13 @@ function findGroup(task: Waiting): (typeof groups)[number]['name'] | undefined {
 
 /** Single tasks in the order of the API, and then the groups. */
 export function listToDos(visit: MemberVisit, all: readonly Waiting[]): ToDo[] {
-  const single = all.filter((task) => !findGroup(task)).flatMap((task) => toToDo(visit, task) ?? []);
-  const grouped = groups.flatMap(({ name, title, path, icon }) => {
+  const singleEntries = all.filter((task) => !findGroup(task)).flatMap((task) => toToDo(visit, task) ?? []);
+  const groupEntries = groups.flatMap(({ name, title, path, icon }) => {
     const tasks = all.filter((task) => findGroup(task) === name);
     const count = name === 'codes' ? sumBy(tasks, countCodes) : tasks.length;
     return count > 0 ? { title: visit.t(title, { count }), href: visit.linkTo(...path), icon } : [];
   });
-  return [...withoutRepeats(single), ...grouped];
+  return [...withoutRepeats(singleEntries), ...groupEntries];
 }
 
 /** A task has an `enterprise` if the viewer acts for a member, and not as an officer. */

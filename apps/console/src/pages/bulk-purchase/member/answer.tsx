@@ -24,7 +24,10 @@ export const answeredQuantity = ({ part }: MyPurchase) =>
 const isAskedAgain = (visit: MemberVisit, { purchase }: Parts): boolean =>
   answerMutation(purchase) === 'makeCommitment' && purchase.commitmentsCloseAt <= visit.format.now;
 
-/** The member's order, unless the page offers another one in its place. */
+/**
+ * The member's binding order. Undefined if the page offers a new one in its place: the quantity was changed, the order
+ * does not count at the present price, or the member is asked again.
+ */
 function standingOrder(visit: MemberVisit, parts: Parts) {
   const { purchase, quantity } = parts;
   const order = purchase.part?.commitment;
@@ -51,7 +54,7 @@ export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
   return quantity !== undefined && answeredQuantity(purchase)?.value === quantity.value;
 }
 
-/** The button names a quantity, which is in `said.quantity.value`. The field must not contain another one by then. */
+/** Refuses an order if the typed quantity is no longer the one on the button, which is in `said.quantity.value`. */
 const unchangedQuantity = defineCheck('unchangedQuantity', (form, { format }) => {
   if (!form.has('said.quantity.value')) return form;
   const read = (name: string) => format.read(readText(form, name), { unit: readText(form, 'quantity.unit') });
@@ -122,7 +125,10 @@ export function AnswerForm(parts: Parts) {
   );
 }
 
-/** It says how much is ordered, and for which firm. An order needs its price first. */
+/**
+ * The button that sends the answer. It names the firm and, for an order, the quantity. Without a price, it asks for
+ * one.
+ */
 function SendButton({ firm, purchase, quantity, quote }: Parts) {
   const { t, format } = useVisit();
   if (answerMutation(purchase) === 'registerDemand')

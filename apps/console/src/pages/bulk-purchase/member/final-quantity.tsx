@@ -11,11 +11,11 @@ export const isBuyer = ({ part }: MyPurchase): boolean => part?.commitment?.stat
 
 /** What the member gets or, before the delivery, what it ordered. A member that only asked for goods gets none. */
 export function finalQuantity(purchase: MyPurchase) {
-  const isAsked = beforeOrders.includes(purchase.phase) || isBuyer(purchase);
-  return purchase.part?.acceptedQuantity ?? (isAsked ? answeredQuantity(purchase) : undefined);
+  const answerCounts = beforeOrders.includes(purchase.phase) || isBuyer(purchase);
+  return purchase.part?.acceptedQuantity ?? (answerCounts ? answeredQuantity(purchase) : undefined);
 }
 
-/** The member's quantity, while it can't be changed, and why it can't be or is less than the member ordered. */
+/** The member's quantity once it can't be changed, with a note that says why, or why it is less than was ordered. */
 export function FinalQuantity({ purchase }: Parts) {
   const { t, format } = useVisit();
   const quantity = finalQuantity(purchase);

@@ -24,7 +24,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
   const { purchase } = parts;
   const invoices = await loadInvoices(visit, purchase, firm.id);
   // A payment in advance is for what was ordered, so it is not shown beside the price of another quantity.
-  const showsOther = parts.quantity && Number(parts.quantity.value) !== Number(knownQuantity(purchase)?.value);
+  const showsOtherQuantity = parts.quantity && Number(parts.quantity.value) !== Number(knownQuantity(purchase)?.value);
   return withHeader(
     {
       back: [visit.linkTo('purchases'), visit.t('navigation.to.purchases')],
@@ -41,7 +41,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       {answerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
       {isAnswered(visit, parts) && <AnswerForm {...parts} />}
       <Price {...parts} />
-      {!showsOther && <Prepayment {...parts} />}
+      {!showsOtherQuantity && <Prepayment {...parts} />}
       <Collection {...parts} />
       <Pool {...parts} />
       <Terms {...parts} />
@@ -110,8 +110,7 @@ function Terms(parts: Parts) {
   const { t, format } = visit;
   const { purchase, quote, rules } = parts;
   if (answerMutation(purchase) !== 'makeCommitment' || !quote) return null;
-  const { threshold, commitmentsCloseAt } = purchase;
-  const { currency, item } = purchase;
+  const { threshold, commitmentsCloseAt, currency, item } = purchase;
   const sentences = [
     t('purchase.terms.threshold', {
       threshold: format.quantity(threshold.quantity),

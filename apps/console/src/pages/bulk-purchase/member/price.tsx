@@ -15,9 +15,9 @@ function computeSums(visit: MemberVisit, parts: Parts) {
   const { alone } = quote;
   const withTax = new Decimal(1).plus(rules?.salesTax ?? 0);
   const most = new Decimal(highest.amount).times(quantity.value).times(withTax).ceil();
-  // After a short delivery, the member gets less than this cost is for.
-  const isForAll = Number(quote.quantity.value) === Number(quantity.value);
-  const costAlone = isForAll && alone ? new Decimal(alone.total.amount).floor() : undefined;
+  // After a short delivery, the quote is for more than the member gets. Its cost alone is then not compared.
+  const isSameQuantity = Number(quote.quantity.value) === Number(quantity.value);
+  const costAlone = isSameQuantity && alone ? new Decimal(alone.total.amount).floor() : undefined;
   const saving = costAlone?.minus(most);
   return { most, currency: highest.currency, ...(saving?.gt(0) && { costAlone, saving }) };
 }

@@ -51,9 +51,12 @@ export function refusedRows(
   members: readonly Participant[],
   reasons: readonly Refusal[],
 ) {
-  const about = new Set(reasons.map((reason) => reason.about));
+  const refusedNames = new Set(reasons.map((reason) => reason.about));
   const names = new Map(members.map(({ enterprise }) => [enterprise?.id, enterprise?.name]));
-  return new Map([...rows].filter(([id]) => about.has(undefined) || about.has(names.get(id) ?? undefined)));
+  // A refusal that names no member is about the whole form, so all rows stay.
+  return new Map(
+    [...rows].filter(([id]) => refusedNames.has(undefined) || refusedNames.has(names.get(id) ?? undefined)),
+  );
 }
 
 /**
@@ -96,7 +99,7 @@ function readAnswer(
 export const mutationForYes = (phase: StaffPurchase['phase']) =>
   phase === 'OPEN' ? 'registerDemand' : 'makeCommitment';
 
-/** A member that asked for goods or ordered them takes this back, and declines with it. */
+/** The mutation for a "no": a withdrawal if the member has asked for goods or ordered them, and else a decline. */
 function mutationForNo({ demand, commitment }: Participant, phase: StaffPurchase['phase']): Mutation {
   const takesPart = phase === 'OPEN' ? demand !== null : commitment?.status === 'BINDING';
   return takesPart ? 'withdrawFromPurchase' : 'declineInvitation';

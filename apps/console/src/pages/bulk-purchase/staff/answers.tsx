@@ -9,13 +9,16 @@ import { useMemberVisit } from '../../../visit';
 
 const isBound = ({ commitment }: Participant): boolean => commitment?.status === 'BINDING';
 
-/** Whether it may still order what it asked for. */
-const asksOnly = (one: Participant): boolean => Boolean(one.demand) && !isBound(one) && one.response !== 'DECLINED';
+/** Whether the member has asked for goods, and has neither ordered nor declined. */
+const hasOnlyRequested = (one: Participant): boolean =>
+  Boolean(one.demand) && !isBound(one) && one.response !== 'DECLINED';
 
-/** What members asked for who have not ordered. Whoever sees only the totals gets their difference. */
+/** The quantity requested by members who have not ordered. For viewers who see only totals, requested minus ordered. */
 export function askedNotOrdered({ participants, demanded, committed }: StaffPurchase): number {
   if (participants.some(({ demand }) => demand))
-    return Number(participants.filter(asksOnly).reduce((sum, { demand }) => plus(sum, demand!.quantity.value), '0'));
+    return Number(
+      participants.filter(hasOnlyRequested).reduce((sum, { demand }) => plus(sum, demand!.quantity.value), '0'),
+    );
   return Math.max(0, Number(demanded?.quantity.value) - Number(committed?.quantity.value));
 }
 
@@ -28,7 +31,7 @@ function dueFrom(one: Participant) {
   return first && others.reduce((sum, { amount }) => ({ ...sum, amount: plus(sum.amount, amount) }), first);
 }
 
-/** The members that an officer has to call come first. */
+/** The tone of each status. Rows are sorted in this order, so that members whom an officer has to call come first. */
 const tones = {
   unpaid: 'wait',
   notOrdered: 'wait',
@@ -45,13 +48,13 @@ function getStatus(one: Participant, { phase }: StaffPurchase): Status {
   if (dueFrom(one)) return 'unpaid';
   if (one.allocations.length > 0) return 'paid';
   if (isBound(one)) return 'ordered';
-  if (asksOnly(one)) return phase === 'COMMITTING' ? 'notOrdered' : 'requested';
+  if (hasOnlyRequested(one)) return phase === 'COMMITTING' ? 'notOrdered' : 'requested';
   return one.response === 'NONE' ? 'noAnswer' : 'declined';
 }
 
 /** What the member gets, once that is shared out; until then what it wants. */
 const getQuantity = (one: Participant) =>
-  one.acceptedQuantity ?? (isBound(one) ? one.commitment : asksOnly(one) ? one.demand : undefined)?.quantity;
+  one.acceptedQuantity ?? (isBound(one) ? one.commitment : hasOnlyRequested(one) ? one.demand : undefined)?.quantity;
 
 /** After the order, only those who buy are listed. The largest quantities come first. */
 function buildRows(purchase: StaffPurchase) {

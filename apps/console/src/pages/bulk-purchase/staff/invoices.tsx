@@ -9,11 +9,11 @@ interface FieldsProps {
 
 /** The fields of the supplier's invoice, or of a credit note for an earlier one. */
 export function NewInvoice({ data }: FieldsProps) {
-  const { currency: own, award, offers } = data.purchase;
+  const { currency: ownCurrency, award, offers } = data.purchase;
   const { t, address } = useVisit();
   // An invoice is usually in the currency of the offer.
-  const quoted = offers?.find(({ id }) => id === award?.offerId)?.tiers?.[0]?.unitPrice.currency ?? own;
-  const currency = address.searchParams.get('currency') === own ? own : quoted;
+  const quoted = offers?.find(({ id }) => id === award?.offerId)?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
+  const currency = address.searchParams.get('currency') === ownCurrency ? ownCurrency : quoted;
   const earlier = validInvoices(data.purchase)
     .filter(({ creditsId }) => !creditsId)
     .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
@@ -27,7 +27,7 @@ export function NewInvoice({ data }: FieldsProps) {
           'lines.2.kind': 'OTHER',
         }}
       />
-      {quoted !== own && <Currencies all={[quoted, own]} named={currency} />}
+      {quoted !== ownCurrency && <Currencies all={[quoted, ownCurrency]} named={currency} />}
       <Input name="number" label={t('common.invoiceNumber')} />
       <Input name="invoicedAt" day="start" />
       <FieldGroup label={t('purchase.fields.amounts')}>

@@ -34,7 +34,7 @@ const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
 };
 
 /** What only some purchases need, or what also happens by itself. It is never the next step. */
-const ifNeeded: readonly Step[] = [
+const rareSteps: readonly Step[] = [
   ...(['answerBidder', 'withdrawInvitation', 'withdrawAward'] as const),
   ...(['stateConflictOfInterest', 'voidInvoice', 'cancelBulkPurchase'] as const),
 ];
@@ -48,7 +48,7 @@ interface StepsProps extends StepProps {
 function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
   const { phase, baselines, tender } = purchase;
   return (
-    ifNeeded.includes(step) ||
+    rareSteps.includes(step) ||
     (step === 'closeDemand' && !isEnoughAskedFor(purchase)) ||
     // After the first invoice, members pay. Most purchases have only one.
     (step === 'recordInvoice' && (phase !== 'SETTLING' || validInvoices(purchase).length > 0)) ||
@@ -66,7 +66,8 @@ function isOffered(visit: MemberVisit, step: Step, { data }: StepsProps): boolea
   // Suppliers belong to the association, so the purchase's `viewerActions` don't contain this step.
   if (step === 'registerSupplier') return isCoordinator(visit);
   if ((step === 'recordOffer' || step === 'inviteSuppliers') && data.suppliers.length === 0) return false;
-  // It is refused without `asLoss`, which its form sends.
+  // `viewerActions` refuses this step if the reserve is too small. Its form then sends `asLoss`, with which it is
+  // allowed.
   if (step === 'absorbExcessCost' && amountsAboveReserve(purchase)) return true;
   return maySend(purchase, step);
 }
@@ -76,7 +77,7 @@ export function Steps(props: StepsProps) {
   const { data, areRare = false } = props;
   const { id, phase } = data.purchase;
   const all = [...(stepsByPhase[phase] ?? []), 'cancelBulkPurchase' as const].filter(
-    (step) => ifNeeded.includes(step) === areRare && isOffered(visit, step, props),
+    (step) => rareSteps.includes(step) === areRare && isOffered(visit, step, props),
   );
   return (
     <NextSteps

@@ -16,9 +16,11 @@ export function Invited({ purchase }: OfPurchase) {
   if (!tender) return null;
   if (!tender.isSealed) {
     const bidders = purchase.offers.map(({ supplier }) => supplier?.id);
-    const others = tender.invited.filter(({ supplier }) => !bidders.includes(supplier?.id));
-    return others.length > 0 ? (
-      <Notice>{t('tender.noBid', { names: format.list(others.map(({ supplier }) => format.name(supplier))) })}</Notice>
+    const withoutBid = tender.invited.filter(({ supplier }) => !bidders.includes(supplier?.id));
+    return withoutBid.length > 0 ? (
+      <Notice>
+        {t('tender.noBid', { names: format.list(withoutBid.map(({ supplier }) => format.name(supplier))) })}
+      </Notice>
     ) : null;
   }
   const otherSenders = tender.linksToBeSentBy.filter(({ id }) => id !== who.me?.person?.id);

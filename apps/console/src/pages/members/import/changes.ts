@@ -37,20 +37,24 @@ export interface Compared extends Change {
 
 export const answerField = ({ row }: ListedMember): string => `answer.${row}`;
 
-export async function compared({ query, form }: MemberVisit, members: readonly ListedMember[]): Promise<Compared[]> {
+/** Asks the API once for the rows as they are, and again if the person has answered a question about an unclear one. */
+export async function compareMembers(
+  { query, form }: MemberVisit,
+  members: readonly ListedMember[],
+): Promise<Compared[]> {
   if (members.length === 0) return [];
   const ask = async (inputs: readonly object[]) =>
     (await query(document, { members: inputs as never })).memberListChanges!;
   const given = members.map(({ row: _, ...input }) => input);
-  const first = await ask(given);
+  const unanswered = await ask(given);
   const rows = members.map((member, index) => {
-    const like = first[index]!.outcome === 'UNCLEAR' ? first[index]!.enterprises : undefined;
+    const like = unanswered[index]!.outcome === 'UNCLEAR' ? unanswered[index]!.enterprises : undefined;
     // After a cell was corrected, an earlier answer may not fit any more.
     const answer =
       like && ['new', ...like.map(({ id }) => id)].find((one) => one === readText(form!, answerField(member)));
     const input = { ...given[index], ...(answer && (answer === 'new' ? { isNew: true } : { id: answer })) };
     return { member, like, answer: answer ?? '', input };
   });
-  const changes = rows.some(({ answer }) => answer) ? await ask(rows.map(({ input }) => input)) : first;
+  const changes = rows.some(({ answer }) => answer) ? await ask(rows.map(({ input }) => input)) : unanswered;
   return rows.map((row, index) => ({ ...row, ...changes[index]! }));
 }

@@ -62,14 +62,14 @@ function Differences({ of }: { readonly of: Compared['differences'] }) {
 
 export function Group({ rows, outcome }: Props & { readonly outcome: Exclude<Compared['outcome'], 'UNCLEAR'> }) {
   const { t } = useVisit();
-  const own = rows.filter((one) => one.outcome === outcome);
-  if (own.length === 0) return null;
+  const groupRows = rows.filter((one) => one.outcome === outcome);
+  if (groupRows.length === 0) return null;
   const title = t(`people.import.groups.${outcome}`);
   const table = (
     <Table
       isBare
       name={title}
-      rows={own}
+      rows={groupRows}
       pageSize={Infinity}
       columns={{
         name: { label: t('people.import.meanings.name'), value: (one) => one.enterprises[0]?.name ?? one.member.name },
@@ -83,7 +83,12 @@ export function Group({ rows, outcome }: Props & { readonly outcome: Exclude<Com
   );
   const isFolded = outcome === 'UNCHANGED';
   return (
-    <Card title={title} count={own.length} note={outcome === 'LEFT' && t('people.import.leftHelp')} isFlush={!isFolded}>
+    <Card
+      title={title}
+      count={groupRows.length}
+      note={outcome === 'LEFT' && t('people.import.leftHelp')}
+      isFlush={!isFolded}
+    >
       {isFolded ? (
         <details>
           <summary>{t('people.import.show')}</summary>

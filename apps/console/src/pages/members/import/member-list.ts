@@ -99,8 +99,8 @@ interface Place {
 
 /** A long number that a spreadsheet shortened, such as 2.51911E+11. */
 const lostDigits = /^\d[.,]\d+E\+\d+$/i;
-const isEmail = new RegExp(emailPattern);
-const isNumber = /\p{Nd}(?:.?\p{Nd}){5}/u;
+const emailRegex = new RegExp(emailPattern);
+const phonePattern = /\p{Nd}(?:.?\p{Nd}){5}/u;
 
 /** Two numbers or names are the same if they differ only in spaces, punctuation or capitals. */
 const comparable = (text: string): string =>
@@ -126,13 +126,13 @@ class Reader {
       const filledCells = lines.map(({ cells }) => String(cells[column] ?? '').trim()).filter(Boolean);
       return filledCells.filter((text) => pattern.test(text)).length * 2 > filledCells.length;
     };
-    const [isPhone, hasEmails] = [hasMostly(isNumber), hasMostly(isEmail)];
+    const [isPhone, hasEmails] = [hasMostly(phonePattern), hasMostly(emailRegex)];
     const people = [...person, ...contact];
     // Beside given names, a column called only "Name" has the family names.
-    const isFamily = !columns.enterprise && !surname && columns.givenName !== undefined;
-    this.columns = defined({
+    const isSurname = !columns.enterprise && !surname && columns.givenName !== undefined;
+    this.columns = withoutEmpty({
       ...others,
-      ...(isFamily ? { surname: name } : { name, surname }),
+      ...(isSurname ? { surname: name } : { name, surname }),
       person: people.filter((column) => !isPhone(column) && !hasEmails(column)),
       phone: [...phone, ...people.filter((column) => isPhone(column) && !hasEmails(column))],
       email: [...email, ...people.filter(hasEmails)],
@@ -200,13 +200,13 @@ class Reader {
 
   private detailsIn(line: Line) {
     const email = this.text(line, this.columns.email);
-    if (email && !isEmail.test(email)) this.report(line, this.columns.email![0]!, 'NO_EMAIL');
+    if (email && !emailRegex.test(email)) this.report(line, this.columns.email![0]!, 'NO_EMAIL');
     const sex = this.sexIn(this.text(line, this.columns.sex));
     const yearOfBirth = /(?<!\d)(19|20)\d\d(?!\d)/.exec(this.text(line, this.columns.yearOfBirth))?.[0];
     const village = this.text(line, this.columns.village);
     return {
       phones: this.phonesIn(line),
-      ...(isEmail.test(email) && { email }),
+      ...(emailRegex.test(email) && { email }),
       ...ifSet({ sex }),
       ...(yearOfBirth && { yearOfBirth }),
       ...(village && { village }),
@@ -241,7 +241,7 @@ class Reader {
 }
 
 /** Without columns that the list does not have. */
-const defined = (columns: Partial<Record<Column, readonly number[] | undefined>>) =>
+const withoutEmpty = (columns: Partial<Record<Column, readonly number[] | undefined>>) =>
   Object.fromEntries(Object.entries(columns).filter(([, places]) => places?.length)) as Partial<
     Record<Column, readonly number[]>
   >;

@@ -4,11 +4,11 @@ import { tabbed, type Rows, type UnreadableReason } from '@jointly/tables';
 import { graphql } from '../../../api/graphql';
 import { Card, Columns, Field, Form, Input, Notice, Row, Stack, Alert } from '../../../components';
 import { readText } from '../../../forms/form-text';
-import { toFields, understood } from '../../../parts/lists/choices';
+import { toFields, understandList } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../parts/lists/preview';
 import type { Page } from '../../../page';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
-import { answerField, compared, type Compared } from './changes';
+import { answerField, compareMembers, type Compared } from './changes';
 import { Group, Questions } from './groups';
 import { meanings, readMembers, type MemberList } from './member-list';
 import { codesForAll, importProgress, latestImport, linkToProgress } from './progress';
@@ -87,10 +87,10 @@ async function preview(visit: MemberVisit, { rows, ...notRead }: Rows) {
   const { t } = visit;
   const { association, clusters } = await visit.query(document);
   const country = countryOf(association!);
-  const chosen = await understood(visit, meanings, (choices) => readMembers(rows, country, choices).columns);
+  const chosen = await understandList(visit, meanings, (choices) => readMembers(rows, country, choices).columns);
   const { members, wrong } = readMembers(rows, country, chosen.choices);
   if (members.length > mostMembers) return 'TOO_MANY_ROWS';
-  const changes = await compared(visit, members);
+  const changes = await compareMembers(visit, members);
   const cells = `sep=\t\n${tabbed(rows)}`;
   return (
     <Columns hasAside isAsideFirst>

@@ -123,6 +123,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   const bills = myObligations?.filter(({ party }) => party?.id === firm.id) ?? [];
   // A bill with a book is from a consortium, which has a bank account of its own.
   const billsOfAssociation = bills.filter(({ book }) => !book);
+  // The API lists the latest entry first, and `withJoinedSteps` needs the earliest first.
   const nodes = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
   const papers = (
     <>

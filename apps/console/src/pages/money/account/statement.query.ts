@@ -109,7 +109,9 @@ const moreDocument = graphql(
   [pageFields],
 );
 
-/** The lines that the requests for a statement of this length are charged for. */
+/**
+ * How many lines the API charges for a statement of this length: 20 for the first request, and 80 for each further one.
+ */
 export const linesAskedFor = (lines: number): number => 20 + 80 * Math.ceil(Math.max(0, lines - 20) / 80);
 
 type StatementLine = ResultOf<typeof pageFields>['nodes'][number];
@@ -162,12 +164,14 @@ export async function loadStatement(visit: MemberVisit, id: string, page?: { rea
   });
   if (!memberStatement) return undefined;
   const pages = [memberStatement];
+  // With `page`, two requests of 20 and 80 lines fill it.
   while (pages.at(-1)!.pageInfo.hasNextPage && (!page || pages.length < 2)) {
     const after = pages.at(-1)!.pageInfo.endCursor;
     pages.push((await visit.query(moreDocument, { ...asked, after })).memberStatement!);
   }
   const lines = withJoinedSteps(pages.flatMap(({ nodes }) => nodes));
   const [first] = lines;
+  // The balance brought forward is the one before the first line or, without lines, the last one before the period.
   const balance = first
     ? subtract(first.balance, first.amount)
     : (before?.nodes[0]?.balance ?? { amount: '0', currency: who.association?.currency ?? '' });

@@ -25,7 +25,7 @@ const document = graphql(`
 const mostLines = 12_000;
 
 /** A member without a line in the period and without a balance gets no sheet. */
-const saysSomething = ({ nodes }: Statement): boolean => nodes.length > 1 || !isZero(nodes[0]!.balance);
+const needsSheet = ({ nodes }: Statement): boolean => nodes.length > 1 || !isZero(nodes[0]!.balance);
 
 /** The members that have an account in the book, also those that left. */
 async function loadMembers(visit: MemberVisit): Promise<string[]> {
@@ -41,7 +41,7 @@ async function loadSheets(visit: MemberVisit, members: readonly string[], start:
   for (let lines = 0; end < members.length && lines < mostLines; end++) {
     const found = await loadStatement(visit, members[end]!);
     lines += linesAskedFor((found?.nodes.length ?? 1) - 1);
-    if (found && saysSomething(found)) sheets.push(found);
+    if (found && needsSheet(found)) sheets.push(found);
   }
   return { sheets, end };
 }

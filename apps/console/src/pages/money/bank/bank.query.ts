@@ -3,7 +3,7 @@ import type { Hidden } from '@jointly/tables';
 import { loadAll } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
-import { understood, type Understood } from '../../../parts/lists/choices';
+import { understandList, type Understood } from '../../../parts/lists/choices';
 import { QueryFailed, type MemberVisit } from '../../../visit';
 import { loadSuppliers } from '../../../parts/pickers/parties';
 
@@ -111,7 +111,7 @@ export async function readList(visit: MemberVisit, form: FormData, book: string 
   const text = read.text.slice(0, startOfList);
   const columnsWith = async (choices: Understood['choices']) =>
     (await visit.query(columnsDocument, { text, choices, book })).bankColumns ?? [];
-  const chosen = await understood(visit, meanings, columnsWith);
+  const chosen = await understandList(visit, meanings, columnsWith);
   return { ...read, chosen, ...(await loadRows(visit, toArguments(form, read.text, chosen, book))) };
 }
 

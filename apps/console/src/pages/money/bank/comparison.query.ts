@@ -84,12 +84,14 @@ export type Compared = ResultField<typeof document, 'bankComparison'>;
 export async function loadComparison(visit: MemberVisit, list: ReturnType<typeof toArguments>) {
   const { t, format, query, form, who } = visit;
   const typed = readText(form!, 'closingBalance').trim();
-  const size = typed && format.read(typed.replace(/^[-−]\s*/, ''), { currency: who.association!.currency });
-  const closingBalance = size && typeof size === 'string' ? `${/^[-−]/.test(typed) ? '-' : ''}${size}` : null;
+  // `format.read` refuses negative numbers, so the sign is taken off and put back.
+  const unsigned = typed && format.read(typed.replace(/^[-−]\s*/, ''), { currency: who.association!.currency });
+  const closingBalance =
+    unsigned && typeof unsigned === 'string' ? `${/^[-−]/.test(typed) ? '-' : ''}${unsigned}` : null;
   const account = tills.find((till) => till === form!.get('account')) ?? null;
   try {
     const { bankComparison: of } = await query(document, { ...list, account, closingBalance } as never);
-    return of ? { of, typed, problem: typeof size === 'string' ? undefined : t.refusal(size) } : undefined;
+    return of ? { of, typed, problem: typeof unsigned === 'string' ? undefined : t.refusal(unsigned) } : undefined;
   } catch (error) {
     // The rows can be entered also if the list is too long to compare.
     if (error instanceof QueryFailed && error.errors[0]?.extensions?.['code'] === 'BAD_USER_INPUT') return undefined;

@@ -17,12 +17,12 @@ export function optionsFor({ question, example }: Question, format: Formatter): 
       date ? [{ value, label: format.day(format.noonOf(date)) }] : [],
     );
   }
-  // “1.250” is 1,250 if the decimal mark is a comma, and 1.25 if it is a dot. `fraction.mark` is the example's mark.
-  const [grouped, fraction] = writtenFigure(example)?.values ?? [];
-  if (!grouped || !fraction) return [];
-  const [mark, otherMark] = fraction.mark === '.' ? ['DOT', 'COMMA'] : ['COMMA', 'DOT'];
+  // “1.250” is 1,250 if the decimal mark is a comma, and 1.25 if it is a dot. `asDecimal.mark` is the example's mark.
+  const [asThousands, asDecimal] = writtenFigure(example)?.values ?? [];
+  if (!asThousands || !asDecimal) return [];
+  const [mark, otherMark] = asDecimal.mark === '.' ? ['DOT', 'COMMA'] : ['COMMA', 'DOT'];
   return [
-    { value: otherMark, label: format.number(grouped.value) },
-    { value: mark, label: format.number(fraction.value) },
+    { value: otherMark, label: format.number(asThousands.value) },
+    { value: mark, label: format.number(asDecimal.value) },
   ];
 }

@@ -90,10 +90,10 @@ const toRow = (line: Line): Row => ({
 function buildRows({ t, format, address }: MemberVisit, data: Loaded) {
   const { lines, start, end, opening, closing } = data;
   const nodes = ('nodes' in lines ? lines.nodes : lines).map(toRow);
-  const first: Row = { title: t('money.cashBook.opening'), datedAt: start, balances: opening };
+  const openingRow: Row = { title: t('money.cashBook.opening'), datedAt: start, balances: opening };
   const lastDay = end && Date.parse(end) < Date.parse(format.now) ? lastMomentBefore(end) : format.now;
-  const last: Row = { title: t('money.cashBook.closing'), datedAt: lastDay, balances: closing };
-  if (!('nodes' in lines)) return [first, ...nodes, last];
+  const closingRow: Row = { title: t('money.cashBook.closing'), datedAt: lastDay, balances: closing };
+  if (!('nodes' in lines)) return [openingRow, ...nodes, closingRow];
   const [isFirst, isLast] = [!address.searchParams.get('after'), !lines.pageInfo.hasNextPage];
-  return { ...lines, nodes: [...(isFirst ? [first] : []), ...nodes, ...(isLast ? [last] : [])] };
+  return { ...lines, nodes: [...(isFirst ? [openingRow] : []), ...nodes, ...(isLast ? [closingRow] : [])] };
 }

@@ -60,9 +60,9 @@ function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string 
   const { name, kind, details } = getItemWords(visit, book, item);
   const bill = item.settles ? billFor(visit, item.settles) : details;
   const late = item.belongsAt && visit.t('year.belongsTo', { day: visit.format.dayAndYear(item.belongsAt) });
-  const isPlain = bill && item.kind.startsWith('PAYMENT');
+  const paysBill = bill && item.kind.startsWith('PAYMENT');
   return joinWithCommas(
-    !isPlain && name !== kind && kind,
+    !paysBill && name !== kind && kind,
     bill !== name && bill,
     getReference(item),
     item.reason,
@@ -70,7 +70,7 @@ function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string 
   );
 }
 
-/** A transfer between the accounts has no sign. */
+/** The amount with its sign. A transfer between the accounts nets to zero, and shows what was moved without a sign. */
 function showAmount({ format }: MemberVisit, row: Row) {
   const net = computeNet(row);
   if (!net) return undefined;

@@ -56,8 +56,8 @@ const ofBatches = graphql(`
   }
 `);
 
-/** Dues and opening items come from no joint action. */
-async function aboutBatches({ t, query }: MemberVisit): Promise<Listed[]> {
+/** The disputes about dues and opening items. They belong to no joint action, so they have a query of their own. */
+async function loadBatchDisputes({ t, query }: MemberVisit): Promise<Listed[]> {
   const { batchDisputes } = await query(ofBatches);
   return (batchDisputes ?? []).map(({ subject, ...one }) => ({
     ...one,
@@ -74,7 +74,7 @@ export async function disputes(visit: MemberVisit): Promise<PageContent> {
   const actions = await loadAll(async (after) => (await visit.query(document, { after })).jointActions);
   const all = actions
     .flatMap((action): Listed[] => action.disputes.map((one) => ({ ...one, title: action.title })))
-    .concat(await aboutBatches(visit))
+    .concat(await loadBatchDisputes(visit))
     .sort((a, b) => (a.openedAt < b.openedAt ? 1 : -1));
   const title = t('dispute.list.title');
 

@@ -34,9 +34,9 @@ export function Steps({ dispute }: { readonly dispute: Dispute }) {
   const { t } = useVisit();
   const { id, amount, status } = dispute;
   // Only the member that opened the dispute can withdraw it.
-  const isMine = maySend(dispute, 'withdrawDispute');
+  const openedByViewer = maySend(dispute, 'withdrawDispute');
   // That member waits for the others, and a closed dispute waits for nobody: then no step is the next one.
-  const isFolded = isMine || (status !== 'OPENED' && status !== 'MEDIATION');
+  const isFolded = openedByViewer || (status !== 'OPENED' && status !== 'MEDIATION');
   const offeredSteps = (['proposeDisputeOutcome', 'addDisputeStatement', 'withdrawDispute'] as const).filter((step) =>
     maySend(dispute, step),
   );

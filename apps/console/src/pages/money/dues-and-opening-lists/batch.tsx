@@ -153,14 +153,14 @@ function Lines({ batch: { lines, status, dues } }: Props) {
     if (isOpen(line)) return <DueBadge of={line.item!} />;
     return line.item?.dueAt && <Badge tone="good">{t('batch.settled')}</Badge>;
   };
-  const counts = status === 'APPROVED';
+  const isApproved = status === 'APPROVED';
   return (
     <Table
       name={dues?.title ?? t('opening.title')}
       rows={lines}
       hasSearch
       hasDownload
-      {...(counts && {
+      {...(isApproved && {
         filters: { all: t('batch.all'), open: { label: t('money.columns.open'), keeps: isOpen } },
       })}
       columns={{
@@ -173,18 +173,18 @@ function Lines({ batch: { lines, status, dues } }: Props) {
         },
         kind: { label: t('common.type'), value: ({ kind }) => t(`code.kind.${kind}`), place: 'wide-only' },
         amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
-        open: counts && {
+        open: isApproved && {
           label: t('money.columns.open'),
           value: (line) => (isOpen(line) ? line.item!.open : null),
           place: 'brief',
         },
-        status: counts && { label: t('common.status'), cell: statusOf, place: 'end' },
+        status: isApproved && { label: t('common.status'), cell: statusOf, place: 'end' },
       }}
     />
   );
 }
 
-/** What waits can be withdrawn. What counts can be taken back, for all or for one party. */
+/** The form that withdraws a waiting proposal, or that reverses an approved batch for all parties or for one. */
 function TakeBack({ batch: { id, status, proposal, lines } }: Props) {
   const visit = useMemberVisit();
   const { t } = visit;

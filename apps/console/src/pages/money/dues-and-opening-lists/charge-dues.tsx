@@ -37,7 +37,9 @@ const previewDocument = graphql(`
 `);
 type Preview = ResultField<typeof previewDocument, 'duesPreview'>;
 
-/** `?like=<id>` repeats a run. */
+/**
+ * What the fields contain at first: the run that `?like=<id>` names, or else the period after the latest approved run.
+ */
 async function firstTexts(visit: MemberVisit, book: Book) {
   const runs = await loadDuesRuns(visit, book);
   const repeated = runs.find(({ id }) => id === visit.address.searchParams.get('like'))?.dues;

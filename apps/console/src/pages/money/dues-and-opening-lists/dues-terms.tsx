@@ -25,7 +25,7 @@ const eachClass = (classes: Classes) =>
     Object.keys(names).map((value) => ({ by, value, field: `run.rate.${value}` })),
   );
 
-/** The same run again, for members who joined since. */
+/** The texts of the fields that repeat a run, to charge members who joined since. */
 export function textsLike({ format }: MemberVisit, run: Run): Texts {
   const rates = run.rates.map(({ kind, size, cluster, amount }) => {
     const value = kind ?? size ?? cluster?.id;
@@ -45,16 +45,16 @@ export function textsLike({ format }: MemberVisit, run: Run): Texts {
 const inAMonth = (format: MemberVisit['format']): string =>
   Temporal.PlainDate.from(format.field(format.now)).add({ days: 30 }).toString();
 
-/** The period after the last run with its amounts, or else this year. */
-export function textsAfter(visit: MemberVisit, last: Run | undefined): Texts {
+/** The texts of the fields for the period after the last run, with its amounts. Without a run, for this year. */
+export function textsAfter(visit: MemberVisit, lastRun: Run | undefined): Texts {
   const { t, format } = visit;
   const day = (at: string) => Temporal.PlainDate.from(format.field(at));
-  const first = last ? day(last.periodEndsAt) : day(format.now).with({ month: 1, day: 1 });
-  const length = last ? day(last.periodStartsAt).until(first, { largestUnit: 'months' }) : { years: 1 };
+  const first = lastRun ? day(lastRun.periodEndsAt) : day(format.now).with({ month: 1, day: 1 });
+  const length = lastRun ? day(lastRun.periodStartsAt).until(first, { largestUnit: 'months' }) : { years: 1 };
   const lastDay = first.add(length).subtract({ days: 1 });
   const isYear = first.dayOfYear === 1 && lastDay.dayOfYear === lastDay.daysInYear;
   return {
-    ...(last && textsLike(visit, last)),
+    ...(lastRun && textsLike(visit, lastRun)),
     'run.title': isYear ? t('dues.titleOfYear', { year: `${first.year}` }) : '',
     'run.first': first.toString(),
     'run.last': lastDay.toString(),
@@ -64,15 +64,15 @@ export function textsAfter(visit: MemberVisit, last: Run | undefined): Texts {
 
 /** The run for the API; undefined if a required field is empty or can't be read. */
 export function readTerms(typed: Typed, classes: Classes) {
-  const own = eachClass(classes).map(({ by, value, field }) => ({ [by]: value, amount: typed.money(field) }));
-  const rates = [...own, { amount: typed.money('run.amount') }].flatMap(({ amount, ...of }) =>
+  const classRates = eachClass(classes).map(({ by, value, field }) => ({ [by]: value, amount: typed.money(field) }));
+  const rates = [...classRates, { amount: typed.money('run.amount') }].flatMap(({ amount, ...of }) =>
     amount ? [{ ...of, amount }] : [],
   );
   const [periodStartsAt, periodEndsAt] = [typed.moment('run.first', 'start'), typed.moment('run.last', 'end')];
   const [title, dueAt] = [typed.text('run.title'), typed.moment('run.due', 'end')];
   const fee = { joiningFee: typed.money('run.fee') ?? null, joinedSinceAt: typed.moment('run.since', 'start') ?? null };
-  const isWhole = title && periodStartsAt && periodEndsAt && dueAt && typed.refused.reasons.length === 0;
-  return isWhole ? { title, periodStartsAt, periodEndsAt, dueAt, rates, ...fee } : undefined;
+  const isComplete = title && periodStartsAt && periodEndsAt && dueAt && typed.refused.reasons.length === 0;
+  return isComplete ? { title, periodStartsAt, periodEndsAt, dueAt, rates, ...fee } : undefined;
 }
 export type Terms = NonNullable<ReturnType<typeof readTerms>>;
 

@@ -4,7 +4,7 @@ import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import { Card, Columns, Facts, Field, FieldGroup, Form, Input, Notice, Stack, Table } from '../../../components';
 import { readText } from '../../../forms/form-text';
-import { toFields, understood } from '../../../parts/lists/choices';
+import { toFields, understandList } from '../../../parts/lists/choices';
 import { ListCells, ListColumns, NotRead, PreviewForm, UpdateButton } from '../../../parts/lists/preview';
 import { useVisit, VisitContext, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -103,7 +103,7 @@ export async function openingPreview(
     language: format.language as Language,
     ...readAnswers(typed),
   };
-  const chosen = await understood(visit, meanings, (choices) => readOpenRows(cells, known, choices).columns);
+  const chosen = await understandList(visit, meanings, (choices) => readOpenRows(cells, known, choices).columns);
   const { rows, wrong, withoutAmount } = readOpenRows(cells, known, chosen.choices);
   const list = { cells: cells.length > 0 ? `sep=\t\n${tabbed(cells)}` : '' };
   const isUnread = cells.length > 0 && rows.length + wrong.length === 0;

@@ -165,11 +165,11 @@ export function readOpenRows(cells: readonly (readonly Cell[])[], known: Known, 
     (meaning) =>
       line.cells[placeOf(meaning) ?? -1] ?? '';
   const byName = partiesByName(known.parties);
-  // A supplier may be called "Total Energy".
-  const named = table.totals.filter((line) => byName.has(wordsOf(`${cellsOf(line)('name')}`)));
-  const lines = sortBy([...table.lines, ...named], ['row']);
+  // A row that looks like a total is kept if it names a party, such as a supplier called "Total Energy".
+  const partyRows = table.totals.filter((line) => byName.has(wordsOf(`${cellsOf(line)('name')}`)));
+  const lines = sortBy([...table.lines, ...partyRows], ['row']);
   const hasBalance = placeOf('balance') !== undefined;
-  const counted = hasBalance ? (['balance'] as const) : amountColumns;
+  const amountMeanings = hasBalance ? (['balance'] as const) : amountColumns;
   const read = rowReader(lines.map(cellsOf), byName, known, hasBalance);
   const found = (placeOf('name') === undefined ? [] : lines).map((line) => {
     const result = orWrongCell(() => read(cellsOf(line)));
@@ -181,9 +181,9 @@ export function readOpenRows(cells: readonly (readonly Cell[])[], known: Known, 
     };
   });
   const [rows, wrong] = [found.flatMap((one) => one.rows), found.flatMap((one) => one.wrong)];
-  // A spreadsheet's error, such as #REF!, is read as an empty cell.
+  // Rows with a name but no amount are reported, since a spreadsheet's error, such as #REF!, is read as an empty cell.
   const withoutAmount = lines
-    .filter((line) => cellsOf(line)('name') !== '' && counted.every((one) => cellsOf(line)(one) === ''))
+    .filter((line) => cellsOf(line)('name') !== '' && amountMeanings.every((one) => cellsOf(line)(one) === ''))
     .map(({ row }) => row);
   return {
     rows,
@@ -221,7 +221,7 @@ function rowReader(
     const debit = debitOf(cellOf, party?.kind === 'SUPPLIER');
     if (debit.isZero()) return [];
     if (!party || another) throw new WrongCell('name', party ? 'SAME_NAME' : 'UNKNOWN_NAME');
-    const due = isBlank(cellOf('due')) ? undefined : clearly('due', 'NO_DAY', () => day(cellOf('due')));
+    const due = isBlank(cellOf('due')) ? undefined : readOrThrow('due', 'NO_DAY', () => day(cellOf('due')));
     const document = isBlank(cellOf('document')) ? undefined : `${cellOf('document')}`.replace(/\s+/g, ' ').trim();
     if (document && document.length > 40) throw new WrongCell('document', 'LONG_NUMBER');
     const amount = debit.abs().toFixed(currencyDigits(known.currency));
@@ -240,28 +240,29 @@ function debitReader(all: readonly CellOf[], { currency, language, decimalMark }
   return (cellOf: CellOf, isSupplier: boolean): Decimal => {
     const valueOf = (meaning: Meaning, sign: number): Decimal => {
       if (isBlank(cellOf(meaning))) return new Decimal(0);
-      const { value, isNegative, words } = clearly(meaning, 'NO_AMOUNT', () => figure(cellOf(meaning)));
+      const { value, isNegative, words } = readOrThrow(meaning, 'NO_AMOUNT', () => figure(cellOf(meaning)));
       const mark = words.trim().toUpperCase().replace(/\.$/, '');
       // A workbook keeps sums such as 0.30000000000000004.
       const size = new Decimal(value).toDecimalPlaces(typeof cellOf(meaning) === 'number' ? decimals : 20);
       if (size.decimalPlaces() > decimals || (mark !== currency && isCurrency(mark)))
         throw new WrongCell(meaning, 'NO_AMOUNT');
+      // "CR" (credit) or "DR" (debit) beside the figure decides its side, whatever the column and the sign.
       return size.times(mark === 'CR' ? -1 : mark === 'DR' ? 1 : isNegative ? -sign : sign);
     };
     const hasSides = !isBlank(cellOf('receivable')) || !isBlank(cellOf('payable'));
     const sign = isSupplier && !hasSides ? -1 : 1;
     const plain = hasBalance ? valueOf('balance', sign) : valueOf('amount', sign).plus(valueOf('paid', -sign));
     if (!hasSides) return plain;
-    const sides = valueOf('receivable', 1).plus(valueOf('payable', -1));
-    // A figure without a sign beside debit and credit takes their side.
-    if (plain.abs().eq(sides.abs()) || (!hasBalance && plain.isZero())) return sides;
+    const bySides = valueOf('receivable', 1).plus(valueOf('payable', -1));
+    // The debit and credit columns count if the plain amount only repeats their size, or if there is none.
+    if (plain.abs().eq(bySides.abs()) || (!hasBalance && plain.isZero())) return bySides;
     if (hasBalance) return plain;
     throw new WrongCell('amount', 'TWO_AMOUNTS');
   };
 }
 
 /** @throws WrongCell if the cell can't be read, or can be read in two ways */
-function clearly<Value>(meaning: Meaning, why: Problem, read: () => Value | undefined): Value {
+function readOrThrow<Value>(meaning: Meaning, why: Problem, read: () => Value | undefined): Value {
   try {
     const value = read();
     if (value !== undefined) return value;

@@ -47,11 +47,11 @@ export async function opening(visit: MemberVisit, book: Book): Promise<PageConte
       note: t('opening.help'),
       isNarrow: !isPreview,
     },
-    isPreview ? await openingPreview(visit, book, form!, table) : await start(visit, book, table),
+    isPreview ? await openingPreview(visit, book, form!, table) : await startView(visit, book, table),
   );
 }
 
-async function start(visit: MemberVisit, book: Book, fault: UnreadableReason | undefined) {
+async function startView(visit: MemberVisit, book: Book, fault: UnreadableReason | undefined) {
   const { t, format, linkTo } = visit;
   const lists = (await visit.query(document, { book: book.consortium ?? null })).openingLists ?? [];
   return (

@@ -11,8 +11,8 @@ interface Entry {
 }
 
 /**
- * What an entry of an account is called. A payment before the order has a name of its own, since it is no bill. What a
- * dispute took off a bill has the id of its outcome.
+ * What an entry of an account is called. A payment before the order has a name of its own, since it is no bill. So has
+ * a correction after a dispute, which is known by its id: that of the dispute's outcome.
  */
 export function entryName(t: Translate, { kind, item }: Pick<Entry, 'kind' | 'item'>): string {
   if (item?.isPrepayment && (kind === 'CHARGE' || kind === 'CREDIT')) return t(`money.beforeOrder.${kind}`);
@@ -31,7 +31,7 @@ export function describeDays(
   return day === recorded ? day : t('money.recordedLater', { day, recorded });
 }
 
-/** The second date of a payment that was entered late and without evidence. */
+/** Says from which day a payment counts in the member's record, if it was entered late and without evidence. */
 export const countedFrom = (
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
   item: { readonly countedAt: string | null } | null,

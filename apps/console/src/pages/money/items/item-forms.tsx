@@ -20,11 +20,11 @@ export function PayForm({ book, item, then, amount }: ItemProps & { readonly amo
   const isOut = inFavourOf === 'PARTY';
   // Without a party, it is a cost of the book itself or, if the money comes in, it is on the association's account.
   const partyId = party?.id ?? (isOut ? book.id : 'association');
-  const isKept = isCredit(item) && party?.__typename === 'Enterprise' && !book.consortium;
+  const isPaidAhead = isCredit(item) && party?.__typename === 'Enterprise' && !book.consortium;
   return (
     <Card
       title={t(isCredit(item) ? 'money.item.refund' : 'money.cash.title')}
-      note={isKept && t('money.paidAheadHelp')}
+      note={isPaidAhead && t('money.paidAheadHelp')}
     >
       <Form
         mutation="enterPayments"

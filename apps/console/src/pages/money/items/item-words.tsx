@@ -9,7 +9,10 @@ import { entryName } from './entry-name';
 import type { Item } from './items.query';
 import { isZero } from '../../../parts/money/amounts';
 
-/** Money that a party paid above its debts. It is returned from the party's credit, and not as the payment of a debt. */
+/**
+ * Whether an open item is money that a party paid beyond its debts. Its refund names no item, unlike the payment of a
+ * debt.
+ */
 export const isCredit = ({ kind }: Pick<Item, 'kind'>): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
 
 /** In a consortium's book, an item without a party that is owed to the book is a debt of the association. */
@@ -64,6 +67,6 @@ export function findFlaw({ status, amount }: Item) {
   return isZero(amount) ? ({ key: 'money.status.reversed', tone: undefined } as const) : undefined;
 }
 
-/** The book's own expense has the receipt that was entered with it. */
+/** Whether a receipt can be printed: for payments that count, but not for the book's own income and expenses. */
 export const hasReceipt = (item: Item): boolean =>
   Boolean(item.paidAt) && item.kind !== 'EXPENSE' && item.kind !== 'INCOME' && !findFlaw(item);

@@ -151,28 +151,30 @@ interface FormsProps extends ItemProps {
 function Forms({ waiting, foreignOpen, ...props }: FormsProps) {
   const visit = useMemberVisit();
   const { item } = props;
-  const rest = waiting.reduce(
+  // A waiting payment in another currency is taken to cover all that is open.
+  const uncovered = waiting.reduce(
     (open, { amount, foreignAmount }) => less(open, foreignAmount ? open : amount.amount),
     item.open.amount,
   );
   const isReserved = item.isReserved && isCredit(item);
-  // What a joint action posted is corrected there.
-  // A difference is reversed with its payment, and nobody enters it.
+  // Payments, write-offs, reversals and transfers can be reversed here, with three exceptions. A payment's difference
+  // (`_diff`) is reversed with the payment. A batch's entry without a party is changed only with its batch. A joint
+  // action's transfer is corrected in that action.
   const canBeReversed =
     Boolean(item.paidAt) ||
     (['WRITE_OFF', 'REVERSAL'].includes(item.kind) && !item.id.endsWith('_diff') && !(item.batch && !item.party)) ||
     (item.kind === 'TRANSFER' && !item.action);
-  const mayBeForeign = item.kind === 'INVOICE' && Number(rest) > 0;
+  const mayBeForeign = item.kind === 'INVOICE' && Number(uncovered) > 0;
   const isForeign =
     mayBeForeign && (visit.address.searchParams.get('paid') ?? (foreignOpen && 'foreign')) === 'foreign';
-  const canBeWrittenOff = Number(rest) > 0 && !isReserved && !item.undoes;
+  const canBeWrittenOff = Number(uncovered) > 0 && !isReserved && !item.undoes;
   return (
     <>
-      {Number(rest) > 0 &&
+      {Number(uncovered) > 0 &&
         (isReserved ? (
           <Notice>{visit.t('money.reservedFor', { action: item.action?.title ?? '' })}</Notice>
         ) : (
-          !isForeign && <PayForm {...props} amount={rest} />
+          !isForeign && <PayForm {...props} amount={uncovered} />
         ))}
       {isForeign && <ForeignPayForm {...props} open={foreignOpen} />}
       {mayBeForeign && <CurrencyOfPayment {...props} isForeign={isForeign} />}

@@ -12,7 +12,7 @@ import { loadItems, type Item, type Selection } from '../items/items.query';
 import { waitingFor, loadWaiting } from '../items/waiting';
 import { subtract } from '../../../parts/money/amounts';
 
-/** What the viewer has to do includes the refunds that are due. */
+/** The viewer's tasks, which tell the refunds that are due from credit that is kept for a member's next bill. */
 const refundsDocument = graphql(`
   query RefundsDue {
     me {
@@ -38,8 +38,8 @@ export const toPay = (visit: MemberVisit, book: Book) => openItems(visit, book, 
 async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<PageContent> {
   const { t, format, address } = visit;
   const { rows, limit, isWhole } = await loadRows(visit, book, side);
-  const held = isWhole && !isDownload(visit) ? rows.nodes.filter(isHeld) : [];
-  const nodes = rows.nodes.filter((row) => !held.includes(row));
+  const advances = isWhole && !isDownload(visit) ? rows.nodes.filter(isHeld) : [];
+  const nodes = rows.nodes.filter((row) => !advances.includes(row));
   const sum = (some: readonly Row[]) => sumValues(some.map(({ open }) => open)) as Money | undefined;
   const overdue = isWhole && sum(nodes.filter(({ standing }) => standing === 'OVERDUE'));
   const count = isWhole ? nodes.length : rows.totalCount;
@@ -72,7 +72,7 @@ async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<Pa
           </EmptyState>
         }
       />
-      {held.length > 0 && <PaidInAdvance book={book} rows={held} />}
+      {advances.length > 0 && <PaidInAdvance book={book} rows={advances} />}
     </>
   );
   return { title: name, body };
@@ -103,6 +103,7 @@ async function loadRows(visit: MemberVisit, book: Book, side: Side) {
     if (item.isReserved) return 'reserved';
     return tasks && item.party?.__typename === 'Enterprise' && !refunds.has(item.id) ? 'advance' : 'refund';
   };
+  // Whether this page has all rows, so that totals can be shown.
   const isWhole = !rows.pageInfo.hasNextPage && !visit.address.searchParams.has('after');
   // One page of many keeps the API's order, which holds across pages.
   const nodes = isDownload(visit) || (isWhole && !orderBy) ? byUrgency(visit, rows.nodes) : rows.nodes;
@@ -111,6 +112,7 @@ async function loadRows(visit: MemberVisit, book: Book, side: Side) {
 
 /** Overdue items first, then by the day on which they are due, and by name. Items without such a day come last. */
 export function byUrgency({ format }: MemberVisit, items: readonly Item[]): Item[] {
+  // A key that sorts as text. "z" comes after every date.
   const urgency = ({ standing, dueAt }: Item) =>
     `${standing === 'OVERDUE' ? 0 : 1} ${dueAt ? format.field(dueAt) : 'z'}`;
   return items

@@ -40,6 +40,7 @@ async function loadPayers(visit: MemberVisit, search: string | null) {
     load('FORMER'),
     load('NONE'),
   ]);
+  // The first list has the present members, who are all offered. The others are offered only if they owe something.
   const payers = lists.flatMap((list, index) =>
     (list?.nodes ?? []).filter(({ owed }) => index === 0 || isAboveZero(owed?.open)),
   );

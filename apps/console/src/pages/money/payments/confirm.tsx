@@ -69,7 +69,9 @@ const movesMoney = (one: Payment): boolean => ['PAYMENT', 'INCOME', 'EXPENSE'].i
 
 const isPaidOut = (one: Payment): boolean => movesMoney(one) && getCode(one, 'direction') === 'OUT';
 
-/** A loan or an advance names its joint action, and a refund does not. A write-off forgives credit that was given. */
+/**
+ * Whether the entry is a write-off, or a loan or an advance. These two name their joint action, and a refund does not.
+ */
 const givesCredit = (one: Payment): boolean =>
   getKind(one) === 'WRITE_OFF' || (isPaidOut(one) && hasField(one, 'action'));
 
@@ -85,9 +87,10 @@ function describeTransfer({ t, format }: MemberVisit, one: Payment): string {
   const changes = (['from', 'to'] as const).map((side) => {
     const account = getCode(one, side);
     if (!account || !one.amount) return undefined;
-    const isMore = (side === 'to') !== ['RESERVE', 'LOAN', 'EQUITY'].includes(account);
+    // The reserve, loans and equity are sources of money: they grow with a transfer from them.
+    const increases = (side === 'to') !== ['RESERVE', 'LOAN', 'EQUITY'].includes(account);
     const name = t.optional(`code.${account}`);
-    return `${isMore ? '+' : '−'}${format.exact(one.amount)} ${name}`;
+    return `${increases ? '+' : '−'}${format.exact(one.amount)} ${name}`;
   });
   return joinWithCommas(...changes);
 }

@@ -42,7 +42,10 @@ function lacksEvidence(form: FormData): boolean {
   return isFromMember && !form.getAll('payments.0.evidence').some((file) => typeof file !== 'string' && file.size > 0);
 }
 
-/** Undefined unless a bill that the payment may settle was due before the payment would count. */
+/**
+ * The question whether to save the payment without a receipt. It is asked only if a bill that the payment may settle
+ * was due before the day from which the payment would count.
+ */
 export async function questionAboutDate({ format, query }: MemberVisit, form: FormData): Promise<Refusal | undefined> {
   if (!lacksEvidence(form) || form.get('agreedDate') === agreedDate(form)) return undefined;
   const countsFrom = shift(format.now, -timeToEnter);

@@ -21,6 +21,7 @@ export function owedAfterWaiting(partyId: string, owed: string, waiting: readonl
     if (kind === 'PAYMENT_IN') after = less(after, amount.amount);
     if (undoes?.kind === 'PAYMENT_IN') after = plus(after, amount.amount);
   }
+  // `less(owed, owed)` is zero with the decimals of the currency.
   return Number(after) > 0 ? after : less(owed, owed);
 }
 
@@ -40,6 +41,7 @@ export const agreedPayment = (form: FormData): string =>
 export function questionAboutAmount(form: FormData, format: Formatter): Refusal | undefined {
   const owed = form.get('owed');
   if (typeof owed !== 'string' || form.get('agreed') === agreedPayment(form)) return undefined;
+  // A party that is not listed gets no question: no amount is above `Infinity`.
   const [who, open] = (parsedField(owed) as Record<string, [string, string]>)[
     form.get(`${payment}.party.id`) as string
   ] ?? ['', 'Infinity'];

@@ -31,6 +31,7 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
   const { t, address } = visit;
   const show = filterNames.find((name) => name === address.searchParams.get('show')) ?? 'all';
   const { rows, limit } = await loadItems(visit, book, { ...filters[show], orderBy: 'DATE', descending: true });
+  // With a `limit`, the list stays in the order in which it was loaded.
   const nodes = limit ? rows.nodes : rows.nodes.toSorted((a, b) => b.datedAt.localeCompare(a.datedAt));
   const title = t('money.tabs.payments');
   return withHeader(

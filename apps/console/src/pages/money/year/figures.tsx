@@ -8,6 +8,7 @@ import { isZero } from '../../../parts/money/amounts';
 
 /** The names of the year and of the one before. */
 export function yearNames(visit: Visit, { year }: Statement): [string, string] {
+  // A day early in the year before, which is enough to name that year.
   const startsAt = shift(year.startsAt, -364 * 86_400_000);
   return [nameOfYear(visit, year), nameOfYear(visit, { startsAt, endsAt: year.startsAt })];
 }
@@ -23,7 +24,7 @@ interface PartProps {
   readonly result?: Line;
 }
 
-/** The year before has a column unless the book was empty then. */
+/** One part of a statement as a table. The year before has a column unless the book was empty then. */
 export function PartTable({ part: { title, lines, total }, statement, result }: PartProps) {
   const visit = useVisit();
   const { income, expenses, assets, liabilities, funds, membersSaved } = statement;

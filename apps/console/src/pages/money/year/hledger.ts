@@ -31,10 +31,10 @@ const classes = {
 } as const;
 
 /** In hledger's format, a semicolon begins a comment, a bar ends the payee, and two blanks end an account's name. */
-const plain = (text: string): string => text.replace(/[;|\s\p{Cc}]+/gu, ' ').trim();
+const sanitize = (text: string): string => text.replace(/[;|\s\p{Cc}]+/gu, ' ').trim();
 
 /** A colon would begin a subaccount. */
-const level = (text: string): string => plain(text.replaceAll(':', ' '));
+const toAccountPart = (text: string): string => sanitize(text.replaceAll(':', ' '));
 
 /** The name of each account in the file. Two members may have the same name, and still get an account each. */
 function nameAccounts(postings: readonly Posting[]): Map<string, string> {
@@ -42,8 +42,11 @@ function nameAccounts(postings: readonly Posting[]): Map<string, string> {
   const uses = new Map<string, number>();
   for (const { account, number, name, of, ...posting } of postings) {
     if (names.has(account)) continue;
-    const wanted = [classes[posting.class][0], level(`${number} ${name}`), level(of)].filter(Boolean).join(':');
+    const wanted = [classes[posting.class][0], toAccountPart(`${number} ${name}`), toAccountPart(of)]
+      .filter(Boolean)
+      .join(':');
     let unique = wanted;
+    // Counts up until "name #2", "name #3" … is free.
     while (uses.has(unique)) unique = `${wanted} #${uses.set(wanted, uses.get(wanted)! + 1).get(wanted)}`;
     uses.set(unique, 1);
     names.set(account, unique);
@@ -57,7 +60,7 @@ function writeTransaction(
 ): string[] {
   const comment = Object.entries(tags).flatMap(([tag, value]) => (value ? `${tag}: ${value}` : []));
   return [
-    `${day} (${code ?? ''}) ${plain(description)}${comment.length > 0 ? `  ; ${comment.join(', ')}` : ''}`,
+    `${day} (${code ?? ''}) ${sanitize(description)}${comment.length > 0 ? `  ; ${comment.join(', ')}` : ''}`,
     ...postings.map(({ account, amount }) => `    ${names.get(account)}  ${amount.amount} ${amount.currency}`),
     '',
   ];
@@ -69,7 +72,7 @@ export function hledgerJournal(title: string, transactions: readonly Transaction
   const names = nameAccounts(postings);
   const commodities = new Map(postings.map(({ amount }) => [amount.currency, amount.amount.split('.')[1] ?? '']));
   return [
-    `; ${plain(title)}`,
+    `; ${sanitize(title)}`,
     '',
     'decimal-mark .',
     ...[...commodities].map(([currency, decimals]) => `commodity 1000.${'0'.repeat(decimals.length)} ${currency}`),

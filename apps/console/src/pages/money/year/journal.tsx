@@ -29,10 +29,10 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
   const days = ['from', 'until'].map((name) => address.searchParams.get(name));
   const name = [title, book.name, ...days].filter(Boolean).join(' ');
   // A day that can't be read must not give a file of another period. The page then says what is wrong.
-  const isRead = [period.start, period.end].every((moment, index) => moment ?? !days[index]);
-  const isTooLong = isRead && !(await fitsInFile(visit, book, period));
-  const download = isRead && !isTooLong && address.searchParams.get('download');
-  const isListed = download || (isRead && !isDownload(visit));
+  const isPeriodValid = [period.start, period.end].every((moment, index) => moment ?? !days[index]);
+  const isTooLong = isPeriodValid && !(await fitsInFile(visit, book, period));
+  const download = isPeriodValid && !isTooLong && address.searchParams.get('download');
+  const isListed = download || (isPeriodValid && !isDownload(visit));
   const entries = isListed ? await loadJournal(visit, book, period) : asOnePage([]);
   if (download === 'hledger') {
     const text = hledgerJournal(name, await loadTransactions(visit, book, period.start, entries.nodes));
@@ -44,7 +44,7 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
       back: [book.linkTo('statement'), t('money.tabs.statement')],
       title,
       note: t('year.journal.help'),
-      actions: <Actions book={book} hasDownload={isRead && !isTooLong} />,
+      actions: <Actions book={book} hasDownload={isPeriodValid && !isTooLong} />,
     },
     <>
       <PeriodForm />

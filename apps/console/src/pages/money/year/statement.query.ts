@@ -152,6 +152,7 @@ export function buildParts({ t }: Visit, statement: Statement) {
       const name = t.optional(`year.${section}.${group}`) ?? groupName(t, group);
       return { label: action?.title ? t('year.ofAction', { name, action: action.title }) : name, ...amounts };
     });
+  // Zero with the decimals of the currency, such as "0.00".
   const zero = { ...surplus, amount: surplus.amount.replace(/^-?\d+/, '0').replace(/\d/g, '0') };
   const part = (name: 'income' | 'expenses' | 'assets' | 'liabilities', lines = linesOf(name)): Part => ({
     title: t(`year.parts.${name}`),

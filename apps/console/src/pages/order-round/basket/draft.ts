@@ -4,7 +4,7 @@ import type { Unclear } from '@jointly/console-contract';
 import { readText } from '../../../forms/form-text';
 import type { Formatter } from '../../../texts/formatter';
 
-/** Both figures are as they were typed. */
+/** The wanted quantity, and the most that the member would take, both as they were typed. */
 export interface DraftLine {
   readonly quantity: string;
   readonly most: string;
@@ -43,7 +43,7 @@ export function readLine(line: DraftLine, format: Formatter): { quantity: string
 }
 
 /** The draft after the button "more:F1" or "less:F1". It moves to the next whole step. */
-export function stepped(
+export function applyStep(
   draft: Draft,
   button: string,
   stepOf: (code: string) => string | undefined,

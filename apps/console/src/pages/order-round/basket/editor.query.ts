@@ -3,7 +3,7 @@ import { graphql } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
-import { readDraft, readLine, stepped, type Draft } from './draft';
+import { readDraft, readLine, applyStep, type Draft } from './draft';
 
 const articlesDocument = graphql(
   `
@@ -86,7 +86,7 @@ function readPlace(form = new FormData()) {
   };
 }
 
-async function articlesFor(
+async function loadArticles(
   { query }: MemberVisit,
   id: string,
   draft: Draft,
@@ -94,6 +94,7 @@ async function articlesFor(
 ) {
   const codes = [...draft.keys()];
   const ask = async (start: number) => {
+    // The quote serves only to look up the draft's articles by their codes, so the quantities don't matter.
     const chosen = codes.slice(start, start + mostLines).map((article) => ({ article, quantity: '0' }));
     return (
       await query(articlesDocument, {
@@ -113,6 +114,7 @@ async function articlesFor(
   };
 }
 
+/** Prices the draft. `errors` are by article code, and `problem` is the one that is shown above the form. */
 async function quoteDraft({ query, format, t }: MemberVisit, id: string, draft: Draft) {
   const errors = new Map<string, string>();
   const lines = [...draft].flatMap(([article, typed]) => {
@@ -123,8 +125,8 @@ async function quoteDraft({ query, format, t }: MemberVisit, id: string, draft: 
   if (lines.length > mostLines) return { errors, problem: t('round.basket.tooLong', { most: mostLines }) };
   const quote = (await query(quoteDocument, { id, lines })).orderRound!.basketQuote;
   const problem = quote.refusal ? t.refusal(quote.refusal) : [...errors.values()][0];
-  const wrong = lines[Number(/^lines\.(\d+)/.exec(quote.refusal?.path ?? '')?.[1])];
-  if (wrong) errors.set(wrong.article, problem!);
+  const refusedLine = lines[Number(/^lines\.(\d+)/.exec(quote.refusal?.path ?? '')?.[1])];
+  if (refusedLine) errors.set(refusedLine.article, problem!);
   return { errors, problem, quote };
 }
 
@@ -134,9 +136,9 @@ export type Editing = Awaited<ReturnType<typeof loadEditing>>;
 export async function loadEditing(visit: MemberVisit, id: string, start: Draft) {
   const form = visit.form?.has('searched') ? visit.form : undefined;
   const [typed, place] = [form ? readDraft(form) : start, readPlace(form)];
-  const { articles, sections, chosen } = await articlesFor(visit, id, typed, place);
+  const { articles, sections, chosen } = await loadArticles(visit, id, typed, place);
   const stepOf = (code: string) => [...articles.nodes, ...chosen].find((one) => one.code === code)?.step;
-  const draft = form ? stepped(typed, readText(form, 'ask'), stepOf, visit.format) : typed;
+  const draft = form ? applyStep(typed, readText(form, 'ask'), stepOf, visit.format) : typed;
   const elsewhere = chosen.filter(({ code }) => draft.has(code) && !articles.nodes.some((one) => one.code === code));
   return { draft, place, articles, sections, elsewhere, ...(await quoteDraft(visit, id, draft)) };
 }

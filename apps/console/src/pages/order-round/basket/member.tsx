@@ -119,7 +119,7 @@ function Bill({ round: { id, basket } }: Props) {
   );
 }
 
-/** The answer first: the bill, or the most that the basket can cost. */
+/** The top of the page: the member's bill or, before that, the most that its basket can cost. */
 function Standing({ round }: Props) {
   const { t, format, linkTo } = useMemberVisit();
   const { basket, orderedAt } = round;

@@ -58,7 +58,7 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
   const count = rows[0]?.articleCount ?? 0;
   if (count === 0) return <Notice tone="bad">{t('round.compare.nothingShared')}</Notice>;
   // A list without terms has no freight yet, so its total would look too good.
-  const isFair = rows.every(({ freight }) => freight);
+  const haveAllFreight = rows.every(({ freight }) => freight);
   const lowest = Math.min(...rows.map(({ total }) => Number(total.amount)));
   const lacking = (codes: readonly string[]) =>
     codes.length > 0 && t('round.compare.lacks', { count: codes.length, codes: format.list(codes.slice(0, 5)) });
@@ -87,7 +87,8 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
           label: t('round.sum.total'),
           value: (one) => one.total,
           note: (one) =>
-            isFair && Number(one.total.amount) === lowest && <Badge tone="good">{t('round.compare.lowest')}</Badge>,
+            haveAllFreight &&
+            Number(one.total.amount) === lowest && <Badge tone="good">{t('round.compare.lowest')}</Badge>,
           place: 'key',
         },
       }}
@@ -101,12 +102,13 @@ export const comparisonPage: Page = async (visit) => {
     .sort((a, b) => b.importedAt.localeCompare(a.importedAt))
     .slice(0, mostOffered);
   const rounds = (await visit.query(roundsDocument)).orderRounds?.nodes ?? [];
-  const isChosen = address.searchParams.has('round');
+  // Until the form is sent, the two newest lists are compared, by the quantities of the first round that is listed.
+  const wasSubmitted = address.searchParams.has('round');
   const ids = lists
     .map(({ id }) => id)
-    .filter((id, place) => (isChosen ? address.searchParams.getAll('list').includes(id) : place < 2));
+    .filter((id, place) => (wasSubmitted ? address.searchParams.getAll('list').includes(id) : place < 2));
   const roundId =
-    (isChosen ? rounds.find(({ id }) => id === address.searchParams.get('round')) : rounds[0])?.id ?? null;
+    (wasSubmitted ? rounds.find(({ id }) => id === address.searchParams.get('round')) : rounds[0])?.id ?? null;
   const quantities = {
     ...Object.fromEntries(rounds.map(({ id, reference }) => [id, reference])),
     '': t('round.compare.oneOfEach'),

@@ -2,7 +2,7 @@
 import { priceListMeanings, type Hidden } from '@jointly/tables';
 import { graphql } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
-import { understood, type Understood } from '../../../parts/lists/choices';
+import { understandList, type Understood } from '../../../parts/lists/choices';
 import { QueryFailed, type MemberVisit } from '../../../visit';
 
 const document = graphql(`
@@ -42,7 +42,7 @@ export async function loadPreview(visit: MemberVisit): Promise<Preview | string 
   if (!content) return undefined;
   let hidden: Hidden = [];
   try {
-    const chosen = await understood(visit, priceListMeanings, async (choices) => {
+    const chosen = await understandList(visit, priceListMeanings, async (choices) => {
       const found = (await visit.query(document, { ...content, choices })).priceListColumns!;
       hidden = found.hidden;
       return found.columns;

@@ -27,7 +27,9 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
   );
 }
 
-/** Terms last a year at most, and the form sends the end of the day. */
+/**
+ * The suggested validity. It is a little under the limit of one year, since the form sends the end of the chosen day.
+ */
 const usualValidity = 363 * 86_400_000;
 
 function TermsFields({ terms }: { readonly terms: Terms | undefined }) {

@@ -6,7 +6,7 @@ import type { PageContent } from '../../../frame';
 import { Send } from '../../../parts/members/send';
 import { subpage, tabPage } from './head';
 import { PlaceOrder } from './place-order';
-import { loadAnswers, roundFor, type StaffRound } from './query';
+import { loadAnswers, loadRound, type StaffRound } from './query';
 import type { MemberVisit } from '../../../visit';
 
 type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
@@ -40,9 +40,9 @@ function memberColumns(
 }
 
 /** Shows the order without the ticked baskets, before it is placed. */
-async function withoutTicked(visit: MemberVisit, round: StaffRound, ticked: readonly Answer[]): Promise<PageContent> {
+async function previewWithout(visit: MemberVisit, round: StaffRound, ticked: readonly Answer[]): Promise<PageContent> {
   const leftOut = ticked.map(({ enterprise }) => ({ id: enterprise!.id, name: visit.format.name(enterprise) }));
-  const smaller = (await roundFor(
+  const reducedRound = (await loadRound(
     visit,
     round.id,
     leftOut.map(({ id }) => id),
@@ -51,7 +51,7 @@ async function withoutTicked(visit: MemberVisit, round: StaffRound, ticked: read
     visit,
     round,
     { title: visit.t('round.place.leaveOut') },
-    <PlaceOrder round={smaller} leftOut={leftOut} />,
+    <PlaceOrder round={reducedRound} leftOut={leftOut} />,
   );
   return { ...page, isNarrow: true };
 }
@@ -63,7 +63,7 @@ export async function basketsPage(visit: MemberVisit, round: StaffRound): Promis
   const ticked = rows.filter(
     ({ enterprise, status }) => status === 'FILLED' && form?.getAll('without').includes(enterprise!.id),
   );
-  if (mayLeaveOut && ticked.length > 0) return withoutTicked(visit, round, ticked);
+  if (mayLeaveOut && ticked.length > 0) return previewWithout(visit, round, ticked);
   const seesBills = unlessWithheld(() => rows.some(({ bill }) => bill));
   const filters = {
     all: t('round.answer.all'),

@@ -54,28 +54,29 @@ function SupplierInvoices({ round }: StaffProps) {
   const { t, linkTo } = useMemberVisit();
   const { id, invoices } = round;
   if (!invoices) return null;
-  const last = invoices.findLast(({ status }) => status !== 'VOIDED');
-  const record =
-    maySend(round, 'recordRoundInvoice') || (isViewersStep(round, 'recordRoundInvoice') && last?.status === 'OWED');
+  const lastInvoice = invoices.findLast(({ status }) => status !== 'VOIDED');
+  const mayRecord =
+    maySend(round, 'recordRoundInvoice') ||
+    (isViewersStep(round, 'recordRoundInvoice') && lastInvoice?.status === 'OWED');
   const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) =>
     `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
   return (
     <Card
       title={t('round.invoice.list')}
       action={
-        record && (
+        mayRecord && (
           <LinkButton href={linkTo('rounds', id, 'invoice')}>
             {t(findInvoice(round) ? 'round.credit.title' : 'round.invoice.submit')}
           </LinkButton>
         )
       }
       footer={
-        last &&
+        lastInvoice &&
         maySend(round, 'voidRoundInvoice') && (
           <FormWithReason
-            title={t('round.invoice.void', { name: nameOf(last) })}
+            title={t('round.invoice.void', { name: nameOf(lastInvoice) })}
             mutation="voidRoundInvoice"
-            values={{ invoiceId: last.id }}
+            values={{ invoiceId: lastInvoice.id }}
           />
         )
       }

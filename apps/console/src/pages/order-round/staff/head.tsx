@@ -42,7 +42,7 @@ function Figures({ round: { order, billing, orderedAt, terms, billedAt } }: Staf
   );
 }
 
-/** Whether the step is the viewer's, also if something has to be corrected before it. */
+/** Whether the viewer is the person to take this step, even if it is refused until something is corrected. */
 export const isViewersStep = ({ viewerActions }: StaffRound, mutation: Mutation): boolean =>
   viewerActions.some(({ command, refusal }) => command === mutation && refusal?.remedy !== 'ASK_SOMEBODY');
 

@@ -8,7 +8,7 @@ import { meetingPage } from './meeting';
 import { memberPage } from './member';
 import { overviewPage } from './overview';
 import { purchaseOrderPage, slipsPage } from './papers';
-import { roundFor, type StaffRound } from './query';
+import { loadRound, type StaffRound } from './query';
 import { receiptPage } from './receipt';
 import type { MemberVisit } from '../../../visit';
 
@@ -27,6 +27,6 @@ const parts = new Map<string, (visit: MemberVisit, round: StaffRound, id?: strin
 ]);
 
 export const staffPage: Page = async (visit, id = '', part, ...rest) => {
-  const round = await roundFor(visit, id);
+  const round = await loadRound(visit, id);
   return round && (parts.get(part ?? '') ?? overviewPage)(visit, round, ...rest);
 };

@@ -7,7 +7,7 @@ import { subpage } from './head';
 import type { OrderLine, StaffProps, StaffRound } from './query';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 
-/** The invoice that stands. A credit note names it. */
+/** The supplier's invoice that is not voided. Once there is one, only credit notes for it are recorded. */
 export const findInvoice = ({ invoices }: StaffRound) =>
   invoices?.find(({ status, isCreditNote }) => status !== 'VOIDED' && !isCreditNote);
 
@@ -34,7 +34,7 @@ function DocumentFields({ round }: StaffProps) {
   );
 }
 
-/** For an invoice that is as agreed. */
+/** The short form, without lines, for an invoice that matches the order. */
 export function InvoiceForm({ round }: StaffProps) {
   const { t, format, linkTo } = useMemberVisit();
   const { id, billing } = round;
@@ -58,7 +58,7 @@ function Lines({ round }: StaffProps) {
   const lines = (round.order?.lines ?? []).filter((one) =>
     isCredit ? one.invoiced : isPositive(one.quantity) || isPositive(one.received),
   );
-  const stated = (one: OrderLine) =>
+  const preset = (one: OrderLine) =>
     one.invoiced ?? { quantity: one.received ?? '0', unitPrice: one.unitPrice, taxRate: one.article.taxRate };
   const field = (one: OrderLine, name: string, label: string) =>
     ({
@@ -86,7 +86,7 @@ function Lines({ round }: StaffProps) {
           cell: (one) => (
             <>
               <Hidden values={{ [`lines.${lines.indexOf(one)}.article`]: one.article.code }} />
-              <Input {...field(one, 'quantity', t('common.quantity'))} value={stated(one).quantity} />
+              <Input {...field(one, 'quantity', t('common.quantity'))} value={preset(one).quantity} />
             </>
           ),
         },
@@ -96,13 +96,13 @@ function Lines({ round }: StaffProps) {
             <Input
               {...field(one, 'unitPrice', t('common.price'))}
               currency={round.currency}
-              value={stated(one).unitPrice}
+              value={preset(one).unitPrice}
             />
           ),
         },
         tax: {
           label: t('round.sum.tax'),
-          cell: (one) => <Input {...field(one, 'taxRate', t('round.sum.tax'))} value={stated(one).taxRate} />,
+          cell: (one) => <Input {...field(one, 'taxRate', t('round.sum.tax'))} value={preset(one).taxRate} />,
         },
       }}
     />

@@ -49,10 +49,13 @@ const document = graphql(
 
 const mostColumns = 8;
 
-/** The address names the columns, since a table's search keeps only one value of each parameter. */
+/**
+ * This page with other articles as columns. Their codes share one parameter, since a table's search keeps only one
+ * value of each.
+ */
 const linkWith = (visit: MemberVisit, codes: readonly string[]) => withParameter(visit, 'columns', codes.join('\n'));
 
-async function chooser(visit: MemberVisit, { id }: StaffRound, codes: readonly string[]) {
+async function articleChooser(visit: MemberVisit, { id }: StaffRound, codes: readonly string[]) {
   const { t, query } = visit;
   const rows = await loadPage(
     visit,
@@ -171,16 +174,20 @@ export async function meetingPage(visit: MemberVisit, round: StaffRound): Promis
   const { t, format, address, query } = visit;
   if (round.phase !== 'OPEN' && !visit.refused) return undefined;
   const isShort = round.articles.nodes.length <= mostColumns;
-  const named = uniq(address.searchParams.get('columns')?.split(/\r?\n/).filter(Boolean) ?? []).slice(0, mostColumns);
-  const chosen = (isShort ? round.articles.nodes.map(({ code }) => code) : named).map((article) => ({
+  const askedCodes = uniq(address.searchParams.get('columns')?.split(/\r?\n/).filter(Boolean) ?? []).slice(
+    0,
+    mostColumns,
+  );
+  // A quote for zero quantities looks up the articles by their codes.
+  const chosen = (isShort ? round.articles.nodes.map(({ code }) => code) : askedCodes).map((article) => ({
     article,
     quantity: '0',
   }));
   const articles = (await query(document, { id: round.id, first: 1, chosen })).orderRound!.basketQuote.lines.map(
     ({ article }) => article,
   );
-  const silent = (await loadAnswers(visit, round.id, 'NO_ANSWER')).filter(({ paperWaits }) => !paperWaits);
-  const listed = silent.map(({ enterprise }) => ({ id: enterprise!.id, name: format.name(enterprise) }));
+  const unanswered = (await loadAnswers(visit, round.id, 'NO_ANSWER')).filter(({ paperWaits }) => !paperWaits);
+  const listed = unanswered.map(({ enterprise }) => ({ id: enterprise!.id, name: format.name(enterprise) }));
   const members = listed
     .sort((a, b) => a.name.localeCompare(b.name, visit.format.language, { numeric: true }))
     .map((one, row) => ({ ...one, row }));
@@ -198,7 +205,7 @@ export async function meetingPage(visit: MemberVisit, round: StaffRound): Promis
     <>
       {articles.length > 0 && <Grid {...grid} />}
       {!isShort &&
-        (await chooser(
+        (await articleChooser(
           visit,
           round,
           articles.map(({ code }) => code),

@@ -179,10 +179,13 @@ const document = graphql(
 
 type Answer = ResultField<typeof document, 'orderRound'>;
 export type OrderLine = NonNullable<Answer['order']>['lines'][number];
-export type StaffRound = NonNullable<Awaited<ReturnType<typeof roundFor>>>;
+export type StaffRound = NonNullable<Awaited<ReturnType<typeof loadRound>>>;
 
-/** What the viewer's role may not see is null, and the pages leave it out. */
-export async function roundFor({ query }: MemberVisit, id: string, without: string[] | null = null) {
+/**
+ * Loads a round for officers. Fields that the viewer may not see become null instead of throwing `Withheld`. `without`
+ * are members whose baskets the order leaves out.
+ */
+export async function loadRound({ query }: MemberVisit, id: string, without: string[] | null = null) {
   const round = (await query(document, { id, without })).orderRound;
   if (!round) return undefined;
   return Object.fromEntries(

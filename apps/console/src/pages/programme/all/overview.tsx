@@ -68,10 +68,10 @@ const progress = (visit: MemberVisit, target: Target): string =>
 function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; readonly clusters: readonly Named[] }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const added = [...Object.keys(computed).filter((one) => one !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as NonNullable<
+  const summable = [...Object.keys(computed).filter((one) => one !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as NonNullable<
     Target['indicator']
   >[];
-  const indicators = { '': t('programme.all.reported'), ...t.labels('programme.indicators', added) };
+  const indicators = { '': t('programme.all.reported'), ...t.labels('programme.indicators', summable) };
   return (
     <FoldedForm
       title={t(strategy ? 'programme.all.revise' : 'programme.all.write')}

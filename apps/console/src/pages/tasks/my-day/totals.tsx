@@ -19,9 +19,9 @@ export function readDay({ address, format }: Visit): string {
   const start = named && format.moment(named.slice(0, 10), 'start');
   if (start && typeof start === 'string') return format.field(start);
   // Three months ago, on the 15th, since not every month has a 31st.
-  const last = new Date(format.now);
-  last.setUTCMonth(last.getUTCMonth() - 3, 15);
-  return format.field(last.toISOString());
+  const earlier = new Date(format.now);
+  earlier.setUTCMonth(earlier.getUTCMonth() - 3, 15);
+  return format.field(earlier.toISOString());
 }
 
 /** The totals of several associations side by side, and added up in one currency at rates that the person states. */
@@ -36,7 +36,9 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
   const typedRate = (currency: string) => address.searchParams.get(`rate-${currency}`) ?? '';
   const rateOf = (currency: string) =>
     currency === commonCurrency ? 1 : Number(format.read(typedRate(currency), {}) || NaN);
-  const all = sumBy(groupsWithTotals, ({ saved }) => (saved ? Number(saved.amount) * rateOf(saved.currency) : 0));
+  const totalSaved = sumBy(groupsWithTotals, ({ saved }) =>
+    saved ? Number(saved.amount) * rateOf(saved.currency) : 0,
+  );
   const form = (
     <form class="inline">
       <Field type="date" name="day" label={t('totals.dayInQuarter')} value={readDay(visit)} />
@@ -66,7 +68,9 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
             label: t('saving.saved'),
             value: ({ saved }) => saved,
             cell: ({ saved }) => (saved ? format.money(saved) : '–'),
-            total: Number.isNaN(all) ? '–' : `${format.number(all, { maximumFractionDigits: 0 })} ${commonCurrency}`,
+            total: Number.isNaN(totalSaved)
+              ? '–'
+              : `${format.number(totalSaved, { maximumFractionDigits: 0 })} ${commonCurrency}`,
           },
         }}
         empty={
