@@ -33,6 +33,7 @@ export function entryOf(sequence: number, body: string, read = JSON.parse(body) 
   if (place.v !== formatVersion) throw new UnknownEventFormat(place, place.v);
   if (typeof rest !== 'string')
     return { sequence, body, read, leaf: hashLeaf(body), place, event: eventOf(place, rest) };
+  // The text of the place is the body between its opening bracket and the last comma.
   const leaf = hashHidden(body.slice(1, body.lastIndexOf(',')), Buffer.from(rest, 'base64url'));
   return { sequence, body, read, leaf, place };
 }

@@ -44,28 +44,28 @@ export const eventsIn = (trees: readonly LogTree[]): number => sumBy(trees, ({ s
 /** The number of events after which there is a checkpoint. Damage can be located to this many events. */
 const signedEvery = 1_000;
 
-/** All events of one association, followed by a checkpoint. With an owner, also names and checkpoints in between. */
+/** All events of one association, followed by a checkpoint. With a signer, also names and checkpoints in between. */
 export function* evidenceInTree(
   rows: StoredLog,
   tree: LogTree,
   step: () => void,
-  owner?: Signer,
+  signer?: Signer,
 ): Generator<AuditInput> {
   const { association, size } = tree;
   // The Merkle tree of the events so far, from which checkpoints are made.
   let treeSoFar = emptyFrontier;
   for (const row of rows.rows(association, 1, size)) {
-    const evidence = inRow(rows, association, row);
+    const evidence = readRow(rows, association, row);
     yield evidence;
     step();
-    if (!owner || evidence.is !== 'event') continue;
-    const name = owner.nameIn?.(evidence.entry);
+    if (!signer || evidence.is !== 'event') continue;
+    const name = signer.nameIn?.(evidence.entry);
     if (name) yield name;
     treeSoFar = withLeaf(treeSoFar, row.leaf);
     if (row.sequence % signedEvery === 0 && row.sequence < size)
-      yield signedCheckpoint(rows, { association, size: row.sequence, root: rootOf(treeSoFar) }, owner);
+      yield signedCheckpoint(rows, { association, size: row.sequence, root: rootOf(treeSoFar) }, signer);
   }
-  yield owner ? signedCheckpoint(rows, tree, owner) : { is: 'checkpoint', checkpoint: tree };
+  yield signer ? signedCheckpoint(rows, tree, signer) : { is: 'checkpoint', checkpoint: tree };
 }
 
 export function signedCheckpoint({ identity }: StoredLog, tree: LogTree, { signingKey }: Signer) {
@@ -73,7 +73,7 @@ export function signedCheckpoint({ identity }: StoredLog, tree: LogTree, { signi
   return { is: 'checkpoint', checkpoint, note: signCheckpoint(checkpoint, signingKey) } as const;
 }
 
-function inRow(rows: StoredLog, association: AssociationId, row: LogRow): AuditInput {
+function readRow(rows: StoredLog, association: AssociationId, row: LogRow): AuditInput {
   try {
     const entry = entryOf(row.sequence, row.body);
     const fault = rows.faultIn(association, row, entry.leaf);

@@ -18,8 +18,8 @@ export const daysApart = 7;
 export const dayAfter = (day: string, count: number): string =>
   new Date(Date.parse(day) + count * 86_400_000).toISOString().slice(0, 10);
 
-/** The days after a row on which its line is looked for, the nearest first. */
-const offsets = Array.from({ length: 2 * daysApart + 1 }, (_, place) => Math.ceil(place / 2) * (place % 2 ? -1 : 1));
+/** The days from a row to the days on which its line is looked for, the nearest first: 0, -1, 1, -2, 2 and so on. */
+const dayOffsets = Array.from({ length: 2 * daysApart + 1 }, (_, place) => Math.ceil(place / 2) * (place % 2 ? -1 : 1));
 
 /** Removes from both sets the pairs that have the same amount and `keyOf`, and are `offset` days apart. */
 function removePairs(rows: Set<Movement>, lines: Set<Movement>, offset: number, keyOf: (one: Movement) => string) {
@@ -45,8 +45,9 @@ export function withoutPairs<Row extends Movement, Line extends Movement>(
   const words = new Map(
     [...rows, ...lines].map((one): [Movement, string] => [one, significantWords(one.reference).join('')]),
   );
+  // The first pass compares references too. The second, with an empty key, compares only days and amounts.
   for (const keyOf of [(one: Movement) => words.get(one)!, () => ''])
-    for (const offset of offsets) removePairs(onlyRows, onlyLines, offset, keyOf);
+    for (const offset of dayOffsets) removePairs(onlyRows, onlyLines, offset, keyOf);
   return { rows: [...onlyRows], lines: [...onlyLines] };
 }
 
@@ -69,12 +70,13 @@ export function compare<Row extends Movement, Line extends Movement>(
   const unexplained = (unpaired: readonly Row[]) => (difference ?? 0) - sumMinor(unpaired) + sumMinor(within.lines);
   // A payment from just before the list, such as a cheque, may have reached the bank only now. An equal amount alone
   // does not show this, so it counts only if it explains more of the difference.
-  const late = withoutPairs(
+  const withoutEarlierPayments = withoutPairs(
     within.rows,
     lines.filter(({ day }) => day < firstDay),
   ).rows;
-  const isBetter = difference !== undefined && Math.abs(unexplained(late)) < Math.abs(unexplained(within.rows));
-  const onlyInList = isBetter ? late : within.rows;
+  const isBetter =
+    difference !== undefined && Math.abs(unexplained(withoutEarlierPayments)) < Math.abs(unexplained(within.rows));
+  const onlyInList = isBetter ? withoutEarlierPayments : within.rows;
   return {
     onlyInList,
     onlyInBook: within.lines,

@@ -52,8 +52,11 @@ export async function bankColumns(text: string, books: Books, answers: Answers =
 }
 
 /** Removes the currency from rows in the currency of the books, and reports rows with an impossible day or amount. */
-function checkAgainstBooks({ rows, unread, isOfMessages, closing }: UncheckedList, { currency: own }: Books): BankList {
-  const isAmount = ({ amount, currency = own }: BankRow): boolean => {
+function checkAgainstBooks(
+  { rows, unread, isOfMessages, closing }: UncheckedList,
+  { currency: bookCurrency }: Books,
+): BankList {
+  const isAmount = ({ amount, currency = bookCurrency }: BankRow): boolean => {
     try {
       return parseMoney(amount, currency).minor > 0;
     } catch {
@@ -61,25 +64,27 @@ function checkAgainstBooks({ rows, unread, isOfMessages, closing }: UncheckedLis
     }
   };
   const isDay = ({ day }: BankRow): boolean => writtenDay(day)?.day === day;
-  const right: PlacedRow[] = [];
-  const wrong: Unread[] = [];
+  const validRows: PlacedRow[] = [];
+  const invalidRows: Unread[] = [];
   for (const row of rows) {
     const reason = !isDay(row) ? 'NO_DAY' : !isAmount(row) ? 'NO_AMOUNT' : undefined;
-    if (reason) wrong.push({ row: row.row, text: `${row.day} ${row.text} ${row.amount}`, reason });
-    else right.push(row);
+    if (reason) invalidRows.push({ row: row.row, text: `${row.day} ${row.text} ${row.amount}`, reason });
+    else validRows.push(row);
   }
   return {
-    ...(closing && isUsable(closing, own) && { closing: { day: closing.day, amount: closing.amount } }),
+    ...(closing && isUsable(closing, bookCurrency) && { closing: { day: closing.day, amount: closing.amount } }),
     ...ifSet({ isOfMessages }),
-    rows: right.map(({ currency, row: _, ...row }) => (currency && currency !== own ? { ...row, currency } : row)),
-    unread: sortBy([...unread, ...wrong], ['row']),
+    rows: validRows.map(({ currency, row: _, ...row }) =>
+      currency && currency !== bookCurrency ? { ...row, currency } : row,
+    ),
+    unread: sortBy([...unread, ...invalidRows], ['row']),
   };
 }
 
 /** Whether a balance has a real day, and an amount in the currency of the books. */
-function isUsable({ day, amount, currency }: NonNullable<UncheckedList['closing']>, own: string): boolean {
+function isUsable({ day, amount, currency }: NonNullable<UncheckedList['closing']>, bookCurrency: string): boolean {
   try {
-    return parseMoney(amount, currency || own).currency === own && writtenDay(day)?.day === day;
+    return parseMoney(amount, currency || bookCurrency).currency === bookCurrency && writtenDay(day)?.day === day;
   } catch {
     return false;
   }

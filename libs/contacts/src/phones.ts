@@ -38,14 +38,14 @@ export function phonesIn(text: string, country?: CountryCode): PhonesRead {
   // A spreadsheet drops a leading zero. In some countries, it is part of the number.
   const withZero = /^[1-9]\d{6,10}$/.test(text.trim()) ? [`0${text.trim()}`] : [];
   for (const reading of [separatedText, separatedText.replaceAll('-', ' / '), ...withZero]) {
-    const { phones, rest } = read(reading, country);
+    const { phones, rest } = findPhones(reading, country);
     if (phones.length > 0 && !unreadNumber.test(rest)) return { phones };
   }
-  const { phones, rest } = read(separatedText, country);
+  const { phones, rest } = findPhones(separatedText, country);
   return { phones, fault: faultOf(rest, country) };
 }
 
-function read(text: string, country: CountryCode | undefined) {
+function findPhones(text: string, country: CountryCode | undefined) {
   const found = findPhoneNumbersInText(text, country);
   const rest = found.reduceRight((left, { startsAt, endsAt }) => left.slice(0, startsAt) + left.slice(endsAt), text);
   return { phones: uniq(found.map(({ number }) => number.number)), rest };

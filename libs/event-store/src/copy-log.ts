@@ -38,7 +38,7 @@ export async function copyLog({ from, to, target, onProgress }: LogCopy): Promis
     onProgress?.(through);
   }
   const sharedEvents = await sharedBeginning(from, target);
-  if (sharedEvents.next) throw new LogsDiffer(`the copy lacks ${named(sharedEvents.next)}`);
+  if (sharedEvents.next) throw new LogsDiffer(`the copy lacks ${describeEvent(sharedEvents.next)}`);
   return sharedEvents.count;
 }
 
@@ -64,7 +64,7 @@ async function sharedBeginning(from: EventFeed, target: EventFeed): Promise<Begi
   let [count, position] = [0, 0n];
   let original = await originals.next();
   for await (const copy of eventsOf(target)) {
-    if (original.done || !isCopy(copy, original.value)) throw await difference(from, target, copy, original.value);
+    if (original.done || !isCopy(copy, original.value)) throw await differenceError(from, target, copy, original.value);
     [count, position] = [count + 1, original.value.position];
     original = await originals.next();
   }
@@ -75,21 +75,23 @@ async function sharedBeginning(from: EventFeed, target: EventFeed): Promise<Begi
 const isCopy = (copy: SequencedEvent, original: SequencedEvent): boolean =>
   copy.sequence === original.sequence && leafBody(copy) === leafBody(original);
 
-async function difference(
+async function differenceError(
   from: EventFeed,
   target: EventFeed,
   copy: SequencedEvent,
   original: SequencedEvent | undefined,
 ): Promise<LogsDiffer> {
   const known = await associationsIn(from);
-  const strangers = [...(await associationsIn(target))].filter((association) => !known.has(association)).sort();
-  if (strangers.length > 0)
-    return new LogsDiffer(`the target has events of ${strangers.join(', ')}, and the source has none`);
-  if (!original) return new LogsDiffer(`the target goes on with ${named(copy)}`);
-  return new LogsDiffer(`the target has ${named(copy)} where ${named(original)} belongs`);
+  const unknownAssociations = [...(await associationsIn(target))]
+    .filter((association) => !known.has(association))
+    .sort();
+  if (unknownAssociations.length > 0)
+    return new LogsDiffer(`the target has events of ${unknownAssociations.join(', ')}, and the source has none`);
+  if (!original) return new LogsDiffer(`the target goes on with ${describeEvent(copy)}`);
+  return new LogsDiffer(`the target has ${describeEvent(copy)} where ${describeEvent(original)} belongs`);
 }
 
-const named = ({ association, sequence, stream }: SequencedEvent): string =>
+const describeEvent = ({ association, sequence, stream }: SequencedEvent): string =>
   `event ${sequence} of ${association} (${stream})`;
 
 async function associationsIn(feed: EventFeed): Promise<Set<AssociationId>> {

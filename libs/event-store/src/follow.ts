@@ -59,11 +59,11 @@ export async function* follow(
   }
 }
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
 /** Delivers the events that exist now, then ends. */
 export async function* upToHead(feed: EventFeed, after: Position): AsyncGenerator<FeedBatch> {
-  for await (const batch of feed.subscribe({ after, signal: never })) {
+  for await (const batch of feed.subscribe({ after, signal: neverAborted })) {
     yield batch;
     if (batch.caughtUp) return;
   }

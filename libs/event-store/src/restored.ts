@@ -22,15 +22,15 @@ export interface LogRevision {
 /**
  * The event that records in an association that the log was restored. Every association gets one: nobody knows which of
  * them lost events, and once the log's hash tree has grown to its old size again, the loss can't be seen in it.
- * @param last the time of the log's last event
+ * @param lastAt the time of the log's last event
  */
-export function restoredNotice({ association, revision }: LogRevision, log: LogIdentity, last: Instant): Append {
+export function restoredNotice({ association, revision }: LogRevision, log: LogIdentity, lastAt: Instant): Append {
   const stream = logStream(association);
   // No command caused this event, so it is recorded like a deadline that passed.
   const deadline = 'restored';
   const eventId = deadlineEventId(stream, deadline, String(log.restoreEpoch));
   // In a demonstration or a test, the time of the log is not the real time.
-  const at = log.clock === 'wall' ? latest(instant(Date.now()), last) : last;
+  const at = log.clock === 'wall' ? latest(instant(Date.now()), lastAt) : lastAt;
   const { type, version: schemaVersion } = LogRestored;
   const event: StoredEvent = {
     eventId,
@@ -64,15 +64,15 @@ export async function announceRestore(
   onProgress?: (position: Position) => void,
 ): Promise<void> {
   const revisions = new Map<AssociationId, number>();
-  let last: Instant | undefined;
+  let lastAt: Instant | undefined;
   for await (const { events, through } of upToHead(log, 0n)) {
     for (const { association, stream, revision, recordedAt } of events) {
       const known = revisions.get(association) ?? noStream;
       revisions.set(association, stream === logStream(association) ? revision : known);
-      last = latest(recordedAt, last ?? recordedAt);
+      lastAt = latest(recordedAt, lastAt ?? recordedAt);
     }
     onProgress?.(through);
   }
   for (const [association, revision] of revisions)
-    await log.append(restoredNotice({ association, revision }, log.identity, last!));
+    await log.append(restoredNotice({ association, revision }, log.identity, lastAt!));
 }

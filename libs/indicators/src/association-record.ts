@@ -56,7 +56,7 @@ export type AssociationRecord = Static<typeof associationRecordShape>;
 export interface Observed {
   readonly of: Measure;
   readonly at: Instant;
-  /** Whether it counts for k. */
+  /** Whether it is among the k of the ratio k / n, such as an invoice that was paid in time. */
   readonly counts: boolean;
   readonly members: Iterable<string>;
 }
@@ -91,7 +91,7 @@ export function yearRecord(
   stakes: readonly Stake[],
   [before, year]: readonly [Period, Period],
 ): Pick<AssociationRecord, 'returning' | 'growingStakes'> {
-  const [earlier, later] = [stakesIn(stakes, before), stakesIn(stakes, year)];
+  const [earlier, later] = [sumStakesByMember(stakes, before), sumStakesByMember(stakes, year)];
   const returning = [...fulfilled].filter((member) => later.has(member));
   const hasGrown = (member: string): boolean => later.get(member)! > (earlier.get(member) ?? 0);
   return {
@@ -100,7 +100,7 @@ export function yearRecord(
   };
 }
 
-function stakesIn(stakes: readonly Stake[], period: Period): Map<string, number> {
+function sumStakesByMember(stakes: readonly Stake[], period: Period): Map<string, number> {
   const sums = new Map<string, number>();
   for (const { member, at, minor } of stakes) if (isIn(at, period)) sums.set(member, (sums.get(member) ?? 0) + minor);
   return sums;

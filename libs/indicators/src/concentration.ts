@@ -20,6 +20,7 @@ export function concentration(amounts: readonly Decimal[]): Concentration {
   const shares = amounts.map((amount) => amount.div(total)).sort((a, b) => a.cmp(b));
   const hhi = shares.reduce((sum, share) => sum.plus(share.times(share)), new Decimal(0));
   const evenShare = new Decimal(1).div(n);
+  // With the shares in ascending order, Gini is Σ (2·rank − n − 1) · share / n. That saves comparing every pair.
   const rankedSum = shares.reduce((sum, share, i) => sum.plus(share.times(2 * (i + 1) - n - 1)), new Decimal(0));
   return {
     n,

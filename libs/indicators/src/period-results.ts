@@ -12,7 +12,7 @@ import { participantsIn } from './participation/participation-rate';
 import { hardShare, periodSavings, periodSavingsShape, SavingChanges } from './savings/period-savings';
 import { keptByKind, kindCountShape } from './reliability/record';
 import { keptOf } from './reliability/results';
-import { mergeStates, pieceOf } from './scope';
+import { mergeStates, actionKey } from './scope';
 
 const monthShape = named(
   'MonthResults',
@@ -82,7 +82,7 @@ interface Asked {
 /** Folds an association's facts, from the first one on, into the results of a period. */
 export class PeriodFold {
   private readonly savings = new SavingChanges();
-  // A fact copies only the state of one member's part in a joint action.
+  // Both are kept for each member's part in a joint action, so that a fact copies only a small state.
   private readonly involvements = new Map<string, ParticipationState>();
   private readonly obligations = new Map<string, Obligations>();
   /** The parts in which something happened within the period. */
@@ -93,10 +93,11 @@ export class PeriodFold {
   take(fact: Fact & { readonly recordedAt: Instant }): void {
     if (!('enterprise' in fact) || fact.recordedAt >= this.period.until) return;
     this.savings.take(fact);
-    const part = `${pieceOf(fact.action)}/${fact.enterprise}`;
+    const part = `${actionKey(fact.action)}/${fact.enterprise}`;
     if ('obligation' in fact) this.obligations.set(part, noteObligation(this.obligations.get(part) ?? {}, fact));
     const before = this.involvements.get(part) ?? {};
     const after = noteInvolvement(before, fact);
+    // `noteInvolvement` returns the same object for a fact that says nothing about taking part.
     if (after === before) return;
     this.involvements.set(part, after);
     if (fact.recordedAt >= this.period.from) this.active.add(part);
@@ -108,14 +109,14 @@ export class PeriodFold {
     const changes = this.savings.all.filter(({ recordedAt }) => recordedAt >= from);
     const involvements = mergeStates([...this.active].map((part) => this.involvements.get(part)!));
     const { funnel, declined, members: steps } = participation.view(involvements, asOf);
-    const stepsOf = indexBy(steps, 'enterpriseId');
+    const stepsByMember = indexBy(steps, 'enterpriseId');
     const participants = participantsIn(involvements, this.period);
-    // What was met ahead of a day that has not come yet counts now.
-    const countsAt = ({ dueAt }: Obligation): Instant => earliest(dueAt, asked.asOf);
+    // A commitment counts in the period of its due date. One that is due in the future counts now, if it was met.
+    const countingTime = ({ dueAt }: Obligation): Instant => earliest(dueAt, asked.asOf);
     const commitments = [...this.obligations.values()]
       .flatMap((part) => Object.values(part))
-      .filter((one) => countsAt(one) >= from && countsAt(one) < until);
-    const byMonth = groupBy(commitments, (one) => monthEnds.find((end) => countsAt(one) < end)!);
+      .filter((one) => countingTime(one) >= from && countingTime(one) < until);
+    const byMonth = groupBy(commitments, (one) => monthEnds.find((end) => countingTime(one) < end)!);
     return {
       months: monthEnds.map((endsAt) => ({
         endsAt,
@@ -127,7 +128,7 @@ export class PeriodFold {
       tookPart: ratio(participants.size, new Set([...members, ...participants]).size),
       inactive: members
         .filter((id) => !participants.has(id))
-        .map((enterpriseId) => stepsOf.get(enterpriseId) ?? { enterpriseId, invited: 0, responded: 0 }),
+        .map((enterpriseId) => stepsByMember.get(enterpriseId) ?? { enterpriseId, invited: 0, responded: 0 }),
       funnel,
       declined: orderBy(declined, ['count'], ['desc']),
       kept: keptOf(commitments, asOf),

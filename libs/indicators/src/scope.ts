@@ -1,8 +1,8 @@
 // Keys by which the states of figures are stored and combined.
 import type { ActionRef } from '@jointly/kernel';
 
-/** The beginning of a key: the joint action, or the part of it that a fact is about, such as one booking. */
-export const pieceOf = ({ id, part }: ActionRef): string => (part === undefined ? id : `${id}.${part}`);
+/** The key of a joint action, or of the part of it that a fact is about, such as one booking. */
+export const actionKey = ({ id, part }: ActionRef): string => (part === undefined ? id : `${id}.${part}`);
 
 /**
  * State by keys that begin with the joint action and the enterprise: "<action>/<enterprise>". So parts of it can be

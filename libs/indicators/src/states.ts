@@ -5,7 +5,7 @@ import { participation } from './participation/participation';
 import type { ParticipationState } from './participation/involvement';
 import { reliability, type ReliabilityRules, type ReliabilityState } from './reliability/reliability';
 import { savings, type SavingsState } from './savings/savings';
-import { mergeStates, pieceOf, type ByParty } from './scope';
+import { mergeStates, actionKey, type ByParty } from './scope';
 
 /** How a state is folded from facts, and combined from those of several parts. */
 export interface Fold<State> {
@@ -23,7 +23,7 @@ const mergeReliability = (states: readonly ReliabilityState[]): ReliabilityState
   return merged as ReliabilityState;
 };
 
-const byParty = <State extends ByParty<unknown>>(states: readonly State[]): State => mergeStates(states) as State;
+const mergeByParty = <State extends ByParty<unknown>>(states: readonly State[]): State => mergeStates(states) as State;
 
 /**
  * The states that figures are computed from. Each is stored separately, so that a query for one figure reads only its
@@ -39,10 +39,10 @@ export interface IndicatorStates {
 export type FoldName = keyof IndicatorStates;
 
 export const folds: { readonly [Name in FoldName]: Fold<IndicatorStates[Name]> } = {
-  participation: { ...participation, merge: byParty },
-  savings: { ...savings, merge: byParty },
+  participation: { ...participation, merge: mergeByParty },
+  savings: { ...savings, merge: mergeByParty },
   reliability: { ...reliability, merge: mergeReliability },
-  memberships: { initial: {}, evolve: noteMembership, merge: byParty },
+  memberships: { initial: {}, evolve: noteMembership, merge: mergeByParty },
 };
 
 /**
@@ -52,7 +52,7 @@ export const folds: { readonly [Name in FoldName]: Fold<IndicatorStates[Name]> }
 export function foldFacts<State>({ initial, evolve, merge }: Fold<State>, facts: Iterable<Fact>): State {
   const parts = new Map<string, State>();
   for (const fact of facts) {
-    const part = `${pieceOf(fact.action)}/${'enterprise' in fact ? fact.enterprise : ''}`;
+    const part = `${actionKey(fact.action)}/${'enterprise' in fact ? fact.enterprise : ''}`;
     parts.set(part, evolve(parts.get(part) ?? initial, fact));
   }
   return merge([...parts.values()]);

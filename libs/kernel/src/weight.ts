@@ -18,5 +18,5 @@ export interface StateWeight {
 }
 
 /** Weighs the state of a stream again if the stream has grown by half since. Caches of states are bounded by it. */
-export const updatedWeight = (last: StateWeight | undefined, revision: number, state: unknown): StateWeight =>
-  last && revision < last.revision * 1.5 ? last : { bytes: perObject + weightOf(state), revision };
+export const updatedWeight = (previous: StateWeight | undefined, revision: number, state: unknown): StateWeight =>
+  previous && revision < previous.revision * 1.5 ? previous : { bytes: perObject + weightOf(state), revision };

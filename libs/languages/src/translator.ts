@@ -57,20 +57,21 @@ export function translatorFor(tag: string | null | undefined): Translate {
 }
 
 function translator(language: string): Translate {
-  const own = language === 'en' ? english() : new Messages(language, textsOf(language));
-  const format = (key: string, values?: object) => own.tryFormat(key, values) ?? english().format(key, values);
+  const ownMessages = language === 'en' ? english() : new Messages(language, textsOf(language));
+  const format = (key: string, values?: object) => ownMessages.tryFormat(key, values) ?? english().format(key, values);
   const t = (key: string, values?: Values) => format(key, values) as string;
   return Object.assign((key: Key, values?: Values) => t(key, values), {
     language,
-    languageName: own.text('language.name') ?? new Intl.DisplayNames(language, { type: 'language' }).of(language)!,
-    locale: own.locale,
-    direction: directionOf(own.locale),
+    languageName:
+      ownMessages.text('language.name') ?? new Intl.DisplayNames(language, { type: 'language' }).of(language)!,
+    locale: ownMessages.locale,
+    direction: directionOf(ownMessages.locale),
     rich: format as Translate['rich'],
     optional: t,
     labels: (prefix: string, names: readonly string[]) =>
       Object.fromEntries(names.map((name) => [name, t(`${prefix}.${name}`)])) as never,
-    refusal: (refusal: Refusal) => sentenceOf(refusal, own),
-    refusalOfApi: (refusal: Refusal) => translationOf(refusal, own) ?? refusal.message,
+    refusal: (refusal: Refusal) => sentenceOf(refusal, ownMessages),
+    refusalOfApi: (refusal: Refusal) => translationOf(refusal, ownMessages) ?? refusal.message,
   });
 }
 
@@ -78,12 +79,17 @@ function translator(language: string): Translate {
  * `formError.CODE` is what pages say where the API's sentence names its fields, or where the API was not asked.
  * `refusal.CODE` translates the API's sentence, so it is not used in English.
  */
-function sentenceOf(refusal: Refusal, own: Messages): string {
+function sentenceOf(refusal: Refusal, ownMessages: Messages): string {
   const onPages = (messages: Messages) => messages.tryFormat(`formError.${refusal.code}`, valuesOf(refusal));
-  return (onPages(own) ?? translationOf(refusal, own) ?? onPages(english()) ?? refusal.message) as string;
+  return (onPages(ownMessages) ??
+    translationOf(refusal, ownMessages) ??
+    onPages(english()) ??
+    refusal.message) as string;
 }
 
-const translationOf = (refusal: Refusal, own: Messages) =>
-  own === english() ? undefined : (own.tryFormat(`refusal.${refusal.code}`, valuesOf(refusal)) as string | undefined);
+const translationOf = (refusal: Refusal, ownMessages: Messages) =>
+  ownMessages === english()
+    ? undefined
+    : (ownMessages.tryFormat(`refusal.${refusal.code}`, valuesOf(refusal)) as string | undefined);
 
 const valuesOf = ({ values = [] }: Refusal) => Object.fromEntries(values.map(({ name, text }) => [name, text]));

@@ -8,7 +8,7 @@ export interface Span {
 }
 
 /** The largest power of two below `count`. RFC 6962 splits a list of `count` leaves there. */
-const half = (count: number): number => 2 ** Math.floor(Math.log2(count - 1));
+const splitPoint = (count: number): number => 2 ** Math.floor(Math.log2(count - 1));
 
 /**
  * The subtrees whose roots prove that the leaf at `index` is in the tree of `size` leaves, from its sibling upwards
@@ -47,7 +47,7 @@ function descend(size: number, goesLeft: (middle: number) => boolean, isThere: (
   const skipped: Span[] = [];
   let reached: Span = { from: 0, to: size };
   while (reached.to - reached.from > 1 && !isThere(reached)) {
-    const middle = reached.from + half(reached.to - reached.from);
+    const middle = reached.from + splitPoint(reached.to - reached.from);
     const [left, right] = [
       { ...reached, to: middle },
       { ...reached, from: middle },
@@ -86,12 +86,12 @@ export function isConsistent(earlier: Tree, later: Tree, proof: readonly Uint8Ar
   // If the earlier tree is complete, both computations start from its root. Otherwise they start from its last subtree,
   // whose root is the first hash of the proof.
   const startsFromProof = spans[0]?.to === earlier.size;
-  let before = startsFromProof ? proof[0]! : earlier.root;
-  let after = before;
+  let earlierRoot = startsFromProof ? proof[0]! : earlier.root;
+  let laterRoot = earlierRoot;
   for (let at = startsFromProof ? 1 : 0; at < spans.length; at++) {
     const isShared = spans[at]!.to <= earlier.size;
-    if (isShared) before = hashNode(proof[at]!, before);
-    after = isShared ? hashNode(proof[at]!, after) : hashNode(after, proof[at]!);
+    if (isShared) earlierRoot = hashNode(proof[at]!, earlierRoot);
+    laterRoot = isShared ? hashNode(proof[at]!, laterRoot) : hashNode(laterRoot, proof[at]!);
   }
-  return Buffer.from(before).equals(earlier.root) && Buffer.from(after).equals(later.root);
+  return Buffer.from(earlierRoot).equals(earlier.root) && Buffer.from(laterRoot).equals(later.root);
 }

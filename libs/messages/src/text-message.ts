@@ -30,19 +30,20 @@ const withoutAccent = (letter: string): string =>
  * characters to 70. A text that has one anyway, as in Amharic, stays as it is.
  */
 export function inGsm(text: string): string {
-  const plain = plainSigns.reduce((so, [signs, by]) => so.replace(signs, by), text.normalize());
+  const plain = plainSigns.reduce((done, [signs, plainSign]) => done.replace(signs, plainSign), text.normalize());
   const converted = Array.from(plain, withoutAccent).join('');
   return isGsm(converted) ? converted : text;
 }
 
 /** The number of segments that an operator charges for. */
 export function segmentsOf(text: string): number {
-  const [alone, joined] = isGsm(text) ? [160, 153] : [70, 67];
-  const sizes = Array.from(text, (one) => (alone === 160 && extended.has(one) ? 2 : one.length));
-  if (sum(sizes) <= alone) return 1;
+  const [singleLimit, limitPerPart] = isGsm(text) ? [160, 153] : [70, 67];
+  const sizes = Array.from(text, (one) => (singleLimit === 160 && extended.has(one) ? 2 : one.length));
+  if (sum(sizes) <= singleLimit) return 1;
   // A character that takes the room of two is never split between segments.
   let [segments, used] = [1, 0];
-  for (const size of sizes) [segments, used] = used + size > joined ? [segments + 1, size] : [segments, used + size];
+  for (const size of sizes)
+    [segments, used] = used + size > limitPerPart ? [segments + 1, size] : [segments, used + size];
   return segments;
 }
 
@@ -53,12 +54,13 @@ const mostSegments = 2;
  * @param end what follows each wording and is never cut, such as a link
  */
 export function textMessage(wordings: readonly string[], end = ''): string {
-  const whole = (words: string): string => inGsm(words + end);
+  const withEnd = (words: string): string => inGsm(words + end);
   const fits = (text: string): boolean => segmentsOf(text) <= mostSegments;
+  // Two segments hold 306 characters at most.
   const letters = Array.from(wordings.at(-1)!).slice(0, 306);
   const cut = (): string => {
-    while (letters.length > 1 && !fits(whole(`${letters.join('')}...`))) letters.pop();
-    return whole(`${letters.join('')}...`);
+    while (letters.length > 1 && !fits(withEnd(`${letters.join('')}...`))) letters.pop();
+    return withEnd(`${letters.join('')}...`);
   };
-  return wordings.map(whole).find(fits) ?? cut();
+  return wordings.map(withEnd).find(fits) ?? cut();
 }

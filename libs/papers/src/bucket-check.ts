@@ -36,7 +36,10 @@ async function chooseEtags(client: BucketClient, name: string, current: Answer):
   throw client.refusal('it refuses If-Match with the right ETag, so that no file could be changed');
 }
 
-/** The content tells, not the status: a write that is sent again after a lost answer is refused although it worked. */
+/**
+ * Tries a write with these headers, and reads the object to see whether it worked. The status can't tell: a write that
+ * is sent again after a lost answer is refused although it worked.
+ */
 async function isWritten(client: BucketClient, name: string, headers: Record<string, string>): Promise<boolean> {
   const body = Buffer.from(randomUUID());
   await client.ask('PUT', name, { body, headers, expected: conflicts });

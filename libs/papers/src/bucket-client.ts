@@ -40,7 +40,7 @@ export const conflicts = [409, 412];
 const mostTries = 5;
 
 /** 501 says that the store lacks a feature, so asking again won't help. */
-const isPassing = (status: number): boolean =>
+const isTransientStatus = (status: number): boolean =>
   status === dropped || status === 429 || (status >= 500 && status !== 501);
 
 /** Waits longer after each try, up to a second. The time is random, so that servers don't meet again. */
@@ -90,10 +90,10 @@ export class BucketClient {
    */
   async ask(method: string, name: string, options: Options = {}): Promise<Answer> {
     // `fetch` has a time limit too, but it can lose it when Node.js cleans its memory.
-    const late = sleep(this.patience, undefined, { ref: false }).then(() =>
+    const timeout = sleep(this.patience, undefined, { ref: false }).then(() =>
       Promise.reject(new Error('It is too late.')),
     );
-    const answer = await Promise.race([this.insist(method, name, options), late]).catch((error: unknown) => {
+    const answer = await Promise.race([this.insist(method, name, options), timeout]).catch((error: unknown) => {
       this.fault = 'the store does not answer';
       throw new BucketUnreachable(error);
     });
@@ -103,7 +103,7 @@ export class BucketClient {
     if (ok || options.expected?.includes(status)) return answer;
     const why = [`it answered ${method} with ${status}`, ...(/(?<=<Code>)\w+/.exec(bytes.toString()) ?? [])].join(' ');
     this.fault = why;
-    throw isPassing(status) ? new BucketUnreachable(why) : this.refusal(why);
+    throw isTransientStatus(status) ? new BucketUnreachable(why) : this.refusal(why);
   }
 
   private async insist(method: string, name: string, { body, headers = {}, expected = [] }: Options): Promise<Answer> {
@@ -115,7 +115,7 @@ export class BucketClient {
         if (isLast || signal.aborted) throw error;
         return { ok: false, status: dropped, headers: new Headers(), bytes: Buffer.alloc(0) };
       });
-      if (isLast || !isPassing(answer.status) || expected.includes(answer.status)) return answer;
+      if (isLast || !isTransientStatus(answer.status) || expected.includes(answer.status)) return answer;
       await pauseAfter(tries);
     }
   }

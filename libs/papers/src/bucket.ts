@@ -13,7 +13,7 @@ const keptIds = 100;
 const randomIds = (count: number): string => randomBytes(6 * count).toString('base64url');
 
 /** A new object gets a full list, so that the list does not show how often a sealed bid was changed. */
-function withId(id: string, { headers }: Answer): string {
+function prependChangeId(id: string, { headers }: Answer): string {
   const earlier = headers.get(lastChanges) ?? randomIds(keptIds);
   return id + earlier.slice(0, -id.length);
 }
@@ -96,6 +96,7 @@ export class Bucket implements SharedFiles {
       await pauseAfter(tries);
       const before = found;
       found = await this.get(name);
+      // The write worked, and only its answer was lost.
       if (found.headers.get(lastChanges)?.includes(id)) return;
       if (performance.now() > end) {
         this.client.fault = `a file could not be changed in ${tries} tries`;
@@ -109,7 +110,7 @@ export class Bucket implements SharedFiles {
   private async put(name: string, found: Answer, body: Buffer, id: string): Promise<boolean> {
     // A bucket with versioning would keep the same bytes once more.
     if (found.ok && found.bytes.equals(body)) return true;
-    const headers = { ...this.client.ifStill(found), [lastChanges]: withId(id, found) };
+    const headers = { ...this.client.ifStill(found), [lastChanges]: prependChangeId(id, found) };
     // MinIO drops connections when writes conflict. So the file is read before a dropped write is sent again.
     const expected = [...conflicts, dropped, ...(found.ok ? [404] : [])];
     return (await this.client.ask('PUT', this.prefix + name, { body, headers, expected })).ok;

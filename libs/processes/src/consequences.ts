@@ -16,7 +16,7 @@ type Execute = (request: CommandRequest) => Promise<Outcome>;
  */
 export class Consequences {
   /** The log position of the last consequence, by correlation id. */
-  private readonly last = new LRUCache<string, Position>({ max: 10_000 });
+  private readonly lastPositions = new LRUCache<string, Position>({ max: 10_000 });
 
   constructor(
     private readonly managers: readonly ProcessManager[],
@@ -44,7 +44,7 @@ export class Consequences {
     if (!hasConsequences && !repeated) return outcome;
     const correlationId = events.at(-1)?.metadata.correlationId ?? (await this.firstCorrelationId(outcome));
     // The end moves on with every consequence, since consequences can have consequences too.
-    const end = (): Position => latest(position, this.last.get(correlationId));
+    const end = (): Position => latest(position, this.lastPositions.get(correlationId));
     await reached(end, patience);
     return { ...outcome, position: end() };
   }
@@ -59,7 +59,7 @@ export class Consequences {
   private async carryOut(request: CommandRequest): Promise<Outcome> {
     const outcome = await this.execute(request);
     const correlationId = request.correlationId!;
-    this.last.set(correlationId, latest(outcome.position, this.last.get(correlationId)));
+    this.lastPositions.set(correlationId, latest(outcome.position, this.lastPositions.get(correlationId)));
     return outcome;
   }
 }

@@ -24,7 +24,7 @@ export interface ProcessStatus extends Omit<Status, 'state'> {
 export class Follower {
   /** The position up to which everything is done. */
   position: Position = 0n;
-  private last: SequencedEvent | undefined;
+  private lastHandled: SequencedEvent | undefined;
   private readonly parking: Parking;
   /**
    * Whether all parked events were tried again since this process last caught up with the log. After that, they are
@@ -76,10 +76,10 @@ export class Follower {
       for (const events of groupsOfCommands(newEvents.filter((event) => !this.isIgnored(event)))) {
         if (signal.aborted) break;
         await Promise.all(events.map((event) => this.handle(event, signal)));
-        this.last = events.at(-1)!;
-        this.position = this.last.position;
+        this.lastHandled = events.at(-1)!;
+        this.position = this.lastHandled.position;
       }
-      if (!signal.aborted) this.last = newEvents.at(-1) ?? this.last;
+      if (!signal.aborted) this.lastHandled = newEvents.at(-1) ?? this.lastHandled;
       if (this.process.flush) await this.retryUntilDone(() => this.process.flush!(), signal);
     } catch (error) {
       // A process that is stopped in the middle of a batch has no checkpoint after it, and repeats it at the next
@@ -89,8 +89,8 @@ export class Follower {
   }
 
   saveCheckpoint(): void {
-    if (!this.last) return;
-    const { position, eventId } = this.last;
+    if (!this.lastHandled) return;
+    const { position, eventId } = this.lastHandled;
     const { logId, restoreEpoch } = this.feed.identity;
     this.database.saveCheckpoint(this.process.name, { logId, restoreEpoch, position, eventId });
   }
@@ -139,8 +139,8 @@ export class Follower {
     this.retried &&= caughtUp;
     if (!caughtUp) return;
     const changed = new Set(events.map(({ association }) => association));
-    const isToTry = ([first]: readonly Parked[]): boolean => !this.retried || changed.has(first!.event.association);
-    for (const stream of this.parking.all.filter(isToTry))
+    const shouldRetry = ([first]: readonly Parked[]): boolean => !this.retried || changed.has(first!.event.association);
+    for (const stream of this.parking.all.filter(shouldRetry))
       for (const parked of stream) {
         if (await this.handleOnce(parked.event, signal)) break;
         await this.retryUntilDone(() => this.parking.release(parked), signal);

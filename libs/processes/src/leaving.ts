@@ -13,7 +13,10 @@ export const isLeaving = ({ type }: RecordedEvent): boolean => type === 'Members
 export function leaving(database: ProcessDatabase, dispatch: (request: CommandRequest) => Promise<Outcome>): Process {
   /** Commands that are not on disk yet, each with its enterprise. */
   const noted = new Map<string, string>();
-  /** A member's command that was decided while it left can be recorded after its leaving. */
+  /**
+   * The enterprises that have left. A member's command that was decided just before its leaving can be recorded after
+   * it. The joint action is then told at once.
+   */
   const leavers = new Set<string>();
   const flush = (): void => {
     database.noteOnLeaving(noted);

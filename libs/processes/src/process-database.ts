@@ -63,9 +63,9 @@ interface CheckpointRow {
  */
 export class ProcessDatabase {
   private readonly db: Database.Database;
-  private readonly load: Database.Statement<[string], CheckpointRow>;
-  private readonly save: Database.Statement<[string, string, number, string, EventId]>;
-  private readonly earliest: Database.Statement<[string, string, string], Timer>;
+  private readonly selectCheckpoint: Database.Statement<[string], CheckpointRow>;
+  private readonly upsertCheckpoint: Database.Statement<[string, string, number, string, EventId]>;
+  private readonly selectNextTimer: Database.Statement<[string, string, string], Timer>;
 
   /** Replaces the timers of these streams by their next one. Later timers follow from the state at that time. */
   readonly replaceTimers: (next: NextByStream) => void;
@@ -77,16 +77,16 @@ export class ProcessDatabase {
       db.pragma('synchronous = NORMAL');
       return db.exec(schema);
     });
-    this.load = this.db.prepare('SELECT * FROM checkpoints WHERE process = ?');
-    this.save = this.db.prepare('INSERT OR REPLACE INTO checkpoints VALUES (?, ?, ?, ?, ?)');
-    this.earliest = this.db.prepare(
+    this.selectCheckpoint = this.db.prepare('SELECT * FROM checkpoints WHERE process = ?');
+    this.upsertCheckpoint = this.db.prepare('INSERT OR REPLACE INTO checkpoints VALUES (?, ?, ?, ?, ?)');
+    this.selectNextTimer = this.db.prepare(
       'SELECT * FROM timers WHERE (due, stream, name) > (?, ?, ?) ORDER BY due, stream, name LIMIT 1',
     );
-    this.replaceTimers = this.replacement();
+    this.replaceTimers = this.prepareReplaceTimers();
   }
 
   checkpoint(process: string): Checkpoint | undefined {
-    const row = this.load.get(process);
+    const row = this.selectCheckpoint.get(process);
     return (
       row && {
         logId: row.log_id,
@@ -98,7 +98,7 @@ export class ProcessDatabase {
   }
 
   saveCheckpoint(process: string, { logId, restoreEpoch, position, eventId }: Checkpoint): void {
-    this.save.run(process, logId, restoreEpoch, position.toString(), eventId);
+    this.upsertCheckpoint.run(process, logId, restoreEpoch, position.toString(), eventId);
   }
 
   /** Writes several rows at once. A transaction takes ten times as long as a row. */
@@ -140,14 +140,16 @@ export class ProcessDatabase {
   /** The timer that is due first, or the next one after `previous`. */
   nextTimer(previous?: Timer): Timer | undefined {
     // Every timer sorts after empty texts.
-    return previous ? this.earliest.get(previous.due, previous.stream, previous.name) : this.earliest.get('', '', '');
+    return previous
+      ? this.selectNextTimer.get(previous.due, previous.stream, previous.name)
+      : this.selectNextTimer.get('', '', '');
   }
 
   close(): void {
     this.db.close();
   }
 
-  private replacement(): (next: NextByStream) => void {
+  private prepareReplaceTimers(): (next: NextByStream) => void {
     // A timer that stays the same is not written again, as after most events of a stream.
     const clearOthers = this.db.prepare<[StreamId, string | null, string | null]>(
       'DELETE FROM timers WHERE stream = ? AND (name IS NOT ? OR due IS NOT ?)',

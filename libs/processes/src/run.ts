@@ -49,8 +49,8 @@ export async function startProcesses(options: ProcessesOptions): Promise<Running
   const followOnce = async (): Promise<void> => {
     await begin;
     const positions = activeFollowers().map(({ position }) => position);
-    const first = positions.reduce((a, b) => (a < b ? a : b), await feed.head());
-    for await (const batch of feed.subscribe({ after: first, signal: stopping.signal, batchSize })) {
+    const lowestPosition = positions.reduce((a, b) => (a < b ? a : b), await feed.head());
+    for await (const batch of feed.subscribe({ after: lowestPosition, signal: stopping.signal, batchSize })) {
       for (const follower of activeFollowers()) {
         await follower.apply(batch, stopping.signal);
         // Reading and handling may both finish without waiting. Without this pause, no request would be answered until

@@ -63,8 +63,8 @@ export class Reader<Model extends ReadModel> {
     rest?: RawBuilder<unknown>,
   ): Promise<Document<Model, Name>[]> {
     const { text, parameters } = this.conditions(columns);
-    const more = rest?.compile(this.database) ?? { sql: '', parameters: [] };
-    return this.documents(table, `${text} ${more.sql}`, [...parameters, ...more.parameters]);
+    const compiledRest = rest?.compile(this.database) ?? { sql: '', parameters: [] };
+    return this.documents(table, `${text} ${compiledRest.sql}`, [...parameters, ...compiledRest.parameters]);
   }
 
   /** Searches the text of each document for an id, so this is for small tables. */
@@ -102,7 +102,7 @@ export class Reader<Model extends ReadModel> {
   /** Begins any other query, on the association's rows whose columns have these values. */
   from<Name extends Table<Model>>(table: Name, columns: Columns = {}): Select<Model, Name> {
     const { text, parameters } = this.conditions(columns);
-    // These are the two arguments that a template would pass.
+    // `sql` is called as a tagged template would call it: with the texts between the parameters, and the parameters.
     return this.wholeTable(table).where(
       sql<boolean>(text.split('?') as unknown as TemplateStringsArray, ...parameters),
     );

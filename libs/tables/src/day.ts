@@ -21,7 +21,7 @@ type MonthNames = readonly (readonly [name: string, month: number])[];
 const namesByLanguage = new Map<string, MonthNames>();
 
 /** The names of the months as they stand in a date. In some languages, they have another ending there. */
-function monthsIn(language: string): MonthNames {
+function getMonthNames(language: string): MonthNames {
   if (!namesByLanguage.has(language)) {
     const format = new Intl.DateTimeFormat(language, {
       day: 'numeric',
@@ -33,7 +33,7 @@ function monthsIn(language: string): MonthNames {
       format.formatToParts(Date.UTC(2027, month)).find(({ type }) => type === 'month')!.value;
     namesByLanguage.set(
       language,
-      Array.from({ length: 12 }, (_, month) => [folded(nameOf(month)), month + 1]),
+      Array.from({ length: 12 }, (_, month) => [plainLetters(nameOf(month)), month + 1]),
     );
   }
   return namesByLanguage.get(language)!;
@@ -41,7 +41,7 @@ function monthsIn(language: string): MonthNames {
 
 /** The months of the usual languages and of the writer's. "setiembre" is usual in Spanish, beside "septiembre". */
 const monthNames = (language: Language): MonthNames => [
-  ...[...languages, ...(language ? [language] : [])].flatMap(monthsIn),
+  ...[...languages, ...(language ? [language] : [])].flatMap(getMonthNames),
   ['setiembre', 9],
 ];
 
@@ -51,7 +51,7 @@ const weekdays = new Set(
   languages.flatMap((language) =>
     (['long', 'short'] as const).flatMap((weekday) => {
       const format = new Intl.DateTimeFormat(language, { weekday, timeZone: 'UTC' });
-      return Array.from({ length: 7 }, (_, day) => folded(format.format(Date.UTC(2027, 0, day + 1))));
+      return Array.from({ length: 7 }, (_, day) => plainLetters(format.format(Date.UTC(2027, 0, day + 1))));
     }),
   ),
 );
@@ -71,7 +71,7 @@ export function writtenDay(text: string, language?: Language): WrittenDay | unde
   // The year first: "2027-01-18", "2027/1/18" or "20270118". The mark between the numbers is left out of the result.
   const [, year, month, day] =
     /^(?!\d{5,7}$)(\d{4})([-/.]?)(\d{1,2})\2(\d{1,2})$/.exec(plain)?.filter((_, at) => at !== 2) ?? [];
-  if (year) return clearDay(dayOf(year, month!, day!));
+  if (year) return clearDay(toIsoDay(year, month!, day!));
   const numbers = /^(\d{1,2})\s?([-/. ])\s?(\d{1,2})\s?\2\s?(\d{4}|\d{2})$/.exec(plain);
   return numbers ? inEitherOrder(numbers) : withMonthName(plain, monthNames(language));
 }
@@ -80,9 +80,10 @@ const clearDay = (day: string | undefined): WrittenDay | undefined => (day === u
 
 /** Reads three numbers. With dots between them, the day always comes first. */
 function inEitherOrder([, first, mark, second, year]: readonly string[]): WrittenDay | undefined {
-  const day = dayOf(year!, second!, first!);
-  const monthFirst = dayOf(year!, first!, second!);
-  const yearFirst = year!.length === 2 && Number(first) > 19 ? dayOf(first!, second!, year!) : undefined;
+  const day = toIsoDay(year!, second!, first!);
+  const monthFirst = toIsoDay(year!, first!, second!);
+  // The first number is tried as a year only from 2020 on.
+  const yearFirst = year!.length === 2 && Number(first) > 19 ? toIsoDay(first!, second!, year!) : undefined;
   if (day && yearFirst && yearFirst !== day) return { day, yearFirst, order: 'DAY_FIRST' };
   if (mark === '.' || day === monthFirst) return clearDay(day);
   if (day && monthFirst) return { day, monthFirst };
@@ -93,23 +94,23 @@ function inEitherOrder([, first, mark, second, year]: readonly string[]): Writte
 function withMonthName(text: string, names: MonthNames): WrittenDay | undefined {
   const parts = text.match(/\p{L}[\p{L}\p{M}]*|\d+/gu) ?? [];
   const [first, second, more] = parts.filter((part) => /\d/.test(part));
-  const words = parts.filter((part) => /\p{L}/u.test(part)).map(folded);
-  const month = monthIn(words, names);
+  const words = parts.filter((part) => /\p{L}/u.test(part)).map(plainLetters);
+  const month = findMonthInWords(words, names);
   if (!first || !second || more || !month) return undefined;
   const [year, day] = first.length === 4 ? [first, second] : [second, first];
-  return clearDay(dayOf(year, `${month}`, day));
+  return clearDay(toIsoDay(year, `${month}`, day));
 }
 
 /** "mar" can be March or Tuesday (mardi, martes). It is a weekday if another word is the month. */
-function monthIn(words: readonly string[], names: MonthNames): number | undefined {
-  const months = words.filter((word) => monthOf(word, names));
+function findMonthInWords(words: readonly string[], names: MonthNames): number | undefined {
+  const months = words.filter((word) => findMonthByName(word, names));
   const [month, more] = months.length > 1 ? months.filter((word) => !weekdays.has(word)) : months;
   const isDay = words.every((word) => months.includes(word) || fillers.has(word) || weekdays.has(word));
-  return month && !more && isDay ? monthOf(month, names) : undefined;
+  return month && !more && isDay ? findMonthByName(month, names) : undefined;
 }
 
 /** Finds a month by its name or by its first letters, at least three: "janv", "sept", "dic". */
-function monthOf(word: string, names: MonthNames): number | undefined {
+function findMonthByName(word: string, names: MonthNames): number | undefined {
   const found = new Set(
     names.filter(([name]) => name === word || (word.length > 2 && name.startsWith(word))).map(([, month]) => month),
   );
@@ -117,7 +118,7 @@ function monthOf(word: string, names: MonthNames): number | undefined {
 }
 
 /** The day as "2027-01-18", if the calendar has it. A year of two digits is one from 2000 on. */
-function dayOf(year: string, month: string, day: string): string | undefined {
+function toIsoDay(year: string, month: string, day: string): string | undefined {
   if (year.length !== 2 && !/^(19|20|21)\d\d$/.test(year)) return undefined;
   const text = `${year.padStart(4, '20')}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
   const moment = new Date(`${text}T00:00:00Z`);
@@ -125,7 +126,7 @@ function dayOf(year: string, month: string, day: string): string | undefined {
 }
 
 /** The letters of a text, without accents and in lower case. */
-function folded(text: string): string {
+function plainLetters(text: string): string {
   return text
     .normalize('NFD')
     .replace(/[^\p{L}]/gu, '')

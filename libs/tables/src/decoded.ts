@@ -3,7 +3,7 @@ const windows1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“
 
 /** The text of a file in UTF-8 or UTF-16, with or without a byte-order mark, or else in a Windows code page. */
 export function decodeText(bytes: Uint8Array): string {
-  const utf16Encoding = utf16(bytes);
+  const utf16Encoding = detectUtf16(bytes);
   if (utf16Encoding) return new TextDecoder(utf16Encoding).decode(bytes);
   const text = new TextDecoder('utf-8').decode(bytes);
   if (!text.includes('\uFFFD')) return text;
@@ -30,12 +30,12 @@ const count = (text: string, characters: RegExp): number => text.match(character
  * UTF-16 without a mark is recognised by its zeros, since Latin text has one in every second byte. A fifth of all bytes
  * is enough, since there may be other letters too.
  */
-function utf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';
   const start = bytes.subarray(0, 1_000);
-  const zeros = [0, 1].map((odd) => start.filter((byte, index) => byte === 0 && index % 2 === odd).length);
-  if (zeros[1]! * 5 > start.length) return 'utf-16le';
-  return zeros[0]! * 5 > start.length ? 'utf-16be' : undefined;
+  const zerosAtEvenAndOdd = [0, 1].map((odd) => start.filter((byte, index) => byte === 0 && index % 2 === odd).length);
+  if (zerosAtEvenAndOdd[1]! * 5 > start.length) return 'utf-16le';
+  return zerosAtEvenAndOdd[0]! * 5 > start.length ? 'utf-16be' : undefined;
 }

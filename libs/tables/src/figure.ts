@@ -38,7 +38,7 @@ export function writtenFigure(text: string): WrittenFigure | undefined {
   const found = /^([^\d]*)(\d(?:[\d.,\s'’`´]*\d)?)([^\d]*)$/u.exec(plain);
   if (!found) return undefined;
   const [, before = '', body = '', behind = ''] = found;
-  const values = valuesOf(body);
+  const values = possibleValues(body);
   if (values.length === 0) return undefined;
   const isBracketed = before.includes('(') && behind.includes(')');
   const beside = `${before} ${behind}`;
@@ -51,17 +51,18 @@ export function writtenFigure(text: string): WrittenFigure | undefined {
 }
 
 /** A mark that occurs twice separates groups. Of two different marks, the last is the decimal one. */
-function valuesOf(body: string): FigureValue[] {
+function possibleValues(body: string): FigureValue[] {
   const marks = [...body.replace(/\d/g, '')].map((mark) => (blank.test(mark) ? ' ' : mark));
   const parts = body.split(/\D/);
-  const [last, earlier] = [marks.at(-1), marks.slice(0, -1)];
-  if (!last) return [{ value: trimmed(body) }];
+  const [lastMark, earlierMarks] = [marks.at(-1), marks.slice(0, -1)];
+  if (!lastMark) return [{ value: trimmed(body) }];
   const grouping = marks[0] === ' ' ? {} : { groupedBy: marks[0] as '.' | ',' };
   const values: FigureValue[] = [];
   if (isGrouped(parts, marks)) values.push({ value: trimmed(parts.join('')), ...grouping });
-  if (last === ' ' || earlier.includes(last) || !isGrouped(parts.slice(0, -1), earlier)) return values;
+  if (lastMark === ' ' || earlierMarks.includes(lastMark) || !isGrouped(parts.slice(0, -1), earlierMarks))
+    return values;
   const value = trimmed(`${parts.slice(0, -1).join('')}.${parts.at(-1)}`);
-  return [...values, { value, mark: last as '.' | ',', ...(earlier.length > 0 && grouping) }];
+  return [...values, { value, mark: lastMark as '.' | ',', ...(earlierMarks.length > 0 && grouping) }];
 }
 
 /** Groups of three digits, or Indian ones: "1,25,000". Nothing is grouped after a zero or after four digits. */

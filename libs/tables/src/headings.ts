@@ -26,14 +26,14 @@ interface Name<Column> {
   readonly words: string;
 }
 
-const namesIn = (headings: Headings<string>): Name<string>[] =>
+const listNames = (headings: Headings<string>): Name<string>[] =>
   Object.entries(headings).flatMap(([column, names]) => names.map((name) => ({ column, words: wordsOf(name) })));
 
-/** A cache of `namesIn`, since many rows are compared with the same headings. */
+/** A cache of `listNames`, since many rows are compared with the same headings. */
 const knownNames = new WeakMap<object, readonly Name<string>[]>();
 
-function namesOf<Column extends string>(headings: Headings<Column>): readonly Name<Column>[] {
-  if (!knownNames.has(headings)) knownNames.set(headings, namesIn(headings));
+function cachedNames<Column extends string>(headings: Headings<Column>): readonly Name<Column>[] {
+  if (!knownNames.has(headings)) knownNames.set(headings, listNames(headings));
   return knownNames.get(headings) as readonly Name<Column>[];
 }
 
@@ -45,17 +45,21 @@ export function findTable<Column extends string>(
   rows: readonly (readonly Cell[])[],
   headings: Headings<Column>,
 ): Table<Column> | undefined {
-  const known = namesOf(headings);
-  const found = rows.slice(0, 100).map((cells) => (hasNumber(cells) ? [] : cells.map((cell) => columnOf(cell, known))));
+  const known = cachedNames(headings);
+  const found = rows
+    .slice(0, 100)
+    .map((cells) => (hasNumber(cells) ? [] : cells.map((cell) => matchColumn(cell, known))));
   // A row of names, such as "Village Mill", can contain as many known words. Whole headings count more.
-  const scores = found.map((cells) => (countOf(cells) < 2 ? 0 : countOf(cells) + exactIn(cells) / 2));
+  const scores = found.map((cells) =>
+    countColumns(cells) < 2 ? 0 : countColumns(cells) + countExactColumns(cells) / 2,
+  );
   const headingIndex = scores.indexOf(Math.max(2, ...scores));
   return headingIndex < 0 ? undefined : tableBelow(rows, headingIndex, found[headingIndex]!);
 }
 
 type Matches = readonly (Match<string> | undefined)[];
-const countOf = (cells: Matches): number => new Set(cells.flatMap((cell) => cell?.column ?? [])).size;
-const exactIn = (cells: Matches): number => countOf(cells.filter((cell) => cell?.isExact));
+const countColumns = (cells: Matches): number => new Set(cells.flatMap((cell) => cell?.column ?? [])).size;
+const countExactColumns = (cells: Matches): number => countColumns(cells.filter((cell) => cell?.isExact));
 
 /**
  * The table of a list with the columns that a person chose, even if its headings are unknown. They are then in the first
@@ -80,7 +84,7 @@ function unknownTable<Column extends string>(rows: readonly (readonly Cell[])[],
   const first = rows.findIndex((cells) => cells.filter((cell) => cell !== '').length > 1);
   const cells = rows[first] ?? [];
   const hasFigures = hasNumber(cells) || cells.some((cell) => /^[\d.,\s-]+$/.test(`${cell}`) || writtenDay(`${cell}`));
-  const found = hasFigures ? [] : cells.map((cell) => columnOf(cell, namesOf(headings)));
+  const found = hasFigures ? [] : cells.map((cell) => matchColumn(cell, cachedNames(headings)));
   return tableBelow(rows, hasFigures ? -1 : first, found);
 }
 
@@ -90,11 +94,11 @@ function tableBelow<Column extends string>(
   found: readonly (Match<Column> | undefined)[],
 ): Table<Column> {
   const below = rows.map((cells, index) => ({ row: index + 1, cells })).slice(headingIndex + 1);
-  const isHeading = sameAs(rows[headingIndex] ?? []);
+  const isHeading = repeatsRow(rows[headingIndex] ?? []);
   const lines = below.filter(({ cells }) => cells.some((cell) => cell !== '') && !isHeading(cells));
   return {
     heading: { row: headingIndex + 1, cells: rows[headingIndex] ?? [] },
-    columns: placesOf(found),
+    columns: columnIndexes(found),
     lines: lines.filter(({ cells }) => !isTotal(cells)),
     totals: lines.filter(({ cells }) => isTotal(cells)),
   };
@@ -109,13 +113,14 @@ export interface Section {
 
 /** The tables of a list, such as one for each month. A row with other headings than before begins a new one. */
 export function sectionsOf(rows: readonly (readonly Cell[])[], headings: Headings<string>): Section[] {
-  let last = '';
+  let lastHeadings = '';
   const starts = [...rows.keys()].filter((index) => {
     const rowText = rows[index]!.join('|');
-    if (rowText === last || /\d/.test(rowText) || !findTable([rows[index]!], headings)) return false;
+    if (rowText === lastHeadings || /\d/.test(rowText) || !findTable([rows[index]!], headings)) return false;
     // Below the first headings, it takes two whole ones to begin another table.
-    if (last && exactIn(rows[index]!.map((cell) => columnOf(cell, namesOf(headings)))) < 2) return false;
-    last = rowText;
+    if (lastHeadings && countExactColumns(rows[index]!.map((cell) => matchColumn(cell, cachedNames(headings)))) < 2)
+      return false;
+    lastHeadings = rowText;
     return true;
   });
   if (starts.length < 2) return [{ rows, start: 0 }];
@@ -141,7 +146,7 @@ interface Match<Column> {
  * The column whose name equals the cell, or else the one with the longest name that the cell contains as whole words.
  * "Name of owner" is the owner's name.
  */
-function columnOf<Column>(cell: Cell, known: readonly Name<Column>[]): Match<Column> | undefined {
+function matchColumn<Column>(cell: Cell, known: readonly Name<Column>[]): Match<Column> | undefined {
   if (typeof cell === 'number' || cell === '' || cell.length > 60) return undefined;
   const heading = wordsOf(cell);
   const joined = heading.replaceAll(' ', '');
@@ -153,11 +158,11 @@ function columnOf<Column>(cell: Cell, known: readonly Name<Column>[]): Match<Col
 }
 
 /** The indexes of each column's cells. Those with exactly its name come first. */
-function placesOf<Column extends string>(found: readonly (Match<Column> | undefined)[]) {
+function columnIndexes<Column extends string>(found: readonly (Match<Column> | undefined)[]) {
   const columns: Partial<Record<Column, number[]>> = {};
-  for (const wanted of [true, false])
+  for (const isExact of [true, false])
     found.forEach((match, index) => {
-      if (match?.isExact === wanted) (columns[match.column] ??= []).push(index);
+      if (match?.isExact === isExact) (columns[match.column] ??= []).push(index);
     });
   return columns;
 }
@@ -172,7 +177,7 @@ export const wordsOf = (text: string): string =>
     .replace(/[^\p{L}\p{N}]+/gu, ' ')
     .trim();
 
-const sameAs = (heading: readonly Cell[]) => (cells: readonly Cell[]) =>
+const repeatsRow = (heading: readonly Cell[]) => (cells: readonly Cell[]) =>
   cells.every((cell, index) => cell === (heading[index] ?? ''));
 
 /**

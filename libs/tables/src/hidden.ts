@@ -12,6 +12,7 @@ const attribute = (tag: string, name: string): string =>
 function hiddenRowsIn(xml: string | undefined): number[] {
   let row = 0;
   return tagsIn(xml, 'row').flatMap((tag) => {
+    // A row without a number follows the one before it.
     row = Number(attribute(tag, 'r')) || row + 1;
     return /^(1|true)$/.test(attribute(tag, 'hidden')) ? [row] : [];
   });

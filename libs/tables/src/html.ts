@@ -6,18 +6,19 @@ import { UnreadableTable } from './unreadable';
 export function rowsOfHtml(text: string): string[][] | undefined {
   if (!text.trimStart().startsWith('<') || !/<tr[\s>]/i.test(text)) return undefined;
   const rows: string[][] = [];
-  let [cell, cells] = [-1, 0];
+  // `openCell` is the index of the cell that takes the following text, or -1 between cells.
+  let [openCell, cellCount] = [-1, 0];
   for (const [, tag = '', attributes = '', content = ''] of text.matchAll(/<(\/?\w*)([^<>]*)>?([^<]*)/g)) {
     const name = tag.toLowerCase();
     if (name === 'tr') rows.push([]);
     const row = rows.at(-1);
-    if (/^(\/t[dhr]|\/table|tr)$/.test(name)) cell = -1;
+    if (/^(\/t[dhr]|\/table|tr)$/.test(name)) openCell = -1;
     if (row && /^t[dh]$/.test(name)) {
       const span = Number(/colspan=["']?([1-9]\d?)/i.exec(attributes)?.[1] ?? 1);
-      cell = row.push(...Array<string>(span).fill('')) - span;
-      if ((cells += span) > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
+      openCell = row.push(...Array<string>(span).fill('')) - span;
+      if ((cellCount += span) > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
     }
-    if (row && cell >= 0) row[cell] += `${/^(br|p|div)$/.test(name) ? ' ' : ''}${content}`;
+    if (row && openCell >= 0) row[openCell] += `${/^(br|p|div)$/.test(name) ? ' ' : ''}${content}`;
   }
   return rows.map((row) => row.map((content) => unescaped(content).replace(/\s+/g, ' ')));
 }

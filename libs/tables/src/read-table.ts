@@ -17,7 +17,7 @@ export const limits = { bytes: 20 * 2 ** 20, rows: 50_000 } as const;
 /** The rows of an .xlsx file, or of text with any separator and ordinary encoding. @throws UnreadableTable */
 export async function readTable(content: Uint8Array | string): Promise<Rows> {
   requireSize(content);
-  const { rows, ...notRead } = isPacked(content) ? await firstSheet(content) : textual(content);
+  const { rows, ...notRead } = isPacked(content) ? await firstSheet(content) : readTextRows(content);
   while (rows.at(-1)?.every((cell) => cell === '')) rows.pop();
   if (rows.length > limits.rows) throw new UnreadableTable('TOO_MANY_ROWS');
   return { rows, ...notRead };
@@ -44,7 +44,7 @@ async function firstSheet(bytes: Uint8Array): Promise<Rows> {
   };
 }
 
-function textual(content: Uint8Array | string): Rows {
+function readTextRows(content: Uint8Array | string): Rows {
   const text = typeof content === 'string' ? content : decodeText(content);
   if (text.includes('\0') || text.startsWith('%PDF')) throw new UnreadableTable('OTHER_FORMAT');
   return { rows: rowsOfText(text), otherSheets: [], hidden: [] };

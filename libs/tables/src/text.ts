@@ -16,11 +16,13 @@ export function rowsOfText(text: string): Cell[][] {
   // For Excel, the first line can name the separator, as in "sep=;".
   const declaration = /^sep=(.)\n/i.exec(lines);
   const rest = declaration ? lines.slice(declaration[0].length) : lines;
-  const rows = declaration ? split(rest, declaration[1]!) : (rowsOfHtml(rest) ?? bookingsIn(rest) ?? separated(rest));
+  const rows = declaration
+    ? split(rest, declaration[1]!)
+    : (rowsOfHtml(rest) ?? bookingsIn(rest) ?? splitBySeparator(rest));
   return rows.map((row) => row.map(cellText));
 }
 
-function separated(text: string): string[][] {
+function splitBySeparator(text: string): string[][] {
   const separator = separatorOf(text);
   return separator ? split(text, separator) : columnsBySpaces(text.split('\n'));
 }
@@ -55,8 +57,8 @@ function separatorOf(text: string): string | undefined {
   const mostHave = (pattern: RegExp) =>
     filledLines.filter((line) => pattern.test(line)).length >= filledLines.length * 0.7;
   // Commas that only stand between digits are decimal marks, if another separator makes a table too.
-  const enough = /(?<!\d),|,(?!\d)/.test(start) ? 0.7 : 0.5;
-  const clearSeparator = found.find(({ separator, share }) => share >= (separator === ',' ? 0.7 : enough));
+  const neededShare = /(?<!\d),|,(?!\d)/.test(start) ? 0.7 : 0.5;
+  const clearSeparator = found.find(({ separator, share }) => share >= (separator === ',' ? 0.7 : neededShare));
   const isSure = clearSeparator && (clearSeparator.separator !== ',' || mostHave(/,["\p{L}]/u));
   if (!isSure && mostHave(isSpaced)) return undefined;
   const frequent = found.filter(({ share }) => share >= 0.2);
@@ -77,7 +79,7 @@ function evenness(rows: readonly string[][]): number {
  */
 function columnsBySpaces(lines: readonly string[]): string[][] {
   const table = lines.filter((line) => isSpaced.test(line));
-  const columnStarts = [...overlaid(table).matchAll(/ {2,}/g)].map(({ index, 0: { length } }) => index + length);
+  const columnStarts = [...overlayLines(table).matchAll(/ {2,}/g)].map(({ index, 0: { length } }) => index + length);
   if (table.length * columnStarts.length > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
   return lines.map((line) => {
     if (columnStarts.length === 0 || !isSpaced.test(line)) return line.trim().split(/ {2,}/);
@@ -86,8 +88,9 @@ function columnsBySpaces(lines: readonly string[]): string[][] {
 }
 
 /** A line that has a space only where none of these lines has anything else. */
-function overlaid(lines: readonly string[]): string {
+function overlayLines(lines: readonly string[]): string {
   const width = lines.reduce((widest, { length }) => Math.max(widest, length), 0);
+  // 0x20 is a space, and 0x78 an "x".
   const marks = new Uint8Array(width).fill(0x20);
   for (const line of lines) for (let at = 0; at < line.length; at++) if (line[at] !== ' ') marks[at] = 0x78;
   return new TextDecoder().decode(marks);

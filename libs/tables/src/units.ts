@@ -9,36 +9,36 @@ const measuredUnits = [
   'm metre metres meter meters mètre mètres metro metros',
   'h hour hours heure heures hora horas',
 ];
-const namesOfUnits = [countedUnits, ...measuredUnits].map((names) => new Set(names.split(' ').map(folded)));
+const namesOfUnits = [countedUnits, ...measuredUnits].map((names) => new Set(names.split(' ').map(plainLetters)));
 
 /** The unit or the currency of a figure. */
 export type Measure = { readonly unit: string } | { readonly currency: string } | undefined;
 
 /** The usual number of decimals: none for pieces, and three for everything that is weighed or measured. */
-export const usualDecimals = (unit: string): number => (namesOfUnits[0]!.has(folded(unit)) ? 0 : 3);
+export const usualDecimals = (unit: string): number => (namesOfUnits[0]!.has(plainLetters(unit)) ? 0 : 3);
 
 const containers =
   'bag sack box carton case crate bottle can tin tray bale bundle roll sac caisse boite bouteille bidon saco bolsa caja botella lata rollo';
 
 /** Whether it is a container, such as a bag. People may count half ones, but not thousandths. */
 export const isContainer = (unit: string): boolean =>
-  containers.split(' ').some((name) => [name, `${name}s`, `${name}es`].includes(folded(unit)));
+  containers.split(' ').some((name) => [name, `${name}s`, `${name}es`].includes(plainLetters(unit)));
 
 /** Whether it is a unit of weight, volume, length or time. */
 export const isMeasured = (unit: string): boolean =>
-  !/\d/.test(unit) && namesOfUnits.slice(1).some((names) => names.has(folded(unit)));
+  !/\d/.test(unit) && namesOfUnits.slice(1).some((names) => names.has(plainLetters(unit)));
 
 /** Whether the text beside a figure names the expected unit or currency, or is empty. */
 export function namesMeasure(words: string, measure: Measure): boolean {
   if (!/[^\s.:/=]/.test(words)) return true;
   if (!measure || /[^\p{L}\p{M}\p{Sc}\s.:/=]/u.test(words)) return false;
-  const text = folded(words);
+  const text = plainLetters(words);
   if ('unit' in measure) {
-    const own = folded(measure.unit);
-    return text === own || namesOfUnits.some((names) => names.has(own) && names.has(text));
+    const expectedUnit = plainLetters(measure.unit);
+    return text === expectedUnit || namesOfUnits.some((names) => names.has(expectedUnit) && names.has(text));
   }
-  const names = namesOf(measure.currency);
-  return names.has(text) || words.split(/[\s.]+/).every((word) => word === '' || names.has(folded(word)));
+  const names = currencyNames(measure.currency);
+  return names.has(text) || words.split(/[\s.]+/).every((word) => word === '' || names.has(plainLetters(word)));
 }
 
 /** Common abbreviations that `Intl` does not know. */
@@ -69,14 +69,14 @@ const alsoWritten: Readonly<Record<string, string>> = {
   XAF: 'f fcfa cfa',
   XOF: 'f fcfa cfa',
 };
-const known = new Map<string, ReadonlySet<string>>();
+const namesByCurrency = new Map<string, ReadonlySet<string>>();
 
 /**
  * The code, the symbols and each word of the name of a currency, in three languages and as written in its own country.
  */
-function namesOf(currency: string): ReadonlySet<string> {
-  const found = known.get(currency) ?? new Set(writtenNames(currency));
-  known.set(currency, found);
+function currencyNames(currency: string): ReadonlySet<string> {
+  const found = namesByCurrency.get(currency) ?? new Set(writtenNames(currency));
+  namesByCurrency.set(currency, found);
   return found;
 }
 
@@ -93,12 +93,12 @@ function writtenNames(currency: string): string[] {
   );
   const written = alsoWritten[currency]?.split(' ') ?? [];
   return [currency, ...written, ...names.flatMap((name) => [name, ...name.split(/[\s()]+/)])]
-    .map(folded)
+    .map(plainLetters)
     .filter(Boolean);
 }
 
 /** The text without letter case, accents, blanks and dots. */
-function folded(text: string): string {
+function plainLetters(text: string): string {
   return text
     .normalize('NFD')
     .replace(/[^\p{L}\p{Sc}]/gu, '')

@@ -28,12 +28,12 @@ export async function sheetsOf(bytes: Uint8Array): Promise<{ sheets: Sheet[]; hi
   });
   // A sheet that is a chart has no `data`. Several names can point to the same sheet, which is read once.
   const seen = new Set<unknown>([undefined]);
-  const hiding = hiddenIn(parts);
+  const hiddenBySheet = hiddenIn(parts);
   const [sheets, hidden]: [Sheet[], Hidden[number][]] = [[], []];
   for (const [index, { sheet, data }] of read.entries()) {
     if (seen.has(data) || data.length === 0) continue;
     seen.add(data);
-    const { isHidden = false, rows: numbers = [] } = hiding[index] ?? {};
+    const { isHidden = false, rows: numbers = [] } = hiddenBySheet[index] ?? {};
     const rows = isHidden ? [] : data.map((row) => row.map(cellOf));
     const leftOut = numbers.filter((number) => rows[number - 1]?.some((cell) => cell !== ''));
     for (const number of leftOut) rows[number - 1]!.fill('');

@@ -43,12 +43,14 @@ const expectedKeyFaults = new Set(
  * What to print for an error: its sentence if the error is expected, or a stack trace if it is a fault in the program.
  */
 function messageFor(error: unknown): unknown {
-  if (error instanceof Failure || isOfKeys(error) || expectedFaults().some((kind) => error instanceof kind))
+  if (error instanceof Failure || isKeyFault(error) || expectedFaults().some((kind) => error instanceof kind))
     return `jointly: ${(error as Error).message}`;
-  return isOfTheSystem(error) || log.isTransient(error) ? `jointly: The system refused it: ${error.message}.` : error;
+  return isMendableSystemError(error) || log.isTransient(error)
+    ? `jointly: The system refused it: ${error.message}.`
+    : error;
 }
 
-const isOfKeys = (error: unknown): boolean => error instanceof Error && expectedKeyFaults.has(error.name);
+const isKeyFault = (error: unknown): boolean => error instanceof Error && expectedKeyFaults.has(error.name);
 
 /** Prints what stopped the command. */
 export function report(error: unknown): void {
@@ -62,5 +64,5 @@ export function report(error: unknown): void {
  */
 const mendableErrors = new Set(['EACCES', 'EEXIST', 'EISDIR', 'ENOENT', 'ENOSPC', 'ENOTDIR', 'EPERM', 'EROFS']);
 
-const isOfTheSystem = (error: unknown): error is NodeJS.ErrnoException =>
+const isMendableSystemError = (error: unknown): error is NodeJS.ErrnoException =>
   error instanceof Error && 'syscall' in error && 'code' in error && mendableErrors.has(String(error.code));

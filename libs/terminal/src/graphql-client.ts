@@ -39,7 +39,7 @@ const pauses = [100, 300, 1_000, 3_000];
 /** Sends GraphQL requests over HTTP with a token. */
 export class GraphQLClient {
   /** The consistency token of the last mutation. Queries send it, so that their answers include what was written. */
-  private seen: string | null = null;
+  private consistencyToken: string | null = null;
 
   constructor(
     private readonly url: string,
@@ -79,7 +79,7 @@ export class GraphQLClient {
     const { [mutation]: payload } = await this.query<Record<string, Selected & Payload>>(document, { input });
     if (!payload) throw new Failure(`${mutation} gave no answer.`);
     if (payload.userErrors.length > 0) throw new Refused(mutation, payload.userErrors);
-    this.seen = payload.consistencyToken ?? this.seen;
+    this.consistencyToken = payload.consistencyToken ?? this.consistencyToken;
     return payload;
   }
 
@@ -90,7 +90,7 @@ export class GraphQLClient {
         'content-type': 'application/json',
         authorization: `Bearer ${this.token}`,
         ...(this.association && { 'jointly-association': this.association }),
-        ...(this.seen && { 'jointly-at-least': this.seen }),
+        ...(this.consistencyToken && { 'jointly-at-least': this.consistencyToken }),
       },
       body: JSON.stringify({ query, variables }),
     }).catch((error: Error) => {

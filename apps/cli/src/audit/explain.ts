@@ -30,7 +30,7 @@ export async function explain(path: string, enterprise: string, { figure, to, js
     const { figures, savings: lines } = explained;
     console.log(JSON.stringify({ formulaVersion: savings.formulaVersion, figures, savings: lines }));
   } else
-    for (const saving of latest(explained.savings))
+    for (const saving of latestStages(explained.savings))
       for (const line of sentencesFor(saving, explained)) console.log(line);
 }
 
@@ -73,7 +73,7 @@ function* sentencesFor(saving: ExplainedSaving, { nameOf }: Explained): Generato
 }
 
 /** The latest stage of each joint action and basis; earlier stages were estimates. */
-const latest = (savings: readonly ExplainedSaving[]): ExplainedSaving[] => [
+const latestStages = (savings: readonly ExplainedSaving[]): ExplainedSaving[] => [
   ...new Map(
     savings.map((saving) => [`${saving.action.id} ${saving.action.part ?? ''} ${saving.basis}`, saving]),
   ).values(),

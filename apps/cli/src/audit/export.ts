@@ -39,25 +39,25 @@ export async function exportLog(association: string, { dataDir, to, names, permi
     const trees = exportedTrees(rows.trees(), association);
     if (!trees.some((tree) => tree.association === association))
       throw new Failure(`There are no events of ${association}. Check its id.`);
-    const scope = permit === undefined ? undefined : scopeOf(rows, association as AssociationId, permit);
+    const scope = permit === undefined ? undefined : permittedScope(rows, association as AssociationId, permit);
     if (scope && to && existsSync(to)) throw new Failure(`${to} may show more than this permit does. Name a new file.`);
-    const written = to && existsSync(to) ? await writtenTo(to, association, rows) : new Map<string, number>();
+    const written = to && existsSync(to) ? await cutToLastCheckpoint(to, association, rows) : new Map<string, number>();
     progress.begin('Exporting', eventsIn(trees));
     // Figures are computed from all events, so they can't be checked with a part of the log.
     const shownFigures = scope ? [] : await serverFigures(dataDir, association as AssociationId);
     const lines = function* (): Generator<string> {
       for (const tree of trees) {
-        let last: Entry | undefined;
+        let lastEntry: Entry | undefined;
         for (const found of evidenceInTree(rows, tree, progress.step, operator)) {
           const evidence = found.is === 'event' ? { ...found, entry: asExported(found.entry, scope) } : found;
-          if (evidence.is === 'event') last = evidence.entry;
+          if (evidence.is === 'event') lastEntry = evidence.entry;
           // An existing export continues after the events that it has. "opened" is the plain text of an event's name,
           // which is exported only on request and only with an event that is not hidden.
-          const isNew = (last?.sequence ?? 0) > (written.get(tree.association) ?? 0);
-          const isShown = evidence.is !== 'opened' || (names && last?.event);
+          const isNew = (lastEntry?.sequence ?? 0) > (written.get(tree.association) ?? 0);
+          const isShown = evidence.is !== 'opened' || (names && lastEntry?.event);
           if (isNew && isShown) yield lineOf(rows, evidence);
           if (!isNew || evidence.is !== 'event' || tree.association !== association) continue;
-          for (const figure of shownFigures) if (figure.sequence === last!.sequence) yield lineOf(rows, figure);
+          for (const figure of shownFigures) if (figure.sequence === lastEntry!.sequence) yield lineOf(rows, figure);
         }
       }
     };
@@ -78,16 +78,16 @@ function lineOf({ identity }: LogRows, evidence: AuditInput): string {
 }
 
 /** What an auditor may see now, according to the log. @throws Failure */
-function scopeOf(rows: LogRows, association: AssociationId, person: string): Permit['scope'] {
+function permittedScope(rows: LogRows, association: AssociationId, person: string): Permit['scope'] {
   const history = new History();
   const stream = associationStream(association);
-  let last: string | undefined;
+  let lastBody: string | undefined;
   for (const row of rows.rows(association)) {
-    last = row.body;
+    lastBody = row.body;
     if (row.stream === stream) history.add(history.upcast(readLeafBody(row.body)));
   }
   // With a controlled clock, the present time is that of the last event.
-  const now = rows.identity.clock === 'wall' ? wallClock.now() : readLeafBody(last!).recordedAt;
+  const now = rows.identity.clock === 'wall' ? wallClock.now() : readLeafBody(lastBody!).recordedAt;
   const state = history.at(stream).state as AssociationState;
   const permit = state.status === 'ACTIVE' && permitOf(state.grants, person as PersonId, now);
   if (!permit)
@@ -105,26 +105,26 @@ const lineForm =
  * @throws Failure when the file is no export of the association, or has events that the log lacks; it is then left
  * unchanged
  */
-async function writtenTo(path: string, association: string, rows: LogRows): Promise<Map<string, number>> {
+async function cutToLastCheckpoint(path: string, association: string, rows: LogRows): Promise<Map<string, number>> {
   const written = new Map<string, number>();
   const roots = new Map<string, string>();
   const { size } = statSync(path);
   let [readBytes, completeBytes] = [0, 0];
   for await (const line of createInterface({ input: createReadStream(path), crlfDelay: Infinity })) {
-    const [, whose, events, root] = lineForm.exec(line) ?? [];
+    const [, lineAssociation, events, root] = lineForm.exec(line) ?? [];
     const isFirst = readBytes === 0;
     readBytes += Buffer.byteLength(line) + 1;
     // A line break is counted for each line. If the last line has none, writing it was interrupted.
     const isCutOff = readBytes > size;
-    if (whose !== association && whose !== platform && (isFirst || !isCutOff))
+    if (lineAssociation !== association && lineAssociation !== platform && (isFirst || !isCutOff))
       throw new Failure(`${path} exists, and is no export of ${association}. Name another file.`);
-    if (!whose || !events || isCutOff) continue;
-    written.set(whose, Number(events));
-    roots.set(whose, root!);
+    if (!lineAssociation || !events || isCutOff) continue;
+    written.set(lineAssociation, Number(events));
+    roots.set(lineAssociation, root!);
     completeBytes = readBytes;
   }
-  for (const [whose, events] of written)
-    if (rootOfFirst(events, whose as AssociationId, rows) !== roots.get(whose))
+  for (const [lineAssociation, events] of written)
+    if (rootOfFirst(events, lineAssociation as AssociationId, rows) !== roots.get(lineAssociation))
       throw new Failure(
         `${path} has events that this log does not have. They may have been lost in a restore from a backup. Name another file.`,
       );

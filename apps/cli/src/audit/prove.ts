@@ -31,7 +31,7 @@ export const prove = (path: string, wanted: string, { to }: { to: string }) =>
 async function growthRequest(source: Source, path: string): Promise<ProofRequest> {
   const { association, size } = readArgument(() => readCheckpoint(textOf(path)));
   // Only the checkpoints are needed here. No event has an empty name.
-  const { notes } = await lookThrough(source, '');
+  const { notes } = await findCheckpointsAndEvent(source, '');
   const note = requiredNote(notes, association);
   if (readCheckpoint(note).size < size)
     throw new Failure(`There are fewer events here than the ${size} of the checkpoint. Take a newer export.`);
@@ -40,7 +40,7 @@ async function growthRequest(source: Source, path: string): Promise<ProofRequest
 }
 
 async function eventRequest(source: Source, wanted: string): Promise<ProofRequest> {
-  const { notes, found } = await lookThrough(source, wanted);
+  const { notes, found } = await findCheckpointsAndEvent(source, wanted);
   if (!found)
     throw new Failure(
       `There is no event ${wanted} here. Name it by its id, or by its association and number: reop/615.`,
@@ -52,7 +52,7 @@ async function eventRequest(source: Source, wanted: string): Promise<ProofReques
 }
 
 /** Finds the last checkpoint of each association, and the place of the requested event. */
-async function lookThrough(source: Source, wanted: string) {
+async function findCheckpointsAndEvent(source: Source, wanted: string) {
   /** Signed checkpoints. */
   const notes = new Map<AssociationId, string>();
   let found: { readonly association: AssociationId; readonly sequence: number; readonly isShown: boolean } | undefined;

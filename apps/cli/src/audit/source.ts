@@ -35,12 +35,12 @@ export function requireLog(directory: string): string {
  */
 export function openSource(path: string, owner?: OperatorAccess): Source {
   if (!existsSync(path)) throw new Failure(`There is no ${path}. Name an export, or the data directory of a server.`);
-  if (!statSync(path).isDirectory()) return (task) => inExport(path, task);
+  if (!statSync(path).isDirectory()) return (task) => readFromExport(path, task);
   const log = requireLog(path);
-  return (task) => inLog(log, task, owner);
+  return (task) => readFromLog(log, task, owner);
 }
 
-async function* inExport(path: string, task: string): AsyncGenerator<AuditInput> {
+async function* readFromExport(path: string, task: string): AsyncGenerator<AuditInput> {
   const progress = terminalProgress();
   progress.begin(task, statSync(path).size);
   const file = createReadStream(path);
@@ -54,7 +54,7 @@ async function* inExport(path: string, task: string): AsyncGenerator<AuditInput>
   }
 }
 
-async function* inLog(directory: string, task: string, owner?: OperatorAccess): AsyncGenerator<AuditInput> {
+async function* readFromLog(directory: string, task: string, owner?: OperatorAccess): AsyncGenerator<AuditInput> {
   const rows = new LogRows(directory);
   const trees = rows.trees();
   const progress = terminalProgress();

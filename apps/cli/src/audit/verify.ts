@@ -38,10 +38,10 @@ const foundWrong = 2;
 
 /** Checks a log, an export or a proof, and prints what the result shows and what it does not show. */
 export async function verify(path: string, options: Options): Promise<void> {
-  const { key: given, checkpoint, evidence: folder, permit, json } = options;
+  const { key: keyArgument, checkpoint, evidence: folder, permit, json } = options;
   if (folder !== undefined && !existsSync(folder))
     throw new Failure(`There is no folder ${folder}. Give --evidence the folder that has the papers.`);
-  const key = given === undefined ? undefined : readArgument(() => parseNoteKey(textOf(given)));
+  const key = keyArgument === undefined ? undefined : readArgument(() => parseNoteKey(textOf(keyArgument)));
   if (isProof(path)) return console.log(proofInWords(textOf(path), checkpoint, key).join('\n'));
   const keptCheckpoints = checkpoint.map((text) => readArgument(() => keptCheckpoint(text, key)));
   const source = openSource(path);

@@ -23,7 +23,7 @@ export const eventSchemas = (
   earlier: Readonly<Record<string, unknown>> = {},
 ) => {
   const currentSchemas = definitions.map(
-    ({ type, version, schema }) => [`${type}.v${version}`, stored(schema)] as const,
+    ({ type, version, schema }) => [`${type}.v${version}`, toStoredSchema(schema)] as const,
   );
   const data = { ...earlier, ...Object.fromEntries(currentSchemas) };
   return {
@@ -31,16 +31,16 @@ export const eventSchemas = (
     $comment: about,
     type: 'array',
     prefixItems: [
-      stored(eventPlaceSchema),
-      { allOf: [stored(eventContentSchema), { anyOf: Object.keys(data).map(ofType) }] },
+      toStoredSchema(eventPlaceSchema),
+      { allOf: [toStoredSchema(eventContentSchema), { anyOf: Object.keys(data).map(schemaOfEventType) }] },
     ],
     items: false,
     minItems: 2,
-    $defs: { SealedField: stored(sealedFieldSchema), ...data } as Readonly<Record<string, unknown>>,
+    $defs: { SealedField: toStoredSchema(sealedFieldSchema), ...data } as Readonly<Record<string, unknown>>,
   };
 };
 
-function ofType(name: string) {
+function schemaOfEventType(name: string) {
   const [type, version] = name.split('.v');
   return {
     properties: { type: { const: type }, schemaVersion: { const: Number(version) }, data: { $ref: `#/$defs/${name}` } },
@@ -59,18 +59,18 @@ interface Parts {
  * `opens` is the schema of the value in a sealed field. `of` is the neighbouring field that names the person or
  * enterprise whose key seals it.
  */
-function stored(schema: unknown): unknown {
-  if (Array.isArray(schema)) return schema.map(stored);
+function toStoredSchema(schema: unknown): unknown {
+  if (Array.isArray(schema)) return schema.map(toStoredSchema);
   if (typeof schema !== 'object' || schema === null) return schema;
   const { sealed, subject, properties, patternProperties, ...rest } = schema as Parts;
   const choices = choicesIn((rest as { readonly pattern?: string }).pattern);
   // A pattern such as "^(IN|OUT)$" is written as a list of its words.
   if (choices) return { enum: choices };
-  const own = Object.entries(rest).filter(([keyword]) => keywords.has(keyword));
+  const standardKeywords = Object.entries(rest).filter(([keyword]) => keywords.has(keyword));
   const plain = {
-    ...Object.fromEntries(own.map(([keyword, value]) => [keyword, stored(value)])),
-    ...(properties !== undefined && { properties: mapValues(properties, stored) }),
-    ...(patternProperties !== undefined && { patternProperties: mapValues(patternProperties, stored) }),
+    ...Object.fromEntries(standardKeywords.map(([keyword, value]) => [keyword, toStoredSchema(value)])),
+    ...(properties !== undefined && { properties: mapValues(properties, toStoredSchema) }),
+    ...(patternProperties !== undefined && { patternProperties: mapValues(patternProperties, toStoredSchema) }),
   };
   return sealed === undefined ? plain : { $ref: '#/$defs/SealedField', of: subject, opens: plain };
 }

@@ -78,11 +78,11 @@ async function status(feed: EventFeed, logPath: string, dataDir: string): Promis
   const files = readModels.map((readModel) => fileStatusOf(join(dataDir, 'read'), readModel));
   const head = await feed.head();
   const rows = new LogRows(logPath);
-  const all = rows.eventsBetween(0n, head);
+  const totalEvents = rows.eventsBetween(0n, head);
   for (const { projection, position, error } of files) {
     const done = rows.eventsBetween(0n, position);
-    const summary = error === undefined ? `${all - done} behind` : `stopped: ${error}`;
-    console.log(`${projection.padEnd(14)} ${done} of ${all}, ${summary}`);
+    const summary = error === undefined ? `${totalEvents - done} behind` : `stopped: ${error}`;
+    console.log(`${projection.padEnd(14)} ${done} of ${totalEvents}, ${summary}`);
   }
   rows.close();
 }

@@ -16,18 +16,18 @@ export function billedOnce(): Invariant {
     const { bookingId, interval } = data as unknown as Billed;
     const use = `${stream} ${bookingId}`;
     // A corrected bill replaces the begin that was noted with the first one.
-    const before = beginsByUse.get(use);
+    const earlierBegin = beginsByUse.get(use);
     const isCorrection = data['replaces'] !== undefined;
-    const isAgain = before !== undefined && !isCorrection;
-    if (before !== undefined) usesByBegin.delete(before);
+    const isBilledTwice = earlierBegin !== undefined && !isCorrection;
+    if (earlierBegin !== undefined) usesByBegin.delete(earlierBegin);
     // A use without consumption can't overlap with another one, so it gets a begin of its own.
     const begin = interval && interval.from !== interval.to ? `${stream} ${interval.from}` : use;
-    const other = usesByBegin.get(begin);
+    const otherBookingId = usesByBegin.get(begin);
     usesByBegin.set(begin, bookingId);
     beginsByUse.set(use, begin);
     return [
-      ...(isAgain ? [`${bookingId} was billed before`] : []),
-      ...(other === undefined ? [] : [`${other} was billed from the same meter reading`]),
+      ...(isBilledTwice ? [`${bookingId} was billed before`] : []),
+      ...(otherBookingId === undefined ? [] : [`${otherBookingId} was billed from the same meter reading`]),
     ];
   };
 }

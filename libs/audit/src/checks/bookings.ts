@@ -8,7 +8,8 @@ export function bookings({ stream, type, data }: RecordedEvent, stateAfter: unkn
   const booking = known.get(data['bookingId']);
   // The calendar has a block for everything that occupies the asset. A booking that was given up has none.
   const blocks = booking ? blocksWithin(calendar, booking) : [];
-  // A booking stays in a downtime that its own people reported, and a part of it can be released then.
+  // A booking is not displaced by a downtime that its own people reported. Releasing a part of the booking during that
+  // downtime is therefore no overlap.
   const takenTimes = blocks.filter(({ of }) => of !== 'DOWNTIME' || type !== 'BookingReleased');
   const others = takenTimes.filter(({ id }) => id !== data['bookingId']);
   const holdsIt = takenTimes.length > others.length;

@@ -11,6 +11,7 @@ interface Charge {
   readonly period: DataOf<'DuesProposed'> | undefined;
 }
 
+/** Whether two charges of one kind are for the same time. Joining fees have no period, and always overlap. */
 const overlap = ({ period: one }: Charge, { period: other }: Charge): boolean =>
   !one || !other || (one.periodStartsAt < other.periodEndsAt && other.periodStartsAt < one.periodEndsAt);
 
@@ -23,7 +24,7 @@ export function postedAsApproved(): Invariant {
   const approved = new Map<string, BatchLine>();
   const reversed = new Set<string>();
   const charges = new Map<string, readonly Charge[]>();
-  const accountOf = ({ stream }: RecordedEvent, { kind, party }: BatchLine): string => `${stream} ${kind} ${party?.id}`;
+  const chargeKey = ({ stream }: RecordedEvent, { kind, party }: BatchLine): string => `${stream} ${kind} ${party?.id}`;
 
   function approvalFaults(event: RecordedEvent, { batchId, lines }: DataOf<'BatchApproved'>): string[] {
     const batch = proposed.get(batchId);
@@ -35,8 +36,8 @@ export function postedAsApproved(): Invariant {
 
   function chargeFaults(event: RecordedEvent, line: BatchLine, run: DataOf<'DuesProposed'>): string[] {
     const charge = { itemId: line.itemId, period: line.kind === 'DUES' ? run : undefined };
-    const earlier = charges.get(accountOf(event, line)) ?? [];
-    charges.set(accountOf(event, line), [...earlier, charge]);
+    const earlier = charges.get(chargeKey(event, line)) ?? [];
+    charges.set(chargeKey(event, line), [...earlier, charge]);
     return earlier.some((one) => !reversed.has(one.itemId) && overlap(one, charge))
       ? [`${line.party?.id} is charged twice`]
       : [];

@@ -27,10 +27,10 @@ export function form(): Check {
   return ({ event, body, read: parsed }) => {
     try {
       if (!isCanonical(body, parsed)) return [fault('it is not written in canonical JSON')];
-      const misplaced = checkOf(eventForm).Check(parsed) ? undefined : checkOf(eventForm).Errors(parsed).First();
-      if (misplaced) return [fault(`it does not have the format of an event, at ${misplaced.path}`)];
-      const misfit = event && registry.schemaError(registry.upcast(event));
-      return misfit === undefined ? [] : [fault(misfit)];
+      const formatError = checkOf(eventForm).Check(parsed) ? undefined : checkOf(eventForm).Errors(parsed).First();
+      if (formatError) return [fault(`it does not have the format of an event, at ${formatError.path}`)];
+      const schemaError = event && registry.schemaError(registry.upcast(event));
+      return schemaError === undefined ? [] : [fault(schemaError)];
     } catch (error) {
       if (error instanceof NotCanonical || error instanceof UnknownEvent) return [fault(error.message)];
       throw error;
@@ -38,7 +38,7 @@ export function form(): Check {
   };
 }
 
-interface Counted {
+interface LastEvent {
   readonly revision: number;
   readonly commandId: string | undefined;
   /** The event's number within its command. */
@@ -50,15 +50,15 @@ interface Counted {
  * name.
  */
 export function ids(): Check {
-  const last = new Map<StreamId, Counted>();
+  const lastByStream = new Map<StreamId, LastEvent>();
   return ({ event, place: { stream, revision } }) => {
     const commandId = event?.metadata.commandId;
-    const before = last.get(stream);
+    const before = lastByStream.get(stream);
     // After an event that was changed or removed, the event's number within its command is unknown.
     const isNext = revision === (before?.revision ?? -1) + 1;
     const isSameCommand = before !== undefined && before.commandId === commandId;
     const index = isNext ? (isSameCommand ? before.index + 1 : 0) : NaN;
-    last.set(stream, { commandId, index, revision });
+    lastByStream.set(stream, { commandId, index, revision });
     if (!event || Number.isNaN(index)) return [];
     if (event.eventId === (commandId ? eventId(commandId, index) : idOfDeadline(event))) return [];
     return [fault(`its id does not follow from that of its ${commandId ? 'command' : 'deadline'}`)];

@@ -6,11 +6,13 @@ import type { History } from '../history';
 /** Whether the refusal comes from a right that has been narrowed since. */
 export function wasAllowedFormerly(event: RecordedEvent, { code }: Refusal, history: History): boolean {
   const { stream, association, data, recordedAt, metadata } = event;
+  // People could schedule maintenance in their own matter.
   if (code === 'OWN_MATTER') return metadata.command === 'ScheduleMaintenance';
   if (code !== 'NOT_PERMITTED' || parseStreamId(stream).category !== 'enterprise') return false;
   // The coordinator of a cluster had a say about its members.
   const { clusterId = data['clusterId'] as string } = history.at(stream).state as { readonly clusterId?: string };
   const { grants } = history.at(associationStream(association)).state as ActiveAssociation;
   const coordinates = (place: string[]) => holdsRole(grants, metadata.actor, ['COORDINATOR'], recordedAt, place);
+  // The actor coordinated this cluster, and not the whole association.
   return coordinates([clusterId]) && !coordinates([]);
 }

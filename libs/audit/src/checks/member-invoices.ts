@@ -23,10 +23,11 @@ export function numberedInvoices(): Invariant {
 
   const billFaults = (bill: Bill, event: RecordedEvent): string[] => {
     const key = `${event.association} ${bill.billingId}`;
-    const { count: before = 0, isComplete = false } = billings.get(key) ?? {};
-    billings.set(key, { count: before + 1, isComplete: bill.lastOf !== undefined });
-    const isCounted = !isComplete && (bill.lastOf ?? before + 1) === before + 1;
-    return [...sumFaults(bill, event), ...(isCounted ? [] : ['its billing states another number of invoices'])];
+    const { count: countBefore = 0, isComplete = false } = billings.get(key) ?? {};
+    billings.set(key, { count: countBefore + 1, isComplete: bill.lastOf !== undefined });
+    // The last invoice of a billing states in `lastOf` how many there are, and none may follow it.
+    const isCountRight = !isComplete && (bill.lastOf ?? countBefore + 1) === countBefore + 1;
+    return [...sumFaults(bill, event), ...(isCountRight ? [] : ['its billing states another number of invoices'])];
   };
 
   const numberFaults = ({ association, stream, data }: RecordedEvent<InvoicesNumberedEvent>): string[] => {

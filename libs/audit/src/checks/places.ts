@@ -7,13 +7,13 @@ export function places(): Check {
   const streams = new Map<StreamId, { readonly revision: number; readonly recordedAt: Instant }>();
   const check: Check = ({ sequence, place }) => {
     const { association, stream, revision, recordedAt } = place;
-    const last = streams.get(stream) ?? { revision: -1, recordedAt };
+    const previous = streams.get(stream) ?? { revision: -1, recordedAt };
     const remarks = [
-      ...gap(sequence, (sequences.get(association) ?? 0) + 1, 'the sequence'),
-      ...gap(revision, last.revision + 1, stream),
+      ...gapFaults(sequence, (sequences.get(association) ?? 0) + 1, 'the sequence'),
+      ...gapFaults(revision, previous.revision + 1, stream),
     ];
-    if (recordedAt < last.recordedAt)
-      remarks.push(fault(`it is dated ${recordedAt}, before the previous event of ${stream} (${last.recordedAt})`));
+    if (recordedAt < previous.recordedAt)
+      remarks.push(fault(`it is dated ${recordedAt}, before the previous event of ${stream} (${previous.recordedAt})`));
     if (!stream.includes(`-${association}.`)) remarks.push(fault(`${stream} does not belong to ${association}`));
     sequences.set(association, sequence);
     streams.set(stream, { revision, recordedAt });
@@ -23,9 +23,10 @@ export function places(): Check {
   return Object.assign(check, { ofPlace: true as const });
 }
 
-function gap(found: number, due: number, where: string): Remark[] {
-  if (found === due) return [];
-  if (found < due) return [fault(`number ${found} of ${where} is repeated or out of order: ${due} was expected`)];
-  const missing = found - due === 1 ? `number ${due}` : `numbers ${due} to ${found - 1}`;
-  return [fault(`${missing} of ${where} ${found - due === 1 ? 'is' : 'are'} missing before it`)];
+function gapFaults(found: number, expected: number, where: string): Remark[] {
+  if (found === expected) return [];
+  if (found < expected)
+    return [fault(`number ${found} of ${where} is repeated or out of order: ${expected} was expected`)];
+  const missing = found - expected === 1 ? `number ${expected}` : `numbers ${expected} to ${found - 1}`;
+  return [fault(`${missing} of ${where} ${found - expected === 1 ? 'is' : 'are'} missing before it`)];
 }

@@ -52,7 +52,7 @@ export function rules(hasServerFigures: boolean): Check {
     const remarks: Remark[] = [];
     try {
       const happened = history.upcast(event);
-      remarks.push(...reliance(happened, history), ...(isFirst ? await authority(happened, history) : []));
+      remarks.push(...relianceFaults(happened, history), ...(isFirst ? await authorityRemarks(happened, history) : []));
       remarks.push(...lenderRecordRemarks(happened, history));
       const { before, after } = history.add(happened);
       if (hasServerFigures) {
@@ -94,7 +94,7 @@ const hiddenRightsFault = fault(
 );
 
 /** Checks that everything that an event relied on had been recorded before it. */
-function reliance({ metadata, association }: RecordedEvent, history: History): Remark[] {
+function relianceFaults({ metadata, association }: RecordedEvent, history: History): Remark[] {
   return metadata.authority.flatMap(({ stream, revision }) => {
     // Only events of the same association are checked in the order in which they were recorded.
     if (history.isHidden(stream) || !stream.includes(`-${association}.`)) return [];
@@ -104,9 +104,9 @@ function reliance({ metadata, association }: RecordedEvent, history: History): R
 }
 
 /** Applies the rules of the command again to the state of the log at that time. */
-async function authority(event: RecordedEvent, history: History): Promise<Remark[]> {
+async function authorityRemarks(event: RecordedEvent, history: History): Promise<Remark[]> {
   const { actor, authority: reliedOn } = event.metadata;
-  const why = unfounded(event, history);
+  const why = whyUncheckable(event, history);
   if (why) return [fault(`nobody can check whether ${actor} was allowed to do this: ${why}`)];
   const refusal = await refusalOf(event, history);
   if (!refusal || !refusalsForLackOfRights.has(refusal.code)) return [];
@@ -125,7 +125,7 @@ const causeOf = ({ metadata: { actor, commandId, deadline } }: StoredEvent): str
   commandId ?? (actor === systemActor ? deadline?.replace(/#\d+$/, '') : undefined);
 
 /** Why no rule can show that an event was allowed; undefined if one can. */
-function unfounded(event: RecordedEvent, history: History): string | undefined {
+function whyUncheckable(event: RecordedEvent, history: History): string | undefined {
   const { actor, command, commandId } = event.metadata;
   if (!commandId && actor === systemActor)
     return history.isDue(event) ? undefined : 'it names no command, and no deadline that was due';
@@ -146,7 +146,7 @@ async function refusalOf(event: RecordedEvent, history: History): Promise<Refusa
     id,
     now,
     occurredAt,
-    data: inputIn(event),
+    data: commandInput(event),
   } as Command;
   try {
     return await foreseenRefusal(definition, command, history.at(stream).state, async (other) => history.at(other));
@@ -157,7 +157,7 @@ async function refusalOf(event: RecordedEvent, history: History): Promise<Refusa
 }
 
 /** The input of the command, as far as the event contains it. A signed paper appears in it as consent. */
-function inputIn({ data }: RecordedEvent): JsonObject {
+function commandInput({ data }: RecordedEvent): JsonObject {
   const { consent } = data as { readonly consent?: JsonObject };
   return consent?.['evidence'] === undefined ? data : { ...data, evidence: consent['evidence'] };
 }

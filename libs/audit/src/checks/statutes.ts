@@ -6,13 +6,13 @@ import type { Invariant } from './check';
 type Counted = Extract<ConsortiumEvent, { type: 'VotesCounted' }>['data'];
 
 /** A rule on the result of every vote. */
-const ofVote =
+const checkEachVote =
   (faultsIn: (counted: Counted) => readonly string[]): Invariant =>
   ({ type, data }: RecordedEvent) =>
     type === 'VotesCounted' ? faultsIn(data as unknown as Counted) : [];
 
 /** Checks that as many votes were counted as members were present. */
-export const votesOnce = ofVote(({ electorate, present, votesFor, votesAgainst, abstained }) =>
+export const votesOnce = checkEachVote(({ electorate, present, votesFor, votesAgainst, abstained }) =>
   votesFor + votesAgainst + abstained === present && present <= electorate
     ? []
     : [
@@ -21,7 +21,7 @@ export const votesOnce = ofVote(({ electorate, present, votesFor, votesAgainst, 
 );
 
 /** Checks that enough votes were present for a decision that passed. */
-export const isQuorate = ofVote(({ outcome, present, electorate, quorum }) =>
+export const isQuorate = checkEachVote(({ outcome, present, electorate, quorum }) =>
   outcome === 'PASSED' && compareWithRule(present, electorate, quorum) < 0
     ? [`it passed with ${present} of ${electorate} votes present, and the quorum is ${quorum.value}`]
     : [],

@@ -15,18 +15,18 @@ type Steps = readonly (readonly [first: string, second: string, field: string])[
  * Remembers who took the first step of each pair, and passes them to `judge` at the second. Both events name the thing
  * in the same field.
  */
-const following = (
+const checkStepPairs = (
   steps: Steps,
   judge: (firstActor: string | undefined, actor: string, first: string) => string | undefined,
 ): Invariant => {
-  const people = new Map<string, string>();
+  const firstActors = new Map<string, string>();
   return ({ type, data, metadata: { actor } }) => {
-    const about = (first: string, field: string): string => `${first} ${data[field] as string}`;
-    const wrong = steps
+    const stepKey = (first: string, field: string): string => `${first} ${data[field] as string}`;
+    const faults = steps
       .filter(([, second]) => type === second)
-      .flatMap(([first, , field]) => judge(people.get(about(first, field)), actor, first) ?? []);
-    for (const [first, , field] of steps) if (type === first) people.set(about(first, field), actor);
-    return wrong;
+      .flatMap(([first, , field]) => judge(firstActors.get(stepKey(first, field)), actor, first) ?? []);
+    for (const [first, , field] of steps) if (type === first) firstActors.set(stepKey(first, field), actor);
+    return faults;
   };
 };
 
@@ -34,7 +34,7 @@ const didBoth = (actor: string, first: string): string => `${actor} did both thi
 
 /** The person who opened a proposal can't approve it, and the person who took the first step can't take the second. */
 export const anotherPerson = (): Invariant => {
-  const steps = following(allProposals.byTwoPeople, (firstActor, actor, first) =>
+  const steps = checkStepPairs(allProposals.byTwoPeople, (firstActor, actor, first) =>
     firstActor === actor ? didBoth(actor, first) : undefined,
   );
   const proposals = byAnotherPerson();
@@ -46,25 +46,26 @@ function byAnotherPerson(): Invariant {
   return (event) => {
     const { type, association, metadata } = event;
     const { actor } = metadata;
-    const wrong = approvedBy(event)
+    const faults = approvedProposals(event)
       .map((id) => openers.get(`${association} ${id}`))
       .flatMap((opener) => (opener?.actor === actor ? didBoth(actor, opener.type) : []));
-    for (const id of endedBy(event)) openers.delete(`${association} ${id}`);
+    for (const id of endedProposals(event)) openers.delete(`${association} ${id}`);
     const opened = lookUp(allProposals.opened, event);
     if (opened)
       openers.set(`${association} ${signedLists(event)?.[0] ?? opened.id}`, {
         type,
         actor: opened.proposedById ?? actor,
       });
-    return wrong;
+    return faults;
   };
 }
 
+/** What the event approves: the id of a proposal, or `{ partly: id }` if more people have to approve it. */
 const approvals = (event: RecordedEvent) =>
   [lookUp(allProposals.approved, event) ?? [], confirmedPaperCommandId(event) ?? []].flat();
 
 /** The proposals that this event approves, alone or as one of several people who have to. */
-const approvedBy = (event: RecordedEvent): readonly string[] =>
+const approvedProposals = (event: RecordedEvent): readonly string[] =>
   signedLists(event) ?? approvals(event).map((one) => (typeof one === 'string' ? one : one.partly));
 
 /**
@@ -89,13 +90,13 @@ interface NetworkData {
  * The proposals that wait no longer after this event. A later event can name them again, such as the confirmation of a
  * network's new members, which names the election of its leader.
  */
-const endedBy = (event: RecordedEvent): readonly string[] =>
+const endedProposals = (event: RecordedEvent): readonly string[] =>
   [signedLists(event) ?? approvals(event), lookUp(allProposals.lapsed, event) ?? []]
     .flat()
     .filter((one): one is string => typeof one === 'string');
 
 /** Checks that the first step of each pair was taken before the second. */
 export const inOrder = (): Invariant =>
-  following(inThisOrder, (firstActor, _actor, first) =>
+  checkStepPairs(inThisOrder, (firstActor, _actor, first) =>
     firstActor === undefined ? `${first} did not come before it` : undefined,
   );

@@ -5,7 +5,7 @@ import { reliability } from '@jointly/indicators';
 import { canonicalJson, parseStreamId, type Money, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import type { Invariant } from './check';
 
-/** A decision can miss the events that reach an account while it is made, but never so many. */
+/** A waiver may rely on an older revision of the account, if events reached it meanwhile. It is never this far back. */
 const revisionsKept = 20;
 
 interface Revision {
@@ -38,19 +38,22 @@ export function waivedByRecord(): Invariant {
     }
     const { enterpriseId, waiver } = event.data as unknown as Waiving;
     if (!waiver) return [];
-    const known = accounts.get(accountStream(association, enterpriseId, bookOf(id))) ?? [noEvents];
+    const recentRevisions = accounts.get(accountStream(association, enterpriseId, bookOf(id))) ?? [noEvents];
     // The account is hidden in this export, or the waiver was computed by a formula that this build does not have.
-    if (waiver.accountRevision > known.at(-1)!.revision || waiver.formulaVersion !== reliability.formulaVersion)
+    if (
+      waiver.accountRevision > recentRevisions.at(-1)!.revision ||
+      waiver.formulaVersion !== reliability.formulaVersion
+    )
       return [];
-    const account = known.find((one) => one.revision === waiver.accountRevision);
-    const used = rules.get(`${association} ${waiver.rulesVersion}`);
-    if (!account || !used) return ['its waiver relies on an account or on rules that were not in force'];
-    return differences(event, waiver, account, used);
+    const account = recentRevisions.find((one) => one.revision === waiver.accountRevision);
+    const usedRules = rules.get(`${association} ${waiver.rulesVersion}`);
+    if (!account || !usedRules) return ['its waiver relies on an account or on rules that were not in force'];
+    return waiverFaults(event, waiver, account, usedRules);
   };
 }
 
 /** A basket's event does not state its cost with tax, so its waiver is compared with the allowance alone. */
-function differences(
+function waiverFaults(
   { stream, recordedAt, data }: RecordedEvent,
   waiver: Waiver,
   account: Revision,

@@ -17,6 +17,7 @@ export function yearsInOrder(): Invariant {
         ? []
         : ['it reopens a year that is not the latest closed one'];
     const { yearStartsAt, yearEndsAt, statementNumber } = data;
+    // A year gets a new statement each time that it is closed again.
     const next = all.filter((year) => year.yearStartsAt === yearStartsAt).length + 1;
     const faults = [
       (closed.at(-1)?.yearEndsAt ?? yearStartsAt) !== yearStartsAt && 'its year does not follow the latest closed one',

@@ -80,7 +80,7 @@ interface Parsed {
 
 /** Reads an export line by line. An unreadable line is reported, and reading goes on. */
 export async function* readExport(lines: AsyncIterable<string> | Iterable<string>): AsyncGenerator<AuditInput> {
-  let last: Place = { association: platform, sequence: 0 };
+  let lastPlace: Place = { association: platform, sequence: 0 };
   let previousEvent: StoredEvent | undefined;
   const ids = new ExportedIds();
   for await (const line of lines) {
@@ -90,18 +90,18 @@ export async function* readExport(lines: AsyncIterable<string> | Iterable<string
       const log = { logId: logId!, epoch: Number(epoch) };
       const evidence =
         parsed.type === openedNameType
-          ? readName(parsed, previousEvent, last)
-          : readParsed(line, parsed, log, last, ids);
+          ? readName(parsed, previousEvent, lastPlace)
+          : readParsed(line, parsed, log, lastPlace, ids);
       if (evidence.is === 'event') {
-        last = { association: evidence.entry.place.association, sequence: evidence.entry.sequence };
+        lastPlace = { association: evidence.entry.place.association, sequence: evidence.entry.sequence };
         previousEvent = evidence.entry.event;
       }
       const unconfirmed = evidence.is === 'checkpoint' && ids.confirm(log.logId);
       if (unconfirmed) yield { is: 'unreadable', ...unconfirmed };
       yield evidence;
     } catch (error) {
-      last = { ...last, sequence: last.sequence + 1 };
-      yield { is: 'unreadable', ...last, says: damageMessage(error) };
+      lastPlace = { ...lastPlace, sequence: lastPlace.sequence + 1 };
+      yield { is: 'unreadable', ...lastPlace, says: damageMessage(error) };
     }
   }
 }
@@ -128,6 +128,7 @@ function readParsed(line: string, parsed: Parsed, log: Log, place: Place, ids: E
     const { formula = unnamedFormulas[figure!] ?? 0 } = parsed;
     return { is: 'shown', association, sequence: Number(lastSequence), figure: figure!, formula, digest: data };
   }
+  // The body is cut out of the line as text, since exactly this text was hashed. 7 is the length of `"data":`.
   const entry = entryOf(Number(sequence), line.slice(line.indexOf('"data":') + 7, -1), data);
   const logId = ids.ofEvent(log.logId, { association: entry.place.association, sequence: entry.sequence });
   if (line === eventLine({ ...log, logId }, entry)) return { is: 'event', entry };

@@ -15,8 +15,8 @@ export class ClosedYears {
   readonly closed: ClosedYear[] = [];
   private readonly postings = new Map<string, (readonly [date: Instant, lines: readonly EntryLine[]])[]>();
 
-  take(any: RecordedEvent): void {
-    const event = any as RecordedEvent<AccountEvent | YearEvent>;
+  take(recorded: RecordedEvent): void {
+    const event = recorded as RecordedEvent<AccountEvent | YearEvent>;
     if (event.type !== 'ItemPosted' && event.type !== 'YearClosed') return;
     const { book = associationBook } = event.data;
     const postings = this.postings.get(book) ?? [];

@@ -67,13 +67,13 @@ export class Explained {
   readonly namesakes: string[] = [];
   private readonly history = new History();
   /** What happened in each joint action, as a whole or by the enterprise. */
-  private readonly trail = new Map<string, NumberedEvent[]>();
+  private readonly eventsByAction = new Map<string, NumberedEvent[]>();
   /** For each fact that changed a saving, the sequence number of its event. */
-  private readonly sources = new Map<string, number>();
+  private readonly sequenceByFact = new Map<string, number>();
   /** Computes figures from the facts about this enterprise alone, and the balances of all accounts. */
   private readonly figuresOfAll = new Figures();
   /** The events from which each figure follows. */
-  private readonly events = new Map<AskedFigure, NumberedEvent[]>();
+  private readonly eventsByFigure = new Map<AskedFigure, NumberedEvent[]>();
 
   /** @param enterprise its id or, if names are opened, its name */
   constructor(private readonly enterprise: string) {}
@@ -94,15 +94,15 @@ export class Explained {
 
   get savings(): ExplainedSaving[] {
     return Object.values(this.state).map((line) => {
-      const last = this.sources.get(line.factId)!;
-      const steps = (this.trail.get(line.action.id) ?? []).filter(({ sequence }) => sequence <= last);
-      return { ...line, steps: steps.map((step) => this.step(step)) };
+      const lastSequence = this.sequenceByFact.get(line.factId)!;
+      const steps = (this.eventsByAction.get(line.action.id) ?? []).filter(({ sequence }) => sequence <= lastSequence);
+      return { ...line, steps: steps.map((step) => this.describeStep(step)) };
     });
   }
 
   /** A figure as the server shows it, with the events that it follows from; undefined if there are none. */
   figure(name: AskedFigure): { readonly value: unknown; readonly steps: readonly Step[] } | undefined {
-    const steps = this.events.get(name);
+    const steps = this.eventsByFigure.get(name);
     if (!steps) return undefined;
     const { association } = steps[0]!.event;
     const { rules } = this.history.at(associationStream(association)).state as ActiveAssociation;
@@ -110,9 +110,9 @@ export class Explained {
     const values = {
       participation: participation.members[0],
       reliability: reliability[0],
-      balance: balances.find(({ account }) => this.isParty(account))?.balance,
+      balance: balances.find(({ account }) => this.isAskedAccount(account))?.balance,
     };
-    return { value: values[name], steps: steps.map((step) => this.step(step)) };
+    return { value: values[name], steps: steps.map((step) => this.describeStep(step)) };
   }
 
   get nameOf(): NameOf {
@@ -132,28 +132,32 @@ export class Explained {
     );
     this.figuresOfAll.take(happened, facts);
     for (const name of ['participation', 'reliability'] as const)
-      if (facts.some(({ fact }) => factsOf[name].includes(fact))) this.note(name, { sequence, event: happened });
+      if (facts.some(({ fact }) => factsOf[name].includes(fact))) this.addToFigure(name, { sequence, event: happened });
     const { type, data } = happened as RecordedEvent<AccountEvent>;
     // Items in the books of consortia name their `book`. They are not part of the balance.
-    if (type === 'ItemPosted' && data.book === undefined && data.lines.some(({ account }) => this.isParty(account)))
-      this.note('balance', { sequence, event: happened });
+    if (
+      type === 'ItemPosted' &&
+      data.book === undefined &&
+      data.lines.some(({ account }) => this.isAskedAccount(account))
+    )
+      this.addToFigure('balance', { sequence, event: happened });
     for (const fact of facts) {
       if (fact.fact !== 'saving') continue;
       this.state = savings.evolve(this.state, fact);
-      this.sources.set(fact.id, sequence);
+      this.sequenceByFact.set(fact.id, sequence);
     }
     const { enterpriseId } = happened.data;
     // Of automatic consequences, only those for this enterprise are listed.
     if (enterpriseId === undefined ? happened.metadata.actor === systemActor : !this.isAsked(enterpriseId)) return;
     const { id } = parseStreamId(place.stream);
-    this.trail.set(id, [...(this.trail.get(id) ?? []), { sequence, event: happened }]);
+    this.eventsByAction.set(id, [...(this.eventsByAction.get(id) ?? []), { sequence, event: happened }]);
   }
 
-  private note(name: AskedFigure, step: NumberedEvent): void {
-    this.events.set(name, [...(this.events.get(name) ?? []), step]);
+  private addToFigure(name: AskedFigure, step: NumberedEvent): void {
+    this.eventsByFigure.set(name, [...(this.eventsByFigure.get(name) ?? []), step]);
   }
 
-  private isParty(account: string): boolean {
+  private isAskedAccount(account: string): boolean {
     return account.startsWith('party:') && this.isAsked(account.slice('party:'.length));
   }
 
@@ -161,15 +165,15 @@ export class Explained {
     return enterprise === this.enterprise || this.names.of(String(enterprise)) === this.enterprise;
   }
 
-  private step({ sequence, event }: NumberedEvent): Step {
+  private describeStep({ sequence, event }: NumberedEvent): Step {
     const { eventId, recordedAt } = event;
     const evidence = [...JSON.stringify(event.data).matchAll(/"sha256":"([0-9a-f]{64})"/g)].map(([, hash]) => hash!);
     const says = describeEvent(event, this.names.of);
-    return { sequence, eventId, recordedAt, says, shares: sharesIn(event), evidence };
+    return { sequence, eventId, recordedAt, says, shares: explainCharge(event), evidence };
   }
 }
 
-function sharesIn({ type, data }: RecordedEvent): string[] {
+function explainCharge({ type, data }: RecordedEvent): string[] {
   if (type === 'RoundMemberBilled') return billedLines(data as unknown as RoundData<'RoundMemberBilled'>);
   if (type !== 'MemberCostAllocated') return [];
   return (data['lines'] as unknown as AllocatedLine[]).map(

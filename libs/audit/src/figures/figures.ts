@@ -34,7 +34,7 @@ export interface ShownFigure {
   readonly digest: string;
 }
 
-/** The version of a figure's formula in this build. */
+/** The version number of a figure's formula in this build; undefined for an unknown figure. */
 export const formulaOf = (figure: string): number | undefined =>
   new Map([
     ['participation', participation.formulaVersion],
@@ -57,46 +57,46 @@ const initialStates: IndicatorStates = {
 
 /** Computes an association's figures and books from its events, by the formulas of the server. */
 export class Figures {
-  /** States by enterprise and action, in the same small form that a server uses. */
-  private readonly parts = new Map<string, IndicatorStates>();
+  /** The states of each enterprise's part in each joint action. A server stores them in the same way. */
+  private readonly statesByPart = new Map<string, IndicatorStates>();
   /** The balance of each account in minor units, by account and currency. */
-  private readonly entries = new Map<string, number>();
+  private readonly minorByAccount = new Map<string, number>();
   private readonly years = new ClosedYears();
   private asOf: Instant | undefined;
 
   take(event: RecordedEvent, facts: readonly Fact[]): void {
     this.asOf = latest(this.asOf ?? event.recordedAt, event.recordedAt);
-    for (const fact of facts) if ('enterprise' in fact) this.note(fact, fact.enterprise);
+    for (const fact of facts) if ('enterprise' in fact) this.foldFact(fact, fact.enterprise);
     this.years.take(event);
     const { type, data } = event as RecordedEvent<AccountEvent>;
     // Only the association's own book is among the figures. Items in the books of consortia name their `book`.
     if (type !== 'ItemPosted' || data.book !== undefined) return;
     for (const { account, minor } of data.lines) {
       const key = `${account} ${data.amount.currency}`;
-      this.entries.set(key, (this.entries.get(key) ?? 0) + minor);
+      this.minorByAccount.set(key, (this.minorByAccount.get(key) ?? 0) + minor);
     }
   }
 
   /** All figures as they are shown, by name. */
   all(rules: AssociationRules) {
-    const parts = sortBy([...this.parts], [([key]) => key]).map(([, part]) => part);
+    const parts = sortBy([...this.statesByPart], [([key]) => key]).map(([, part]) => part);
     const states = {
       participation: folds.participation.merge(parts.map(({ participation }) => participation)),
       savings: folds.savings.merge(parts.map(({ savings }) => savings)),
       reliability: folds.reliability.merge(parts.map(({ reliability }) => reliability)),
     };
-    const balances = sortBy([...this.entries], [([key]) => key]).map(([key, minor]) => {
+    const balances = sortBy([...this.minorByAccount], [([key]) => key]).map(([key, minor]) => {
       const [account, currency] = key.split(' ');
       return { account: account!, balance: money(minor, currency!) };
     });
     return { ...figuresOf(states, this.asOf!, reliabilityRules(rules)), balances, closedYears: this.years.closed };
   }
 
-  private note(fact: Fact, enterprise: string): void {
+  private foldFact(fact: Fact, enterprise: string): void {
     const { kind, id, part } = fact.action;
     const key = [kind, id, enterprise, ...(part === undefined ? [] : [part])].join('/');
-    const { participation, savings, reliability, memberships } = this.parts.get(key) ?? initialStates;
-    this.parts.set(key, {
+    const { participation, savings, reliability, memberships } = this.statesByPart.get(key) ?? initialStates;
+    this.statesByPart.set(key, {
       participation: folds.participation.evolve(participation, fact),
       savings: folds.savings.evolve(savings, fact),
       reliability: folds.reliability.evolve(reliability, fact),

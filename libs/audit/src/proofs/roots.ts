@@ -21,25 +21,25 @@ export class Roots {
   /** The associations whose tree differs from a checkpoint. It then differs from all later ones, too. */
   private readonly changed = new Set<AssociationId>();
   /** The kept checkpoints that have not matched yet. */
-  private readonly open: Set<Kept>;
+  private readonly unmatched: Set<Kept>;
   /** The sequence number of each association's first event after a restore from a backup. */
   private readonly restored = new Map<AssociationId, number>();
   /** For each association, the latest checkpoint that somebody kept and that matched. */
   readonly confirmed = new Map<AssociationId, number>();
 
   constructor(kept: readonly Kept[]) {
-    this.open = new Set(kept);
+    this.unmatched = new Set(kept);
   }
 
   add({ leaf, event, sequence, place: { association } }: Entry): void {
     if (event?.type === LogRestored.type && !this.restored.has(association)) this.restored.set(association, sequence);
     const tree = withLeaf(this.trees.get(association) ?? emptyFrontier, leaf);
     this.trees.set(association, tree);
-    for (const kept of this.open) {
+    for (const kept of this.unmatched) {
       if (kept.size !== tree.size || !isAbout(kept, association)) continue;
       // The short form on paper has only the beginning of the root.
       if (!base64(rootOf(tree)).startsWith(kept.root)) continue;
-      this.open.delete(kept);
+      this.unmatched.delete(kept);
       this.confirmed.set(association, Math.max(tree.size, this.confirmed.get(association) ?? 0));
     }
   }
@@ -73,7 +73,7 @@ export class Roots {
 
   /** Checkpoints that were kept and do not match: somebody changed the past, removed its end, or shows another log. */
   unmet(): string[] {
-    return [...this.open].map((kept) => {
+    return [...this.unmatched].map((kept) => {
       const sizes = [...this.trees].filter(([association]) => isAbout(kept, association)).map(([, { size }]) => size);
       const longest = Math.max(0, ...sizes);
       const says =

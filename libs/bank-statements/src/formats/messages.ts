@@ -37,6 +37,7 @@ export function readMessages(text: string, books: Books, answers: Answers): Unch
   if (!filled.slice(0, 10).some(isMessage)) return undefined;
   const found = filled.map((line) => ({ ...line, message: parseMessage(line.text, books) }));
   const messages = found.flatMap(({ message }) => message ?? []);
+  // It is a list of messages only if at least half of its parts are messages.
   if (messages.length * 2 < filled.length || messages.length === 0) return undefined;
   const readDay = dayReader(
     messages.map(({ day }) => day),

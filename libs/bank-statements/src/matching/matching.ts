@@ -55,12 +55,13 @@ function billMatcher(bills: readonly Bill[], open: OpenItems): (row: BankRow) =>
     const partyIds = uniq(namedBills.map(({ partyId }) => partyId));
     const isSure = !another && Number(row.amount) <= open.leftOf(bill.id);
     // If the named bills are paid already, the row may be for another open item of these parties.
-    const theirs = open.of(partyIds, 'IN');
-    const unpaid = theirs.filter(({ id }) => namedBills.some((one) => one.id === id));
-    const candidates = isSure || partyIds.length > 1 || unpaid.length < namedBills.length ? [] : [unpaid, theirs];
-    const several = candidates.find((items) => open.addingUpTo(row, items) === items);
-    if (several) return settleSeveral(several, open);
-    return toMatch(row, isSure, unpaid.length > 0 ? unpaid : theirs, partyIds, open);
+    const partyItems = open.of(partyIds, 'IN');
+    const unpaid = partyItems.filter(({ id }) => namedBills.some((one) => one.id === id));
+    const candidates = isSure || partyIds.length > 1 || unpaid.length < namedBills.length ? [] : [unpaid, partyItems];
+    // `addingUpTo` returns the very list that it was given if all of its items add up to the row.
+    const paidTogether = candidates.find((items) => open.addingUpTo(row, items) === items);
+    if (paidTogether) return settleSeveral(paidTogether, open);
+    return toMatch(row, isSure, unpaid.length > 0 ? unpaid : partyItems, partyIds, open);
   };
 }
 
@@ -79,8 +80,8 @@ function nameMatcher({ parties, payments }: Known, open: OpenItems): (row: BankR
     const exactAndNamed = exact.filter(({ partyId }) => partyIds.includes(partyId));
     const isSure = partyIds.length === 1 && exactAndNamed.length === 1;
     const mayPaySeveral = partyIds.length === 1 && exactAndNamed.length === 0;
-    const several = mayPaySeveral && open.addingUpTo(row, open.of(partyIds, row.direction));
-    if (several) return settleSeveral(several, open);
+    const paidTogether = mayPaySeveral && open.addingUpTo(row, open.of(partyIds, row.direction));
+    if (paidTogether) return settleSeveral(paidTogether, open);
     const itemLists = [exactAndNamed, open.of(partyIds, row.direction), partyIds.length > 0 ? [] : exact];
     return toMatch(row, isSure, itemLists.find(({ length }) => length > 0) ?? [], partyIds, open);
   };

@@ -14,12 +14,12 @@ const mostTried = 6;
 
 /** The open items, without the amounts that earlier rows of the list pay. */
 export class OpenItems {
-  private readonly left: Map<string, number>;
+  private readonly openAmounts: Map<string, number>;
   private readonly byAmount: ReadonlyMap<string, readonly OpenItem[]>;
   private readonly byParty: ReadonlyMap<string, readonly OpenItem[]>;
 
   constructor(items: readonly OpenItem[]) {
-    this.left = new Map(items.map(({ id, open }) => [id, Number(open)]));
+    this.openAmounts = new Map(items.map(({ id, open }) => [id, Number(open)]));
     this.byAmount = groupBy(items, ({ open, direction }) => `${Number(open)} ${direction}`);
     this.byParty = groupBy(items, ({ partyId }) => partyId);
   }
@@ -28,7 +28,7 @@ export class OpenItems {
   settledBy({ amount, direction }: Paid): readonly OpenItem[] {
     const itemsOfAmount = this.byAmount.get(`${Number(amount)} ${direction}`) ?? [];
     // Earlier rows may have paid a part of them.
-    return itemsOfAmount.filter(({ id }) => this.left.get(id) === Number(amount));
+    return itemsOfAmount.filter(({ id }) => this.openAmounts.get(id) === Number(amount));
   }
 
   /** The items of these parties that are still open. */
@@ -41,26 +41,26 @@ export class OpenItems {
    * Two or more of these items whose open amounts add up to the payment: all of them, or else the only such choice.
    */
   addingUpTo({ amount }: Paid, items: readonly OpenItem[]): readonly OpenItem[] | undefined {
-    const fits = (some: readonly OpenItem[]): boolean =>
+    const addsUp = (some: readonly OpenItem[]): boolean =>
       Math.abs(sumBy(some, ({ id }) => this.leftOf(id)) - Number(amount)) < 0.0005;
     if (items.length < 2 || items.length > mostInPayment) return undefined;
-    if (fits(items)) return items;
+    if (addsUp(items)) return items;
     if (items.length > mostTried) return undefined;
     // Each bit of a choice stands for one item.
     const choices = Array.from({ length: 2 ** items.length }, (_, bits) =>
       items.filter((_item, at) => bits & (2 ** at)),
     );
-    const [only, another] = choices.filter(fits);
+    const [only, another] = choices.filter(addsUp);
     return only && only.length > 1 && !another ? only : undefined;
   }
 
   leftOf(id: string): number {
-    return this.left.get(id) ?? 0;
+    return this.openAmounts.get(id) ?? 0;
   }
 
   /** Subtracts a payment from the open amount of an item. */
   take(id: string, amount: string): void {
     // Rounded, since binary fractions do not add up.
-    this.left.set(id, Number((this.leftOf(id) - Number(amount)).toFixed(6)));
+    this.openAmounts.set(id, Number((this.leftOf(id) - Number(amount)).toFixed(6)));
   }
 }

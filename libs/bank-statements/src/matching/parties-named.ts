@@ -16,12 +16,12 @@ export function partyFinder(parties: readonly KnownParty[]): (text: string) => s
   const partiesByWord = new Map<string, Set<string>>();
   for (const { id, words } of all)
     for (const word of words) partiesByWord.set(word, (partiesByWord.get(word) ?? new Set()).add(id));
-  const usesOf = (word: string): number => partiesByWord.get(word)!.size;
-  const isUnique = (word: string): boolean => usesOf(word) === 1 && /\p{L}/u.test(word);
+  const countParties = (word: string): number => partiesByWord.get(word)!.size;
+  const isUnique = (word: string): boolean => countParties(word) === 1 && /\p{L}/u.test(word);
   // Each party is looked up by its rarest words only, since "press" would find hundreds.
   const lookedUp = all.flatMap((party) => {
     const uniqueWords = party.words.filter(isUnique);
-    const rarest = party.words.toSorted((one, other) => usesOf(one) - usesOf(other)).slice(0, 1);
+    const rarest = party.words.toSorted((one, other) => countParties(one) - countParties(other)).slice(0, 1);
     return (uniqueWords.length > 0 ? uniqueWords : rarest).map((word) => ({ word, party }));
   });
   const byWord = groupBy(lookedUp, ({ word }) => word);
@@ -39,7 +39,7 @@ export function partyFinder(parties: readonly KnownParty[]): (text: string) => s
 }
 
 /** Words that banks write beside any payer. */
-const common = new Set(
+const bankWords = new Set(
   'cash deposit transfer mobile payment bank trf from to by for the of credit inv invoice ref virement versement depot especes de du la paiement facture transferencia recibida pago deposito efectivo factura pay bill acc cheque'.split(
     ' ',
   ),
@@ -48,7 +48,7 @@ const common = new Set(
 /** The payer as the bank writes it, without numbers, which differ from payment to payment. */
 const extractPayer = (text: string): string =>
   significantWords(text)
-    .filter((word) => !/\d/.test(word) && !common.has(word))
+    .filter((word) => !/\d/.test(word) && !bankWords.has(word))
     .join(' ');
 
 /** Returns the party for which earlier payments by the same payer were entered, so that a person chooses it once. */

@@ -96,18 +96,18 @@ const decimalText = (value: number): string =>
 
 /** The decimal mark, if the figures show it. */
 function findDecimalMark(all: readonly WrittenFigure[], decimals: number): '.' | ',' | undefined {
-  const other = (mark: '.' | ',') => (mark === '.' ? ',' : '.');
+  const otherMark = (mark: '.' | ',') => (mark === '.' ? ',' : '.');
   const marks = all.flatMap<'.' | ','>(({ values: [first, second] }) => {
     if (!first) return [];
     // A figure with one meaning shows the decimal mark, or else the separator of thousands, which is the other one.
-    if (!second) return first.mark ? [first.mark] : first.groupedBy ? [other(first.groupedBy)] : [];
+    if (!second) return first.mark ? [first.mark] : first.groupedBy ? [otherMark(first.groupedBy)] : [];
     // 1.255 has more decimals than the currency, so the mark separates groups.
-    return decimalsIn(second) > decimals ? [other(second.mark!)] : [];
+    return decimalsIn(second) > decimals ? [otherMark(second.mark!)] : [];
   });
   const found = new Set(marks);
   if (found.size > 0) return found.size === 1 ? [...found][0] : undefined;
   // Somebody who writes 250 without decimals does not write 1.25 as 1.250.
   const isPlain = decimals < 3 && all.some(({ values }) => values.length === 1 && Number(values[0]!.value) > 0);
   const ambiguous = all.find(({ values }) => values.length === 2)?.values[1];
-  return isPlain && ambiguous ? other(ambiguous.mark!) : undefined;
+  return isPlain && ambiguous ? otherMark(ambiguous.mark!) : undefined;
 }

@@ -24,22 +24,23 @@ function followBalances(changes: readonly Change[]): number | undefined {
  * @param rows the bookings among the steps, with their directions
  */
 export function findClosingBalance(steps: readonly Step[], rows: readonly BankRow[]): ClosingBalance | undefined {
-  const [first, last] = [rows[0]?.day, rows.at(-1)?.day];
+  const [firstDay, lastDay] = [rows[0]?.day, rows.at(-1)?.day];
   const balances = steps.filter(({ balance }) => balance !== undefined);
   // A balance in a line by itself can be the opening or the closing one.
-  if (!first || !last || (balances.length < 2 && !balances.some((step) => 'day' in step))) return undefined;
+  if (!firstDay || !lastDay || (balances.length < 2 && !balances.some((step) => 'day' in step))) return undefined;
   let place = 0;
   const changes = steps.map((step): Change => {
     const row = 'day' in step ? rows[place++]! : undefined;
     return [row ? Number(row.amount) * (row.direction === 'IN' ? 1 : -1) : 0, step.balance];
   });
-  const ends = [
-    first <= last ? followBalances(changes) : undefined,
-    first >= last ? followBalances(changes.toReversed()) : undefined,
+  // The days show whether the oldest or the newest row is first. If they are equal, both orders are tried.
+  const closingBalances = [
+    firstDay <= lastDay ? followBalances(changes) : undefined,
+    firstDay >= lastDay ? followBalances(changes.toReversed()) : undefined,
   ];
-  const [end, another] = new Set(ends.filter((one) => one !== undefined));
+  const [end, another] = new Set(closingBalances.filter((one) => one !== undefined));
   if (end === undefined || another !== undefined) return undefined;
-  return { day: rows.reduce((latest, { day }) => (day > latest ? day : latest), first), amount: `${end}` };
+  return { day: rows.reduce((latest, { day }) => (day > latest ? day : latest), firstDay), amount: `${end}` };
 }
 
 /** A closing balance that a statement names, with its account and its currency if it says them. */

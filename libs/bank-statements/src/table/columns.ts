@@ -50,8 +50,8 @@ export function findColumns(headed: Headed, lines: readonly Line[], currency: st
   );
   const money = day === undefined ? undefined : moneyColumns(headed, amounts, lines);
   if (day === undefined || !money) return undefined;
-  const state = status[0] ?? columnsWith((cell) => isStatus(String(cell))).find(isUnknown);
-  const used = new Set([...days, ...Object.values(money), ...side, ...currencies, ...status, state]);
+  const statusColumn = status[0] ?? columnsWith((cell) => isStatus(String(cell))).find(isUnknown);
+  const used = new Set([...days, ...Object.values(money), ...side, ...currencies, ...status, statusColumn]);
   const isFree = (column: number): boolean => !used.has(column);
   // Words below an unknown heading may name the payer.
   const words = columnsWith((cell) => /\p{L}/u.test(String(cell))).filter((column) => !amounts.includes(column));
@@ -65,7 +65,7 @@ export function findColumns(headed: Headed, lines: readonly Line[], currency: st
     text: uniq([...text, ...unnamed]).filter(isFree),
     side: side.find((column) => !amounts.includes(column)) ?? unknownSide,
     currency: currencies[0],
-    status: state,
+    status: statusColumn,
     reference: headed.reference?.[0],
   };
 }
@@ -90,10 +90,10 @@ function columnFinder(lines: readonly Line[]) {
   // Titles, totals and notes between the bookings have no day.
   const bookings = lines.filter(({ cells }) => cells.some(isDay)).slice(0, 1_000);
   const width = Math.max(0, ...bookings.map(({ cells }) => cells.length));
-  return (is: (cell: Cell) => boolean): number[] =>
+  return (test: (cell: Cell) => boolean): number[] =>
     Array.from({ length: width }, (_, column) => column).filter((column) => {
-      const cells = bookings.map((line) => line.cells[column] ?? '').filter((cell) => !isBlank(cell) || is(cell));
-      return cells.length > 0 && cells.filter(is).length >= cells.length * 0.6;
+      const cells = bookings.map((line) => line.cells[column] ?? '').filter((cell) => !isBlank(cell) || test(cell));
+      return cells.length > 0 && cells.filter(test).length >= cells.length * 0.6;
     });
 }
 

@@ -26,6 +26,7 @@ export function findTable(rows: Rows, choices: readonly ColumnChoice[] = []) {
   const { heading, columns: headed } = isHeaded ? found : chosenTable([], bankHeadings, roles);
   const numbered = rows.map((cells, index) => ({ row: index + 1, cells }));
   const given = isHeaded ? found.lines : numbered.filter(({ cells }) => cells.some((cell) => cell !== ''));
+  // Without headings, the table is as wide as its median row.
   const width = isHeaded
     ? heading.cells.length
     : (given.map(({ cells }) => cells.length).sort((a, b) => a - b)[(given.length - 1) >> 1] ?? 0);
@@ -54,7 +55,7 @@ const asDay = (cell: Cell): Cell =>
 /** The columns with what each is taken for. Where that is not clear, they have what their headings say. */
 export function describeBankColumns(rows: Rows, currency: string, choices: readonly ColumnChoice[] = []): ListColumn[] {
   const table = findTable(rows, choices);
-  const found: Partial<Record<keyof Columns, number | readonly number[] | undefined>> = clearColumns(
+  const found: Partial<Record<keyof Columns, number | readonly number[] | undefined>> = findColumnsIfClear(
     table.headed,
     table.lines,
     currency,
@@ -66,7 +67,7 @@ export function describeBankColumns(rows: Rows, currency: string, choices: reado
   );
 }
 
-function clearColumns(headed: Parameters<typeof findColumns>[0], lines: readonly Line[], currency: string) {
+function findColumnsIfClear(headed: Parameters<typeof findColumns>[0], lines: readonly Line[], currency: string) {
   try {
     return findColumns(headed, lines, currency);
   } catch (error) {

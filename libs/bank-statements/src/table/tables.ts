@@ -12,8 +12,8 @@ export function readTables(rows: readonly (readonly Cell[])[], books: Books, ans
   const lists = sectionsOf(rows, bankHeadings).map(({ rows: tableRows, start }, index) => {
     const rowsAbove = rows.slice(0, start);
     const list = readOneTable(tableRows, books, index === 0 ? answers : { ...answers, columns: [] }, rowsAbove);
-    const placed = <Of extends PlacedRow | Unread>(one: Of): Of => ({ ...one, row: one.row + start });
-    return { ...list, rows: list.rows.map(placed), unread: list.unread.map(placed) };
+    const withRowInList = <Of extends PlacedRow | Unread>(one: Of): Of => ({ ...one, row: one.row + start });
+    return { ...list, rows: list.rows.map(withRowInList), unread: list.unread.map(withRowInList) };
   });
   // A table without payments is a summary.
   const filled = lists.filter((list) => list.rows.length > 0);

@@ -53,9 +53,9 @@ export class CommandTask implements Task<Decided> {
   }
 
   decide(pending: PendingState): Decided | typeof decideLater {
-    const before = pending.rememberedCommand(this.command.id);
-    if (before) {
-      const { fingerprint, revision, refusal } = before;
+    const firstTime = pending.rememberedCommand(this.command.id);
+    if (firstTime) {
+      const { fingerprint, revision, refusal } = firstTime;
       return { ...answer(pending, refusal), fingerprint, revision, repeated: true };
     }
     const eventsBefore = pending.events.length;

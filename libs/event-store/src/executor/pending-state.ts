@@ -55,12 +55,12 @@ export class PendingState {
   passed = 0;
   private readonly commands = new Map<CommandId, RememberedCommand>();
 
-  /** @param apart whether deadlines are appended separately before any command is decided */
+  /** @param deadlinesApart whether deadlines are appended separately before any command is decided */
   constructor(
     private readonly base: FoldedStream,
     private readonly aggregate: AnyAggregate,
     private readonly eventParts: EventParts,
-    private readonly apart = false,
+    private readonly deadlinesApart = false,
   ) {
     this.state = base.state;
   }
@@ -97,7 +97,7 @@ export class PendingState {
         throw new Error(`${this.base.stream} does not record that its deadline ${next.name} passed.`);
       this.passed++;
     }
-    return !(this.apart && this.passed > 0);
+    return !(this.deadlinesApart && this.passed > 0);
   }
 
   /**

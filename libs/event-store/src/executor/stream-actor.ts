@@ -176,9 +176,9 @@ export class StreamActor {
    * The events were there already. If another command left them, which the stream no longer remembers, the idempotency
    * key was used for two different commands.
    */
-  private async acceptDuplicate(events: readonly StoredEvent[], last: number): Promise<void> {
+  private async acceptDuplicate(events: readonly StoredEvent[], lastRevision: number): Promise<void> {
     const fingerprints = new Map(events.map(({ eventId, metadata }) => [eventId, metadata.commandFingerprint]));
-    for await (const page of this.store.readStream(this.stream, last - events.length + 1, last))
+    for await (const page of this.store.readStream(this.stream, lastRevision - events.length + 1, lastRevision))
       for (const { eventId, metadata } of page)
         if (fingerprints.get(eventId) !== metadata.commandFingerprint) throw new EventIdTaken(this.stream);
     await this.folded.readTail();
@@ -187,15 +187,15 @@ export class StreamActor {
   private async retry(batch: Queued[]): Promise<void> {
     const now = Date.now();
     for (const { until, fail } of batch) if (until <= now) fail(new Contended(this.stream));
-    const rest = batch.filter(({ until }) => until > now);
-    if (rest.length === 0) return;
+    const stillWaiting = batch.filter(({ until }) => until > now);
+    if (stillWaiting.length === 0) return;
     try {
       await this.folded.readTail();
     } catch (error) {
-      return rest.forEach(({ fail }) => fail(error));
+      return stillWaiting.forEach(({ fail }) => fail(error));
     }
     // The log now ends later than `asOf`. Without it, the next batch asks for the end again.
-    this.queue.unshift(...rest.map((queued) => ({ ...queued, asOf: undefined })));
+    this.queue.unshift(...stillWaiting.map((queued) => ({ ...queued, asOf: undefined })));
   }
 
   /** After a failed batch, each task is tried separately, so that the fault of one does not affect the others. */

@@ -87,10 +87,10 @@ class MemoryEventStore implements EventStore, EventFeed, SequenceReader {
   }
 
   subscribe({ signal, ...options }: Parameters<EventFeed['subscribe']>[0]): AsyncIterable<FeedBatch> {
-    const either = AbortSignal.any([signal, this.closing.signal]);
+    const untilClosed = AbortSignal.any([signal, this.closing.signal]);
     return follow(
       { read: (after, limit) => this.batch(after, limit), bell: this.bell },
-      { ...options, signal: either },
+      { ...options, signal: untilClosed },
     );
   }
 
@@ -108,8 +108,8 @@ class MemoryEventStore implements EventStore, EventFeed, SequenceReader {
   }
 
   private insert({ stream, association, eventIds, bodies }: RecordedAppend): Row {
-    const ofStream = listIn(this.streams, stream);
-    const ofAssociation = listIn(this.associations, association);
+    const ofStream = getOrCreateList(this.streams, stream);
+    const ofAssociation = getOrCreateList(this.associations, association);
     bodies.forEach((body, index) => {
       const row: Row = {
         position: BigInt(this.rows.length + 1),
@@ -138,7 +138,7 @@ const sequenced = ({ body, sequence, position }: Row): SequencedEvent => ({
   position,
 });
 
-function listIn<Key>(map: Map<Key, Row[]>, key: Key): Row[] {
+function getOrCreateList<Key>(map: Map<Key, Row[]>, key: Key): Row[] {
   const list = map.get(key) ?? [];
   map.set(key, list);
   return list;

@@ -8,13 +8,13 @@ const usualBytes = 1_500;
 
 /** Counts the events between positions. On EventStoreDB, positions count bytes, so that their difference says little. */
 export class EventCounter {
-  private readonly last: Statement<[], number>;
+  private readonly selectHead: Statement<[], number>;
   private readonly sizes: Statement<[], [association: string, size: number]>;
   private readonly positionOf: Statement<[string, number], number>;
   private readonly counted = new LRUCache<number, number>({ max: 100 });
 
   constructor(db: Database) {
-    this.last = db.prepare<[], number>('SELECT coalesce(max(position), 0) FROM events').pluck();
+    this.selectHead = db.prepare<[], number>('SELECT coalesce(max(position), 0) FROM events').pluck();
     this.sizes = db.prepare<[], [string, number]>('SELECT association, size FROM associations').raw();
     this.positionOf = db
       .prepare<[string, number], number>('SELECT position FROM events WHERE association = ? AND sequence = ?')
@@ -24,14 +24,14 @@ export class EventCounter {
   /** Positions after the end of the file are taken to have events of the average size, and at least one. */
   between(after: Position, upTo: Position): number {
     if (upTo <= after) return 0;
-    const [from, to, head] = [Number(after), Number(upTo), this.last.get()!];
-    const here = this.upTo(Math.min(to, head)) - this.upTo(Math.min(from, head));
-    if (to <= head) return here;
-    const bytesEach = head === 0 ? usualBytes : head / this.upTo(head);
-    return here + Math.max(1, Math.round((to - Math.max(from, head)) / bytesEach));
+    const [from, to, head] = [Number(after), Number(upTo), this.selectHead.get()!];
+    const inFile = this.countUpTo(Math.min(to, head)) - this.countUpTo(Math.min(from, head));
+    if (to <= head) return inFile;
+    const bytesEach = head === 0 ? usualBytes : head / this.countUpTo(head);
+    return inFile + Math.max(1, Math.round((to - Math.max(from, head)) / bytesEach));
   }
 
-  private upTo(position: number): number {
+  private countUpTo(position: number): number {
     const count =
       this.counted.get(position) ??
       sumBy(this.sizes.all(), ([association, size]) => this.sequenceAt(position, association, size));

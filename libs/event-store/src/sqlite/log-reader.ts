@@ -16,39 +16,39 @@ type Row = readonly [position: number, sequence: number, body: string];
 export class LogReader implements SequenceReader {
   readonly identity: LogIdentity;
   private readonly db: Database;
-  private readonly stream: Statement<[StreamId, number, number, number], string>;
-  private readonly association: Statement<[AssociationId, number, number], Row>;
-  private readonly after: Statement<[Position, number], Row>;
-  private readonly last: Statement<[], number>;
-  private readonly idAt: Statement<[Position], EventId>;
+  private readonly selectStream: Statement<[StreamId, number, number, number], string>;
+  private readonly selectAssociation: Statement<[AssociationId, number, number], Row>;
+  private readonly selectAfter: Statement<[Position, number], Row>;
+  private readonly selectHead: Statement<[], number>;
+  private readonly selectIdAt: Statement<[Position], EventId>;
 
   /** @throws LogMissing, LogDamaged, UnknownLogFormat */
   constructor(private readonly directory: string) {
     const { db, identity } = openForReading(directory);
     this.db = db;
     this.identity = identity;
-    this.stream = db
+    this.selectStream = db
       .prepare<[StreamId, number, number, number], string>(
         'SELECT body FROM events WHERE stream = ? AND revision BETWEEN ? AND ? ORDER BY revision LIMIT ?',
       )
       .pluck();
-    this.association = db
+    this.selectAssociation = db
       .prepare<[AssociationId, number, number], Row>(
         'SELECT position, sequence, body FROM events WHERE association = ? AND sequence >= ? ORDER BY sequence LIMIT ?',
       )
       .raw();
-    this.after = db
+    this.selectAfter = db
       .prepare<[Position, number], Row>(
         'SELECT position, sequence, body FROM events WHERE position > ? ORDER BY position LIMIT ?',
       )
       .raw();
-    this.last = db.prepare<[], number>('SELECT coalesce(max(position), 0) FROM events').pluck();
-    this.idAt = db.prepare<[Position], EventId>('SELECT event_id FROM events WHERE position = ?').pluck();
+    this.selectHead = db.prepare<[], number>('SELECT coalesce(max(position), 0) FROM events').pluck();
+    this.selectIdAt = db.prepare<[Position], EventId>('SELECT event_id FROM events WHERE position = ?').pluck();
   }
 
   async *readStream(stream: StreamId, from = 0, to = Number.MAX_SAFE_INTEGER): AsyncGenerator<readonly StoredEvent[]> {
     for (let next = from; next <= to; next += pageSize) {
-      const page = this.read(() => this.stream.all(stream, next, to, pageSize).map(readLeafBody));
+      const page = this.read(() => this.selectStream.all(stream, next, to, pageSize).map(readLeafBody));
       if (page.length > 0) yield page;
       if (page.length < pageSize) return;
       await nextTurn();
@@ -57,7 +57,7 @@ export class LogReader implements SequenceReader {
 
   async *readAssociation(association: AssociationId, fromSequence = 1): AsyncGenerator<readonly SequencedEvent[]> {
     for (let next = fromSequence; ; next += pageSize) {
-      const page = this.read(() => this.association.all(association, next, pageSize).map(sequenced));
+      const page = this.read(() => this.selectAssociation.all(association, next, pageSize).map(sequenced));
       if (page.length > 0) yield page;
       if (page.length < pageSize) return;
       await nextTurn();
@@ -65,15 +65,15 @@ export class LogReader implements SequenceReader {
   }
 
   head(): Position {
-    return BigInt(this.read(() => this.last.get()!));
+    return BigInt(this.read(() => this.selectHead.get()!));
   }
 
   eventAt(position: Position): EventId | undefined {
-    return this.read(() => this.idAt.get(position));
+    return this.read(() => this.selectIdAt.get(position));
   }
 
   batch(after: Position, limit: number): FeedBatch {
-    const events = this.read(() => this.after.all(after, limit).map(sequenced));
+    const events = this.read(() => this.selectAfter.all(after, limit).map(sequenced));
     const through = events.at(-1)?.position ?? after;
     return { events, through, caughtUp: events.length < limit || through === this.head() };
   }

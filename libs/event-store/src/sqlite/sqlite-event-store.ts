@@ -79,6 +79,7 @@ class SqliteEventStore implements EventStore, SequenceReader {
     return new Promise((resolve, reject) => {
       this.waiting.push({ append: recorded, resolve, reject });
       this.waitingBytes += recorded.bytes;
+      // The first append in the outbox schedules the sending of all that follow it in this turn.
       if (this.outbox.push(recorded) === 1) setImmediate(() => this.send());
     });
   }

@@ -35,6 +35,7 @@ export function intersection(a: Spans, b: Spans): Spans {
 export const difference = (a: Spans, b: Spans): Spans => intersection(a, gapsIn(b));
 
 function gapsIn(spans: Spans): Spans {
+  // A gap runs from the end of one span to the start of the next.
   const ends = [firstInstant, ...spans.map(({ until }) => until)];
   const starts = [...spans.map(({ from }) => from), lastInstant];
   return ends.map((from, i) => ({ from, until: starts[i]! }));

@@ -29,7 +29,7 @@ export function timelineOf(moments: Iterable<Instant>, countsAt: (asOf: Instant)
  * all earlier changes as one.
  */
 export const countsAt = (timeline: CountTimeline, asOf: Instant): Counts =>
-  momentsOf(timeline).reduce((sum, moment) => (moment <= asOf ? addCounts(sum, timeline[moment]!) : sum), nothing);
+  momentsOf(timeline).reduce((sum, moment) => (moment <= asOf ? addCounts(sum, timeline[moment]!) : sum), noCounts);
 
 /** The total after one part of it has changed at `asOf`. What changed earlier is kept as one change. */
 export function updatedTotal(
@@ -39,10 +39,10 @@ export function updatedTotal(
   asOf: Instant,
 ): CountTimeline {
   const sums = emptyTimeline();
-  const add = (timeline: CountTimeline, times: 1 | -1): void => {
+  const add = (timeline: CountTimeline, sign: 1 | -1): void => {
     for (const moment of momentsOf(timeline)) {
       const at = moment < asOf ? asOf : moment;
-      sums[at] = addCounts(sums[at] ?? nothing, timeline[moment]!, times);
+      sums[at] = addCounts(sums[at] ?? noCounts, timeline[moment]!, sign);
     }
   };
   add(total, 1);
@@ -56,11 +56,12 @@ export function updatedTotal(
 
 export const momentsOf = (timeline: CountTimeline): Instant[] => Object.keys(timeline) as Instant[];
 
-const nothing: Counts = {};
+const noCounts: Counts = {};
 
-export function addCounts(a: Counts, b: Counts, times: 1 | -1 = 1): Counts {
-  if (a === nothing && times === 1) return b;
+/** Adds `b` to `a`, or subtracts it if `sign` is -1. */
+export function addCounts(a: Counts, b: Counts, sign: 1 | -1 = 1): Counts {
+  if (a === noCounts && sign === 1) return b;
   const sum: Record<string, number> = { ...a };
-  for (const name in b) sum[name] = (sum[name] ?? 0) + times * b[name]!;
+  for (const name in b) sum[name] = (sum[name] ?? 0) + sign * b[name]!;
   return sum;
 }

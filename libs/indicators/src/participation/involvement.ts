@@ -1,7 +1,7 @@
 // How far each enterprise got in each joint action.
 import type { ActionRef, EnterpriseId, Fact } from '@jointly/kernel';
 import { noteDuty, type Duties } from './duties';
-import { pieceOf, type ByParty } from '../scope';
+import { actionKey, type ByParty } from '../scope';
 
 /**
  * One enterprise's steps in one joint action, from the invitation or its first step on. If the action has parts, such
@@ -26,24 +26,24 @@ export type ParticipationState = ByParty<Involvement>;
 export function noteInvolvement(state: ParticipationState, fact: Fact): ParticipationState {
   switch (fact.fact) {
     case 'invited':
-      return change(state, fact, fact.enterprise, {});
+      return updateInvolvement(state, fact, fact.enterprise, {});
     case 'responded':
-      return change(state, fact, fact.enterprise, {
+      return updateInvolvement(state, fact, fact.enterprise, {
         response: fact.response,
         declineReason: fact.response === 'DECLINED' ? (fact.reason ?? '') : null,
       });
     case 'intended':
-      return change(state, fact, fact.enterprise, { intended: true });
+      return updateInvolvement(state, fact, fact.enterprise, { intended: true });
     case 'committed':
       // A fact that is not `binding` says that the commitment was withdrawn.
-      return change(state, fact, fact.enterprise, { committed: fact.binding, withdrawn: !fact.binding });
+      return updateInvolvement(state, fact, fact.enterprise, { committed: fact.binding, withdrawn: !fact.binding });
     case 'obligationDue':
     case 'obligationDischarged':
     case 'obligationSetAside': {
       // A dispute about dues involves nobody in a joint action.
       if (fact.fact === 'obligationSetAside' && !state[keyOf(fact, fact.enterprise)]) return state;
-      const obligations = involvementIn(state, fact, fact.enterprise).obligations;
-      return change(state, fact, fact.enterprise, { obligations: noteDuty(obligations, fact) });
+      const obligations = getInvolvement(state, fact, fact.enterprise).obligations;
+      return updateInvolvement(state, fact, fact.enterprise, { obligations: noteDuty(obligations, fact) });
     }
     case 'baselineLocked':
     case 'saving':
@@ -55,21 +55,21 @@ export function noteInvolvement(state: ParticipationState, fact: Fact): Particip
   }
 }
 
-const keyOf = ({ action }: Fact, enterprise: EnterpriseId): string => `${pieceOf(action)}/${enterprise}`;
+const keyOf = ({ action }: Fact, enterprise: EnterpriseId): string => `${actionKey(action)}/${enterprise}`;
 
-function involvementIn(state: ParticipationState, fact: Fact, enterprise: EnterpriseId): Involvement {
+function getInvolvement(state: ParticipationState, fact: Fact, enterprise: EnterpriseId): Involvement {
   const known = state[keyOf(fact, enterprise)];
   if (known) return known;
-  const nothing = { response: null, declineReason: null, intended: false, committed: false, withdrawn: false };
-  return { action: fact.action, enterprise, ...nothing, obligations: {} };
+  const noSteps = { response: null, declineReason: null, intended: false, committed: false, withdrawn: false };
+  return { action: fact.action, enterprise, ...noSteps, obligations: {} };
 }
 
-const change = (
+const updateInvolvement = (
   state: ParticipationState,
   fact: Fact,
   enterprise: EnterpriseId,
-  to: Partial<Involvement>,
+  changes: Partial<Involvement>,
 ): ParticipationState => ({
   ...state,
-  [keyOf(fact, enterprise)]: { ...involvementIn(state, fact, enterprise), ...to },
+  [keyOf(fact, enterprise)]: { ...getInvolvement(state, fact, enterprise), ...changes },
 });

@@ -22,11 +22,11 @@ export interface Period {
 export function noteMembership(state: MembershipState, fact: Fact): MembershipState {
   if (fact.fact !== 'membership') return state;
   const spans = state[fact.enterprise] ?? [];
-  const last = spans.at(-1);
-  const isMember = last !== undefined && last.until === null;
+  const latestSpan = spans.at(-1);
+  const isMember = latestSpan !== undefined && latestSpan.until === null;
   if (isMember === fact.active) return state;
   const next = isMember
-    ? [...spans.slice(0, -1), { from: last.from, until: fact.occurredAt }]
+    ? [...spans.slice(0, -1), { from: latestSpan.from, until: fact.occurredAt }]
     : [...spans, { from: fact.occurredAt, until: null }];
   return { ...state, [fact.enterprise]: next };
 }
@@ -35,15 +35,15 @@ export function noteMembership(state: MembershipState, fact: Fact): MembershipSt
 export const eligibleIn = (state: MembershipState, period: Period, minimumShare: string): ReadonlySet<EnterpriseId> =>
   new Set(
     (Object.keys(state) as EnterpriseId[]).filter((enterprise) => {
-      const memberTime = sumBy(state[enterprise]!, (span) => overlap(span, period));
-      return memberTime > 0 && new Decimal(memberTime).gte(new Decimal(minimumShare).times(length(period)));
+      const memberTime = sumBy(state[enterprise]!, (span) => overlapMs(span, period));
+      return memberTime > 0 && new Decimal(memberTime).gte(new Decimal(minimumShare).times(durationMs(period)));
     }),
   );
 
-const length = ({ from, until }: Period): number => Date.parse(until) - Date.parse(from);
+const durationMs = ({ from, until }: Period): number => Date.parse(until) - Date.parse(from);
 
-function overlap(span: MembershipSpan, period: Period): number {
+function overlapMs(span: MembershipSpan, period: Period): number {
   const from = span.from > period.from ? span.from : period.from;
   const until = span.until !== null && span.until < period.until ? span.until : period.until;
-  return Math.max(0, length({ from, until }));
+  return Math.max(0, durationMs({ from, until }));
 }

@@ -33,7 +33,7 @@ export function participationRate(
   rules: { readonly minimumMembershipShare: string },
 ): Ratio {
   const eligible = eligibleIn(memberships, period, rules.minimumMembershipShare);
-  return ratio(common(participants, eligible), eligible.size);
+  return ratio(countInBoth(participants, eligible), eligible.size);
 }
 
-const common = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): number => [...a].filter((one) => b.has(one)).length;
+const countInBoth = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): number => [...a].filter((one) => b.has(one)).length;

@@ -117,7 +117,7 @@ export interface ParticipationTotals extends Pick<Participation, 'actions' | 'de
 }
 
 export function participationFigure({ members, ...totals }: ParticipationTotals, asOf: Instant): Participation {
-  const byEnterprise = sortBy([...members], [([key]) => key]).map(([id, counts]) => member(id, counts));
+  const byEnterprise = sortBy([...members], [([key]) => key]).map(([id, counts]) => memberFigure(id, counts));
   const { formulaVersion } = participation;
   const sum = (part: 'k' | 'n') => sumBy(byEnterprise, ({ obligations }) => obligations[part]);
   const obligations = ratio(sum('k'), sum('n'));
@@ -126,7 +126,7 @@ export function participationFigure({ members, ...totals }: ParticipationTotals,
 
 function funnel(members: readonly MemberParticipation[]): Funnel {
   const reached = (step: 'invited' | 'responded' | 'committed' | 'fulfilled') =>
-    members.filter((one) => one[step] > 0).length;
+    members.filter((member) => member[step] > 0).length;
   return {
     invited: reached('invited'),
     responded: ratio(reached('responded'), reached('invited')),
@@ -135,7 +135,7 @@ function funnel(members: readonly MemberParticipation[]): Funnel {
   };
 }
 
-function member(enterpriseId: EnterpriseId, counts: Counts): MemberParticipation {
+function memberFigure(enterpriseId: EnterpriseId, counts: Counts): MemberParticipation {
   const { invited = 0, responded = 0, committed = 0, tookPart = 0, fulfilled = 0 } = counts;
   const { due = 0, met = 0, payments = 0, onTime = 0 } = counts;
   const obligations = ratio(met, due);

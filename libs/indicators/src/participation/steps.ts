@@ -16,7 +16,8 @@ export function countsOf(involvement: Involvement, asOf: Instant): Counts {
     (duty) => !isLeftOut(duty, asOf) && (isMet(duty, asOf) || isMissed(duty) || duty.dueAt <= asOf),
   );
   const payments = countedDuties.filter(({ of }) => of === 'PAYMENT');
-  const count = (duties: readonly Duty[], is: typeof isMet) => duties.filter((duty) => is(duty, asOf)).length;
+  const count = (duties: readonly Duty[], condition: typeof isMet) =>
+    duties.filter((duty) => condition(duty, asOf)).length;
   const fulfilled = count(countedDuties, isMet);
   return {
     pieces: 1,

@@ -17,6 +17,7 @@ export interface Forecast {
 /** Fewer forecasts say nothing, and those of fewer members would show what single members did. */
 export const enoughForecasts = { inAll: 30, inBand: 10, members: 3 } as const;
 
+/** The lowest reliability of each band, the highest band first. */
 const lowerBounds = [0.9, 0.8, 0.7, 0];
 
 const bandShape = named(
@@ -68,31 +69,32 @@ const isUndecided = (one: Obligation): boolean =>
 
 /** @param facts those of one enterprise, in the order of their recording */
 export function forecastsOf(facts: readonly DatedObligationFact[], asOf: Instant, rules: ReliabilityRules): Forecast[] {
-  const [present = {}] = obligationsAt(facts, [asOf]);
-  const obligations = Object.values(present);
+  const [knownNow = {}] = obligationsAt(facts, [asOf]);
+  const obligations = Object.values(knownNow);
   const undecided = new Set(obligations.filter(isUndecided).map(({ dueAt }) => monthNumber(dueAt)));
   const decided = monthsOf(obligations, asOf).filter(({ month }) => month < monthNumber(asOf) && !undecided.has(month));
-  const eves = decided.map(({ month }) => instant(startOfMonth(month) - 1));
-  return [...obligationsAt(facts, eves)].flatMap((known, index) => {
-    const [months, { month, kept, value }] = [monthsOf(Object.values(known), eves[index]!), decided[index]!];
+  // A forecast uses only what was recorded up to the last millisecond before its month.
+  const cutOffs = decided.map(({ month }) => instant(startOfMonth(month) - 1));
+  return [...obligationsAt(facts, cutOffs)].flatMap((known, index) => {
+    const [months, { month, kept, value }] = [monthsOf(Object.values(known), cutOffs[index]!), decided[index]!];
     if (months.length < rules.minimumObservations) return [];
     const expected = Number(sixDigits(expectationOf(evidenceOf(months, startOfMonth(month), rules.halfLifeDays))));
     return [{ expected, outcome: kept / value }];
   });
 }
 
-const mean = (forecasts: readonly Forecast[], of: (forecast: Forecast) => number): number =>
-  sumBy(forecasts, of) / forecasts.length;
+const mean = (forecasts: readonly Forecast[], valueOf: (forecast: Forecast) => number): number =>
+  sumBy(forecasts, valueOf) / forecasts.length;
 
-const membersIn = (byMember: readonly (readonly Forecast[])[]): number =>
+const countMembers = (byMember: readonly (readonly Forecast[])[]): number =>
   byMember.filter(({ length }) => length > 0).length;
 
-function bandOf(from: number, byMember: readonly (readonly Forecast[])[], saysEnough: boolean) {
+function summariseBand(from: number, byMember: readonly (readonly Forecast[])[], saysEnough: boolean) {
   const inBand = byMember.map((all) =>
     all.filter(({ expected }) => lowerBounds.find((bound) => expected >= bound) === from),
   );
   const all = inBand.flat();
-  const isShown = saysEnough && all.length >= enoughForecasts.inBand && membersIn(inBand) >= enoughForecasts.members;
+  const isShown = saysEnough && all.length >= enoughForecasts.inBand && countMembers(inBand) >= enoughForecasts.members;
   return {
     from: sixDigits(from),
     n: all.length,
@@ -104,17 +106,17 @@ function bandOf(from: number, byMember: readonly (readonly Forecast[])[], saysEn
 
 /** @param byMember what `forecastsOf` gives for each member */
 export function forecastCheck(byMember: readonly (readonly Forecast[])[], asOf: Instant): ForecastCheck {
-  const [all, members] = [byMember.flat(), membersIn(byMember)];
+  const [all, members] = [byMember.flat(), countMembers(byMember)];
   const saysEnough = all.length >= enoughForecasts.inAll && members >= enoughForecasts.members;
-  const errorOf = (forecast: (one: Forecast) => number) =>
+  const meanSquaredError = (forecast: (one: Forecast) => number) =>
     saysEnough ? sixDigits(mean(all, (one) => (forecast(one) - one.outcome) ** 2)) : null;
   const meanOutcome = mean(all, ({ outcome }) => outcome);
   return {
     n: all.length,
     members,
-    squaredError: errorOf(({ expected }) => expected),
-    squaredErrorOfMean: errorOf(() => meanOutcome),
-    bands: lowerBounds.map((from) => bandOf(from, byMember, saysEnough)),
+    squaredError: meanSquaredError(({ expected }) => expected),
+    squaredErrorOfMean: meanSquaredError(() => meanOutcome),
+    bands: lowerBounds.map((from) => summariseBand(from, byMember, saysEnough)),
     asOf,
     formulaVersion: reliability.formulaVersion,
   };

@@ -1,6 +1,6 @@
 import type { Instant } from '@jointly/kernel';
 import { noteObligation, type ObligationFact, type Obligations } from './obligations';
-import { mergeStates, pieceOf } from '../scope';
+import { mergeStates, actionKey } from '../scope';
 
 /** A fact about an obligation, with the association's time when it was recorded. */
 export type DatedObligationFact = ObligationFact & { readonly recordedAt: Instant };
@@ -14,12 +14,12 @@ export function* obligationsAt(
   facts: readonly DatedObligationFact[],
   moments: Iterable<Instant>,
 ): Generator<Obligations> {
-  // A fact copies only the obligations of its own part of a joint action.
-  const pieces = new Map<string, Obligations>();
+  // Kept by joint action, or by part of one, so that a fact copies only a few obligations.
+  const byAction = new Map<string, Obligations>();
   let next = 0;
   for (const moment of moments) {
     for (let fact = facts[next]; fact && fact.recordedAt <= moment; fact = facts[++next])
-      pieces.set(pieceOf(fact.action), noteObligation(pieces.get(pieceOf(fact.action)) ?? {}, fact));
-    yield mergeStates(pieces.values());
+      byAction.set(actionKey(fact.action), noteObligation(byAction.get(actionKey(fact.action)) ?? {}, fact));
+    yield mergeStates(byAction.values());
   }
 }

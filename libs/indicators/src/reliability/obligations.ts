@@ -54,8 +54,8 @@ export const setAside = <Its extends Marks>(
   obligations: Readonly<Record<string, Its>>,
   { obligation, aside, disputed }: Extract<ObligationFact, { fact: 'obligationSetAside' }>,
 ): Readonly<Record<string, Its>> =>
-  mapValues(obligations, (its, id) =>
-    `${id}_`.startsWith(`${obligation}_`) ? { ...its, aside, disputed: disputed === true } : its,
+  mapValues(obligations, (marked, id) =>
+    `${id}_`.startsWith(`${obligation}_`) ? { ...marked, aside, disputed: disputed === true } : marked,
   );
 
 /**
@@ -103,21 +103,21 @@ export const hasWeight = ({ of, value }: Obligation): boolean => of !== 'OTHER_D
  * paid, or if all of it was excused.
  */
 export function metAt(discharges: readonly Discharge[]): Instant | null {
-  const excused = shareOf(discharges.filter(({ outcome }) => outcome === neutral));
+  const excused = sumShares(discharges.filter(({ outcome }) => outcome === neutral));
   const met = discharges.filter(({ outcome }) => outcome !== neutral && !new Decimal(outcome).isZero());
-  if (met.length === 0 || excused.plus(shareOf(met)).plus(rounding(discharges)).lt(1)) return null;
+  if (met.length === 0 || excused.plus(sumShares(met)).plus(roundingAllowance(discharges)).lt(1)) return null;
   return met.reduce((last, { observedAt }) => (observedAt > last ? observedAt : last), met[0]!.observedAt);
 }
 
 /** Whether all of it was excused, so that it counts neither for nor against the enterprise. */
 export function isExcused(discharges: readonly Discharge[], asOf: Instant): boolean {
   const excused = discharges.filter(({ outcome, observedAt }) => outcome === neutral && observedAt <= asOf);
-  return excused.length > 0 && shareOf(excused).plus(rounding(excused)).gte(1);
+  return excused.length > 0 && sumShares(excused).plus(roundingAllowance(excused)).gte(1);
 }
 
-const shareOf = (discharges: readonly Discharge[]): Decimal =>
+const sumShares = (discharges: readonly Discharge[]): Decimal =>
   discharges.reduce((sum, { share }) => sum.plus(share), new Decimal(0));
 
 /** The most that rounding may have taken away, so that three thirds still count as a whole. */
-const rounding = (discharges: readonly Discharge[]): Decimal =>
+const roundingAllowance = (discharges: readonly Discharge[]): Decimal =>
   new Decimal(10).pow(-shareDecimals).div(2).times(discharges.length);

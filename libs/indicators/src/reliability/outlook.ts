@@ -32,7 +32,7 @@ export const outlookShape = named(
 export type Outlook = Static<typeof outlookShape>;
 
 /** The obligation as it would be if the enterprise paid the rest now. */
-function paidAt(asOf: Instant, obligation: Obligation): Obligation {
+function asIfPaid(asOf: Instant, obligation: Obligation): Obligation {
   const { dueAt, graceDays, value, unpaid, discharges } = obligation;
   const share = new Decimal(unpaid).div(value!.minor).toFixed(6);
   const rest = { factId: '', outcome: paymentOutcome(dueAt, asOf, graceDays), share, observedAt: asOf, paidAt: asOf };
@@ -47,6 +47,7 @@ function figuresAhead(known: readonly Month[], asOf: Instant, rules: Reliability
       ? null
       : sixDigits(expectationOf(evidenceOf(months, now, rules.halfLifeDays)));
   const figures = [figureAt(Date.parse(asOf))];
+  // The next month is always computed, for `afterNextMonth`. Later ones only until the figure is high enough.
   for (let ahead = 1; ahead <= monthsAhead && (ahead === 1 || !figures.some(isHighEnough)); ahead++) {
     const month = monthNumber(asOf) + ahead;
     const value = usualAmount(months, month) ?? 1;
@@ -58,7 +59,7 @@ function figuresAhead(known: readonly Month[], asOf: Instant, rules: Reliability
 
 export function outlookOf(obligations: readonly Obligation[], asOf: Instant, rules: ReliabilityRules): Outlook {
   const overdue = obligations.filter((one) => isOverdue(one, asOf));
-  const settled = obligations.map((one) => (isOverdue(one, asOf) ? paidAt(asOf, one) : one));
+  const settled = obligations.map((one) => (isOverdue(one, asOf) ? asIfPaid(asOf, one) : one));
   const figures = figuresAhead(monthsOf(settled, asOf), asOf, rules);
   const needed = figures.findIndex(isHighEnough);
   const minor = sumBy(overdue, ({ unpaid }) => unpaid);

@@ -82,7 +82,7 @@ export const recordShape = named(
 );
 export type MemberRecord = Static<typeof recordShape>;
 
-/** A day that has begun counts. */
+/** The days from the due date to the last payment, or to `asOf` if it is unpaid. A day that has begun counts. */
 function daysLate(obligation: Obligation, asOf: Instant): number | null {
   const payments = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
   const until = isOverdue(obligation, asOf) ? asOf : payments.sort().at(-1);

@@ -76,7 +76,10 @@ export function usualAmount(earlier: readonly Month[], month: number): number | 
   return secondLargest(values) ?? values[0];
 }
 
-/** @param now in milliseconds since 1970 */
+/**
+ * Weighs what was kept and broken in each month against the enterprise's usual amount, and by the month's age.
+ * @param now in milliseconds since 1970
+ */
 export function evidenceOf(months: readonly Month[], now: number, halfLifeDays: number): Evidence {
   const weighed = months.map(({ month, value, kept, missed, unpaid }, index) => {
     const earlier = months.slice(0, index);
@@ -88,6 +91,7 @@ export function evidenceOf(months: readonly Month[], now: number, halfLifeDays: 
     const late = Math.max(0, value - kept - missed) / Math.max(value - missed + counted, usual);
     return {
       kept: (decay * kept) / Math.max(value, usual, arrears),
+      // A missed payment does not fade with age while some of it is unpaid.
       broken: decay * late + ((unpaid > 0 ? 1 : decay) * counted) / usual,
     };
   });

@@ -16,6 +16,7 @@ export type Result = keyof typeof resultSchema.words;
 /** Undefined while it is open, if it was cancelled without the member's fault, and for dues that are not overdue. */
 export function resultOf(obligation: Obligation, asOf: Instant): Result | undefined {
   const { of, aside, unpaid } = obligation;
+  // The excuse is ignored here, since only an obligation with a broken part is shown as EXCUSED.
   const parts = observedParts({ ...obligation, aside: false }, asOf);
   const broken = parts.filter(({ outcome }) => outcome !== '1');
   const isUnpaid = isOverdue(obligation, asOf);

@@ -18,7 +18,7 @@ import type { SavingLine } from './saving-line';
 import { savings, type SavingsState } from './savings';
 import { savingClass } from './savings-figures';
 import { savedMinor } from './savings-sums';
-import { pieceOf } from '../scope';
+import { actionKey } from '../scope';
 
 const id = Type.String({ title: 'ID' });
 
@@ -65,14 +65,17 @@ export interface SavingChange extends SavingLine {
 /** Turns facts, which state whole savings, into what each of them changed. */
 export class SavingChanges {
   readonly all: SavingChange[] = [];
-  private readonly parts = new Map<string, SavingsState>();
+  /** The savings so far of each member in each joint action, or in each part of one. */
+  private readonly savingsByPart = new Map<string, SavingsState>();
 
   take(fact: Fact & { readonly recordedAt: Instant }): void {
     if (fact.fact !== 'saving' || fact.stage !== 'REALISED') return;
-    const [part, { recordedAt }] = [`${pieceOf(fact.action)}/${fact.enterprise}`, fact];
-    const state = this.parts.get(part) ?? savings.initial;
-    this.parts.set(part, savings.evolve(state, fact));
-    const [before, after] = [Object.values(state), Object.values(this.parts.get(part)!)];
+    const [part, { recordedAt }] = [`${actionKey(fact.action)}/${fact.enterprise}`, fact];
+    const state = this.savingsByPart.get(part) ?? savings.initial;
+    this.savingsByPart.set(part, savings.evolve(state, fact));
+    const [before, after] = [Object.values(state), Object.values(this.savingsByPart.get(part)!)];
+    // `evolve` keeps the objects of the lines that it does not change. So comparing by identity finds the lines that
+    // this fact removed, and those that it added.
     for (const line of before) if (!after.includes(line)) this.all.push({ ...negated(line), recordedAt });
     for (const line of after) if (!before.includes(line)) this.all.push({ ...line, recordedAt });
   }
@@ -84,58 +87,61 @@ const negated = ({ baselineCost, jointCost, ...line }: SavingLine): SavingLine =
   jointCost: { ...jointCost, minor: -jointCost.minor },
 });
 
-/** Exact, even if a mistyped amount and its correction are too large for a number. */
-const sumOf = (lines: readonly SavingLine[], minorOf: (line: SavingLine) => number): number =>
+/** Adds up as BigInt, since a mistyped amount and its correction can be too large for a number to hold exactly. */
+const addUp = (lines: readonly SavingLine[], minorOf: (line: SavingLine) => number): number =>
   Number(lines.reduce((sum, line) => sum + BigInt(minorOf(line)), 0n));
 
-const spentOn = (lines: readonly SavingLine[]): number => sumOf(lines, ({ jointCost }) => jointCost.minor);
+const sumJointCost = (lines: readonly SavingLine[]): number => addUp(lines, ({ jointCost }) => jointCost.minor);
 
 /** @param lines at least one, all in the same currency */
-function amountsOf(lines: readonly SavingLine[]) {
+function sumAmounts(lines: readonly SavingLine[]) {
   const { currency } = lines[0]!.baselineCost;
-  const [alone, saved] = [sumOf(lines, ({ baselineCost }) => baselineCost.minor), sumOf(lines, savedMinor)];
+  const [alone, saved] = [addUp(lines, ({ baselineCost }) => baselineCost.minor), addUp(lines, savedMinor)];
   return {
     members: new Set(lines.map(({ enterprise }) => enterprise)).size,
     baselineCost: money(alone, currency),
-    jointCost: money(spentOn(lines), currency),
+    jointCost: money(sumJointCost(lines), currency),
     saving: money(saved, currency),
     rate: quotient(new Decimal(saved), new Decimal(alone)),
   };
 }
 
 /** The amounts of each group, the largest saving first. Groups that were taken back completely are left out. */
-const grouped = (lines: readonly SavingChange[], keyOf: (line: SavingLine) => string) => {
+const totalsBy = (lines: readonly SavingChange[], keyOf: (line: SavingLine) => string) => {
   const groups = [...groupBy(lines, keyOf)]
-    .map(([key, own]) => ({ key, own, sums: amountsOf(own) }))
+    .map(([key, group]) => ({ key, group, sums: sumAmounts(group) }))
     .filter(({ sums }) => sums.baselineCost.minor !== 0 || sums.jointCost.minor !== 0);
   return orderBy(groups, [(one) => one.sums.saving.minor], ['desc']);
 };
 
 /** @param monthEnds the first moment after each month of the period, which all changes lie within */
 export const periodSavings = (changes: readonly SavingChange[], monthEnds: readonly Instant[]): PeriodSavings[] =>
-  grouped(changes, (line) => `${line.basis} ${line.class} ${line.baselineCost.currency}`).map(({ own, sums }) => {
-    const byMonth = groupBy(own, ({ recordedAt }) => monthEnds.find((end) => recordedAt < end) ?? '');
+  totalsBy(changes, (line) => `${line.basis} ${line.class} ${line.baselineCost.currency}`).map(({ group, sums }) => {
+    const byMonth = groupBy(group, ({ recordedAt }) => monthEnds.find((end) => recordedAt < end) ?? '');
     return {
-      basis: own[0]!.basis,
-      class: own[0]!.class,
+      basis: group[0]!.basis,
+      class: group[0]!.class,
       ...sums,
-      byMonth: monthEnds.map((end) => money(sumOf(byMonth.get(end) ?? [], savedMinor), sums.saving.currency)),
-      byAction: grouped(own, ({ action }) => action.id).map((one) => ({ actionId: one.key, ...one.sums })),
-      byMember: grouped(own, ({ enterprise }) => enterprise).map((one) => ({ enterpriseId: one.key, ...one.sums })),
+      byMonth: monthEnds.map((end) => money(addUp(byMonth.get(end) ?? [], savedMinor), sums.saving.currency)),
+      byAction: totalsBy(group, ({ action }) => action.id).map((one) => ({ actionId: one.key, ...one.sums })),
+      byMember: totalsBy(group, ({ enterprise }) => enterprise).map((one) => ({ enterpriseId: one.key, ...one.sums })),
     };
   });
 
-/** Of the costs that are compared with any baseline, the share that has a hard one. A cost with two counts once. */
+/** Of the spending that is compared with any baseline, the share that is compared with a hard one. */
 export function hardShare(changes: readonly SavingChange[], currency: Currency): string | null {
+  // Lines against gate prices and campaign sales hold income, not spending.
   const costs = changes.filter(
     ({ basis, jointCost }) => jointCost.currency === currency && basis !== gatePrice && basis !== campaignSales,
   );
-  const largestOf = (lines: readonly SavingLine[]): number =>
-    Math.max(0, ...[...groupBy(lines, ({ basis }) => basis).values()].map(spentOn));
+  // A purchase that is compared with several baselines has a line for each, and each repeats its cost. So the cost is
+  // the largest total of one basis, and not the sum of all lines.
+  const costCountedOnce = (lines: readonly SavingLine[]): number =>
+    Math.max(0, ...[...groupBy(lines, ({ basis }) => basis).values()].map(sumJointCost));
   let [hard, all] = [0, 0];
-  for (const part of groupBy(costs, ({ action, enterprise }) => `${pieceOf(action)}/${enterprise}`).values()) {
-    hard += largestOf(part.filter((line) => line.class === 'HARD'));
-    all += largestOf(part);
+  for (const part of groupBy(costs, ({ action, enterprise }) => `${actionKey(action)}/${enterprise}`).values()) {
+    hard += costCountedOnce(part.filter((line) => line.class === 'HARD'));
+    all += costCountedOnce(part);
   }
   return quotient(new Decimal(hard), new Decimal(all));
 }
@@ -143,5 +149,7 @@ export function hardShare(changes: readonly SavingChange[], currency: Currency):
 /** What each member saved or gained against hard baselines, in minor units of this currency. */
 export function savedByMember(changes: readonly SavingChange[], currency: Currency): Map<string, number> {
   const hard = changes.filter((line) => line.class === 'HARD' && line.jointCost.currency === currency);
-  return new Map([...groupBy(hard, ({ enterprise }) => enterprise)].map(([id, own]) => [id, sumOf(own, savedMinor)]));
+  return new Map(
+    [...groupBy(hard, ({ enterprise }) => enterprise)].map(([id, lines]) => [id, addUp(lines, savedMinor)]),
+  );
 }

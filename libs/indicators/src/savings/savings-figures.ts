@@ -90,12 +90,12 @@ export interface SavingsFigure extends Omit<Static<typeof savingsShape>, keyof t
 export const savingsFigures = (sums: SavingsSums): readonly SavingsFigure[] =>
   Object.keys(sums)
     .sort()
-    .map((group) => figure(group, sums[group]!));
+    .map((group) => groupFigure(group, sums[group]!));
 
 type GroupSums = SavingsSums[string];
 
 /** The figure for one group of `SavingsSums`, whose key consists of basis, class and currency. */
-function figure(group: string, sums: GroupSums): SavingsFigure {
+function groupFigure(group: string, sums: GroupSums): SavingsFigure {
   const [basis, kind, currency] = group.split(' ') as [string, SavingLine['class'], Currency];
   const stages = {
     estimated: stageFigure(sums, 'ESTIMATED', currency),

@@ -1,6 +1,6 @@
 import { campaignSales, Decimal, gatePrice, groupBy, quantityToDecimal, type SavingStage } from '@jointly/kernel';
 import type { SavingLine } from './saving-line';
-import { pieceOf } from '../scope';
+import { actionKey } from '../scope';
 
 /** A whole number. One that a number can't hold exactly is written as text. */
 type Whole = number | string;
@@ -18,24 +18,24 @@ export type SavingsSums = Readonly<Record<string, Readonly<Record<string, Amount
 
 function plus(a: Whole, b: Whole): Whole {
   if (typeof a === 'number' && typeof b === 'number' && Number.isSafeInteger(a + b)) return a + b;
-  return whole(BigInt(a) + BigInt(b));
+  return toWhole(BigInt(a) + BigInt(b));
 }
 
-const whole = (exact: bigint | string): Whole => (Number.isSafeInteger(Number(exact)) ? Number(exact) : `${exact}`);
+const toWhole = (exact: bigint | string): Whole => (Number.isSafeInteger(Number(exact)) ? Number(exact) : `${exact}`);
 
-const groupOf = ({ basis, class: kind, baselineCost }: SavingLine): string =>
+const groupKey = ({ basis, class: kind, baselineCost }: SavingLine): string =>
   `${basis} ${kind} ${baselineCost.currency}`;
 
 /** The same for all stages of what one enterprise saves in one joint action, or in a part of it. */
-const partOf = ({ action, enterprise }: SavingLine): string => `${pieceOf(action)}/${enterprise}`;
+const partKey = ({ action, enterprise }: SavingLine): string => `${actionKey(action)}/${enterprise}`;
 
 export function sumsOf(lines: readonly SavingLine[]): SavingsSums {
   const sums: Record<string, Record<string, Amounts>> = {};
-  for (const [group, own] of groupBy(lines, groupOf)) {
+  for (const [group, groupLines] of groupBy(lines, groupKey)) {
     const stages: Record<string, Amounts> = (sums[group] = {});
-    const add = (stage: string, amounts: Amounts) => (stages[stage] = added(stages[stage], amounts));
-    for (const line of own) add(line.stage, amountsOf(line));
-    for (const part of groupBy(own, partOf).values()) {
+    const add = (stage: string, amounts: Amounts) => (stages[stage] = addAmounts(stages[stage], amounts));
+    for (const line of groupLines) add(line.stage, amountsOf(line));
+    for (const part of groupBy(groupLines, partKey).values()) {
       const lineAt = (stage: SavingStage) => part.find((line) => line.stage === stage);
       const [contracted, realised] = [lineAt('CONTRACTED'), lineAt('REALISED')];
       if (contracted && realised) add('LEAKAGE', leakageOf(contracted, realised));
@@ -47,20 +47,20 @@ export function sumsOf(lines: readonly SavingLine[]): SavingsSums {
 
 /** The total after one part of it has changed. */
 export const changedSums = (total: SavingsSums, before: SavingsSums, after: SavingsSums): SavingsSums =>
-  addedSums(addedSums(total, after), before, -1);
+  addSums(addSums(total, after), before, -1);
 
-function addedSums(total: SavingsSums, more: SavingsSums, times: 1 | -1 = 1): SavingsSums {
+function addSums(total: SavingsSums, more: SavingsSums, sign: 1 | -1 = 1): SavingsSums {
   const sums = { ...total };
   for (const group in more) {
     const stages = { ...sums[group] };
-    for (const stage in more[group]) stages[stage] = added(stages[stage], more[group][stage]!, times);
-    sums[group] = sorted(stages, ({ n }) => n !== 0);
+    for (const stage in more[group]) stages[stage] = addAmounts(stages[stage], more[group][stage]!, sign);
+    sums[group] = filterAndSort(stages, ({ n }) => n !== 0);
   }
-  return sorted(sums, (stages) => Object.keys(stages).length > 0);
+  return filterAndSort(sums, (stages) => Object.keys(stages).length > 0);
 }
 
 /** Leaves out empty sums, and sorts the others, so that the result does not depend on the order of the changes. */
-const sorted = <Value>(values: Readonly<Record<string, Value>>, isKept: (value: Value) => boolean) =>
+const filterAndSort = <Value>(values: Readonly<Record<string, Value>>, isKept: (value: Value) => boolean) =>
   Object.fromEntries(
     Object.keys(values)
       .sort()
@@ -68,14 +68,14 @@ const sorted = <Value>(values: Readonly<Record<string, Value>>, isKept: (value: 
       .map((name) => [name, values[name]!]),
   );
 
-function added(total: Amounts | undefined, more: Amounts, times: 1 | -1 = 1): Amounts {
-  if (!total && times === 1) return more;
+function addAmounts(total: Amounts | undefined, more: Amounts, sign: 1 | -1 = 1): Amounts {
+  if (!total && sign === 1) return more;
   const sum: Record<string, Whole> = { ...total };
-  for (const name in more) sum[name] = plus(sum[name] ?? 0, times === 1 ? more[name]! : negated(more[name]!));
+  for (const name in more) sum[name] = plus(sum[name] ?? 0, sign === 1 ? more[name]! : negated(more[name]!));
   return sum;
 }
 
-const negated = (value: Whole): Whole => (typeof value === 'number' ? -value : whole(-BigInt(value)));
+const negated = (value: Whole): Whole => (typeof value === 'number' ? -value : toWhole(-BigInt(value)));
 
 const incomeBases: readonly string[] = [gatePrice, campaignSales];
 
@@ -114,4 +114,4 @@ function leakageOf(contractedLine: SavingLine, realisedLine: SavingLine): Amount
   };
 }
 
-const rounded = (minor: Decimal): Whole => whole(minor.toFixed(0, Decimal.ROUND_HALF_UP));
+const rounded = (minor: Decimal): Whole => toWhole(minor.toFixed(0, Decimal.ROUND_HALF_UP));

@@ -3,7 +3,7 @@ import type { Indicator } from '../indicator';
 import type { SavingLine } from './saving-line';
 import { savingsFigures, type SavingsFigure } from './savings-figures';
 import { sumsOf } from './savings-sums';
-import { pieceOf, type ByParty } from '../scope';
+import { actionKey, type ByParty } from '../scope';
 
 export type SavingsState = ByParty<SavingLine>;
 
@@ -22,7 +22,7 @@ export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = 
     if (fact.fact !== 'saving') return state;
     const { id: factId, action, enterprise, stage, baseline, basis, quantity, baselineCost, jointCost, subsidy } = fact;
     const line = { factId, action, enterprise, stage, baseline, basis, class: fact.class, quantity };
-    const key = `${pieceOf(action)}/${enterprise}/${stage}/${basis}`;
+    const key = `${actionKey(action)}/${enterprise}/${stage}/${basis}`;
     const others = without(state, (other, otherKey) => otherKey === key || other.factId === fact.supersedes);
     return isTakenBack(fact)
       ? others

@@ -9,25 +9,26 @@ const main = parentPort!;
 const paths = ['/health/live', '/health/ready', '/metrics'];
 
 /** The main thread's last answer for each path. It is repeated while that thread is too busy. */
-const last = new Map<string, Page>();
+const lastAnswers = new Map<string, Page>();
 const answers = new EventEmitter().setMaxListeners(0);
 /** Since when the main thread has not answered. */
 let silentSince: number | undefined;
 
 main.on('message', ({ path, page }: { path: string; page: Page }) => {
-  last.set(path, page);
+  lastAnswers.set(path, page);
   silentSince = undefined;
   answers.emit(path);
 });
 
-const lost: Page = { status: 503, type: 'application/json', body: '{"status":"the main thread does not answer"}' };
+const noAnswer: Page = { status: 503, type: 'application/json', body: '{"status":"the main thread does not answer"}' };
 
 async function pageOf(path: string): Promise<Page> {
   silentSince ??= Date.now();
+  // Requests for the same path share one question to the main thread.
   if (answers.listenerCount(path) === 0) main.postMessage(path);
   await once(answers, path, { signal: AbortSignal.timeout(patience) }).catch(() => undefined);
   const isLost = silentSince !== undefined && Date.now() - silentSince > givenUpAfter;
-  return (isLost ? undefined : last.get(path)) ?? lost;
+  return (isLost ? undefined : lastAnswers.get(path)) ?? noAnswer;
 }
 
 function answer(response: ServerResponse, { status, type, body }: Page): void {

@@ -43,9 +43,9 @@ async function missingMark({ files, isShared, mark }: Place): Promise<string | u
   let name = await mark();
   if (name === undefined) {
     if (!isShared) return undefined;
-    const own = `place-${randomUUID()}`;
-    await files.write(own, Buffer.from('Servers recognise the place of their papers by this file.\n'));
-    name = (await mark(own))!;
+    const proposedName = `place-${randomUUID()}`;
+    await files.write(proposedName, Buffer.from('Servers recognise the place of their papers by this file.\n'));
+    name = (await mark(proposedName))!;
   }
   return (await files.has(name)) ? undefined : name;
 }

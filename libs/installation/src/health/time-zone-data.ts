@@ -8,6 +8,7 @@ const months = [3, 6, 9];
 export function outdatedTimeZones(version: string | undefined, now: Date): string | undefined {
   const [, year, letter] = /^(\d{4})([a-z])/.exec(version ?? '') ?? [];
   if (!year || !letter) return undefined;
+  // The letter counts the releases of a year. 97 is the code of "a".
   const released = Date.UTC(Number(year), months[letter.charCodeAt(0) - 97] ?? 12);
   const isOld = now.getTime() - released > 365 * 86_400_000;
   return isOld

@@ -51,7 +51,7 @@ export class FirstData {
     private readonly key: Keys['secrets']['firstData'],
     private readonly directory: string,
     /** The size in bytes from which on a log is shared. */
-    private readonly least = smallestLog,
+    private readonly minLogBytes = smallestLog,
   ) {
     this.draft = join(directory, 'first-data.draft');
   }
@@ -77,7 +77,7 @@ export class FirstData {
     const logBytes = statSync(join(this.directory, logCopy)).size;
     const [logId, restoreEpoch] = await this.lastEvent();
     const isOfThisLog = before?.last[0] === logId && before.last[1] === restoreEpoch;
-    const needed = isOfThisLog ? Math.max(this.least, before.logBytes * growth) : this.least;
+    const needed = isOfThisLog ? Math.max(this.minLogBytes, before.logBytes * growth) : this.minLogBytes;
     if (logBytes < needed || !(await this.isMyTurn())) return false;
     const place = { folder: before?.folder === 'a' ? 'b' : 'a', id: randomUUID() } as const;
     const parts: Record<string, number> = {};

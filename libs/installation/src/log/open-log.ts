@@ -38,7 +38,7 @@ export async function openLog(
   log: Logger,
   firstData: (keys: Keys) => FirstData | undefined,
 ): Promise<OpenLog> {
-  const options = { clock, onStatus: changesTo(log) };
+  const options = { clock, onStatus: statusLogger(log) };
   const keyPlace = { directory: join(dataDir, 'keys'), masterKey: given ? Buffer.from(given, 'base64') : undefined };
   if (url === embeddedLog) {
     const keys = openKeys(keyPlace.directory, keyPlace.masterKey);
@@ -66,16 +66,16 @@ export async function openLog(
 /** Each event type that this version reads, in each of its versions. */
 const eventTypes = registry
   .all()
-  .flatMap(({ type, version }) => Array.from({ length: version }, (_, before) => `${type}.v${before + 1}`));
+  .flatMap(({ type, version }) => Array.from({ length: version }, (_, index) => `${type}.v${index + 1}`));
 
 /** Writes to the server's output when the log, or its copy, stops or continues, and why. */
-function changesTo(log: Logger): (status: LogStatus) => void {
-  let last: LogStatus['state'] = 'running';
+function statusLogger(log: Logger): (status: LogStatus) => void {
+  let lastState: LogStatus['state'] = 'running';
   return ({ state, error }) => {
-    if (state === 'stopped' && last !== state) log.error({ error }, 'the event log has stopped');
-    else if (state === 'retrying' && last !== state) log.warn({ error }, 'the event log is unavailable');
-    else if (state === 'running' && (last === 'retrying' || last === 'stopped'))
+    if (state === 'stopped' && lastState !== state) log.error({ error }, 'the event log has stopped');
+    else if (state === 'retrying' && lastState !== state) log.warn({ error }, 'the event log is unavailable');
+    else if (state === 'running' && (lastState === 'retrying' || lastState === 'stopped'))
       log.warn('the event log is available again');
-    last = state;
+    lastState = state;
   };
 }

@@ -9,7 +9,7 @@ export class ClockInDoubt extends TransientFault {
 }
 
 /** The milliseconds by which the machine's clock may jump without being questioned. */
-const tolerated = 3_600_000;
+const toleratedJump = 3_600_000;
 /** The milliseconds by which the machine's clock may provably differ from that of the EventStoreDB server. */
 const toleratedBetweenServers = 1_000;
 /** The longest plausible time without an event, such as between two harvests. */
@@ -44,7 +44,7 @@ export class TrustedClock implements Clock {
   ) {
     this.last = this.read();
     const now = this.last.wall;
-    const fits = (time: number): boolean => now > time - tolerated && now < time + longestSilence;
+    const fits = (time: number): boolean => now > time - toleratedJump && now < time + longestSilence;
     if (known.length === 0 || known.map(Date.parse).some(fits)) return;
     throw new ClockInDoubt(
       `The machine's clock says ${instant(now)}, and the log’s last event is dated ${known[0]}. ` +
@@ -54,21 +54,21 @@ export class TrustedClock implements Clock {
 
   /** @throws ClockInDoubt */
   now(): Instant {
-    const why = this.doubt();
+    const why = this.reasonForDoubt();
     if (why !== undefined) throw new ClockInDoubt(why);
     this.last = this.read();
     return instant(this.last.wall);
   }
 
   status(): Status {
-    const error = this.doubt();
+    const error = this.reasonForDoubt();
     return error === undefined ? { state: 'running' } : { state: 'retrying', error };
   }
 
-  private doubt(): string | undefined {
+  private reasonForDoubt(): string | undefined {
     const { wall, steady } = this.read();
     const expected = this.last.wall + steady - this.last.steady;
-    if (Math.abs(wall - expected) < tolerated) return this.doubtBetweenServers();
+    if (Math.abs(wall - expected) < toleratedJump) return this.doubtBetweenServers();
     return (
       `The machine's clock jumped to ${instant(wall)}, and it should be ${instant(expected)}. ` +
       'Correct the clock. If it is right now, start the server again.'

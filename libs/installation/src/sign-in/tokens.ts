@@ -70,12 +70,12 @@ export class TokenVerifier {
       sub,
       exp,
       iat,
-      iat_ms: exactly,
+      iat_ms: issuedAtMs,
     } = await this.payloadOf(token).catch((error: unknown) => {
       throw explainedError(error);
     });
     if (!iss || !sub || !exp) throw new BadToken('The bearer token lacks iss, sub or exp. Get one that has them.');
-    const issuedAt = typeof exactly === 'number' ? exactly : iat && iat * 1_000;
+    const issuedAt = typeof issuedAtMs === 'number' ? issuedAtMs : iat && iat * 1_000;
     const holder = { issuer: iss, subject: sub, ...ifSet({ issuedAt }) };
     const ttl = exp * 1_000 - Date.now();
     if (ttl > 0) this.verified.set(token, holder, { ttl });

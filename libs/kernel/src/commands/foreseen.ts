@@ -17,7 +17,7 @@ const missingField = new Error('This field has no value yet.');
 /** The fields that have a value so far. For others, `missing` returns a value or throws `missingField`. */
 const fieldsSoFar = <Fields extends object>(fields: Partial<Fields>, missing: (name: string) => unknown): Fields =>
   new Proxy(fields, {
-    get: (whole, name) => (name in whole ? (Reflect.get(whole, name) as unknown) : missing(String(name))),
+    get: (given, name) => (name in given ? (Reflect.get(given, name) as unknown) : missing(String(name))),
   }) as Fields;
 
 const unlessFieldIsMissing = <Answer>(ask: () => Answer): Answer | undefined => {
@@ -46,8 +46,8 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
   const command = { ...draft, data: fieldsSoFar<Data>(draft.data, missing) };
   // A list that is still missing counts as empty, so that no streams are looked up for it.
   const missingInLookups = (name: string): unknown => (input.properties[name]?.type === 'array' ? [] : missing(name));
-  const soFar = fieldsSoFar<Data>(draft.data, missingInLookups);
-  const streams = unlessFieldIsMissing(() => lookups?.({ ...draft, data: soFar }) ?? {});
+  const dataForLookups = fieldsSoFar<Data>(draft.data, missingInLookups);
+  const streams = unlessFieldIsMissing(() => lookups?.({ ...draft, data: dataForLookups }) ?? {});
   const loadedStreams = await Promise.all(
     Object.entries<StreamId>({ ...streams, ...lookupsOf?.(state, draft.association) }).map(
       async ([name, stream]) => [name, await load(stream)] as const,

@@ -11,7 +11,7 @@ import { checkOf } from '../schema-check';
  */
 export function inputRefusals(schema: TSchema, data: JsonObject): readonly Refusal[] {
   const check = checkOf(schema);
-  return check.Check(data) ? unwritable(data) : misfits(check.Errors(data));
+  return check.Check(data) ? unwritableRefusals(data) : schemaRefusals(check.Errors(data));
 }
 
 /**
@@ -20,18 +20,18 @@ export function inputRefusals(schema: TSchema, data: JsonObject): readonly Refus
 const mostNamed = 50;
 
 /** If a field breaks several rules, only the first is named. */
-function misfits(errors: Iterable<ValueError>): readonly Refusal[] {
+function schemaRefusals(errors: Iterable<ValueError>): readonly Refusal[] {
   const byField = new Map<string, Refusal>();
   for (const error of errors) {
     const field = error.path.slice(1).replaceAll('/', '.');
-    if (!byField.has(field)) byField.set(field, inputRefusal(field, `must ${demandOf(error)}`));
+    if (!byField.has(field)) byField.set(field, inputRefusal(field, `must ${describeRequirement(error)}`));
     if (byField.size === mostNamed) break;
   }
   return [...byField.values()];
 }
 
 /** What the schema demands of a value, in words that follow "quantity must". */
-function demandOf({ type, schema, message }: ValueError): string {
+function describeRequirement({ type, schema, message }: ValueError): string {
   if (type === ValueErrorType.ObjectRequiredProperty) return 'be given';
   if (type === ValueErrorType.ObjectAdditionalProperties) return 'be left out';
   if (schema.must !== undefined) return schema.must;
@@ -53,7 +53,7 @@ export const inputRefusal = (field: string, why: string): Refusal => ({
 });
 
 /** The refusal for data that fits the schema but can't be written to the log, such as half of a surrogate pair. */
-function unwritable(data: JsonObject): readonly Refusal[] {
+function unwritableRefusals(data: JsonObject): readonly Refusal[] {
   try {
     // With an empty path for `data`, the path in an error is that of the field, such as ".quantity.value".
     canonicalJson(data, '');

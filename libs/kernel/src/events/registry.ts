@@ -50,12 +50,12 @@ export class EventRegistry {
 
   /** @throws UnknownEvent */
   definition(type: string): EventDefinition {
-    return this.known(type, 1);
+    return this.requireDefinition(type, 1);
   }
 
   /** Checks an event before it is sealed and written. @throws InvalidEvent, UnknownEvent */
   validate(event: DomainEvent): void {
-    const invalid = invalidity(event, this.definition(event.type).schema);
+    const invalid = findSchemaViolation(event, this.definition(event.type).schema);
     if (invalid) throw invalid;
   }
 
@@ -63,12 +63,12 @@ export class EventRegistry {
   schemaError(event: DomainEvent): string | undefined {
     const schema = this.stored.get(event.type) ?? asStored(this.definition(event.type).schema);
     this.stored.set(event.type, schema);
-    return invalidity(event, schema)?.message;
+    return findSchemaViolation(event, schema)?.message;
   }
 
   /** A stored event, upcast to the current version of its schema. @throws UnknownEvent */
   upcast(stored: StoredEvent): RecordedEvent {
-    const definition = this.known(stored.type, stored.schemaVersion);
+    const definition = this.requireDefinition(stored.type, stored.schemaVersion);
     if (stored.schemaVersion > definition.version) throw new UnknownEvent(stored.type, stored.schemaVersion);
     if (stored.schemaVersion === definition.version) return stored;
     let data = stored.data;
@@ -78,14 +78,14 @@ export class EventRegistry {
   }
 
   /** @param version only for the message of the error */
-  private known(type: string, version: number): EventDefinition {
+  private requireDefinition(type: string, version: number): EventDefinition {
     const definition = this.definitions.get(type);
     if (!definition) throw new UnknownEvent(type, version);
     return definition;
   }
 }
 
-function invalidity({ type, data }: DomainEvent, schema: TSchema): InvalidEvent | undefined {
+function findSchemaViolation({ type, data }: DomainEvent, schema: TSchema): InvalidEvent | undefined {
   const check = checkOf(schema);
   if (check.Check(data)) return undefined;
   const error = check.Errors(data).First();

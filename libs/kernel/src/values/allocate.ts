@@ -51,7 +51,7 @@ export function allocateQuantity(
 ): ReadonlyMap<string, Decimal> {
   if (!total.isFinite() || total.decimalPlaces() > decimals)
     throw new InvalidShares(`${total.toFixed()} can't be shared in units of ${decimals} decimals.`);
-  const parts = apportion(scaled(total, decimals), shares, tie);
+  const parts = apportion(toWholeUnits(total, decimals), shares, tie);
   return mapValues(parts, (units) => new Decimal(units.toString()).times(new Decimal(10).pow(-decimals)));
 }
 
@@ -82,12 +82,12 @@ function integerWeights(shares: readonly Share[]): Map<string, bigint> {
   const weights = new Map<string, bigint>();
   for (const { id, weight } of shares) {
     if (weights.has(id)) throw new InvalidShares(`${id} is named twice.`);
-    weights.set(id, scaled(weight, decimals));
+    weights.set(id, toWholeUnits(weight, decimals));
   }
   return weights;
 }
 
-const scaled = (value: Decimal, decimals: number): bigint => BigInt(value.toFixed(decimals).replace('.', ''));
+const toWholeUnits = (value: Decimal, decimals: number): bigint => BigInt(value.toFixed(decimals).replace('.', ''));
 
 /**
  * The rank of a party among those with equal remainders: a hash that nobody can choose. Each part is preceded by its

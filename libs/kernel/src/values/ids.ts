@@ -72,6 +72,7 @@ export function commandId(
   thing = '',
 ): CommandId {
   const bytes = hash(canonicalJson(['command', association, actor, operation, thing, key])).slice(0, 16);
+  // Sets the bits for the version (8) and the variant of a UUID.
   bytes[6] = (bytes[6]! & 0x0f) | 0x80;
   bytes[8] = (bytes[8]! & 0x3f) | 0x80;
   return stringify(bytes) as CommandId;

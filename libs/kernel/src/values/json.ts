@@ -65,10 +65,10 @@ function isInOrder(value: unknown): boolean {
   if (typeof value === 'number') return Number.isSafeInteger(value);
   if (typeof value !== 'object' || value === null) return true;
   if (Array.isArray(value)) return value.every(isInOrder);
-  let last = '';
+  let previousKey = '';
   for (const key in value) {
-    if (key < last || !isInOrder((value as Record<string, unknown>)[key])) return false;
-    last = key;
+    if (key < previousKey || !isInOrder((value as Record<string, unknown>)[key])) return false;
+    previousKey = key;
   }
   return true;
 }

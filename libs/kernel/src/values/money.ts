@@ -63,6 +63,7 @@ const minorUnits = (currency: Currency): number => 10 ** currencyDigits(currency
 export function money(minor: number, currency: Currency): Money {
   if (!Number.isSafeInteger(minor))
     throw new InvalidMoney(`${minor} minor units of ${currency} can't be kept exactly.`);
+  // This turns -0 into 0.
   return { minor: minor === 0 ? 0 : minor, currency };
 }
 

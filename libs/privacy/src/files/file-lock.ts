@@ -7,7 +7,7 @@ import Database from 'better-sqlite3';
  */
 export class Turns {
   private readonly lock: Database.Database;
-  private last: Promise<unknown> = Promise.resolve();
+  private lastTurn: Promise<unknown> = Promise.resolve();
 
   /** @param path an empty file that stays, on a disk with file locks */
   constructor(path: string) {
@@ -16,8 +16,8 @@ export class Turns {
 
   /** Runs the work when all earlier work is done, here and in other processes. */
   take<Result>(work: () => Promise<Result>): Promise<Result> {
-    const turn = this.last.then(() => this.runAlone(work));
-    this.last = turn.catch(() => undefined);
+    const turn = this.lastTurn.then(() => this.runAlone(work));
+    this.lastTurn = turn.catch(() => undefined);
     return turn;
   }
 

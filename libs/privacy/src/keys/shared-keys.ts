@@ -54,12 +54,12 @@ export class SharedKeys implements Keys {
   private turn: Promise<unknown> = Promise.resolve();
 
   /**
-   * @param there the records beside the log, which all servers share
+   * @param sharedRecords the records beside the log, which all servers share
    * @param page all of these records so far
    */
   constructor(
     readonly store: SqliteKeyStore,
-    private readonly there: KeyRecords,
+    private readonly sharedRecords: KeyRecords,
     { records: known, next }: KeyPage,
   ) {
     this.secrets = deriveSecrets(store.logSecret);
@@ -102,8 +102,9 @@ export class SharedKeys implements Keys {
   private async share(): Promise<void> {
     while (this.waiting.size > 0) {
       const batch = [...this.waiting.values()].slice(0, mostRecords);
-      if (await this.there.append(this.next, batch)) {
+      if (await this.sharedRecords.append(this.next, batch)) {
         this.next += batch.length;
+        // A key that was changed again during the append has a new record, which still has to be shared.
         for (const record of batch) if (this.waiting.get(record.id) === record) this.waiting.delete(record.id);
       } else await this.catchUp();
     }
@@ -111,7 +112,7 @@ export class SharedKeys implements Keys {
 
   /** Where two servers made a key for one subject at once, the key that is beside the log counts. */
   private async catchUp(): Promise<void> {
-    const { records, next } = await readFrom(this.there, this.next);
+    const { records, next } = await readFrom(this.sharedRecords, this.next);
     this.next = next;
     this.store.take(records);
     // The store keeps the log's secret apart from its keys, so `has` does not find it.
@@ -122,10 +123,10 @@ export class SharedKeys implements Keys {
 /** The present state of a key as text: destroyed, or wrapped by this master key. */
 const stateOf = ({ id, by, wrapped }: KeyRecord): string => (wrapped === null ? `${id} destroyed` : `${id} ${by}`);
 
-async function readFrom(there: KeyRecords, first: number): Promise<KeyPage> {
+async function readFrom(sharedRecords: KeyRecords, first: number): Promise<KeyPage> {
   const records: KeyRecord[] = [];
   for (let next = first; ;) {
-    const page = await there.read(next);
+    const page = await sharedRecords.read(next);
     if (page.records.length === 0) return { records, next };
     records.push(...page.records);
     next = page.next;
@@ -145,9 +146,9 @@ export interface SharedKeysOptions {
  * once the master key was changed in the directory.
  * @throws MasterKeyMissing, UnusableMasterKey, WrongMasterKey, KeysMissing, OtherKeys
  */
-export async function openSharedKeys(there: KeyRecords, options: SharedKeysOptions): Promise<SharedKeys> {
+export async function openSharedKeys(sharedRecords: KeyRecords, options: SharedKeysOptions): Promise<SharedKeys> {
   const { directory, isNew } = options;
-  const known = await readFrom(there, 0);
+  const known = await readFrom(sharedRecords, 0);
   const { records } = known;
   const secret = records.findLast(isLogSecret);
   const hasLocalKeys = existsSync(databaseIn(directory));
@@ -156,13 +157,13 @@ export async function openSharedKeys(there: KeyRecords, options: SharedKeysOptio
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const masterKey = options.masterKey ?? masterKeyIn(directory);
   const masterKeyId = keyIdOf(wrappingKey(masterKey));
-  if (secret?.by === masterKeyId) return new SharedKeys(openCopy(directory, masterKey, secret), there, known);
+  if (secret?.by === masterKeyId) return new SharedKeys(openCopy(directory, masterKey, secret), sharedRecords, known);
   if (hasLocalKeys) {
     const store = openStore(directory, masterKey);
     // The keys in this directory count if none are beside the log yet, or if the master key was changed here.
     const isNewMasterKey = !records.some((record) => isLogSecret(record) && record.by === masterKeyId);
     if (!secret || (isNewMasterKey && records.some(({ id }) => store.has(id)))) {
-      const keys = new SharedKeys(store, there, known);
+      const keys = new SharedKeys(store, sharedRecords, known);
       // A key that was missing here when the master key was changed is still wrapped by the old master key.
       if (records.every((record) => isLogSecret(record) || store.has(record.id))) return keys;
       store.close();
@@ -172,8 +173,8 @@ export async function openSharedKeys(there: KeyRecords, options: SharedKeysOptio
   }
   if (secret) throw new WrongMasterKey('The log on EventStoreDB');
   // If another server is first, its secret counts.
-  await there.append(0, [logSecretRecord(randomBytes(32), wrappingKey(masterKey))]);
-  return openSharedKeys(there, options);
+  await sharedRecords.append(0, [logSecretRecord(randomBytes(32), wrappingKey(masterKey))]);
+  return openSharedKeys(sharedRecords, options);
 }
 
 /** @param secret the record of the log's secret @throws OtherKeys */

@@ -60,12 +60,12 @@ export class SqliteKeyStore implements KeyStore {
   private readonly db: Database.Database;
   /** Called with each key that is made or destroyed here. */
   onChange: (record: KeyRecord) => void = () => undefined;
-  private readonly opened = new LRUCache<string, DataKey>({ max: cachedKeys });
+  private readonly openedKeys = new LRUCache<string, DataKey>({ max: cachedKeys });
   private readonly bySubject: Database.Statement<[AssociationId, string], Row>;
   private readonly byId: Database.Statement<[string], Row>;
   private readonly insert: Database.Statement<[AssociationId, string, string, Buffer | null]>;
   /** Destroys the key of a subject, or marks a subject without a key as destroyed. */
-  private readonly blank: Database.Statement<[AssociationId, string, string]>;
+  private readonly markDestroyed: Database.Statement<[AssociationId, string, string]>;
   /** Takes over a key of another server. A key that was destroyed stays destroyed. */
   private readonly replace: Database.Statement<[string, string, string, Buffer | null]>;
   private lastWriteFailed = false;
@@ -94,7 +94,7 @@ export class SqliteKeyStore implements KeyStore {
     this.bySubject = this.db.prepare('SELECT * FROM keys WHERE association = ? AND subject = ?');
     this.byId = this.db.prepare('SELECT * FROM keys WHERE id = ?');
     this.insert = this.db.prepare('INSERT INTO keys VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING');
-    this.blank = this.db.prepare(
+    this.markDestroyed = this.db.prepare(
       'INSERT INTO keys VALUES (?, ?, ?, NULL) ON CONFLICT (association, subject) DO UPDATE SET wrapped = NULL',
     );
     this.replace = this.db.prepare(
@@ -122,7 +122,7 @@ export class SqliteKeyStore implements KeyStore {
         .transaction(() => {
           for (const { association, subject, id, wrapped } of keys) {
             const before = this.bySubject.get(association as AssociationId, subject);
-            if (before && (wrapped === null || before.id !== id)) this.opened.delete(before.id);
+            if (before && (wrapped === null || before.id !== id)) this.openedKeys.delete(before.id);
             this.replace.run(association, subject, id, wrapped === null ? null : Buffer.from(wrapped, 'base64'));
           }
         })
@@ -156,7 +156,7 @@ export class SqliteKeyStore implements KeyStore {
   }
 
   find(keyId: string): DataKey | 'destroyed' {
-    const cached = this.opened.get(keyId);
+    const cached = this.openedKeys.get(keyId);
     if (cached) return cached;
     const row = this.byId.get(keyId);
     if (!row) throw new UnknownKey(keyId);
@@ -165,10 +165,10 @@ export class SqliteKeyStore implements KeyStore {
 
   destroy(association: AssociationId, subject: string): void {
     const known = this.bySubject.get(association, subject);
-    if (known) this.opened.delete(known.id);
+    if (known) this.openedKeys.delete(known.id);
     this.write(() => {
       // The new id is only stored if the subject never had a key.
-      this.blank.run(association, subject, newDataKey().id);
+      this.markDestroyed.run(association, subject, newDataKey().id);
       this.emptyWriteAheadLog();
     });
     if (known?.wrapped !== null) this.onChange(this.recordOf(this.bySubject.get(association, subject)!));
@@ -177,7 +177,7 @@ export class SqliteKeyStore implements KeyStore {
   fault(): string | undefined {
     if (!this.lastWriteFailed) return undefined;
     try {
-      this.write(() => this.rehearse());
+      this.write(() => this.testWrite());
       return undefined;
     } catch (error) {
       return (error as Error).message;
@@ -196,7 +196,7 @@ export class SqliteKeyStore implements KeyStore {
     const selectKeys = this.db.prepare<[], Row & { wrapped: Buffer }>('SELECT * FROM keys WHERE wrapped IS NOT NULL');
     this.db
       .transaction(() => {
-        for (const row of selectKeys.all()) update.run(wrapAgain(row.wrapped, boundTo(row)), row.id);
+        for (const row of selectKeys.all()) update.run(wrapAgain(row.wrapped, rowBinding(row)), row.id);
         this.db.prepare('UPDATE log_secret SET wrapped = ?').run(wrap(wrapping, this.logSecret, logSecretPurpose));
       })
       .immediate();
@@ -206,7 +206,7 @@ export class SqliteKeyStore implements KeyStore {
 
   close(): void {
     clearTimeout(this.retry);
-    this.opened.clear();
+    this.openedKeys.clear();
     this.db.close();
   }
 
@@ -216,7 +216,7 @@ export class SqliteKeyStore implements KeyStore {
   }
 
   private insertKey(association: AssociationId, subject: string, { id, secret } = newDataKey()): void {
-    const wrapped = wrap(this.wrapping, secret.export(), boundTo({ association, subject, id }));
+    const wrapped = wrap(this.wrapping, secret.export(), rowBinding({ association, subject, id }));
     this.insert.run(association, subject, id, wrapped);
   }
 
@@ -232,13 +232,14 @@ export class SqliteKeyStore implements KeyStore {
   }
 
   private write(work: () => void): void {
+    // It stays set if `work` throws.
     this.lastWriteFailed = true;
     work();
     this.lastWriteFailed = false;
   }
 
   /** Writes as much as a new key needs, and leaves no key. */
-  private rehearse(): void {
+  private testWrite(): void {
     const remove = this.db.prepare<[string]>('DELETE FROM keys WHERE id = ?');
     this.db
       .transaction(() => {
@@ -250,10 +251,10 @@ export class SqliteKeyStore implements KeyStore {
 
   private open(row: Row): DataKey | 'destroyed' {
     if (!row.wrapped) return 'destroyed';
-    const cached = this.opened.get(row.id);
+    const cached = this.openedKeys.get(row.id);
     if (cached) return cached;
-    const key = { id: row.id, secret: createSecretKey(unwrap(this.wrapping, row.wrapped, boundTo(row))) };
-    this.opened.set(key.id, key);
+    const key = { id: row.id, secret: createSecretKey(unwrap(this.wrapping, row.wrapped, rowBinding(row))) };
+    this.openedKeys.set(key.id, key);
     return key;
   }
 
@@ -294,5 +295,5 @@ export class SqliteKeyStore implements KeyStore {
 }
 
 /** The data that binds a wrapped key to its row: it opens in no other row. */
-const boundTo = ({ association, subject, id }: Omit<Row, 'wrapped'>): string =>
+const rowBinding = ({ association, subject, id }: Omit<Row, 'wrapped'>): string =>
   canonicalJson([association, subject, id]);

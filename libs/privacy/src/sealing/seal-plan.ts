@@ -30,31 +30,31 @@ export function sealPlan({ type, schema }: EventDefinition): Plan | undefined {
   return step && ((data, seal) => step(data, '', [], seal) as JsonObject);
 }
 
-function compile(type: string, schema: TSchema, path: string, around: readonly TSchema[]): Step | undefined {
-  if (schema['sealed'] === 'personal') return sealField(type, schema, path, around);
-  if (schema['type'] === 'object' && schema['properties']) return compileObject(type, schema, path, around);
-  if (schema['type'] === 'array' && isSchema(schema['items'])) return compileArray(type, schema['items'], path, around);
-  if (Array.isArray(schema['anyOf'])) return compileUnion(type, schema['anyOf'] as TSchema[], path, around);
+function compile(type: string, schema: TSchema, path: string, outer: readonly TSchema[]): Step | undefined {
+  if (schema['sealed'] === 'personal') return sealField(type, schema, path, outer);
+  if (schema['type'] === 'object' && schema['properties']) return compileObject(type, schema, path, outer);
+  if (schema['type'] === 'array' && isSchema(schema['items'])) return compileArray(type, schema['items'], path, outer);
+  if (Array.isArray(schema['anyOf'])) return compileUnion(type, schema['anyOf'] as TSchema[], path, outer);
   if (holdsMark(schema))
     throw new UnsealableSchema(type, path, 'only objects, arrays and unions of them may hold a personal field');
   return undefined;
 }
 
-function sealField(type: string, schema: TSchema, path: string, around: readonly TSchema[]): Step {
+function sealField(type: string, schema: TSchema, path: string, outer: readonly TSchema[]): Step {
   const subject = String(schema['subject']);
-  const depth = around.findLastIndex((object) => subject in (object['properties'] as object));
+  const depth = outer.findLastIndex((object) => subject in (object['properties'] as object));
   if (depth < 0) throw new UnsealableSchema(type, path, `no field "${subject}" beside or around it says whose it is`);
   return (value, at, scopes, seal) => {
-    const whose = scopes[depth]?.[subject];
-    if (typeof whose !== 'string') throw new UnsealableSchema(type, at, `its "${subject}" is missing`);
-    return seal(value, whose, at);
+    const subjectId = scopes[depth]?.[subject];
+    if (typeof subjectId !== 'string') throw new UnsealableSchema(type, at, `its "${subject}" is missing`);
+    return seal(value, subjectId, at);
   };
 }
 
-function compileObject(type: string, schema: TSchema, path: string, around: readonly TSchema[]): Step | undefined {
+function compileObject(type: string, schema: TSchema, path: string, outer: readonly TSchema[]): Step | undefined {
   const properties = Object.entries(schema['properties'] as Record<string, TSchema>);
   const steps = properties.flatMap(([name, property]) => {
-    const step = compile(type, property, `${path}/${name}`, [...around, schema]);
+    const step = compile(type, property, `${path}/${name}`, [...outer, schema]);
     return step ? [{ name, step }] : [];
   });
   if (steps.length === 0) return undefined;
@@ -69,8 +69,8 @@ function compileObject(type: string, schema: TSchema, path: string, around: read
   };
 }
 
-function compileArray(type: string, items: TSchema, path: string, around: readonly TSchema[]): Step | undefined {
-  const step = compile(type, items, `${path}/*`, around);
+function compileArray(type: string, items: TSchema, path: string, outer: readonly TSchema[]): Step | undefined {
+  const step = compile(type, items, `${path}/*`, outer);
   return (
     step &&
     ((value, at, scopes, seal) =>
@@ -79,9 +79,9 @@ function compileArray(type: string, items: TSchema, path: string, around: readon
 }
 
 /** If the value fits several variants, one that seals comes first, so that personal data is never left unsealed. */
-function compileUnion(type: string, variants: TSchema[], path: string, around: readonly TSchema[]): Step | undefined {
+function compileUnion(type: string, variants: TSchema[], path: string, outer: readonly TSchema[]): Step | undefined {
   const steps = variants.flatMap((variant) => {
-    const step = compile(type, variant, path, around);
+    const step = compile(type, variant, path, outer);
     return step ? [{ step, variant }] : [];
   });
   if (steps.length === 0) return undefined;

@@ -43,7 +43,7 @@ export function createSealer(
   secrets: Pick<Secrets, 'hash' | 'fingerprint'>,
   onLostKey: (keyId: string) => void = () => undefined,
 ): Sealer & Opener {
-  const planOf = compiledOnce();
+  const planOf = cachedSealPlans();
   const findKey: FindKey = (keyId) => {
     try {
       return store.find(keyId);
@@ -67,12 +67,12 @@ export function createSealer(
     // Depends on the keys of the recorded data, so that nobody can find the input by guessing once one is destroyed.
     fingerprint(input, recordedData) {
       const keys = uniq(recordedData.flatMap(keysIn)).sort().map(findKey);
-      let print = secrets.fingerprint(input);
+      let digest = secrets.fingerprint(input);
       for (const key of keys) {
         if (key === 'destroyed') return undefined;
-        print = hmac(key.secret, `jointly/1/fingerprint${print}`);
+        digest = hmac(key.secret, `jointly/1/fingerprint${digest}`);
       }
-      return print;
+      return digest;
     },
     ...openerWith(findKey),
   };
@@ -114,7 +114,7 @@ export function keysIn(value: JsonValue): string[] {
   return isSealed(value) ? [value.keyId] : Object.values(value).flatMap(keysIn);
 }
 
-function compiledOnce(): (definition: EventDefinition) => ReturnType<typeof sealPlan> {
+function cachedSealPlans(): (definition: EventDefinition) => ReturnType<typeof sealPlan> {
   const plans = new Map<EventDefinition, ReturnType<typeof sealPlan>>();
   return (definition) => {
     if (!plans.has(definition)) plans.set(definition, sealPlan(definition));

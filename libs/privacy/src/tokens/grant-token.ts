@@ -82,6 +82,7 @@ const asShortText: Form<FeedGrant> = {
       until,
       ...(under ? [under.enterpriseId, under.mandateId] : []),
     ];
+    // A zero byte marks the start of each packed id.
     const text = fields.join(' ').replace(/[0-9a-f]{32}/g, (id) => `\0${Buffer.from(id, 'hex').toString('latin1')}`);
     return Buffer.from(text, 'latin1');
   },

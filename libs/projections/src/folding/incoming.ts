@@ -42,7 +42,7 @@ interface Folded {
 
 /** Upcasts a batch of events and folds the states of their aggregates, once for all projections. */
 export class Preparation {
-  private readonly known = new StateCache<Folded>();
+  private readonly cachedStates = new StateCache<Folded>();
   private readonly aggregates: ReadonlyMap<string, AnyAggregate>;
 
   /** @param snapshots avoid reading a long stream from its beginning; a rebuild works without them */
@@ -57,10 +57,10 @@ export class Preparation {
 
   async prepare(batch: FeedBatch): Promise<PreparedEvent[]> {
     const states = await this.statesBefore(batch.events);
-    const incoming = batch.events.map((stored) => this.incoming(stored, states));
+    const incoming = batch.events.map((stored) => this.prepareEvent(stored, states));
     for (const [stream, folded] of states) {
       const weight = updatedWeight(folded.weight, folded.revision, folded.state);
-      this.known.set(stream, { ...folded, weight }, weight.bytes);
+      this.cachedStates.set(stream, { ...folded, weight }, weight.bytes);
     }
     return incoming;
   }
@@ -74,7 +74,7 @@ export class Preparation {
     for (const { stream, revision } of events) {
       const aggregate = this.aggregates.get(categoryOf(stream));
       if (!aggregate || states.has(stream)) continue;
-      const cached = this.known.get(stream);
+      const cached = this.cachedStates.get(stream);
       states.set(stream, cached?.revision === revision - 1 ? cached : await this.read(aggregate, stream, revision - 1));
     }
     return states;
@@ -82,20 +82,20 @@ export class Preparation {
 
   private async read(aggregate: AnyAggregate, stream: RecordedEvent['stream'], to: number): Promise<Folded> {
     if (to < 0) return { revision: -1, state: aggregate.initial };
-    let folded = await this.beginning(aggregate, stream, to);
+    let folded = await this.startingState(aggregate, stream, to);
     for await (const page of this.feed.readStream(stream, folded.revision + 1, to))
       for (const stored of page) folded = this.evolve(aggregate, folded, () => this.registry.upcast(stored));
     return folded;
   }
 
   /** The state from which a stream is folded: its latest snapshot that is not too new, or the initial state. */
-  private async beginning(aggregate: AnyAggregate, stream: RecordedEvent['stream'], to: number): Promise<Folded> {
+  private async startingState(aggregate: AnyAggregate, stream: RecordedEvent['stream'], to: number): Promise<Folded> {
     const resumed = this.snapshots && (await resume(this.snapshots, aggregate, stream, this.feed));
     if (resumed && resumed.event.revision <= to) return { revision: resumed.event.revision, state: resumed.state };
     return { revision: -1, state: aggregate.initial };
   }
 
-  private incoming(stored: SequencedEvent, states: Map<StreamId, Folded>): PreparedEvent {
+  private prepareEvent(stored: SequencedEvent, states: Map<StreamId, Folded>): PreparedEvent {
     const category = categoryOf(stored.stream);
     const aggregate = this.aggregates.get(category);
     let event: Recorded = stored;

@@ -183,7 +183,7 @@ export const projectionPath = (directory: string, { name, foldVersion }: AnyProj
  * Replaces a closed database by another. The old write-ahead log is deleted first, or SQLite would replay it into the
  * new file. An interruption leaves no database, and the next start folds it again.
  */
-export function replaceDatabase(path: string, by: string): void {
+export function replaceDatabase(path: string, replacementPath: string): void {
   removeDatabase(path);
-  renameSync(by, path);
+  renameSync(replacementPath, path);
 }

@@ -114,9 +114,9 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
   }
 
   flush(): void {
-    for (const [key, { document: derive, association, sequence }] of this.changed) {
-      const document = derive();
-      const columns = this.extract.map((of) => of(document));
+    for (const [key, { document: makeDocument, association, sequence }] of this.changed) {
+      const document = makeDocument();
+      const columns = this.extract.map((extractColumn) => extractColumn(document));
       this.upsert.run(key, association, sequence, JSON.stringify(document), ...columns);
       this.known.set(key, document);
     }

@@ -44,7 +44,7 @@ export class ReadModelFile implements DatabaseConnection {
 
   /** @throws ProjectionBehind, ProjectionFaulted */
   async executeQuery<Row>({ sql, parameters }: CompiledQuery): Promise<QueryResult<Row>> {
-    // Every reader comes by here, so nobody takes a part of the read model for the whole.
+    // All queries pass here, so none reads a file that is still being prepared.
     if (this.repairs?.isReadable(this.projection) === false)
       await this.repairs.waitFor([this.projection], 0n, maxWaitMs);
     this.openAgainIfRemade();

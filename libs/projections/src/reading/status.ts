@@ -79,7 +79,7 @@ export class ProjectionStatus {
   report({ head, projections, heapBytes, replaced = [] }: ProgressReport): void {
     this.heapBytes = heapBytes;
     if (head > this.head) this.head = head;
-    for (const progress of projections) this.note(progress, replaced.includes(progress.projection));
+    for (const progress of projections) this.noteProgress(progress, replaced.includes(progress.projection));
     this.notify();
   }
 
@@ -117,7 +117,7 @@ export class ProjectionStatus {
   all(): ProjectionLag[] {
     return [...this.known.values()].map((progress) => {
       const { projection, position, state } = progress;
-      const lagEvents = this.log.count(position, this.needed(projection, this.head));
+      const lagEvents = this.log.count(position, this.neededPosition(projection, this.head));
       const percent = this.percentPrepared(projection);
       if (percent === undefined || state === 'stopped') return { ...progress, lagEvents };
       // The projector may be at the end of a copy that is still being filled.
@@ -132,9 +132,9 @@ export class ProjectionStatus {
    * one has stopped before that position
    */
   async waitFor(names: readonly string[], position: Position, withinMs: number, signal?: AbortSignal): Promise<void> {
-    if (this.reached(names, position)) return;
+    if (this.hasReached(names, position)) return;
     if (signal?.aborted || !names.every((name) => this.isReadable(name))) {
-      const behind = this.behind(names, position);
+      const behind = this.behindError(names, position);
       if (signal?.aborted || behind.lagEvents > withinMs * mostEventsPerMs) throw behind;
     }
     await new Promise<void>((resolve, reject) => {
@@ -146,7 +146,7 @@ export class ProjectionStatus {
         else resolve();
       };
       const waiter: Waiter = { names, position, settle };
-      const giveUp = (): void => settle(this.behind(names, position));
+      const giveUp = (): void => settle(this.behindError(names, position));
       const timer = setTimeout(giveUp, withinMs);
       signal?.addEventListener('abort', giveUp);
       this.waiters.add(waiter);
@@ -154,10 +154,11 @@ export class ProjectionStatus {
     });
   }
 
-  private note(progress: ProjectionProgress, wasReplaced: boolean): void {
+  private noteProgress(progress: ProjectionProgress, wasReplaced: boolean): void {
     const { projection, position, state, hasLastGoodState } = progress;
     // This report was sent before the projector knew of the damage.
     if (this.damaged.has(projection) && position > 0n) return;
+    // A position that goes back also means that the file was made again.
     if (this.damaged.delete(projection) || wasReplaced || position < this.position(projection))
       this.remade.set(projection, this.timesRemade(projection) + 1);
     this.known.set(projection, progress);
@@ -166,7 +167,7 @@ export class ProjectionStatus {
   }
 
   /** The position that a reader waits for. */
-  private needed(projection: string, position: Position): Position {
+  private neededPosition(projection: string, position: Position): Position {
     const least = this.readableFrom.get(projection)!;
     return least > position ? least : position;
   }
@@ -183,28 +184,28 @@ export class ProjectionStatus {
 
   private settleIfPossible(waiter: Waiter): void {
     try {
-      if (this.reached(waiter.names, waiter.position)) waiter.settle();
+      if (this.hasReached(waiter.names, waiter.position)) waiter.settle();
     } catch (error) {
       waiter.settle(error as Error);
     }
   }
 
   /** @throws ProjectionFaulted */
-  private reached(names: readonly string[], position: Position): boolean {
+  private hasReached(names: readonly string[], position: Position): boolean {
     const missing = names
       .map((name) => this.progress(name))
-      .filter((progress) => progress.position < this.needed(progress.projection, position));
+      .filter((progress) => progress.position < this.neededPosition(progress.projection, position));
     for (const { projection, state, error } of missing)
       if (state === 'stopped') throw new ProjectionFaulted(projection, error!);
     return missing.length === 0;
   }
 
-  private behind(names: readonly string[], position: Position): ProjectionBehind {
-    const last = names.map((name) => this.progress(name)).reduce((a, b) => (a.position <= b.position ? a : b));
-    const lagEvents = this.log.count(last.position, this.needed(last.projection, position));
-    const percent = this.percentPrepared(last.projection);
+  private behindError(names: readonly string[], position: Position): ProjectionBehind {
+    const slowest = names.map((name) => this.progress(name)).reduce((a, b) => (a.position <= b.position ? a : b));
+    const lagEvents = this.log.count(slowest.position, this.neededPosition(slowest.projection, position));
+    const percent = this.percentPrepared(slowest.projection);
     const retry = percent === undefined ? retryAfterMs : retryWhilePreparingMs;
-    return new ProjectionBehind(last.projection, lagEvents, retry, percent);
+    return new ProjectionBehind(slowest.projection, lagEvents, retry, percent);
   }
 
   private progress(projection: string): ProjectionProgress {

@@ -25,6 +25,7 @@ export async function followInLanes(projectors: readonly Projector[], options: L
   const { count = withoutGaps, batchSize = defaultBatchSize, endAtStart = 0n, first, signal } = options;
   const foremost = positionsOf(projectors).reduce((a, b) => (a > b ? a : b));
   const late = projectors.filter(({ position }) => count(position, foremost) > nearBatches * batchSize);
+  // Two groups, which catch up in turn: the projection that all readers need, and then the others.
   const lateGroups = [true, false].map((is) => late.filter(({ projection }) => (projection.name === first) === is));
   const head = await options.feed.head();
   for (const projector of projectors) projector.aimAt(head > endAtStart ? head : endAtStart, late.length === 0);
@@ -46,7 +47,7 @@ async function catchUpBeside(current: readonly Projector[], late: readonly Proje
 }
 
 async function keepUp(projectors: readonly Projector[], options: LaneOptions, until: AbortSignal): Promise<void> {
-  const { batches, preparation } = laneOf(projectors, options, until);
+  const { batches, preparation } = openLane(projectors, options, until);
   for await (const batch of batches) {
     const began = performance.now();
     const events = await preparation.prepare(batch);
@@ -60,7 +61,7 @@ async function keepUp(projectors: readonly Projector[], options: LaneOptions, un
 
 /** The other lane gets a turn before each transaction. */
 async function catchUp(projectors: readonly Projector[], options: LaneOptions, until: AbortSignal): Promise<void> {
-  const { batches, preparation } = laneOf(projectors, options, until);
+  const { batches, preparation } = openLane(projectors, options, until);
   for await (const batch of batches) {
     const events = await preparation.prepare(batch);
     for (const projector of projectors) {
@@ -74,7 +75,7 @@ async function catchUp(projectors: readonly Projector[], options: LaneOptions, u
 }
 
 /** The batches from the position of the projector that is furthest behind. Each is parsed once for all. */
-function laneOf(projectors: readonly Projector[], options: LaneOptions, signal: AbortSignal) {
+function openLane(projectors: readonly Projector[], options: LaneOptions, signal: AbortSignal) {
   const { feed, registry, snapshots, batchSize = defaultBatchSize } = options;
   const aggregates = projectors.flatMap(({ projection }) => projection.aggregates ?? []);
   const after = positionsOf(projectors).reduce((a, b) => (a < b ? a : b));
@@ -84,7 +85,7 @@ function laneOf(projectors: readonly Projector[], options: LaneOptions, signal: 
   };
 }
 
-/** One that has stopped stays where it is, and nothing is read for it. */
+/** The positions of the running projectors, or of all if none runs. Nothing is read for one that has stopped. */
 function positionsOf(projectors: readonly Projector[]): Position[] {
   const running = projectors.filter((projector) => projector.running);
   return (running.length > 0 ? running : projectors).map(({ position }) => position);

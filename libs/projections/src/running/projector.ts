@@ -99,6 +99,7 @@ export class Projector {
     } catch (error) {
       if (signal.aborted) throw error;
       if (isDamage(error)) throw new ReadModelDamaged(this.projection.name, error);
+      // The failed transaction was rolled back, so the events before the one that failed are folded again.
       if (error instanceof FoldFailed && error.index > 0) {
         const foldableEvents = newEvents.slice(0, error.index);
         await this.apply({ through: foldableEvents.at(-1)!.event.position, caughtUp: false }, foldableEvents, signal);

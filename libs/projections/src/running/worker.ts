@@ -40,6 +40,7 @@ export async function serveProjections(
     while (!stopped) {
       currentRun = new AbortController();
       const replaced = rebuilt.take();
+      // `splice` empties the list, so that only the first report names the replaced files.
       const onProgress = (report: ProgressReport): void =>
         sendToMain({ report: { ...report, replaced: replaced.splice(0) } });
       const run = { ...options, damaged, signal: currentRun.signal, onProgress, rest };

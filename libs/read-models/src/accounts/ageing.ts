@@ -22,6 +22,7 @@ const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] 
 
 function classifyAge(item: ItemDocument, at: Instant): (typeof ages)[number] {
   if (standingAt(item, at) !== 'OVERDUE') return 'notDue';
+  // The number of begun periods of 30 days is the index in `ages`: 1 for the first 30 days.
   return ages[Math.ceil((Date.parse(at) - Date.parse(item.dueAt!)) / days(30))] ?? 'over90Days';
 }
 

@@ -23,10 +23,10 @@ function owedSince(item: ItemDocument): Instant | undefined {
 
 function* listCases(item: ItemDocument, isWrittenOff: boolean): Generator<Omit<Observed, 'members'>> {
   const { kind, dueAt, settledAt, paidAt, recordedAt, disputeId } = item;
-  const paidBy = (at: Instant) => ({ at, counts: settledAt !== null && settledAt <= at && !isWrittenOff });
+  const caseDueAt = (at: Instant) => ({ at, counts: settledAt !== null && settledAt <= at && !isWrittenOff });
   const since = owedSince(item);
-  if (since) yield { of: 'membersPaid', ...paidBy(later(since, days(daysToPay))) };
-  if (kind === 'INVOICE' && dueAt && !disputeId) yield { of: 'suppliersPaid', ...paidBy(dueAt) };
+  if (since) yield { of: 'membersPaid', ...caseDueAt(later(since, days(daysToPay))) };
+  if (kind === 'INVOICE' && dueAt && !disputeId) yield { of: 'suppliersPaid', ...caseDueAt(dueAt) };
   if (isReceived(item) && paidAt)
     yield { of: 'recordedPromptly', at: recordedAt, counts: recordedAt <= later(paidAt, days(daysToRecord)) };
 }
@@ -37,6 +37,7 @@ export class PromptnessQueries {
 
   async cases({ from, until }: Period): Promise<ObservedItem[]> {
     const field = (name: string) => sql`coalesce(document ->> ${sql.lit(name)}, '')`;
+    // An item can be a case of the period only if its latest time is at most 30 days before the period begins.
     const lastTime = sql<Instant>`max(${sql.join(['recordedAt', 'openedAt', 'dueAt'].map(field))})`;
     const found = await this.reader
       .from('items', { status: 'POSTED', book: null })

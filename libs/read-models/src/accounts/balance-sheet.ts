@@ -44,22 +44,22 @@ export type BalanceSheet = DocumentOf<typeof balanceSheetShape>;
  * so their sign is changed.
  */
 export function buildBalanceSheet(accounts: readonly LedgerDocument[], currency: Currency): BalanceSheet {
-  const sum = (name: RegExp, among = accounts): number =>
-    sumBy(among, ({ account, balance }) => (name.test(account) ? balance.minor : 0));
+  const sumAccounts = (name: RegExp, candidates = accounts): number =>
+    sumBy(candidates, ({ account, balance }) => (name.test(account) ? balance.minor : 0));
   const debit = (minor: number): Money => money(minor, currency);
   const credit = (minor: number): Money => money(-minor, currency);
   const [debitBalances, creditBalances] = partition(accounts, ({ balance }) => balance.minor > 0);
   return {
-    money: debit(sum(/^(bank|cash|mobile)$/)),
-    receivables: debit(sum(/^party:/, debitBalances)),
-    assets: debit(sum(/^asset:/)),
-    unshared: debit(sum(/^action:/)),
-    payables: credit(sum(/^party:/, creditBalances) + sum(/^loan$/)),
-    tax: credit(sum(/^tax$/)),
-    grants: credit(sum(/^grant:/)),
-    capital: credit(sum(/^(capital:|equity$)/)),
-    reserves: credit(sum(/^(reserve|opening$)/)),
-    result: credit(sum(/^(use|income|cost|surplus|loss|revenue|expense)\b/)),
+    money: debit(sumAccounts(/^(bank|cash|mobile)$/)),
+    receivables: debit(sumAccounts(/^party:/, debitBalances)),
+    assets: debit(sumAccounts(/^asset:/)),
+    unshared: debit(sumAccounts(/^action:/)),
+    payables: credit(sumAccounts(/^party:/, creditBalances) + sumAccounts(/^loan$/)),
+    tax: credit(sumAccounts(/^tax$/)),
+    grants: credit(sumAccounts(/^grant:/)),
+    capital: credit(sumAccounts(/^(capital:|equity$)/)),
+    reserves: credit(sumAccounts(/^(reserve|opening$)/)),
+    result: credit(sumAccounts(/^(use|income|cost|surplus|loss|revenue|expense)\b/)),
   };
 }
 

@@ -69,7 +69,7 @@ export async function readCashBook(
     .fromResult(withBalances.as('lines'))
     .selectAll()
     .where(allOf([datedFrom && sql`"datedAt" >= ${datedFrom}`, datedUntil && sql`"datedAt" < ${datedUntil}`]));
-  // A line has two entries at most, so these reach into the line after the page.
+  // A line has two entries at most. Reading twice as many entries, and one more, shows whether another page follows.
   const rowPage = { ...page, first: 2 * page.first + 1 };
   const found = await readPage(inPeriod, rowPage, { by: 'sequence', sorted: { by: ['day'], rows: entries } });
   const lines = new Map<number, CashBookLine>();

@@ -30,7 +30,7 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
   for (const { itemId, open } of standing)
     addToOpen(itemId, open - tables.items.getOrThrow(itemId).open.minor + (matched.get(itemId) ?? 0), eventDate);
   for (const { debit, credit, minor } of matches) {
-    // Two items settle each other from the date on which both are open.
+    // Two items settle each other from the date on which both are open. Undoing a match counts from their own dates.
     const date = [debit, credit]
       .map((id) => tables.items.getOrThrow(id))
       .map(({ openedAt, belongsAt, datedAt }) => (minor > 0 ? openedAt : (belongsAt ?? datedAt)))

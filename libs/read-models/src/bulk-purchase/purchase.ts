@@ -84,12 +84,12 @@ export const purchaseFolds = {
       offers: withChangesWhere(offers, { id: event.data.offerId }, { expired: true }),
     })),
   ConflictOfInterestStated: (event, tables) =>
-    update(event, tables, ({ conflictsOfInterest: all }) => ({
-      conflictsOfInterest: [...all, { personId: event.data.personId }],
+    update(event, tables, ({ conflictsOfInterest: conflicts }) => ({
+      conflictsOfInterest: [...conflicts, { personId: event.data.personId }],
     })),
   ConflictOfInterestEnded: (event, tables) =>
-    update(event, tables, ({ conflictsOfInterest: all }) => ({
-      conflictsOfInterest: all.filter(({ personId }) => personId !== event.data.personId),
+    update(event, tables, ({ conflictsOfInterest: conflicts }) => ({
+      conflictsOfInterest: conflicts.filter(({ personId }) => personId !== event.data.personId),
     })),
   PurchaseConfirmed: (event, tables) => update(event, tables, { confirmation: event.data }),
   PurchaseFailed: (event, tables) => update(event, tables, { endReason: event.data.reason }),
@@ -115,6 +115,7 @@ export const purchaseFolds = {
   InvoiceVoided: changeInvoice({ voided: true }),
   CostsAllocated: (event, tables) => {
     const { allocationId, invoiceIds, again } = event.data;
+    // Invoices that are only shared again, by other quantities, keep their first allocation.
     if (again) return;
     update(event, tables, ({ invoices }) => ({
       invoices: invoices.map((invoice) =>

@@ -97,8 +97,8 @@ export const campaigns = defineProjection({
     else if ('standing' in data)
       for (const { action, itemId, open } of data.standing)
         if (action)
-          update(({ open: all }) => {
-            const others = all.filter((other) => other !== itemId);
+          update(({ open: openItemIds }) => {
+            const others = openItemIds.filter((other) => other !== itemId);
             return { open: open > 0 ? [...others, itemId] : others };
           }, action.id);
   },

@@ -170,6 +170,7 @@ const toBallot = ({ choice, proxyId, ...ballot }: ReturnType<typeof ballotsOn>[n
 
 /** The holders whose number of shares changed, with their new number. */
 function changedHoldings(before: ConsortiumState, { shares }: Consortium): [string, number][] {
+  // States are never changed in place, so the same object means that no shares changed.
   if (before.status === 'ABSENT' || before.shares === shares) return [];
   const all = uniq([...before.shares.keys(), ...shares.keys()]);
   const changed = all.filter((id) => before.shares.get(id) !== shares.get(id));

@@ -39,7 +39,7 @@ export class ConsortiumQueries {
 
   /** The meetings that end after this time, the earliest end first. */
   async meetingsUntil(time: Instant, limit: number): Promise<MeetingDocument[]> {
-    // By the day, the same rows are found again and again, and the file's answer is kept.
+    // The SQL names only the day, so that its answer can be cached all day. The exact time is applied afterwards.
     const day = time.slice(0, 10);
     const found = await this.reader.find('meetings', {}, sql`AND endsAt > ${day} ORDER BY endsAt`);
     return found.filter(({ endsAt }) => endsAt > time).slice(0, limit);

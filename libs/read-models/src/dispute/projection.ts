@@ -48,7 +48,7 @@ const folds: FoldsInto<Tables, DisputeEvent> = {
   },
   DisputeStatementAdded: (event, tables) =>
     update(event, tables, ({ statements }) => ({ statements: [...statements, toStatement(event)] })),
-  DisputeWithdrawn: (event, tables) => end(event, tables, 'WITHDRAWN'),
+  DisputeWithdrawn: (event, tables) => endUndecided(event, tables, 'WITHDRAWN'),
   DisputeOutcomeProposed: (event, tables) => {
     const { outcomeId: id, amount, excused, grounds } = withSealPlaces(event.data, event);
     const proposed = { ...ifSet({ amount }), ...(excused && { excused }), grounds };
@@ -72,7 +72,7 @@ const folds: FoldsInto<Tables, DisputeEvent> = {
         'DECIDED',
       ),
     })),
-  DisputeLapsed: (event, tables) => end(event, tables, 'LAPSED'),
+  DisputeLapsed: (event, tables) => endUndecided(event, tables, 'LAPSED'),
 };
 
 type Outcomes = DisputeDocument['outcomes'];
@@ -97,7 +97,7 @@ function toStatement(
 const update = ({ data }: EventOfType, { disputes }: Tables, change: Change<DisputeDocument>): void =>
   disputes.update(data.disputeId, change);
 
-const end = (event: EventOfType, tables: Tables, status: DisputeDocument['status']): void =>
+const endUndecided = (event: EventOfType, tables: Tables, status: DisputeDocument['status']): void =>
   update(event, tables, ({ outcomes }) => ({
     status,
     outcomes: withChangesWhere(outcomes, { status: 'PROPOSED' }, { status: 'TURNED_DOWN' }),

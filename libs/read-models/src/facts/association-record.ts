@@ -19,7 +19,7 @@ export class AssociationRecordQueries {
 
   /** The members that are committed in each of these joint actions. */
   async committedMembers(actionIds: readonly string[]): Promise<(actionId: string) => string[]> {
-    const found = await this.parts(actionIds)
+    const found = await this.selectParts(actionIds)
       .select(['actionId', 'enterprise'])
       .where(sql<boolean>`EXISTS (SELECT 1 FROM json_each(document, '$.state') WHERE value ->> 'committed')`)
       .execute();
@@ -44,9 +44,9 @@ export class AssociationRecordQueries {
 
   /** The obligations to other members that fell due in the period, without those that were excused. */
   async betweenMembers({ from, until }: Period): Promise<Observed[]> {
-    const stated = await this.latest('obligationDue', sql`body ->> 'betweenMembers'`, sql`body ->> 'obligation'`);
+    const stated = await this.latestFacts('obligationDue', sql`body ->> 'betweenMembers'`, sql`body ->> 'obligation'`);
     const due = stated.filter(({ dueAt }) => dueAt >= from && dueAt < until);
-    const parts = await this.parts(due.map(({ action }) => action.id))
+    const parts = await this.selectParts(due.map(({ action }) => action.id))
       .select('document')
       .execute();
     const involvements = parts.flatMap((row) =>
@@ -62,7 +62,7 @@ export class AssociationRecordQueries {
 
   /** Each member's last answer to each invitation, if it was given in the period. */
   async answers({ from }: Period): Promise<Observed[]> {
-    const answers = await this.latest('responded', sql`body ->> 'occurredAt' >= ${from}`);
+    const answers = await this.latestFacts('responded', sql`body ->> 'occurredAt' >= ${from}`);
     return answers.map(({ occurredAt: at, reason, enterprise }) => ({
       of: 'declinedForTrust',
       at,
@@ -73,18 +73,18 @@ export class AssociationRecordQueries {
 
   /** The commitments since the beginning of the period that were not withdrawn. */
   async stakes({ from }: Period): Promise<Stake[]> {
-    const commitments = await this.latest('committed', sql`body ->> 'occurredAt' >= ${from}`);
+    const commitments = await this.latestFacts('committed', sql`body ->> 'occurredAt' >= ${from}`);
     return commitments
       .filter(({ binding }) => binding)
       .map(({ enterprise: member, occurredAt: at, value }) => ({ member, at, minor: value?.minor ?? 0 }));
   }
 
-  private parts(actionIds: readonly string[]) {
+  private selectParts(actionIds: readonly string[]) {
     return this.reader.from('participation').where('actionId', 'in', oneOf(actionIds));
   }
 
   /** The last fact of a kind about each member in each joint action, or in each `part` of it. */
-  private async latest<Name extends Fact['fact']>(
+  private async latestFacts<Name extends Fact['fact']>(
     fact: Name,
     condition: RawBuilder<unknown>,
     part: RawBuilder<unknown> = sql`body ->> '$.action.part'`,

@@ -74,10 +74,12 @@ export class IndicatorQueries {
    * @param among only these enterprises, such as those of a cluster
    */
   async participationRate(period: Period, among?: readonly EnterpriseId[]): Promise<Dated<Ratio>> {
-    const { state: all, time } = await this.currentState({}, 'memberships');
+    const { state: memberships, time } = await this.currentState({}, 'memberships');
     const participants = await this.participants(period);
 
-    const members = among ? Object.fromEntries(among.flatMap((one) => (all[one] ? [[one, all[one]]] : []))) : all;
+    const members = among
+      ? Object.fromEntries(among.flatMap((one) => (memberships[one] ? [[one, memberships[one]]] : [])))
+      : memberships;
     return dated(time, participationRate(participants, members, period, this.requireRules(time).participation));
   }
 
@@ -120,7 +122,7 @@ export class IndicatorQueries {
   /** All figures of all members, to compare them with the log. */
   async all(): Promise<Dated<ReturnType<typeof figuresOf>>> {
     const { state, time } = await this.currentState({}, 'reliability');
-    const { participation, savings } = await this.memberTotal();
+    const { participation, savings } = await this.figuresOfAllMembers();
     const rules = reliabilityRules(this.requireRules(time));
     return dated(time, {
       participation,
@@ -142,11 +144,11 @@ export class IndicatorQueries {
     // The default of `asOf`, "Z", sorts after every time.
     // One event can have many facts, so its sequence number alone does not identify a place in the list.
     const place = sql<number>`rowid`;
-    for (let last = { sequence: 0, place: 0 }; ;) {
+    for (let lastRead = { sequence: 0, place: 0 }; ;) {
       const found = await this.selectFacts(scope)
         .select(['sequence', 'asOf', 'body', place.as('place')])
         .where('asOf', '<=', asOf as Instant)
-        .where(sql`(sequence, rowid)`, '>', sql`(${last.sequence}, ${last.place})`)
+        .where(sql`(sequence, rowid)`, '>', sql`(${lastRead.sequence}, ${lastRead.place})`)
         .orderBy('sequence')
         .orderBy(place)
         .limit(pageSize)
@@ -157,7 +159,7 @@ export class IndicatorQueries {
         recordedAt,
       }));
       if (found.length < pageSize) return;
-      last = found.at(-1)!;
+      lastRead = found.at(-1)!;
       await nextTurn();
     }
   }
@@ -195,10 +197,10 @@ export class IndicatorQueries {
       const [figures] = await this.overTime(scope, [asOf ?? (await this.time()).asOf]);
       return figures;
     }
-    return scope.enterprise === undefined && scope.action === undefined ? this.memberTotal() : undefined;
+    return scope.enterprise === undefined && scope.action === undefined ? this.figuresOfAllMembers() : undefined;
   }
 
-  private memberTotal(): Promise<FiguresAt> {
+  private figuresOfAllMembers(): Promise<FiguresAt> {
     return this.reader.cached(['memberTotal'], async () => {
       const totals = await readTotals(this.reader);
       // Read after the totals. They contain timelines, which can't be read for a moment before their last change.
@@ -223,15 +225,15 @@ export class IndicatorQueries {
 
   /** How each enterprise takes part in each joint action, page by page. */
   private async *involvements(): AsyncGenerator<readonly ParticipationState[]> {
-    for (let last: string | undefined; ;) {
+    for (let lastRead: string | undefined; ;) {
       const found = await this.reader
-        .fromKeys('participation', last)
+        .fromKeys('participation', lastRead)
         .select(['key', 'document'])
         .limit(pageSize)
         .execute();
       yield found.map((row) => parseDocument<PartDocument<ParticipationState>>(row).state);
       if (found.length < pageSize) return;
-      last = found.at(-1)!.key;
+      lastRead = found.at(-1)!.key;
       await nextTurn();
     }
   }

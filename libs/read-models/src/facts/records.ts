@@ -28,18 +28,18 @@ export class RecordQueries {
   }
 
   async record(enterprise: EnterpriseId): Promise<MemberRecord> {
-    const { asOf, rules } = await this.present();
+    const { asOf, rules } = await this.currentTimeAndRules();
     const state = await this.indicators.state('reliability', { enterprise });
     return recordOf(state[enterprise] ?? {}, asOf, rules);
   }
 
   /** The figure at each of these moments, which must be in order: by what had been recorded, and by today's rules. */
   async overTime(enterprise: EnterpriseId, moments: readonly Instant[]): Promise<(Reliability & LogTime)[]> {
-    const { rules } = await this.present();
-    const known = await this.obligationFacts(enterprise, moments.at(-1));
-    return [...obligationsAt(known, moments)].map((obligations, index) => {
+    const { rules } = await this.currentTimeAndRules();
+    const recordedFacts = await this.obligationFacts(enterprise, moments.at(-1));
+    return [...obligationsAt(recordedFacts, moments)].map((obligations, index) => {
       const asOf = moments[index]!;
-      const sequence = known.findLast(({ recordedAt }) => recordedAt <= asOf)?.since ?? 0;
+      const sequence = recordedFacts.findLast(({ recordedAt }) => recordedAt <= asOf)?.since ?? 0;
       return { ...reliabilityOf({ [enterprise]: obligations }, enterprise, asOf, rules), sequence };
     });
   }
@@ -47,7 +47,7 @@ export class RecordQueries {
   /** Reads the facts of all members. Other requests are answered between two of them. */
   forecasts(): Promise<ForecastCheck & LogTime> {
     return this.reader.cached(['forecasts'], async () => {
-      const { asOf, sequence, rules } = await this.present();
+      const { asOf, sequence, rules } = await this.currentTimeAndRules();
       const members = await this.reader
         .from('reliability')
         .select('enterprise')
@@ -70,7 +70,7 @@ export class RecordQueries {
     return found;
   }
 
-  private async present() {
+  private async currentTimeAndRules() {
     const { rules, ...time } = await this.indicators.time();
     if (!rules) throw new NothingRecorded(this.reader.association);
     return { ...time, rules: reliabilityRules(rules) };

@@ -83,7 +83,7 @@ function byAction({ purchase = [], paper = [] }: Observed, limits: Limits): Obse
   const purchases = purchase.filter(({ id, opened }) => isNamed(id) && isWithin(limits, opened.at));
   const papers = paper.flatMap((one) => {
     const uses = one.uses.filter(({ actionId, at }) => isNamed(actionId) && isWithin(limits, at));
-    return [...groupBy(uses, ({ actionId }) => actionId).values()].map((own) => ({ ...one, uses: own }));
+    return [...groupBy(uses, ({ actionId }) => actionId).values()].map((group) => ({ ...one, uses: group }));
   });
   return [...purchases.map((one) => ({ purchase: [one] })), ...papers.map((one) => ({ paper: [one] }))];
 }
@@ -94,8 +94,8 @@ function toFinding(
   notes: Map<string, Notes>,
 ): Finding {
   const id = partId('finding', rule, String(key));
-  const all = inOrder(steps);
-  const [first, last] = [all[0]!, all.at(-1)!];
+  const orderedSteps = inOrder(steps);
+  const [first, last] = [orderedSteps[0]!, orderedSteps.at(-1)!];
   const answer = notes.get(id);
   return {
     id,
@@ -105,7 +105,7 @@ function toFinding(
     lastAt: last.at,
     ...details,
     parts: parts.slice(-mostSteps),
-    sequences: all.slice(-mostSteps - 1).map(({ sequence }) => sequence),
+    sequences: orderedSteps.slice(-mostSteps - 1).map(({ sequence }) => sequence),
     notes: answer?.notes ?? [],
     isAnswered: answer !== undefined && answer.sequence > last.sequence,
   };

@@ -25,7 +25,7 @@ export interface EventFilter {
 
 const decisionSteps: readonly DecisionStep[] = ['OPENS', 'APPROVES', 'CHECKS', 'REJECTS', 'ENDS'];
 
-/** More steps than any decision has: a proposal, and each of its approvals. */
+/** More than the steps of any decision, which are its proposal and each of its approvals. */
 const mostSteps = 21;
 
 export class EventQueries {

@@ -72,7 +72,7 @@ function findSubjects({ association, stream, data, metadata: { actor, onBehalfOf
   const addNamedIn = (part: JsonValue): void => {
     if (typeof part !== 'object' || Array.isArray(part)) return;
     const fields = part as JsonObject;
-    for (const field in fields) if (/Ids?$/.test(field)) listOf(fields[field]!).forEach(add);
+    for (const field in fields) if (/Ids?$/.test(field)) asList(fields[field]!).forEach(add);
   };
   const { party, action } = data as { readonly party?: JsonObject; readonly action?: JsonObject };
   [parseStreamId(stream).id, actor, onBehalfOf, party?.['id'], action?.['id']].forEach(add);
@@ -82,4 +82,4 @@ function findSubjects({ association, stream, data, metadata: { actor, onBehalfOf
   return found;
 }
 
-const listOf = (value: JsonValue): readonly JsonValue[] => (Array.isArray(value) ? (value as JsonValue[]) : [value]);
+const asList = (value: JsonValue): readonly JsonValue[] => (Array.isArray(value) ? (value as JsonValue[]) : [value]);

@@ -9,10 +9,10 @@ export class NetworkQueries {
   /** All networks, in the order in which they were formed. */
   async networks(): Promise<NetworkDocument[]> {
     const all = sortBy(await this.reader.find('networks'), ['since']);
-    const within = ({ id, enterpriseIds }: OwnNetwork): string[] => [
+    const enterprisesWithin = ({ id, enterpriseIds }: OwnNetwork): string[] => [
       ...enterpriseIds,
-      ...all.filter(({ parentId }) => parentId === id).flatMap(within),
+      ...all.filter(({ parentId }) => parentId === id).flatMap(enterprisesWithin),
     ];
-    return all.map((network) => ({ ...network, members: new Set(within(network)).size }));
+    return all.map((network) => ({ ...network, members: new Set(enterprisesWithin(network)).size }));
   }
 }

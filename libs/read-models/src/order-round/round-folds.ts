@@ -1,4 +1,4 @@
-// How the events of a round change its document, and the list of who has storeAnswer.
+// How the events of a round change its document, and the list of who has answered.
 import type { RoundEvent } from '@jointly/domain';
 import { parseStreamId, type EnterpriseId } from '@jointly/kernel';
 import type { Recorded, Change } from '@jointly/projections';
@@ -9,7 +9,7 @@ import type { RoundTables } from './tables';
 type Event<Type extends RoundEvent['type']> = Recorded<Extract<RoundEvent, { type: Type }>>;
 
 /** Makes the fold of an event that changes only the round's document. */
-const changes =
+const roundFold =
   <One extends Recorded<RoundEvent>>(change: (event: One) => Change<OrderRoundDocument>) =>
   (event: One, { rounds }: RoundTables): void =>
     rounds.update(parseStreamId(event.stream).id, change(event));
@@ -77,40 +77,40 @@ const setInvoiceStatus =
 
 export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   OrderRoundOpened: openRound,
-  TitleCorrected: changes(({ data: { title } }) => ({ title })),
-  RoundDeadlineChanged: changes(({ data: { closesAt } }) => ({ closesAt, phase: 'OPEN', work: 'NONE' })),
-  PoolProgressTold: changes(({ data: { progress } }) => ({ progress })),
+  TitleCorrected: roundFold(({ data: { title } }) => ({ title })),
+  RoundDeadlineChanged: roundFold(({ data: { closesAt } }) => ({ closesAt, phase: 'OPEN', work: 'NONE' })),
+  PoolProgressTold: roundFold(({ data: { progress } }) => ({ progress })),
   BasketSet: (event, tables) =>
     storeAnswer(event, tables, { status: event.data.lines.length > 0 ? 'FILLED' : 'EMPTY' }),
   BasketDropped: (event, tables) => storeAnswer(event, tables, { status: 'EMPTY' }),
   BasketLeftOut: (event, tables) =>
     storeAnswer(event, tables, { status: 'LEFT_OUT', leftOutReason: withSealPlaces(event.data, event).reason }),
-  BasketsClosed: changes(() => ({ phase: 'CLOSED', work: 'WAITS' })),
-  RoundOrderPlaced: changes(({ data, occurredAt }) => ({
+  BasketsClosed: roundFold(() => ({ phase: 'CLOSED', work: 'WAITS' })),
+  RoundOrderPlaced: roundFold(({ data, occurredAt }) => ({
     phase: 'ORDERED',
     orderedAt: occurredAt,
     orderTotal: data.total,
   })),
   ArticleAllotted: documentsUnchanged,
-  OrderRoundCancelled: changes((event) => {
+  OrderRoundCancelled: roundFold((event) => {
     const { reason: cancelReason } = withSealPlaces(event.data, event);
     return { phase: 'CANCELLED', work: 'NONE', calledOffAt: event.occurredAt, cancelReason };
   }),
-  OrderRoundFailed: changes(({ occurredAt }) => ({ phase: 'FAILED', work: 'NONE', calledOffAt: occurredAt })),
-  RoundReceiptRecorded: changes((event) => ({ billedAt, receivedAt, deliveryNote }) => ({
+  OrderRoundFailed: roundFold(({ occurredAt }) => ({ phase: 'FAILED', work: 'NONE', calledOffAt: occurredAt })),
+  RoundReceiptRecorded: roundFold((event) => ({ billedAt, receivedAt, deliveryNote }) => ({
     phase: billedAt ? 'BILLED' : 'RECEIVED',
     work: 'WAITS',
     receivedAt: receivedAt ?? event.occurredAt,
     deliveryNote: withSealPlaces(event.data.evidence, event) ?? deliveryNote,
   })),
-  RoundGoodsHandedOut: changes(() => ({ work: 'WAITS' })),
-  RoundInvoiceRecorded: changes((event) => ({ invoices }) => ({
+  RoundGoodsHandedOut: roundFold(() => ({ work: 'WAITS' })),
+  RoundInvoiceRecorded: roundFold((event) => ({ invoices }) => ({
     invoices: [...invoices, newInvoice(event)],
     work: 'WAITS',
   })),
-  RoundInvoiceApproved: changes(setInvoiceStatus('OWED')),
-  RoundInvoiceVoided: changes(setInvoiceStatus('VOIDED')),
-  RoundBilled: changes(({ occurredAt }) => ({ billedAt }) => ({
+  RoundInvoiceApproved: roundFold(setInvoiceStatus('OWED')),
+  RoundInvoiceVoided: roundFold(setInvoiceStatus('VOIDED')),
+  RoundBilled: roundFold(({ occurredAt }) => ({ billedAt }) => ({
     phase: 'BILLED',
     work: 'NONE',
     billedAt: billedAt ?? occurredAt,

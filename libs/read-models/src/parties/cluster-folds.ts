@@ -11,7 +11,7 @@ const updateCluster = (
   change: Change<ClusterDocument>,
 ): void => clusters.update(data.clusterId, change);
 
-/** The order of the log decides: a report that raced the publishing of its year's totals does not count. */
+/** Stores a firm's report. One that comes after the publishing of its year's totals in the log is ignored. */
 function noteReport({ type, data }: Recorded<FirmReportEvent>, { clusters, firmReports }: DirectoryTables): void {
   const { consent: _, ...report } = data;
   const { clusterId, enterpriseId, year } = report;

@@ -40,16 +40,18 @@ const updateAssociation = ({ associations }: DirectoryTables, change: Change<Ass
 const toStatedRules = (rules: AssociationRules) => ({ version: rules.version, ...statedRulesOf(rules) });
 
 /** The roles with these grants. The term of a development agent (CDA) is kept after its grant is gone. */
-function withGrants({ agents: before }: AssociationDocument, grants: readonly RoleGrant[], at: Instant) {
-  const present = grants.filter(({ role, awaits }) => role === 'CDA' && awaits === undefined);
+function withGrants({ agents: earlierTerms }: AssociationDocument, grants: readonly RoleGrant[], at: Instant) {
+  const agentGrants = grants.filter(({ role, awaits }) => role === 'CDA' && awaits === undefined);
   const termKey = ({ personId, clusterIds, actionIds, end }: RoleGrant) =>
     JSON.stringify([personId, clusterIds, actionIds, end]);
-  const running = new Set(before.filter(({ endedAt }) => !endedAt).map(termKey));
-  const kept = before.map((term) =>
-    term.endedAt || present.map(termKey).includes(termKey(term)) ? term : { ...term, endedAt: at },
+  const running = new Set(earlierTerms.filter(({ endedAt }) => !endedAt).map(termKey));
+  const updatedTerms = earlierTerms.map((term) =>
+    term.endedAt || agentGrants.map(termKey).includes(termKey(term)) ? term : { ...term, endedAt: at },
   );
-  const begun = present.filter((grant) => !running.has(termKey(grant))).map((grant) => ({ ...grant, start: at }));
-  return { grants, agents: [...kept, ...begun] };
+  const newTerms = agentGrants
+    .filter((grant) => !running.has(termKey(grant)))
+    .map((grant) => ({ ...grant, start: at }));
+  return { grants, agents: [...updatedTerms, ...newTerms] };
 }
 
 /** Events about associations, their rules and roles. */

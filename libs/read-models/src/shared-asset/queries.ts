@@ -86,11 +86,11 @@ export class SharedAssetQueries {
   }
 
   /** The statement for a period, up to the association's last event; undefined for an unknown asset. */
-  async statement(id: string, period: Period, last: LogTime): Promise<AssetStatement | undefined> {
+  async statement(id: string, period: Period, lastKnown: LogTime): Promise<AssetStatement | undefined> {
     const [asset, details] = await Promise.all([this.asset(id), this.file(id)]);
     if (!asset || !details) return undefined;
     // The asset may have events that are newer than the last one that the caller knows.
-    const { sequence, asOf } = asset.sequence > last.sequence ? asset : last;
+    const { sequence, asOf } = asset.sequence > lastKnown.sequence ? asset : lastKnown;
     const during = await periodOfAsset(this.reader, questionAbout(details, period, asOf));
     return buildStatement(asset, details, during, { sequence, asOf });
   }

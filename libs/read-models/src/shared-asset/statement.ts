@@ -99,8 +99,8 @@ function sumLedger(
       sumBy(rows, ({ minor }) => minor),
       currency,
     );
-  const of = (...kinds: LedgerRow['kind'][]): LedgerRow[] => ledger.filter(({ kind }) => kinds.includes(kind));
-  const usage = of('USE');
+  const rowsOfKind = (...kinds: LedgerRow['kind'][]): LedgerRow[] => ledger.filter(({ kind }) => kinds.includes(kind));
+  const usage = rowsOfKind('USE');
   const units = usage.reduce((total, row) => total.plus(row.units ?? 0), new Decimal(0));
   return {
     currency,
@@ -109,10 +109,10 @@ function sumLedger(
       members: sum(usage.filter(({ member }) => member === 1)),
       others: sum(usage.filter(({ member }) => member === 0)),
     },
-    fees: sum(of('FEE')),
-    runs: { charged: sum(of('RUN_INCOME')), cost: sum(of('RUN_COST')) },
-    fixed: sum(of('FIXED_COST')),
-    variable: sum(of('VARIABLE_COST')),
+    fees: sum(rowsOfKind('FEE')),
+    runs: { charged: sum(rowsOfKind('RUN_INCOME')), cost: sum(rowsOfKind('RUN_COST')) },
+    fixed: sum(rowsOfKind('FIXED_COST')),
+    variable: sum(rowsOfKind('VARIABLE_COST')),
     usedUnits: meterUnit === undefined ? null : units,
   };
 }

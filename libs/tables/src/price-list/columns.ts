@@ -69,21 +69,22 @@ export function layoutOf({
   const text = (index: number): string => String(cells[index] ?? '');
   const quantityIn = (index: number) =>
     /(\d+) ?\+/.exec(text(index))?.[1] ?? tierInHeading.exec(wordsOf(text(index)))?.[1];
-  const all = [...(columns.unitPrice ?? []), ...(columns.price ?? [])].sort((one, other) => one - other);
-  const prices = all.filter((index) => !withTax.test(wordsOf(text(index))));
-  const froms = columns.from ?? [];
-  const tiers = uniq([...froms, ...prices.slice(1)])
+  const priceColumns = [...(columns.unitPrice ?? []), ...(columns.price ?? [])].sort((one, other) => one - other);
+  const netPriceColumns = priceColumns.filter((index) => !withTax.test(wordsOf(text(index))));
+  const fromColumns = columns.from ?? [];
+  // A lower price is a "from" column with a price beside it, or a later price with a quantity in its heading.
+  const tiers = uniq([...fromColumns, ...netPriceColumns.slice(1)])
     .sort((one, other) => one - other)
     .flatMap((index): TierColumns[] => {
-      if (froms.includes(index) && prices.slice(1).includes(index + 1) && !quantityIn(index + 1))
+      if (fromColumns.includes(index) && netPriceColumns.slice(1).includes(index + 1) && !quantityIn(index + 1))
         return [{ from: index, price: index + 1 }];
       const quantity = quantityIn(index);
       return quantity === undefined ? [] : [{ from: { quantity }, price: index }];
     });
-  const [price = columns.casePrice?.[0], ...others] = prices.filter(
+  const [price = columns.casePrice?.[0], ...others] = netPriceColumns.filter(
     (index) => !tiers.some((tier) => tier.price === index),
   );
-  if (price === undefined) return columns.grossPrice || all.length > 0 ? 'PRICES_WITH_TAX' : 'NO_PRICES';
+  if (price === undefined) return columns.grossPrice || priceColumns.length > 0 ? 'PRICES_WITH_TAX' : 'NO_PRICES';
   if (others.length > 0) return 'SEVERAL_PRICES';
   if (withTax.test(wordsOf(text(price)))) return 'PRICES_WITH_TAX';
   const first = mapValues(columns, (places) => places![0]) as Layout['at'];

@@ -24,32 +24,32 @@ const isSameUnit = (one: string, unit: string): boolean =>
  * @param pricedBy the unit that the price names, such as "kg" in "4.00/kg"
  */
 export function packingOf(unit: string, pack: string, pricedBy = ''): Packing | undefined {
-  const several = multipack.exec(pack) ?? multipack.exec(unit);
-  const packing = several
-    ? { unit: several[2]!, caseSize: several[1]!, isMultipack: true as const }
-    : singleOf(unit, pack);
+  const multipackMatch = multipack.exec(pack) ?? multipack.exec(unit);
+  const packing = multipackMatch
+    ? { unit: multipackMatch[2]!, caseSize: multipackMatch[1]!, isMultipack: true as const }
+    : singlePacking(unit, pack);
   if (!packing || !isMeasured(pricedBy) || isSameUnit(pricedBy, packing.unit)) return packing;
   // A sack of 25 kg with a price for each kilogram is sold by the kilogram, in cases of 25.
-  const [, size, of = ''] = oneFigure.exec(packing.unit) ?? [];
-  if (size !== undefined && isSameUnit(of, pricedBy) && packing.caseSize === undefined)
+  const [, size, sizeUnit = ''] = oneFigure.exec(packing.unit) ?? [];
+  if (size !== undefined && isSameUnit(sizeUnit, pricedBy) && packing.caseSize === undefined)
     return { unit: pricedBy, caseSize: size };
   return unit === '' && packing.unit === 'piece' ? { ...packing, unit: pricedBy } : undefined;
 }
 
-function singleOf(unit: string, pack: string): Packing | undefined {
+function singlePacking(unit: string, pack: string): Packing | undefined {
   if (noFigure.test(pack)) return undefined;
   if (/^[\p{L} .]*$/u.test(pack)) return { unit: unit || pack || 'piece' };
-  const [, size, of = ''] = oneFigure.exec(pack) ?? [];
+  const [, size, sizeUnit = ''] = oneFigure.exec(pack) ?? [];
   if (size === undefined) return undefined;
   // "25 kg" beside "bag" says what one bag is. Beside "kg", it is the case.
-  if (isMeasured(of) && !isSameUnit(of, unit)) return { unit: `${unit} ${pack}`.trim() };
+  if (isMeasured(sizeUnit) && !isSameUnit(sizeUnit, unit)) return { unit: `${unit} ${pack}`.trim() };
   return { unit: unit || 'piece', caseSize: size, ...(unit === '' && /\p{L}/u.test(pack) && { isMultipack: true }) };
 }
 
 /** The weight in a text such as "25 kg bag" or "500 g": its figure, and whether that is in grams. */
 export function weightIn(text: string): { readonly size: string; readonly inGrams: boolean } | undefined {
   if (isSameUnit(text, 'kg')) return { size: '1', inGrams: false };
-  const [, size, of = ''] = oneFigure.exec(text) ?? [];
-  const unit = ['kg', 'g'].find((each) => isSameUnit(of, each));
+  const [, size, sizeUnit = ''] = oneFigure.exec(text) ?? [];
+  const unit = ['kg', 'g'].find((each) => isSameUnit(sizeUnit, each));
   return size === undefined || unit === undefined ? undefined : { size, inGrams: unit === 'g' };
 }

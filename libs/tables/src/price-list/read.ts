@@ -43,6 +43,7 @@ async function tablesIn(content: Uint8Array | string, choices: ListChoices) {
     sheets[0];
   const shown = chosenTable(corrected(main?.rows ?? [], choices), headings, choices.columns);
   const tables = sheets.flatMap((sheet) => {
+    // The person's choices of columns also apply to other sheets with the same headings.
     const isAlike = chosenTable(sheet.rows, headings).heading.cells.join() === shown.heading.cells.join();
     const table = sheet === main ? shown : chosenTable(sheet.rows, headings, isAlike ? choices.columns : []);
     return hasPrices(table) ? { name: sheet.name, table } : [];
@@ -77,13 +78,13 @@ export async function readPriceList(
   choices: ListChoices = {},
 ): Promise<ReadPriceList> {
   const { tables, hidden } = await tablesIn(content, choices);
-  const lists = tables.map(({ name, table }) => listIn(table, options, tables.length > 1 ? name : undefined));
+  const lists = tables.map(({ name, table }) => readArticles(table, options, tables.length > 1 ? name : undefined));
   const [articles, problems] = [lists.flatMap((list) => list.articles), lists.flatMap((list) => list.problems)];
   if (articles.length + problems.length > 0) return { articles, problems, ...(hidden.length > 0 && { hidden }) };
   return { articles, problems: [{ reason: 'NO_PRICES', row: '1', column: '', text: '' }] };
 }
 
-function listIn(table: Table<Column>, given: PriceListOptions, sheet: string | undefined): ReadPriceList {
+function readArticles(table: Table<Column>, given: PriceListOptions, sheet: string | undefined): ReadPriceList {
   const placeOf = ({ row }: Line): string => (sheet === undefined ? `${row}` : `${row} (${sheet})`);
   const layout = layoutOf(table);
   if (typeof layout === 'string')
@@ -98,7 +99,7 @@ function listIn(table: Table<Column>, given: PriceListOptions, sheet: string | u
   for (const line of linesIn(table, layout)) {
     const [row, { cells }] = [placeOf(line), line];
     try {
-      const title = titleIn(cells, layout);
+      const title = findTitle(cells, layout);
       if (title === undefined) articles.push({ row, article: new Row(cells, layout, options).article(section) });
       else if (/[\p{L}\p{N}]/u.test(title)) section = title;
     } catch (error) {
@@ -124,7 +125,7 @@ const linesIn = ({ lines, totals }: Table<Column>, { at }: Layout): Line[] =>
   sortBy([...lines, ...totals.filter(({ cells }) => /\d/.test(textIn(cells[at.name!])))], ['row']);
 
 /** A row with one text is the heading of the rows below it, or a note. Merged cells may repeat the text. */
-function titleIn(cells: readonly Cell[], { price }: Layout): string | undefined {
+function findTitle(cells: readonly Cell[], { price }: Layout): string | undefined {
   const texts = new Set(cells.map(textIn).filter((text) => text !== ''));
   const [text = ''] = texts;
   const isPrice = textIn(cells[price]) !== '' && writtenFigure(text) !== undefined;

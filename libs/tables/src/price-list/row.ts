@@ -54,7 +54,7 @@ const decimal = (value: number): string => value.toFixed(6).replace(/\.?0+$/, ''
 
 /** Splits "4.00 €/kg" and "Price per kg" before the unit. */
 const perUnit = /(?: ?\/ ?| (?:per|par|por|au|le) )(\p{L}+)[.)]?(?: \(.*\))?$/iu;
-const nothing = /^(?:[-–—]*|n\/?a)$/i;
+const emptyMark = /^(?:[-–—]*|n\/?a)$/i;
 const exempt = /^(?:exempt|exento|exenta|exonere|none|zero)$/;
 
 export class Row {
@@ -97,7 +97,7 @@ export class Row {
     const { at, price, priceHeading } = this.layout;
     const [unit, pack] = [this.text('unit', 60), this.text('pack', 60)];
     const pricedBy = perUnit.exec(textIn(this.cells[price]))?.[1] ?? perUnit.exec(priceHeading)?.[1];
-    const packing = packingOf(unit, nothing.test(pack) ? '' : pack, pricedBy);
+    const packing = packingOf(unit, emptyMark.test(pack) ? '' : pack, pricedBy);
     if (!packing) throw new WrongCell('UNREADABLE', at.pack ?? at.unit);
     if (packing.unit.length > 20) throw new WrongCell('TOO_LONG', at.unit ?? at.pack);
     return packing;
@@ -107,10 +107,10 @@ export class Row {
     const { at } = this.layout;
     const isNumber = typeof this.cells[at.pack ?? -1] === 'number';
     const stated = isNumber
-      ? this.figure(at.pack)
-      : written && this.valueOf(writtenFigure(written), at.pack ?? at.unit);
-    const step = this.figure(at.step, { unit }) ?? (Number.isInteger(Number(stated ?? 1)) ? '1' : stated!);
-    const unitDecimals = Number(this.figure(at.decimals) ?? (isMeasured(unit) ? 3 : 0));
+      ? this.readFigure(at.pack)
+      : written && this.requireValue(writtenFigure(written), at.pack ?? at.unit);
+    const step = this.readFigure(at.step, { unit }) ?? (Number.isInteger(Number(stated ?? 1)) ? '1' : stated!);
+    const unitDecimals = Number(this.readFigure(at.decimals) ?? (isMeasured(unit) ? 3 : 0));
     if (!Number.isInteger(unitDecimals) || unitDecimals > 6) throw new WrongCell('UNREADABLE', at.decimals);
     return { unit, unitDecimals, step, caseSize: stated ?? step };
   }
@@ -118,10 +118,10 @@ export class Row {
   private weight(unit: string): string | undefined {
     const { weight: column } = this.layout.at;
     const text = this.text('weight', 60);
-    if (!/\p{L}/u.test(text) && !nothing.test(text)) return this.figure(column);
-    const weight = weightIn(nothing.test(text) ? unit : text);
-    if (!weight) return this.figure(column);
-    return decimal(Number(this.valueOf(writtenFigure(weight.size), column)) / (weight.inGrams ? 1000 : 1));
+    if (!/\p{L}/u.test(text) && !emptyMark.test(text)) return this.readFigure(column);
+    const weight = weightIn(emptyMark.test(text) ? unit : text);
+    if (!weight) return this.readFigure(column);
+    return decimal(Number(this.requireValue(writtenFigure(weight.size), column)) / (weight.inGrams ? 1000 : 1));
   }
 
   /** "6 %", "6" and 0.06 are the same rate. */
@@ -130,10 +130,13 @@ export class Row {
     const text = this.text('tax', 60);
     if (exempt.test(wordsOf(text))) return '0';
     const figure =
-      typeof this.cells[column ?? -1] === 'number' ? this.figure(column) : this.figureIn(text.replace('%', ''), column);
+      typeof this.cells[column ?? -1] === 'number'
+        ? this.readFigure(column)
+        : this.readFigureText(text.replace('%', ''), column);
     if (figure === undefined && this.options.taxRate === undefined) throw new WrongCell('TAX_RATE', column);
     if (figure === undefined) return this.options.taxRate!;
     const rate = text.includes('%') || Number(figure) >= 1 ? Number(figure) / 100 : Number(figure);
+    // A rate of 50 % or more is taken for a mistake.
     if (rate >= 0.5) throw new WrongCell('UNREADABLE', column);
     return decimal(rate);
   }
@@ -151,7 +154,7 @@ export class Row {
     const ofUnit = (value: string): string => (pricePer === 'CASE' ? decimal(Number(value) / (caseSize || 1)) : value);
     const lower = tiers.flatMap((tier) => {
       const [from, value] = [
-        typeof tier.from === 'number' ? this.figure(tier.from) : tier.from.quantity,
+        typeof tier.from === 'number' ? this.readFigure(tier.from) : tier.from.quantity,
         this.price(tier.price),
       ];
       if (value === undefined && (from === undefined || typeof tier.from !== 'number')) return [];
@@ -177,26 +180,26 @@ export class Row {
     const cell = this.cells[column ?? -1];
     const value =
       typeof cell === 'string'
-        ? this.figureIn(textIn(cell).replace(perUnit, ''), column, this.options)
-        : this.figure(column);
+        ? this.readFigureText(textIn(cell).replace(perUnit, ''), column, this.options)
+        : this.readFigure(column);
     if (value === '0') throw new WrongCell('UNREADABLE', column);
     return value;
   }
 
-  private figure(column: number | undefined, measure?: Measure): string | undefined {
+  private readFigure(column: number | undefined, measure?: Measure): string | undefined {
     const cell = this.cells[column ?? -1];
-    if (typeof cell !== 'number') return this.figureIn(textIn(cell), column, measure);
+    if (typeof cell !== 'number') return this.readFigureText(textIn(cell), column, measure);
     if (cell < 0 || cell >= 1e12) throw new WrongCell('UNREADABLE', column);
     return decimal(cell);
   }
 
-  private figureIn(text: string, column: number | undefined, measure?: Measure): string | undefined {
-    if (nothing.test(text.trim())) return undefined;
+  private readFigureText(text: string, column: number | undefined, measure?: Measure): string | undefined {
+    if (emptyMark.test(text.trim())) return undefined;
     const figure = writtenFigure(text);
-    return this.valueOf(figure && namesMeasure(figure.words, measure) ? figure : undefined, column);
+    return this.requireValue(figure && namesMeasure(figure.words, measure) ? figure : undefined, column);
   }
 
-  private valueOf(figure: WrittenFigure | undefined, column: number | undefined): string {
+  private requireValue(figure: WrittenFigure | undefined, column: number | undefined): string {
     if (!figure || figure.isNegative) throw new WrongCell('UNREADABLE', column);
     const [grouped, fraction] = figure.values;
     if (fraction && !this.options.decimalMark) throw new WrongCell('DECIMAL_MARK', column);

@@ -37,9 +37,9 @@ export async function hasSameInput(
 async function eventsOf({ id, stream, revision }: FirstTime, store: EventStore): Promise<StoredEvent[]> {
   for (let reach = 16; ; reach *= 8) {
     const from = Math.max(0, revision - reach);
-    const own: StoredEvent[] = [];
+    const commandEvents: StoredEvent[] = [];
     for await (const page of store.readStream(stream, from, revision))
-      own.push(...page.filter(({ metadata }) => metadata.commandId === id));
-    if (from === 0 || own[0]?.revision !== from) return own;
+      commandEvents.push(...page.filter(({ metadata }) => metadata.commandId === id));
+    if (from === 0 || commandEvents[0]?.revision !== from) return commandEvents;
   }
 }

@@ -99,8 +99,8 @@ export class FoldedStream {
   applyWritten(events: readonly StoredEvent[], state: unknown): void {
     // A reader may have applied them before the append was answered.
     if (events[0]?.revision !== this.revision + 1) return events.forEach((event) => this.apply(event));
-    const kept = events.reduce((after, event) => compactedIfDue(this.aggregate, after, event), state);
-    for (const event of events) this.moveTo(event, kept);
+    const compactedState = events.reduce((after, event) => compactedIfDue(this.aggregate, after, event), state);
+    for (const event of events) this.moveTo(event, compactedState);
   }
 
   private moveTo(event: StoredEvent, state: unknown): void {

@@ -25,7 +25,9 @@ export const cutsOfYear = ({ startsAt, endsAt }: FinancialYear, years: BookYears
   closing: cutAt(endsAt, years),
 });
 
-/** They stay the same after the year is reopened, so each numbered statement can be printed again. */
+/**
+ * The cuts of a year as it was closed. They stay the same after it is reopened, so its statement can be printed again.
+ */
 export const cutsOfClosing = ({ startsAt, endsAt, sequence, previousSequence }: Closing): YearCuts => ({
   opening: { until: startsAt, sequence: previousSequence ?? sequence },
   closing: { until: endsAt, sequence },

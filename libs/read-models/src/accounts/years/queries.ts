@@ -38,9 +38,10 @@ async function sumByAccount(entries: Entries): Promise<Balances> {
 }
 
 async function sumWithFees(entries: Entries): Promise<Balances> {
-  // SQLite searches a range of names by the index, which it does not do for LIKE.
-  const ofActions = entries.where('account', '>', 'action:').where('account', '<', 'action;').select('sequence');
-  const fees = await sumByAccount(entries.where('account', '=', 'reserve').where('sequence', 'in', ofActions));
+  // All names that begin with "action:", since ";" follows ":" in ASCII. SQLite uses the index for a range, and not for
+  // LIKE.
+  const actionPostings = entries.where('account', '>', 'action:').where('account', '<', 'action;').select('sequence');
+  const fees = await sumByAccount(entries.where('account', '=', 'reserve').where('sequence', 'in', actionPostings));
   return new Map([...(await sumByAccount(entries)), ...feeLines(fees.get('reserve') ?? 0)]);
 }
 
@@ -50,7 +51,7 @@ async function countPostings(entries: Entries): Promise<number> {
 
 type Line = [account: string, minor: number];
 
-/** Debits come first. */
+/** The lines of a posting, with those that show a joint action's fee as income. Debits come first. */
 function withFeeLines(lines: readonly Line[]): Line[] {
   const isOfAction = lines.some(([account]) => account.startsWith('action:'));
   const [, toReserve = 0] = lines.find(([account]) => account === 'reserve') ?? [];
@@ -77,12 +78,12 @@ export class YearQueries {
 
   /** The sums of the postings. */
   posted(cut: Cut): Promise<Balances> {
-    return sumByAccount(this.before(cut));
+    return sumByAccount(this.entriesBefore(cut));
   }
 
   /** The same, with the fees of joint actions as income. */
   balances(cut: Cut): Promise<Balances> {
-    return sumWithFees(this.before(cut));
+    return sumWithFees(this.entriesBefore(cut));
   }
 
   /** The same of all that counts before a moment. Late postings count on their first open day. */
@@ -146,7 +147,7 @@ export class YearQueries {
     return this.entries().where(allOf([from && sql`"datedAt" >= ${from}`, until && sql`"datedAt" < ${until}`]));
   }
 
-  private before({ until, sequence }: Cut): Entries {
+  private entriesBefore({ until, sequence }: Cut): Entries {
     return this.entries(sequence).where(ownDate, '<', until);
   }
 

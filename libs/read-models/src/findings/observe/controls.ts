@@ -56,6 +56,7 @@ function countApproval(event: Recorded, personIds: readonly string[], tables: Ta
   const grants = tables.associations.get(wholeAssociation)?.grants ?? [];
   const inOffice = grants.filter((grant) => approvingRoles.includes(grant.role) && isInForce(grant, event.recordedAt));
   const officers = new Set<string>(inOffice.map(({ personId }) => personId));
+  // With fewer than three officers, the same two have to approve everything. That is no finding.
   if (officers.size < 3 || !personIds.every((id) => officers.has(id))) return;
   const year = event.recordedAt.slice(0, 4);
   const { known, put } = observation(tables, 'approvals', [year, ...personIds].join('/'));

@@ -40,12 +40,15 @@ function noteIfLate(event: Posted, { sequence, at, paidAt, hasPaper }: Proposed,
   put({ hasPaper, ...withPayment(known, amount, { sequence, at }) });
 }
 
-/** Money that goes out concerns its receiver and the two people who sent it. Money that comes in concerns the account. */
+/**
+ * Notes a payment that follows a change. For money going out, that is a new contact of its receiver or of the two
+ * people who sent it. For money coming in, it is a new account that members pay to.
+ */
 function noteIfAfterChange(event: Posted, { by, paidAt = event.recordedAt }: Proposed, tables: Tables): void {
   const { party, amount, against, book } = event.data;
   const isToAccount = against !== 'cash' && book === undefined;
-  const concerned = amount.minor > 0 ? [party.id, by, event.metadata.actor] : isToAccount ? [payTo] : [];
-  const changes = concerned.flatMap((id) => tables.changes.get(id)?.change ?? []);
+  const concernedIds = amount.minor > 0 ? [party.id, by, event.metadata.actor] : isToAccount ? [payTo] : [];
+  const changes = concernedIds.flatMap((id) => tables.changes.get(id)?.change ?? []);
   for (const change of indexBy(changes, 'sequence').values()) {
     // People often give only the day of a payment, which is stored as its first moment.
     if (paidAt <= later(change.at, -days(1)) || paidAt > later(change.at, days(daysAfterChange))) continue;
@@ -56,6 +59,7 @@ function noteIfAfterChange(event: Posted, { by, paidAt = event.recordedAt }: Pro
 
 const withPayment = (known: Payments | undefined, amount: Money, step: Step): Payments => ({
   count: (known?.count ?? 0) + 1,
+  // The cap keeps the total a safe integer, even with mistyped amounts.
   total: money(Math.min((known?.total.minor ?? 0) + absoluteAmount(amount).minor, 1e15), amount.currency),
   steps: withStep(known?.steps ?? [], step),
 });
@@ -64,21 +68,22 @@ type PartyEvent = Recorded<AssociationEvent | ContactEvent | EnterpriseEvent | S
 
 export function observeChanges(event: PartyEvent, { changes, delegates }: Tables): void {
   const enterprisesOf = (personId: string) => delegates.get(personId)?.enterpriseIds ?? [];
-  const changed = (id: string, about: Omit<Change, keyof Step>) =>
+  const noteChange = (id: string, about: Omit<Change, keyof Step>) =>
     changes.put(id, { change: { ...toStep(event), ...about } });
   if (event.type === 'DelegateAppointed' || event.type === 'MandateMoved') {
     const { personId, enterpriseId } = event.data;
     delegates.put(personId, { enterpriseIds: uniq([...enterprisesOf(personId), enterpriseId]) });
   }
-  // The first account replaces none.
-  if (event.type === 'PaymentAccountConfirmed') return changes.get(payTo) ? changed(payTo, {}) : changes.put(payTo, {});
+  // The first account is no change. It gets an empty document, so that the next one counts as a change.
+  if (event.type === 'PaymentAccountConfirmed')
+    return changes.get(payTo) ? noteChange(payTo, {}) : changes.put(payTo, {});
   // Without a `contactId`, the contact from the person's registration is confirmed.
   if (event.type === 'ContactConfirmed' && event.data.contactId) {
     const { personId } = event.data;
-    for (const id of [personId, ...enterprisesOf(personId)]) changed(id, { personId });
+    for (const id of [personId, ...enterprisesOf(personId)]) noteChange(id, { personId });
   }
   const supplierId = supplierWithNewContact(event);
-  if (supplierId) changed(supplierId, { supplierId });
+  if (supplierId) noteChange(supplierId, { supplierId });
 }
 
 /** Earlier versions of the program corrected a supplier's contact without a second person. */
@@ -89,20 +94,20 @@ function supplierWithNewContact({ type, data, stream }: PartyEvent): string | un
 }
 
 export function observeRelief(event: Recorded<AccountEvent | SharedAssetEvent | JointSaleEvent>, tables: Tables): void {
-  const note = (id: string, enterpriseId: string, isUndone: boolean): void => {
+  const noteRelief = (id: string, enterpriseId: string, isUndone: boolean): void => {
     const { known, put } = observation(tables, 'relief', id);
     if (!isUndone) put({ ...toStep(event), enterpriseId });
     else if (known) put({ ...known, isUndone });
   };
-  if (event.type === 'BookingExcused') note(event.data.bookingId, event.data.enterpriseId, false);
+  if (event.type === 'BookingExcused') noteRelief(event.data.bookingId, event.data.enterpriseId, false);
   if (event.type === 'SalePromiseExcused') {
     const { saleId, enterpriseId, isExcused } = event.data;
-    note(`${saleId}/${enterpriseId}`, enterpriseId, !isExcused);
+    noteRelief(`${saleId}/${enterpriseId}`, enterpriseId, !isExcused);
   }
   if (event.type !== 'ItemPosted' || event.data.party.kind !== 'MEMBER') return;
   const { kind, itemId, undoes, party, amount } = event.data;
-  if (undoes) return note(undoes, party.id, true);
+  if (undoes) return noteRelief(undoes, party.id, true);
   // A small difference of a payment is written off by itself. Nobody proposed it.
   const wasProposed = () => tables.proposed.get(itemId) !== undefined;
-  if (kind === 'WRITE_OFF' && amount.minor < 0 && wasProposed()) note(itemId, party.id, false);
+  if (kind === 'WRITE_OFF' && amount.minor < 0 && wasProposed()) noteRelief(itemId, party.id, false);
 }

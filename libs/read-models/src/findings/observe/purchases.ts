@@ -89,6 +89,7 @@ function toAward(
   return { ...toStep(event), offerId, supplierId, value, limits, reason, compared, isCheapest };
 }
 
+/** The limits that a value stays within, so that it needs no sealed bids or only one approval. */
 function limitsKept(value: Money, { sealedBidsAbove, directAwardLimit, awardApprovals }: AssociationRules): LimitsKept {
   const isKept = (limit: Money) => value.currency === limit.currency && value.minor <= limit.minor;
   return {

@@ -4,7 +4,10 @@ import type { Priced, Purchase } from '../observed';
 import { sameGoods } from './goods';
 import { inOrder, toPart, standingPurchases, type Found, type Rule } from './rule';
 
-/** Buying together is meant to cost less than the baseline, so prices paid have the higher factor. */
+/**
+ * A baseline is high above this multiple of the usual price. Buying together is meant to cost less than the baseline,
+ * so prices paid have the higher factor.
+ */
 const factors = { ABOVE_BASELINES: 1.5, ABOVE_PRICES_PAID: 2 } as const;
 const comparedDays = 365;
 const mostCompared = 5;
@@ -22,7 +25,7 @@ function highestBefore(baseline: Price, earlier: readonly Price[]): Price | unde
   return maxBy(recent, unitAmount);
 }
 
-function farAbove(baseline: Price, usual: Price | undefined): Found | undefined {
+function findIfFarAbove(baseline: Price, usual: Price | undefined): Found | undefined {
   const variant = usual?.isPaid ? 'ABOVE_PRICES_PAID' : 'ABOVE_BASELINES';
   if (!usual || unitAmount(baseline) <= factors[variant] * unitAmount(usual)) return undefined;
   const { purchase, price, sequence } = baseline;
@@ -31,22 +34,22 @@ function farAbove(baseline: Price, usual: Price | undefined): Found | undefined 
   return { key: sequence, steps: [usual, baseline], parts, variant, subject: purchase.goods, ...figures };
 }
 
-/** A baseline that was found too high is no measure for the next one. */
-function highAmong(prices: readonly Price[]): Found[] {
+/** The high baselines among the prices of the same goods. One that is too high is not compared with later ones. */
+function findHighBaselines(prices: readonly Price[]): Found[] {
   const baselines: Price[] = [];
   const paid: Price[] = [];
   const found: Found[] = [];
-  for (const one of inOrder(prices)) {
-    if (one.isPaid) {
-      paid.push(one);
+  for (const price of inOrder(prices)) {
+    if (price.isPaid) {
+      paid.push(price);
       continue;
     }
-    const { purchase } = one;
-    const ownPrice = purchase.paid && { ...purchase.paid, purchase, isPaid: true };
-    const compared = [highestBefore(one, baselines), highestBefore(one, paid), ownPrice];
-    const high = compared.map((usual) => farAbove(one, usual)).find(Boolean);
+    const { purchase } = price;
+    const paidInSamePurchase = purchase.paid && { ...purchase.paid, purchase, isPaid: true };
+    const compared = [highestBefore(price, baselines), highestBefore(price, paid), paidInSamePurchase];
+    const high = compared.map((usual) => findIfFarAbove(price, usual)).find(Boolean);
     if (high) found.push(high);
-    else baselines.push(one);
+    else baselines.push(price);
   }
   return found;
 }
@@ -57,5 +60,5 @@ export const highBaseline: Rule = (observed) => {
     ...(purchase.paid ? [{ ...purchase.paid, purchase, isPaid: true }] : []),
   ]);
   const keyOf = ({ purchase: { goods, unit }, price }: Price) => [sameGoods(goods), sameGoods(unit), price.currency];
-  return [...groupBy(prices, (price) => keyOf(price).join('/')).values()].flatMap(highAmong);
+  return [...groupBy(prices, (price) => keyOf(price).join('/')).values()].flatMap(findHighBaselines);
 };

@@ -12,7 +12,7 @@ const listAwards = (observed: Observed) =>
 const toAwardPart = (purchase: Purchase, award: Award) => ({ ...toPart(purchase, award), amount: award.value });
 
 /** Makes a rule that looks at each award by itself. */
-const ofEachAward =
+const ruleForEachAward =
   (find: (award: Award, purchase: Purchase) => Omit<Found, 'key'> | undefined): Rule =>
   (observed) =>
     listAwards(observed).flatMap(({ purchase, ...award }) => {
@@ -21,26 +21,26 @@ const ofEachAward =
       return found ? [{ key: award.sequence, parts, ...found, steps: [...found.steps, award] }] : [];
     });
 
-export const singleOffer = ofEachAward(({ supplierId, value, sequence }, { offers }) => {
-  const before = offers.filter((offer) => offer.sequence < sequence);
-  return before.every((one) => one.supplierId === supplierId)
-    ? { steps: before, supplierId, amount: value }
+export const singleOffer = ruleForEachAward(({ supplierId, value, sequence }, { offers }) => {
+  const earlierOffers = offers.filter((offer) => offer.sequence < sequence);
+  return earlierOffers.every((one) => one.supplierId === supplierId)
+    ? { steps: earlierOffers, supplierId, amount: value }
     : undefined;
 });
 
-export const notCheapest = ofEachAward(({ isCheapest, compared, value, supplierId, reason }) => {
+export const notCheapest = ruleForEachAward(({ isCheapest, compared, value, supplierId, reason }) => {
   const [cheapest] = compared;
   if (isCheapest || !cheapest || cheapest.total.minor >= value.minor) return undefined;
   return { steps: compared, supplierId, reason, amount: money(value.minor - cheapest.total.minor, value.currency) };
 });
 
 /** The same total, or the same price list with other charges. */
-export const identicalPrices = ofEachAward(({ compared }) => {
+export const identicalPrices = ruleForEachAward(({ compared }) => {
   const groups = [groupBy(compared, ({ total }) => String(total.minor)), groupBy(compared, (one) => one.priceList)];
-  const same = groups
+  const equalOffers = groups
     .flatMap((byPrice) => [...byPrice.values()])
     .find((offers) => offers.some(({ supplierId }) => supplierId !== offers[0]!.supplierId));
-  return same && { steps: same, count: same.length };
+  return equalOffers && { steps: equalOffers, count: equalOffers.length };
 });
 
 export const shortBidding: Rule = (observed) =>

@@ -3,6 +3,7 @@ import { sumBy } from 'es-toolkit';
 import { days, groupBy, ifSet, later } from '@jointly/kernel';
 import { inPeriods, type Rule } from './rule';
 
+/** A finding needs at least 3 write-offs or excuses of one member within a year, and half of those of all members. */
 const gathering = { least: 3, share: 0.5, days: 365 };
 
 export const latePayments: Rule = ({ late = [] }) =>
@@ -30,13 +31,13 @@ export const changeBeforePayment: Rule = ({ change: changes = [] }) =>
 
 /** After a drought many members are excused. That is no finding, so the member's share of all counts too. */
 export const reliefForOneMember: Rule = ({ relief = [] }) => {
-  const all = relief.filter(({ isUndone }) => !isUndone);
-  return [...groupBy(all, ({ enterpriseId }) => enterpriseId)].flatMap(([enterpriseId, own]) =>
-    inPeriods(own, gathering.days, (steps) => {
+  const reliefs = relief.filter(({ isUndone }) => !isUndone);
+  return [...groupBy(reliefs, ({ enterpriseId }) => enterpriseId)].flatMap(([enterpriseId, ofMember]) =>
+    inPeriods(ofMember, gathering.days, (steps) => {
       if (steps.length < gathering.least) return undefined;
       const { at: start, sequence: key } = steps[0]!;
       const end = later(start, days(gathering.days));
-      const outOf = sumBy(all, ({ at }) => Number(start <= at && at <= end));
+      const outOf = sumBy(reliefs, ({ at }) => Number(start <= at && at <= end));
       const found = { key, steps, enterpriseId, count: steps.length, outOf };
       return steps.length >= gathering.share * outOf ? found : undefined;
     }),

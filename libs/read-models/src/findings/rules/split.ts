@@ -30,6 +30,7 @@ function listPieces(observed: Observed): Piece[] {
   return [...purchases, ...rounds];
 }
 
+/** The cap keeps the total a safe integer, even with mistyped amounts. */
 const totalValue = (pieces: readonly { readonly value: Money }[]): Money =>
   money(
     Math.min(
@@ -39,10 +40,11 @@ const totalValue = (pieces: readonly { readonly value: Money }[]): Money =>
     pieces[0]!.value.currency,
   );
 
-/** If both limits are passed, the finding names the one for sealed bids. */
-function passingLimit(period: readonly Piece[]): Found | undefined {
+/** Finds pieces that each stay within a limit and together exceed it. The limit for sealed bids is tried first. */
+function findSplitPurchase(period: readonly Piece[]): Found | undefined {
   for (const variant of ['SEALED_BIDS', 'APPROVALS'] as const) {
     const pieces = period.filter(({ limits }) => limits[variant]);
+    // A finding has to begin with the period's first piece. Each later piece begins a period of its own.
     if (pieces.length < 2 || pieces[0] !== period[0]) continue;
     const applicable = pieces.map(({ limits }) => limits[variant]!);
     const [limit] = orderBy(applicable, ['minor'], ['desc']);
@@ -66,5 +68,5 @@ function passingLimit(period: readonly Piece[]): Found | undefined {
 
 export const splitPurchases: Rule = (observed) => {
   const byGoods = groupBy(listPieces(observed), ({ goods, value }) => `${likeGoods(goods)} ${value.currency}`);
-  return [...byGoods.values()].flatMap((pieces) => inPeriods(pieces, withinDays, passingLimit));
+  return [...byGoods.values()].flatMap((pieces) => inPeriods(pieces, withinDays, findSplitPurchase));
 };
