@@ -68,6 +68,7 @@ export class Viewers {
    * @throws Fault ASSOCIATION_UNKNOWN, also for an association to which the holder does not belong; UNAUTHENTICATED
    */
   async identify({ holder: sender, association: named, written }: Sender): Promise<AssociationPerson> {
+    // After a write, the token's time is ignored, so that a request that signs its own sender out is still answered.
     const holder = written === undefined ? sender : withoutTime(sender);
     const association =
       named === undefined

@@ -60,10 +60,10 @@ export async function inParallel<Item>(
   items: readonly Item[],
   take: (item: Item, index: number) => Promise<unknown>,
 ): Promise<void> {
-  const left = items.entries();
+  const remaining = items.entries();
   const failures: unknown[] = [];
   const worker = async (): Promise<void> => {
-    for (const [index, item] of left) if (failures.length === 0) await take(item, index);
+    for (const [index, item] of remaining) if (failures.length === 0) await take(item, index);
   };
   await Promise.all(
     Array.from({ length: itemsAtOnce }, () => worker().catch((error: unknown) => failures.push(error))),

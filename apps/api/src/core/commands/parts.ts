@@ -15,7 +15,10 @@ import { defineQuery, type Ask } from '../queries/query';
 export interface Part {
   /** The input field with its id. */
   readonly field: string;
-  /** The fields of commands that follow from it. No input has to repeat them. */
+  /**
+   * The fields that the server looks up from the part's id and adds to the command, such as the `purchaseId` of a
+   * delivery. The mutation's input leaves them out. The first one names the whole.
+   */
   readonly follows: readonly string[];
   /**
    * The part's shape, if it is an entity. A person who may not see it gets the same answer as for an unknown id. The
@@ -82,8 +85,8 @@ const maxEvents = 10;
 
 async function firstEventNaming({ id, field, follows }: PartRequest, models: ReadModels) {
   // The search begins with the first event of the log (0).
-  const places = await models.history.mentions('THING', [id], 0, maxEvents);
-  const candidates = places.map(({ sequence }) => {
+  const mentions = await models.history.mentions('THING', [id], 0, maxEvents);
+  const candidates = mentions.map(({ sequence }) => {
     const { data } = eventAt(sequence, models).event;
     // Events name the joint action of a funding together with its kind.
     const { action } = data as { readonly action?: { readonly id: string } };

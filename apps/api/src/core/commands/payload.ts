@@ -15,8 +15,8 @@ export interface PayloadField {
   readonly type: FieldType;
   /** Called only if a client asks for the field. */
   readonly read: (written: ChangedEntity, ask: Ask) => object | null | Promise<object | null>;
-  /** For lists: the description of the entries. */
-  readonly many?: string;
+  /** Set if the field is a list of `type`: its description in the API. */
+  readonly listDescription?: string;
 }
 
 interface PayloadShape {
@@ -55,10 +55,10 @@ export function payloadType({ name, created, returns = [] }: PayloadShape): Type
   return Payload;
 }
 
-function definePayloadField(payload: Type, { field, type, read, many }: PayloadField): Type {
-  const isList = many !== undefined;
+function definePayloadField(payload: Type, { field, type, read, listDescription }: PayloadField): Type {
+  const isList = listDescription !== undefined;
   return defineField(payload, field, {
-    description: many ?? 'Its present state. Null if it does not exist or the viewer may not see it.',
+    description: listDescription ?? 'Its present state. Null if it does not exist or the viewer may not see it.',
     type: isList ? [type] : type,
     nullable: !isList,
     resolve({ subject }: Answer, { ask }) {

@@ -3,7 +3,7 @@ import { Fault } from './fault';
 import { sendFault } from './respond';
 
 /** After this many milliseconds, a refusal is better than more waiting. */
-const patience = 5_000;
+const maxWaitMs = 5_000;
 
 /** A turn starts at most this many requests, and none after this many milliseconds. */
 const [mostInTurn, turnMs] = [8, 10];
@@ -27,7 +27,7 @@ export function takeInTurn(server: FastifyInstance, now: () => number = () => pe
   const queue: Waiting[] = [];
   let hasTurn = false;
   const takeNext = (): void => {
-    while (queue.length > 0 && now() - queue[0]!.since > patience) queue.shift()!.refuse();
+    while (queue.length > 0 && now() - queue[0]!.since > maxWaitMs) queue.shift()!.refuse();
     queue.shift()?.take();
   };
   // Each step is a callback of its own, so a request has done what it can do at once before the next step looks at the time.

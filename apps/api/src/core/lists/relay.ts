@@ -24,7 +24,7 @@ export async function relayPage<Args extends PageArgs>(
   return found && reversed(between(found, before, after));
 }
 
-/** A page that was read behind the cursor `from`, ended at the cursor `until`. */
+/** Cuts a page off before the cursor `until`. If it was read after a cursor (`from`), it has a previous page. */
 function between(page: Page, from?: string | null, until?: string | null): Page {
   const end = until ? page.edges.findIndex(({ cursor }) => cursor === until) : -1;
   const { pageInfo, ...cut } = end < 0 ? page : withEdges(page, page.edges.slice(0, end), { hasNextPage: false });

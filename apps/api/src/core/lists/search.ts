@@ -32,7 +32,7 @@ const ethiopicRows = new Map([
 /** In these rows, the fourth letter sounds like the first. */
 const sameFourth = new Set([0x1200, 0x12a0]);
 
-function ethiopic(letter: string): string {
+function normalizeEthiopic(letter: string): string {
   const code = letter.codePointAt(0)!;
   const vowel = code % 8;
   const row = ethiopicRows.get(code - vowel) ?? code - vowel;
@@ -45,7 +45,7 @@ export const plain = (text: string): string =>
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[łøæœßđðþı]/g, (letter) => letters[letter]!)
-    .replace(/[\u1200-\u1357]/g, ethiopic)
+    .replace(/[\u1200-\u1357]/g, normalizeEthiopic)
     .replace(/[^\p{L}\p{N}]/gu, '');
 
 /** Whether the name contains the searched text. */
@@ -59,6 +59,7 @@ export const sameName = (one: string, other: string): boolean => plain(one) === 
 export function isAlike(one: string, other: string): boolean {
   const [a, b] = [plain(one), plain(other)];
   if (a.replace(/\D/g, '') !== b.replace(/\D/g, '')) return false;
+  // The lengths of their common beginning and their common end. What lies between differs.
   let [start, end] = [0, 0];
   const shorter = Math.min(a.length, b.length);
   while (start < shorter && a[start] === b[start]) start++;

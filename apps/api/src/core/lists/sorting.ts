@@ -59,7 +59,7 @@ export function pageAmong<Entry extends Listed>(
   return mapPage(firstPage(rest, args.first), ({ entry }) => entry);
 }
 
-/** The same for clients, with the order's key in each cursor. */
+/** Like `pageAmong`, but as a connection for clients, with the order's key in each cursor. */
 export function sortedPage<Entry extends Listed>(
   all: readonly Entry[],
   order: Order<Entry>,

@@ -34,7 +34,10 @@ interface Recorded {
   readonly until: number;
 }
 
-/** An answer without what others have just recorded is better than none. */
+/**
+ * Waits briefly until the read models have what others recorded. A timeout is ignored: an older page is better than
+ * none.
+ */
 const waitForOthers = async (
   { status }: AllReadModels,
   projections: readonly string[],

@@ -17,8 +17,8 @@ function actionStream(association: AssociationId, id: string): StreamId | undefi
 }
 
 /**
- * The present state of something shows all of its events, so all must be in the permit's period. Otherwise the auditor
- * reads its `history`. A book never ends, so only a permit without a period opens one.
+ * Whether the permit covers the present state of a joint action or a book. A state shows all of its events, so the
+ * first and the last must be in the permit's period. A book never ends, so only a permit without a period covers one.
  */
 function isCovered({ association, permit }: Viewer, id: string, { log }: ReadModels): boolean {
   if (!permit || permit.scope.actions?.includes(id) === false) return false;
@@ -33,12 +33,12 @@ function isCovered({ association, permit }: Viewer, id: string, { log }: ReadMod
 export function openingUnderPermit(models: ReadModels): OpensUnderPermit {
   const asked = new Map<string, Promise<boolean>>();
   return (viewer, id) => {
-    if (!asked.has(id)) asked.set(id, open(viewer, id, models));
+    if (!asked.has(id)) asked.set(id, openAndRecord(viewer, id, models));
     return asked.get(id)!;
   };
 }
 
-async function open(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
+async function openAndRecord(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
   if (!isCovered(viewer, id, models)) return false;
   const { association, person: actor, signInBy } = viewer;
   const { refusal } = await models.execute({

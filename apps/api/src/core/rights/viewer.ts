@@ -121,7 +121,7 @@ export class Viewer {
     return viewer.with(viewer.owner, viewer.place, await this.access.opens?.(this, id));
   }
 
-  /** Most roles are not limited. */
+  /** The same person with the roles that reach `id`. For somebody without a limited role, nothing has to be loaded. */
   private async withRolesIn(id: string): Promise<Viewer> {
     if (!this.isLimited) return this;
     const stream = titledStream({ association: this.association, data: { id } });
@@ -163,8 +163,11 @@ export class Viewer {
 
   /** Everybody who has a role in the association now, or an office in this consortium. */
   get officers(): PersonId[] {
-    const own = this.owner && 'officers' in this.owner.state ? this.owner.state.officers.keys() : [];
-    return [...this.state.grants.filter((grant) => isInForce(grant, this.now)).map(({ personId }) => personId), ...own];
+    const consortiumOfficers = this.owner && 'officers' in this.owner.state ? this.owner.state.officers.keys() : [];
+    return [
+      ...this.state.grants.filter((grant) => isInForce(grant, this.now)).map(({ personId }) => personId),
+      ...consortiumOfficers,
+    ];
   }
 
   /** Whether they may do the work of one of these roles here now, by a role or by an office in the consortium. */
@@ -215,10 +218,10 @@ export class Viewer {
 
   /** The viewer's enterprises. They are found in a read model and then confirmed by the log. */
   ownEnterprises(directory: DirectoryQueries): Promise<EnterpriseId[]> {
-    return this.once(directory, 'own', () => this.findOwn(directory));
+    return this.once(directory, 'own', () => this.findOwnEnterprises(directory));
   }
 
-  private async findOwn(directory: DirectoryQueries): Promise<EnterpriseId[]> {
+  private async findOwnEnterprises(directory: DirectoryQueries): Promise<EnterpriseId[]> {
     const mandates = await directory.mandatesOfPerson(this.person);
     const candidates = uniq(mandates.map(({ enterpriseId }) => enterpriseId));
     return filterAsync(candidates, (enterprise) => this.actsFor(enterprise));

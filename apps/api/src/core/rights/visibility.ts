@@ -50,13 +50,13 @@ function isVisible(
   return whole[sumOf.once] !== null && maySeeSum(whole[sumOf.parts] as Part[], visibility);
 }
 
-const guarded = new Map<TProperties, readonly [string, TSchema][]>();
+const guardedFieldsCache = new Map<TProperties, readonly [string, TSchema][]>();
 
 /** The restricted fields of a shape, and fields that contain one. Other fields need no check. */
 function listGuardedFields({ properties }: TSchema): readonly [string, TSchema][] {
-  const known = guarded.get(properties as TProperties);
+  const known = guardedFieldsCache.get(properties as TProperties);
   const fields = known ?? Object.entries(properties as TProperties).filter(([, schema]) => isGuarded(schema));
-  guarded.set(properties as TProperties, fields);
+  guardedFieldsCache.set(properties as TProperties, fields);
   return fields;
 }
 
@@ -71,7 +71,7 @@ export const visibleParts = <Its extends Part>(parts: readonly Its[], { all = fa
   parts.filter(({ enterpriseId }) => all || own.includes(enterpriseId));
 
 /** Totals over fewer enterprises are withheld. With two, each could calculate the other's part from its own. */
-const fewest = 3;
+const minParts = 3;
 
 /**
  * Whether the viewer may see the sum of these parts: they may see totals, or there are enough parts, and at least two
@@ -80,5 +80,5 @@ const fewest = 3;
 export function maySeeSum(parts: readonly Part[], { totals = false, own = [] }: Visibility): boolean {
   const validParts = parts.filter(({ status }) => status !== 'WITHDRAWN');
   const others = validParts.filter(({ enterpriseId }) => !own.includes(enterpriseId));
-  return totals || (validParts.length >= fewest && others.length > 1);
+  return totals || (validParts.length >= minParts && others.length > 1);
 }

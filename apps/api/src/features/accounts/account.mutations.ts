@@ -23,7 +23,7 @@ import { changedItems } from './item.queries';
 const items: PayloadField = {
   field: 'items',
   type: itemShape,
-  many: 'The new item, and all items of the account whose open amounts changed.',
+  listDescription: 'The new item, and all items of the account whose open amounts changed.',
   read: ({ command: changedBy }, ask) => ask(changedItems, { changedBy }),
 };
 
@@ -31,7 +31,8 @@ const returns = [items];
 /** The payload returns the id of the new item as `itemId`. */
 const creates = ['itemId', newItemId] as const;
 
-const item: Part = {
+/** Clients name only the item. The server looks up the fields in `follows`, which say on which account it is. */
+const itemPart: Part = {
   field: 'itemId',
   follows: ['party', 'book'],
   entity: itemShape,
@@ -41,7 +42,10 @@ const item: Part = {
   ifUnknown: { party: { kind: 'BOOK', id: associationBook } },
 };
 
-const ofNotice = { returns: [{ ...items, many: 'The bill, with its `paymentNotice`.' }], part: item };
+const noticeOptions = {
+  returns: [{ ...items, listDescription: 'The bill, with its `paymentNotice`.' }],
+  part: itemPart,
+};
 
 /** Entries need two people: one enters them, and another decides. Notices of payment book nothing. */
 export const accountMutations = [
@@ -49,16 +53,16 @@ export const accountMutations = [
   mutation(EnterTransfer, { returns, creates }),
   mutation(EnterIncome, { returns, creates }),
   mutation(EnterExpense, { returns, creates }),
-  mutation(WriteOff, { returns, creates, part: item }),
-  mutation(ReverseItem, { returns, creates, part: item }),
+  mutation(WriteOff, { returns, creates, part: itemPart }),
+  mutation(ReverseItem, { returns, creates, part: itemPart }),
   mutation(AddPaymentEvidence, {
-    returns: [{ ...items, many: 'The payment, as `accountItems` lists it.' }],
-    part: item,
+    returns: [{ ...items, listDescription: 'The payment, as `accountItems` lists it.' }],
+    part: itemPart,
     // It may be a bank statement that shows what others paid, so only people who keep the books can open it.
     handle: ({ send }, data) =>
       send(AddPaymentEvidence, { ...data, evidence: asSignedList(data['evidence'] as Evidence) }),
   }),
-  mutation(ReportPayment, ofNotice),
-  mutation(WithdrawPaymentNotice, ofNotice),
-  mutation(DismissPaymentNotice, ofNotice),
+  mutation(ReportPayment, noticeOptions),
+  mutation(WithdrawPaymentNotice, noticeOptions),
+  mutation(DismissPaymentNotice, noticeOptions),
 ];

@@ -29,17 +29,17 @@ export async function readBookedMovements(models: ReadModels, asked: Asked) {
   const page = await accounts.cashBook({ first: mostLines }, { ...where, datedFrom, datedUntil });
   if (page.hasNextPage)
     throw badInput(`The cash book has more than ${mostLines} lines for these days. Use a shorter statement.`);
-  const last = await accounts.cashBook({ first: 1, backward: true }, { ...where, datedUntil });
+  const lastLine = await accounts.cashBook({ first: 1, backward: true }, { ...where, datedUntil });
   const items = await accounts.itemsById(page.entries.map(({ itemId }) => itemId));
   const references = new Map(items.map(({ id, reference }) => [id, models.name(reference) ?? '']));
   const lines = page.entries.map(({ day, itemId, movements }) => {
     return { day, itemId, minor: movements[0]!.amount.minor, reference: references.get(itemId) ?? '' };
   });
-  const mistakes = reversedAtOnce(items);
+  const reversedIds = reversedAtOnce(items);
   const entered = (await accounts.payments(datedFrom, where.book)).filter(({ status }) => status === 'ENTERED');
   return {
-    balance: last.entries[0]?.movements[0]!.balance.minor ?? 0,
-    lines: lines.filter(({ itemId }) => !mistakes.has(itemId)),
+    balance: lastLine.entries[0]?.movements[0]!.balance.minor ?? 0,
+    lines: lines.filter(({ itemId }) => !reversedIds.has(itemId)),
     waiting: entered.map((item) => ({
       day: Temporal.Instant.from(item.paidAt!).toZonedDateTimeISO(timeZone).toPlainDate().toString(),
       minor: (cameIn(item) ? 1 : -1) * item.amount.minor,

@@ -13,9 +13,9 @@ export interface PaymentOfBill {
 export const partyOfBill = defineQuery({
   waitsFor: [],
   async answer({ association }, { party, book = associationBook, obligationId }: PaymentOfBill, models) {
-    const unnamed = [book, associationBook];
-    if (party.kind !== 'BOOK' || obligationId === undefined || !unnamed.includes(party.id)) return party;
-    for (const id of new Set([party.id, ...unnamed])) {
+    const bookParties = [book, associationBook];
+    if (party.kind !== 'BOOK' || obligationId === undefined || !bookParties.includes(party.id)) return party;
+    for (const id of new Set([party.id, ...bookParties])) {
       const { state } = await models.load<AccountState>(accountStream(association, id, book));
       if (state.status !== 'ABSENT' && state.items.has(obligationId)) return { ...party, id };
     }

@@ -8,7 +8,7 @@ import { refundable } from './refundable';
 const firstPage = { first: 500 };
 
 /** A payment is listed from this long before it is due. */
-const ahead = days(7);
+const leadTime = days(7);
 
 /**
  * For people who enter payments: each bill of a supplier, the money that has to be paid back to members, and the joint
@@ -30,7 +30,7 @@ export async function findPaymentsToEnter({ viewer, models }: TaskSearch): Promi
   const refunds = await refundable(others, models);
   return [
     ...bills.filter(({ disputeId }) => disputeId === null).map(taskFor),
-    ...dueByAction(others, later(models.clock.now(), ahead)),
+    ...dueByAction(others, later(models.clock.now(), leadTime)),
     ...refunds.map(taskFor),
   ];
 }

@@ -17,24 +17,27 @@ export async function decisionsAround(
   { sequence, event }: { readonly sequence: number; readonly event: RecordedEvent },
   { history }: ReadModels,
 ): Promise<FoundStep[]> {
-  const own = decisionStepsOf(event).filter(({ as }) => as !== 'ENDS');
-  const found = await mapAsync(own.slice(0, mostProposals), async ({ id, as }) => {
-    const next = (backward: boolean) => history.events.decisionSteps(id, { after: sequence, backward });
-    const earlier = as === 'OPENS' ? [] : backToProposal(await next(true));
-    return earlier ? [...earlier, { as, sequence }, ...untilEnd(await next(false))] : [];
+  const ownSteps = decisionStepsOf(event).filter(({ as }) => as !== 'ENDS');
+  const found = await mapAsync(ownSteps.slice(0, mostProposals), async ({ id, as }) => {
+    const stepsFrom = (backward: boolean) => history.events.decisionSteps(id, { after: sequence, backward });
+    const earlier = as === 'OPENS' ? [] : stepsSinceProposal(await stepsFrom(true));
+    return earlier ? [...earlier, { as, sequence }, ...stepsUntilEnd(await stepsFrom(false))] : [];
   });
   const bySequence = indexBy(found.flat(), 'sequence');
   return sortBy([...bySequence.values()], ['sequence']);
 }
 
-/** Undefined if nothing waits. Many items are booked by a rule, with the same event as those that somebody approves. */
-function backToProposal(nearestFirst: readonly FoundStep[]): FoundStep[] | undefined {
+/**
+ * The earlier steps, back to the one that opened the proposal. Undefined if no proposal was open: an item that a rule
+ * books has the same type of event as one that a person approves.
+ */
+function stepsSinceProposal(nearestFirst: readonly FoundStep[]): FoundStep[] | undefined {
   const first = nearestFirst.findIndex(({ as }) => as !== 'APPROVES' && as !== 'CHECKS');
   return nearestFirst[first]?.as === 'OPENS' ? nearestFirst.slice(0, first + 1) : undefined;
 }
 
-/** The same thing can be proposed again. What follows then is another decision. */
-function untilEnd(steps: readonly FoundStep[]): readonly FoundStep[] {
+/** The later steps of the same decision. They stop where it ends, or where the same thing is proposed again. */
+function stepsUntilEnd(steps: readonly FoundStep[]): readonly FoundStep[] {
   const end = steps.findIndex(({ as }) => as === 'OPENS' || as === 'ENDS');
   return end < 0 ? steps : steps.slice(0, end);
 }

@@ -19,7 +19,7 @@ import type { Names } from './names';
 
 const schemas = new Map(allEvents.map(({ type, schema }) => [type, (schema as TObject).properties]));
 
-/** How it was recorded, its papers, and the bookkeeping that follows from the other fields. */
+/** Fields that are not listed: how the event was recorded, its papers, and what follows from its other fields. */
 const aboutRecording = /^(consent|evidence|paper|standing|matches|takings|observed|awaits\w+)$/;
 
 /** Nobody is shown how a member voted, or how somebody signs in. */
@@ -39,7 +39,7 @@ const dateFields = ['paidAt', 'invoicedAt', 'incurredAt', 'weighedAt', 'heldAt',
 export const happenedAt = ({ data, occurredAt }: RecordedEvent): Instant =>
   (dateFields.map((field) => data[field]).find((at) => typeof at === 'string') as Instant | undefined) ?? occurredAt;
 
-/** The sign of an account item says in which direction it goes, which its sentence has in words. */
+/** An event's main amount. That of an account item loses its sign, since the summary says the direction in words. */
 export function findAmount({ stream, data }: RecordedEvent): Money | null {
   const found = ['amount', 'total', 'cost', 'estimatedValue']
     .map((field) => data[field] as Partial<Money> | undefined)
@@ -60,13 +60,14 @@ const erased = 'somebody whose name was erased';
 export function summarize(event: RecordedEvent, { names, association, next }: Context): string {
   const nameOf = (id: string): string => (names.has(id) ? (names.get(id) ?? erased) : id);
   if (event.type === 'ItemEntered' || event.type === 'ItemPosted') return itemSummary(event, nameOf);
-  if (event.type === 'LogInspected') return lookSummary(event, nameOf);
+  if (event.type === 'LogInspected') return inspectionSummary(event, nameOf);
   const described = describeEvent(
+    // With the system as its actor, the sentence does not name who recorded it.
     { ...event, metadata: { ...event.metadata, actor: systemActor } },
     nameOf,
     event.type === 'CommitmentWithdrawn' ? next() : undefined,
   );
-  // An event without a sentence of its own has its description, which names nobody.
+  // An event without a sentence of its own is described as "A member …". The member's name is put in here.
   const member = names.get(event.data['enterpriseId'] as string);
   const sentence = member ? described.replace(/^(A member|An enterprise)(?=[ ’])/, () => member) : described;
   if (isAboutRules(event))
@@ -77,14 +78,14 @@ export function summarize(event: RecordedEvent, { names, association, next }: Co
     .flatMap(({ field, after }) =>
       after.filter((one) => (after.length === 1 && one.field === field) || one.type === 'UNIT_PRICE'),
     )
-    .flatMap((value) => inWords(value, names, sentence) ?? []);
+    .flatMap((value) => describeValue(value, names, sentence) ?? []);
   return figures.length > 0
     ? `${sentence.slice(0, -1)}: ${figures.slice(0, 4).join(', ')}${figures.length > 4 ? ' …' : '.'}`
     : sentence;
 }
 
 /** A party or a figure. Undefined for other values, and for those that the sentence has already. */
-function inWords({ field, type, value }: TypedValue, names: Names, sentence: string): string | undefined {
+function describeValue({ field, type, value }: TypedValue, names: Names, sentence: string): string | undefined {
   const isParty = type === 'REFERENCE' && /^(enterprise|supplier|person)_/.test(value as string);
   const isFigure = (type === 'MONEY' && (value as Money).minor !== 0) || type === 'UNIT_PRICE' || type === 'QUANTITY';
   const words = isParty ? names.get(value as string) : isFigure && formatFigure(value as never);
@@ -102,7 +103,7 @@ const itemNames: Readonly<Record<string, string>> = {
   EXCHANGE_DIFFERENCE: 'exchange difference',
 };
 
-/** The event has a sign and a few kinds, where a treasurer has words. */
+/** The summary of an account item in a treasurer's words, such as "bill", in place of the event's kind and sign. */
 function itemSummary(event: RecordedEvent, nameOf: (id: string) => string): string {
   const { type, data } = event as RecordedEvent<Extract<AccountEvent, { type: 'ItemEntered' | 'ItemPosted' }>>;
   const kind = classifyItem(data);
@@ -124,7 +125,7 @@ const lookedAt: Readonly<Record<string, string>> = {
   REPORT: 'the report',
 };
 
-function lookSummary({ data }: RecordedEvent, nameOf: (id: string) => string): string {
+function inspectionSummary({ data }: RecordedEvent, nameOf: (id: string) => string): string {
   const { personId, at, view, about } = data as Record<'personId' | 'at', string> & { view?: string; about?: string };
   const whole = at === 'RECORDS' ? 'the books' : 'the association';
   return `${nameOf(personId)} looked at ${lookedAt[view ?? at]} of ${about ? nameOf(about) : whole}.`;

@@ -26,12 +26,12 @@ export async function entriesAt(
 ): Promise<HistoryEntry[]> {
   const { association } = models;
   const events = sequences.map((sequence) => eventAt(sequence, models));
-  const causes = await linked(
+  const causes = await loadLinkedEvents(
     'EVENT',
     events.map(({ event }) => event.metadata.causationId),
     models,
   );
-  const effects = await linked(
+  const effects = await loadLinkedEvents(
     'CAUSE',
     events.map(({ event }) => event.eventId),
     models,
@@ -40,12 +40,12 @@ export async function entriesAt(
   const rules =
     events.some(({ event }) => isAboutRules(event)) &&
     (await models.load<ActiveAssociation>(associationStream(association)));
-  const details = ({ event }: NumberedEvent): string =>
+  const ruleDetails = ({ event }: NumberedEvent): string =>
     rules && isAboutRules(event) ? ` ${describeRules(event, rules.state)}` : '';
   const describeLinked = ({ event }: NumberedEvent): string =>
     isCovered(event, visibleScope) ? describeEvent(event, nameOf) : 'This is outside your permit.';
   // A withdrawn commitment may have been replaced at once.
-  const withNext = (sequence: number, { type }: NumberedEvent['event']) =>
+  const nextIfWithdrawn = (sequence: number, { type }: NumberedEvent['event']) =>
     type === 'CommitmentWithdrawn' ? eventNumbered(sequence + 1, models) : undefined;
   return events.map(({ sequence, event }) => {
     const { eventId: id, type, recordedAt, occurredAt, metadata } = event;
@@ -60,7 +60,7 @@ export async function entriesAt(
       type,
       occurredAt,
       command,
-      says: describeEvent(event, nameOf, withNext(sequence, event)) + details({ sequence, event }),
+      says: describeEvent(event, nameOf, nextIfWithdrawn(sequence, event)) + ruleDetails({ sequence, event }),
       actorId: actor === systemActor ? null : actor,
       reliedOn: authority.map(({ stream, revision }) => `${stream} up to ${revision}`),
       cause: cause ? describeLinked(cause) : null,
@@ -82,7 +82,7 @@ const outsidePermit = {
 };
 
 /** The events with these ids ("EVENT"), or the events that they caused ("CAUSE"), by these ids. */
-async function linked(
+async function loadLinkedEvents(
   as: 'EVENT' | 'CAUSE',
   ids: readonly string[],
   models: ReadModels,

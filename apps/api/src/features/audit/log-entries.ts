@@ -59,8 +59,10 @@ const personWhoActed = ({ metadata: { actor } }: RecordedEvent) => (actor === sy
 const isConfidential = ({ stream }: RecordedEvent): boolean => ['DISPUTES', 'ACCESS'].includes(topicOf(stream));
 
 function describeContent(event: RecordedEvent, names: Names, { models }: VisibleLog) {
+  // The joint action or cluster that the event belongs to.
   const id = actionsOf(event).findLast((one) => names.has(one) && !/^(enterprise|person|supplier)_/.test(one));
   const fields = listEventFields(event);
+  // Of the sealed texts, only reasons, references and purposes are decrypted.
   const details = shownFields(fields.slice(0, mostDetails), names, (field, sealed) =>
     /^(reason|reference|purpose)$/.test(field) && !isConfidential(event)
       ? models.name(sealedAt(sealed, event))
@@ -96,9 +98,12 @@ async function findDecisionsAndPapers(sequence: number, event: RecordedEvent, lo
     .filter((one) => !isConfidential(one))
     .flatMap((one) => papersIn(one.data).map(({ uri, sha256 }) => ({ uri: sealedAt(uri, one), sha256 })));
   return {
-    decisions: steps.map(({ as, sequence, event }) => {
-      return { step: stepNames[as], sequence, personId: personWhoActed(event), recordedAt: event.recordedAt };
-    }),
+    decisions: steps.map(({ as, sequence, event }) => ({
+      step: stepNames[as],
+      sequence,
+      personId: personWhoActed(event),
+      recordedAt: event.recordedAt,
+    })),
     papers: [...indexBy(papers, 'sha256').values()],
   };
 }

@@ -149,8 +149,9 @@ export const auditSubjects = defineField('Query', 'auditSubjects', {
   async answer(viewer, { search, chosenId }, models) {
     const lists = await listSubjects(permittedScope(viewer), models);
     const found = lists.map((all) => all.filter(({ name }) => matchesSearch(search, name)));
-    const [actions, members, people] = lists.map((all, place) =>
-      uniq([...all.filter(({ id }) => id === chosenId), ...found[place]!.slice(0, mostSubjects)]),
+    // The chosen subject comes first in its list, even if it does not match the search.
+    const [actions, members, people] = lists.map((all, index) =>
+      uniq([...all.filter(({ id }) => id === chosenId), ...found[index]!.slice(0, mostSubjects)]),
     );
     return { actions, members, people, isComplete: found.every(({ length }) => length <= mostSubjects) };
   },

@@ -37,38 +37,41 @@ function tooLong(): Fault {
   return badInput(message, { field: 'sequence' });
 }
 
-/** Other requests are answered meanwhile. @throws Fault BAD_USER_INPUT for a stream that is too long */
+/**
+ * The states of a stream before and after the event `upTo`. Other requests are answered meanwhile.
+ * @throws Fault BAD_USER_INPUT for a stream that is too long
+ */
 async function foldStream(stream: StreamId, upTo: number, log: VisibleLog) {
   const page = { first: mostFolded, after: upTo + 1, backward: true };
   const found = await log.models.history.events.find({ owner: parseStreamId(stream).id }, page);
   if (found.hasNextPage) throw tooLong();
   const history = new History();
   let states: ReturnType<History['add']> = { before: {}, after: {} };
-  for (const [place, sequence] of found.entries.toReversed().entries()) {
+  for (const [index, sequence] of found.entries.toReversed().entries()) {
     const event = eventNumbered(sequence, log.models)!;
     // Other streams, such as that of a joint action's funding, can have the same id.
     states = event.stream === stream ? history.add(event) : { before: states.after, after: states.after };
-    if (place % foldedAtOnce === 0) await nextTurn();
+    if (index % foldedAtOnce === 0) await nextTurn();
   }
   return states;
 }
 
 export function jointAction(stream: StreamId, log: VisibleLog): Replayed {
   const { id, category } = parseStreamId(stream);
-  const shown = (state: unknown): object => {
+  const shownState = (state: unknown): object => {
     // The state's own id would only repeat its title.
-    const own = Object.fromEntries(
+    const withoutId = Object.fromEntries(
       Object.entries(state as Record<string, unknown>).filter(([, value]) => value !== id),
     );
-    const { status, ...fields } = own;
+    const { status, ...fields } = withoutId;
     if (status === 'ABSENT') return {};
-    return category === 'bulkPurchase' ? { phase: phaseOf(state as BulkPurchaseState), ...fields } : own;
+    return category === 'bulkPurchase' ? { phase: phaseOf(state as BulkPurchaseState), ...fields } : withoutId;
   };
   return {
     events: (page) => log.models.history.events.find({ owner: id }, page),
     async around(sequence) {
       const { before, after } = await foldStream(stream, sequence, log);
-      return [shown(before), shown(after)];
+      return [shownState(before), shownState(after)];
     },
   };
 }
@@ -81,10 +84,10 @@ export function books({ models }: VisibleLog): Replayed {
     async around(sequence) {
       const both = [await balancesAt(sequence - 1), await balancesAt(sequence)] as const;
       const { currency } = (await models.directory.association())!;
-      const open = new Set(both.flat().flatMap(({ account, balance }) => (balance.minor === 0 ? [] : account)));
+      const nonZero = new Set(both.flat().flatMap(({ account, balance }) => (balance.minor === 0 ? [] : account)));
       const stateOf = (balances: readonly LedgerDocument[]) => ({
         ...buildBalanceSheet(balances, currency),
-        accounts: new Map(balances.filter(({ account }) => open.has(account)).map(accountRow)),
+        accounts: new Map(balances.filter(({ account }) => nonZero.has(account)).map(accountRow)),
       });
       return [stateOf(both[0]), stateOf(both[1])];
     },
@@ -122,9 +125,9 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
         ),
       });
       const facts = await factsUpTo(sequence, models.indicators.facts(only, asOf));
-      for (const [place, fact] of facts.entries()) {
+      for (const [index, fact] of facts.entries()) {
         if (fact.since < sequence) take(fact);
-        if (place % foldedAtOnce === 0) await nextTurn();
+        if (index % foldedAtOnce === 0) await nextTurn();
       }
       const before = stateNow();
       facts.filter(({ since }) => since === sequence).forEach(take);

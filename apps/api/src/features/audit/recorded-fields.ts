@@ -26,7 +26,7 @@ const isTechnical = (text: string): boolean => /^[0-9a-f-]{32,64}$|^[\w-]{43}$/.
 function toContent({ field, type, value }: TypedValue, names: Names, opens?: Opens): object | undefined {
   if (type === 'REFERENCE')
     return names.has(value as string) ? { subjectId: value, text: names.get(value as string) } : undefined;
-  // A state has no schema that tells a currency from a code.
+  // A state has no schema, so only the field's name shows that "ETB" is a currency and not a code.
   if (/currency$/i.test(field)) return { type: 'TEXT', text: value };
   if (!isSealed(value)) return isTechnical(String(value)) ? undefined : { text: String(value) };
   const text = opens?.(field, value);

@@ -58,18 +58,19 @@ class IndicatorArgs extends MomentArgs {
   enterpriseId?: string | null;
 }
 
-const shifted = (at: Instant, milliseconds: number): Instant => instant(Date.parse(at) + milliseconds);
+const addMilliseconds = (at: Instant, milliseconds: number): Instant => instant(Date.parse(at) + milliseconds);
 
 /** The moment as a time and as the number of the last event until then, both inside the permit. */
 async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
   const { scope, models } = log;
   const asked = (sequence ? eventNumbered(sequence, models)?.recordedAt : asOf) ?? models.clock.now();
-  const at = [models.clock.now(), scope.end && shifted(scope.end, -1)].reduce<Instant>(
+  // The moment is not after now, and is before the end of the permit, which is exclusive.
+  const at = [models.clock.now(), scope.end && addMilliseconds(scope.end, -1)].reduce<Instant>(
     (one, limit) => (limit ? earliest(one, limit) : one),
     asked,
   );
   const page = { first: 1, backward: true, ...(sequence && { after: sequence + 1 }) };
-  const [last = 0] = (await models.history.events.find({ end: shifted(at, 1) }, page)).entries;
+  const [last = 0] = (await models.history.events.find({ end: addMilliseconds(at, 1) }, page)).entries;
   return { asOf: at, last };
 }
 
@@ -109,6 +110,7 @@ export const replayAction = defineField('Query', 'replayAction', {
   },
 });
 
+/** The query for something that follows from the whole log, and so needs a full permit. */
 const replayOfAll = (
   at: 'RECORDS' | 'FIGURES',
   subjectOf: (log: VisibleLog, enterpriseId?: string | null) => Replayed,

@@ -23,6 +23,7 @@ const leftOut: ReadonlySet<string> = new Set([
   'unitDecimals',
 ]);
 
+/** Whether it is an amount, a unit price or a quantity. These are shown as one value. */
 const isFigure = (value: object): boolean =>
   ['currency,minor', 'amount,currency', 'unit,value'].includes(Object.keys(value).sort().join());
 
@@ -45,31 +46,32 @@ function toRows(state: object, path = ''): Row[] {
     if (entries) return entries.map(([key, value]) => ({ field, key, value }));
     const items = asItems(value);
     if (!items) return toRows(value, `${field}.`);
-    return items.map((value, place) => ({ field, key: typeof value === 'string' ? value : `#${place}`, value }));
+    return items.map((value, index) => ({ field, key: typeof value === 'string' ? value : `#${index}`, value }));
   });
 }
 
 const mostValues = 40;
 
-/** Objects and arrays only. The keys of a map become values. */
-function plain(value: unknown): unknown {
+/** Converts collections to plain objects and arrays. Each entry of a map becomes `{ name, value }`. */
+function toPlain(value: unknown): unknown {
   if (!isComposed(value)) return value;
   const entries = asEntries(value)?.map(([name, value]) => ({ name, value }));
-  const items = (entries ?? asItems(value))?.slice(0, mostValues).map(plain);
-  return items ?? Object.fromEntries(shownEntries(value).map(([name, one]) => [name, plain(one)]));
+  const items = (entries ?? asItems(value))?.slice(0, mostValues).map(toPlain);
+  return items ?? Object.fromEntries(shownEntries(value).map(([name, one]) => [name, toPlain(one)]));
 }
 
-const typed = (field: string, value: unknown): TypedValue[] =>
-  listChanges({}, { [field]: [plain(value)] }, {}).flatMap(({ after }) => after);
+const toTypedValues = (field: string, value: unknown): TypedValue[] =>
+  listChanges({}, { [field]: [toPlain(value)] }, {}).flatMap(({ after }) => after);
 
 /** A row begins with the party that it is listed under. */
 function toValues({ field, key, value }: Row): TypedValue[] {
   const [, party] = /^(enterprise|person|supplier)_/.exec(key ?? '') ?? [];
-  const name = party && key !== value ? typed(`${party}Id`, key) : [];
-  const own = typed(key === undefined || isComposed(value) ? field : 'value', value).filter(
+  const name = party && key !== value ? toTypedValues(`${party}Id`, key) : [];
+  // The party's id is in `name` already, so it is left out here.
+  const values = toTypedValues(key === undefined || isComposed(value) ? field : 'value', value).filter(
     (one) => !party || one.value !== key || key === value,
   );
-  return [...name, ...own].slice(0, mostValues);
+  return [...name, ...values].slice(0, mostValues);
 }
 
 export const mostRows = 200;
@@ -99,8 +101,9 @@ export function compareStates(earlier: object, later: object): FieldChange[] {
     .flatMap(([was, is]) => {
       const [before = [], after = []] = [was, is].map((row) => row && toValues(row));
       if (isSame(before, after)) return [];
-      const differs = (others: TypedValue[]) => (value: TypedValue, place: number) =>
-        (place === 0 && ['REFERENCE', 'TEXT', 'CODE'].includes(value.type)) ||
+      // A first value that names the row is kept, even if it is unchanged.
+      const differs = (others: TypedValue[]) => (value: TypedValue, index: number) =>
+        (index === 0 && ['REFERENCE', 'TEXT', 'CODE'].includes(value.type)) ||
         !others.some((one) => isSame(one, value));
       return [
         { field: (is ?? was)!.field, before: before.filter(differs(after)), after: after.filter(differs(before)) },

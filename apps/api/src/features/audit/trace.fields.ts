@@ -29,15 +29,15 @@ const sumLines = (lines: readonly SavingLine[]) => ({
 async function sumByComparison(lines: readonly SavingLine[], idOf: (line: SavingLine) => string, log: VisibleLog) {
   const names = await loadNames(uniq(lines.map(idOf)), log.scope, log.models);
   const comparisons = [...groupBy(lines, comparisonKey)].sort(([one], [other]) => one.localeCompare(other));
-  return comparisons.map(([, own]) => {
-    const parts = [...groupBy(own, idOf)].map(([id, part]) => ({
+  return comparisons.map(([, compared]) => {
+    const parts = [...groupBy(compared, idOf)].map(([id, part]) => ({
       of: { id, name: names.get(id) ?? null },
       ...sumLines(part),
     }));
     return {
-      basis: own[0]!.basis,
-      isHard: own[0]!.class === 'HARD',
-      ...sumLines(own),
+      basis: compared[0]!.basis,
+      isHard: compared[0]!.class === 'HARD',
+      ...sumLines(compared),
       parts: orderBy(parts, [(one) => one.saving.minor], ['desc']),
     };
   });

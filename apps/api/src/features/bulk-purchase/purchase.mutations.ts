@@ -25,6 +25,7 @@ import { openAndInvite } from './open-again';
 
 export const returns = [changedEntity(bulkPurchaseShape)];
 
+// Clients name only the offer, delivery or invoice. The server looks up the id in `follows`: that of its purchase.
 const offer: Part = { field: 'offerId', follows: ['purchaseId'] };
 const delivery: Part = { field: 'deliveryId', follows: ['purchaseId'] };
 const invoice: Part = { field: 'invoiceId', follows: ['purchaseId'] };

@@ -64,7 +64,7 @@ export const whatWillIPay = defineField('Query', 'whatWillIPay', {
     if (!wanted) return null;
     const maySeeTotals = seesTotals(await viewer.withRightsIn(purchaseId), state);
     const compute = () => visibleQuote(state, member, wanted, maySeeTotals);
-    const found = quantity ? compute() : keptQuote(state, `${member} ${maySeeTotals}`, compute);
+    const found = quantity ? compute() : cachedQuote(state, `${member} ${maySeeTotals}`, compute);
     return (
       found && { ...found, prepayment: await expectedPrepayment(state, member, found.present.total, viewer, models) }
     );
@@ -113,16 +113,16 @@ function visibleQuote(purchase: Purchase, member: EnterpriseId, wanted: Quantity
 }
 
 /**
- * What members pay for the quantities that they stated. This follows from the purchase's state alone. Every event
- * replaces the state, and its quotes go with it.
+ * The cached quotes for the quantities that members stated. The key is the state object itself: every event makes a new
+ * state, so outdated quotes are never found and are garbage-collected.
  */
 const quotes = new WeakMap<Purchase, Map<string, Quote | null>>();
 
-function keptQuote(purchase: Purchase, question: string, compute: () => Quote | null): Quote | null {
+function cachedQuote(purchase: Purchase, key: string, compute: () => Quote | null): Quote | null {
   const known = quotes.get(purchase) ?? new Map<string, Quote | null>();
   quotes.set(purchase, known);
-  const answer = known.get(question) ?? compute();
-  known.set(question, answer);
+  const answer = known.get(key) ?? compute();
+  known.set(key, answer);
   return answer;
 }
 

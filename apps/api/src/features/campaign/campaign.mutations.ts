@@ -6,11 +6,12 @@ import { changedEntity } from '../../core/commands/payload';
 
 export const returns = [changedEntity(campaignShape)];
 
-const cost: Part = { field: 'costId', follows: ['campaignId'] };
+/** Clients name only the cost. The server looks up the id in `follows`: that of its campaign. */
+const costPart: Part = { field: 'costId', follows: ['campaignId'] };
 
 /** Mutations about the money for a campaign belong to its funding. */
 export const campaignMutations = [
   mutation(OpenCampaign, { returns, creates: ['campaignId', newCampaignId] }),
   mutation(RecordCampaignCost, { returns, creates: ['costId', newCampaignCostId] }),
-  mutation(VoidCampaignCost, { returns, part: cost }),
+  mutation(VoidCampaignCost, { returns, part: costPart }),
 ];

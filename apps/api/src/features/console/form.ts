@@ -147,20 +147,21 @@ const listFigures = (type: GraphQLInputObjectType, object: object): unknown[] =>
   });
 
 function readScalar(type: string, filled: string | Tree, reading: FormReading, place: Place): unknown {
-  const clear = (read: string | Unclear): string | undefined => {
+  const noteIfUnclear = (read: string | Unclear): string | undefined => {
     if (typeof read === 'string') return read;
     reading.unclear.push({ ...read, path: place.path });
     return undefined;
   };
-  const figure = (text: string, expected: Expected) => clear(reading.decimal(text, expected, place.within));
+  const readDecimal = (text: string, expected: Expected) =>
+    noteIfUnclear(reading.decimal(text, expected, place.within));
   // A time is sent as a field such as "closesAt.end", with the day as its value, and a share as "rate.percent".
   if (typeof filled !== 'string') {
     const [edge, day] = Object.entries(filled)[0] as [string, string];
-    return edge === 'percent' ? figure(day, { isPercent: true }) : clear(reading.moment(day, edge));
+    return edge === 'percent' ? readDecimal(day, { isPercent: true }) : noteIfUnclear(reading.moment(day, edge));
   }
   if (type === 'Boolean') return filled === 'true';
-  if (type === 'Int') return Number(figure(filled, { isWhole: true }));
-  return type === 'Decimal' ? figure(filled, expectedAt(place)) : filled;
+  if (type === 'Int') return Number(readDecimal(filled, { isWhole: true }));
+  return type === 'Decimal' ? readDecimal(filled, expectedAt(place)) : filled;
 }
 
 const expectedAt = ({ beside: { unit, currency } }: Place): Expected => ({

@@ -18,13 +18,13 @@ export function answeringEarly(http: FastifyInstance): (server: Server, associat
         isAnswered = true;
         resolve({ refused: [] });
       });
-      const over = sent
+      const finished = sent
         .then(resolve, (err: Error) => (isAnswered ? http.log.error({ err }, 'An import stopped.') : reject(err)))
         .finally(() => {
           stopListening();
-          running.delete(over);
+          running.delete(finished);
         });
-      running.add(over);
+      running.add(finished);
     });
 
   return (server, association) => ({

@@ -78,6 +78,7 @@ export const sendingBids =
     // What is missing or wrong in the bid is reported by its own schema.
     const given = coerceInputValue(read.input, type, () => undefined) as object;
     const answer = await send(link, domainData(bidSchema, given), scan);
+    // The answer is a list of refusals, or a receipt.
     return 'map' in answer ? answer.map(read.placeInForm) : answer;
   };
 

@@ -22,9 +22,10 @@ import { registerConsortium } from './register.mutations';
 
 export const returns = [changedEntity(consortiumShape)];
 
-const guarantee: Part = { field: 'guaranteeId', follows: ['consortiumId'] };
-const meeting: Part = { field: 'meetingId', follows: ['consortiumId'] };
-const agendaItem: Part = { field: 'itemId', follows: ['consortiumId'] };
+// Clients name only the guarantee, meeting or item. The server looks up the id in `follows`: that of its consortium.
+const guaranteePart: Part = { field: 'guaranteeId', follows: ['consortiumId'] };
+const meetingPart: Part = { field: 'meetingId', follows: ['consortiumId'] };
+const agendaItemPart: Part = { field: 'itemId', follows: ['consortiumId'] };
 
 export const consortiumMutations = [
   mutation(WriteRulePack, { creates: ['rulePackId', newRulePackId] }),
@@ -32,13 +33,13 @@ export const consortiumMutations = [
   // `RegisterConsortium`, which can also enter the consortium as an enterprise.
   registerConsortium(returns),
 
-  mutation(RecordGuaranteedDebt, { returns, part: guarantee }),
-  mutation(CallGuarantee, { returns, part: guarantee }),
+  mutation(RecordGuaranteedDebt, { returns, part: guaranteePart }),
+  mutation(CallGuarantee, { returns, part: guaranteePart }),
 
   mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId] }),
-  mutation(CancelMeeting, { returns, part: meeting }),
-  mutation(GiveProxy, { returns, part: meeting }),
-  mutation(CastBallot, { returns, part: agendaItem }),
-  mutation(ReportVotes, { returns, part: agendaItem }),
-  mutation(RecordMinutes, { returns, part: meeting }),
+  mutation(CancelMeeting, { returns, part: meetingPart }),
+  mutation(GiveProxy, { returns, part: meetingPart }),
+  mutation(CastBallot, { returns, part: agendaItemPart }),
+  mutation(ReportVotes, { returns, part: agendaItemPart }),
+  mutation(RecordMinutes, { returns, part: meetingPart }),
 ];

@@ -109,8 +109,8 @@ export const mediators = defineField(disputeShape, 'mediators', {
   async answer(viewer, { id }, models): Promise<PersonDocument[]> {
     const { association, officers } = viewer;
     const [one] = await models.disputes.byIds([id]);
-    const able = await filterAsync(uniq(officers), (person) => mayMediate({ association, person }, one!, models));
-    return peopleShownTo(viewer, able, models);
+    const mayPropose = await filterAsync(uniq(officers), (person) => mayMediate({ association, person }, one!, models));
+    return peopleShownTo(viewer, mayPropose, models);
   },
 });
 
@@ -123,6 +123,7 @@ async function isAnswered(
   const [, ...later] = statements.filter(({ saidAt }) => saidAt >= openedAt);
   if (later.length === 0) return false;
   const { state: member } = await load<EnterpriseState>(enterpriseStream(association, enterpriseId));
+  // A statement is from the member's side if its author ever had a mandate for the member.
   return later.some(({ saidById }) => everMandated(member, saidById) !== (side === 'MEMBER'));
 }
 
@@ -131,14 +132,14 @@ export const unanswered = defineQuery({
   waitsFor: [disputes, directory],
   async answer(viewer, _args: object, models): Promise<DisputeDocument[]> {
     const openDisputes = await models.disputes.disputes({ status: 'OPENED' });
-    const isMine = async (one: DisputeDocument) => {
+    const awaitsViewer = async (one: DisputeDocument) => {
       const { id: disputeId, side, enterpriseId } = one;
       if (await isAnswered(one, models)) return false;
       // `side` is the side that opened the dispute: the member or the association.
       const isOnOpeningSide = (await viewer.actsFor(enterpriseId)) === (side === 'MEMBER');
       return !isOnOpeningSide && !(await refusalNow(AddDisputeStatement, { disputeId, enterpriseId }, viewer, models));
     };
-    return filterAsync(openDisputes, isMine);
+    return filterAsync(openDisputes, awaitsViewer);
   },
 });
 

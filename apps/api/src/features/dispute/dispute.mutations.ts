@@ -9,7 +9,8 @@ import { disputableLine } from './line.queries';
 
 const returns = [changedEntity(disputeShape)];
 
-const dispute: Part = { field: 'disputeId', follows: ['enterpriseId', 'action'], entity: disputeShape };
+/** Clients name only the dispute. The server looks up the fields in `follows`, if the sender may see the dispute. */
+const disputePart: Part = { field: 'disputeId', follows: ['enterpriseId', 'action'], entity: disputeShape };
 
 /** Another person decides on a mediator's proposal, with the mutation `decide` that all proposals have in common. */
 export const disputeMutations = [
@@ -24,13 +25,13 @@ export const disputeMutations = [
       return send(OpenDispute, { ...data, ...ifSet({ line }) });
     },
   }),
-  mutation(AddDisputeStatement, { returns, part: dispute }),
-  mutation(WithdrawDispute, { returns, part: dispute }),
+  mutation(AddDisputeStatement, { returns, part: disputePart }),
+  mutation(WithdrawDispute, { returns, part: disputePart }),
   mutation(ProposeDisputeOutcome, {
     // These exclude a mediator who acts for a member, or who recorded something about the item.
     omit: ['memberId', 'recorded'],
     returns,
-    part: dispute,
+    part: disputePart,
     handle: async ({ send, ask }, data) =>
       send(ProposeDisputeOutcome, { ...data, ...(await ask(viewersInvolvement, data['disputeId'] as string)) }),
   }),

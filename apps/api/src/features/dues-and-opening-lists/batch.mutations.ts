@@ -27,7 +27,10 @@ interface List {
   readonly lines: readonly { readonly party?: Party }[];
 }
 
-/** The place of the first line whose party is not in the register, or else -1. Others than officers learn nothing. */
+/**
+ * The index of the first line whose party is unknown or erased, or -1. It is always -1 for people who do not keep the
+ * book, so that they learn nothing about the register.
+ */
 const lineOfUnknownParty = defineQuery({
   waitsFor: [directory],
   latest: true,

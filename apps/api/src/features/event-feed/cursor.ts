@@ -54,21 +54,21 @@ export class Cursors {
   /** The error for a cursor that `find` does not find, once this server has caught up. */
   faultOf(cursor: string): Fault {
     const place = this.read(cursor);
-    const parting = this.partingFrom(place);
+    const divergesAt = this.findDivergence(place);
     // Each restore has an epoch above all earlier ones.
     const isAhead = latestEpoch(place.restores) > latestEpoch(this.restores);
-    if (isAhead || (parting === undefined && place.sequence > this.log.sizeOf(this.association)))
+    if (isAhead || (divergesAt === undefined && place.sequence > this.log.sizeOf(this.association)))
       return new Fault('UNAVAILABLE', 'This server’s log has not reached the cursor yet. Try again in a moment.', 503, {
         retryAfter: 1,
       });
     // Without a recorded restore, the log was replaced in another way, and nobody knows what is left of it.
-    const lastSequence = parting === undefined ? 0 : parting - 1;
+    const lastSequence = divergesAt === undefined ? 0 : divergesAt - 1;
     const message = `The log was restored from a backup, and its events after number ${lastSequence} are lost. Discard them, and continue after the cursor in this error.`;
     return new Fault('CURSOR_VOID', message, 200, { lastSequence, cursor: this.at(lastSequence) });
   }
 
   /** The sequence of the first restore that only the reader's history or only this log has. */
-  private partingFrom({ sequence, restores }: Place): number | undefined {
+  private findDivergence({ sequence, restores }: Place): number | undefined {
     const onlyIn = (one: readonly Restore[], other: readonly Restore[]) =>
       one.filter(([at, epoch]) => at <= sequence && !other.some(([, known]) => known === epoch));
     const differing = [...onlyIn(restores, this.restores), ...onlyIn(this.restores, restores)];
@@ -83,9 +83,10 @@ export class Cursors {
   private read(cursor: string): Place {
     const [association, sequence, mark, ...rest] = decodeCursor(cursor) ?? [];
     const numbers = rest.filter((one) => typeof one === 'number').filter((one) => one > 0);
-    const isWhole = typeof sequence === 'number' && typeof mark === 'string' && numbers.length === rest.length;
-    if (association !== this.association || !isWhole || (mark === '') !== (sequence === 0) || sequence < 0)
+    const isWellFormed = typeof sequence === 'number' && typeof mark === 'string' && numbers.length === rest.length;
+    if (association !== this.association || !isWellFormed || (mark === '') !== (sequence === 0) || sequence < 0)
       throw badCursor();
+    // The numbers are pairs of a restore's sequence and its epoch.
     const restores = numbers.flatMap((at, index): Restore[] => (index % 2 ? [] : [[at, numbers[index + 1] ?? 0]]));
     return { sequence, mark, restores };
   }

@@ -31,6 +31,7 @@ export async function pageOfFeed(reader: FeedReader, args: FeedArgs, models: Rea
     end = sequence;
     const event = readLeafBody(body);
     if (types?.includes(event.type) === false || !mayRead(event)) continue;
+    // `push` returns the new length, so this ends the loop when the page is full.
     if (edges.push({ cursor: cursors.at(sequence, leaf), node: shown(sequence, event) }) === first) break;
   }
   const startCursor = edges[0]?.cursor ?? null;

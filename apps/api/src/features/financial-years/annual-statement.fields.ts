@@ -62,11 +62,11 @@ async function savedBetween(book: Book, moments: readonly Instant[], { indicator
     scope,
     moments.map((at) => earliest(at, book.now)),
   );
-  const counted = ({ basis, currency }: SavingsFigure) => basis !== 'CAMPAIGN_SALES' && currency === book.currency;
+  const isCounted = ({ basis, currency }: SavingsFigure) => basis !== 'CAMPAIGN_SALES' && currency === book.currency;
   return ['HARD', 'SOFT'].flatMap((savingClass) => {
     const [earlier = 0, start = 0, end = 0] = figures.map(({ savings }) =>
       sumBy(
-        savings.filter((one) => one.class === savingClass && counted(one)),
+        savings.filter((one) => one.class === savingClass && isCounted(one)),
         ({ realised }) => realised?.saving.minor ?? 0,
       ),
     );

@@ -90,7 +90,10 @@ export const findingById = defineField('Query', 'finding', {
   answer: async (viewer, { id }, models) => (await visibleTo(viewer, models)).all.find((one) => one.id === id) ?? null,
 });
 
-/** False for people who can't answer findings, so that the command tells them that, and nothing else. */
+/**
+ * Whether no finding has this id. Always false for people who can't answer findings: the command refuses them, and they
+ * do not learn which findings exist.
+ */
 export const isUnknownFinding = defineQuery({
   waitsFor: [findings],
   latest: true,
@@ -107,6 +110,7 @@ const eventsOfFinding = defineQuery({
 
 type Waiting = Pick<ProposalDocument, 'kind' | 'since'> & { readonly purchaseId: string };
 
+/** Whether a finding is a warning for this waiting proposal. */
 function isAbout({ kind, since, purchaseId }: Waiting, { rule, parts, sequences }: Finding): boolean {
   if (rule === 'SPLIT_PURCHASES') return sequences.includes(since);
   // The first part has the high baseline, and the second the price that it is compared with.

@@ -22,13 +22,14 @@ const funding: PayloadField = {
 
 export const returns = [funding];
 
-const grant: Part = { field: 'grantId', follows: ['actionId'] };
+/** Clients name only the grant. The server looks up the id in `follows`: that of its joint action. */
+const grantPart: Part = { field: 'grantId', follows: ['actionId'] };
 
 /** Mutations on the funding of any joint action: opening and ending it, pledges and grants. */
 export const fundingMutations = [
   mutation(OpenFunding, { returns, creates: ['fundingId', newFundingId] }),
   mutation(Pledge, { returns, creates: ['pledgeId', newPledgeId] }),
   mutation(RecordGrant, { returns, creates: ['grantId', newGrantId] }),
-  mutation(BridgeGrant, { returns, part: grant }),
-  mutation(WithdrawGrant, { returns, part: grant }),
+  mutation(BridgeGrant, { returns, part: grantPart }),
+  mutation(WithdrawGrant, { returns, part: grantPart }),
 ];

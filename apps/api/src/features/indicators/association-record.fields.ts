@@ -29,6 +29,7 @@ class YearArgs {
 
 /** So many months from the first of a month on. January is month 0. */
 function monthSpan(timeZone: string, year: number, month: number, months: number): Period {
+  // June is in the same year in every time zone, so the local January is found from it.
   const january = localTime(instant(Date.UTC(year, 5)), timeZone).with({ month: 1, day: 1 });
   const beginOf = (after: number): Instant => instant(january.add({ months: after }).startOfDay().epochMilliseconds);
   return { from: beginOf(month), until: beginOf(month + months) };
@@ -75,6 +76,7 @@ export const record = defineField('Query', 'associationRecord', {
     const year = asked.year ?? localTime(now, timeZone).subtract({ months: 3 }).year;
     const quarters = [0, 3, 6, 9].map((month) => monthSpan(timeZone, year, month, 3)).filter(isShown);
     const cases = quarters.length > 0 ? await findCases(monthSpan(timeZone, year, 0, 12), models) : [];
+    // Loyalty compares the year with the one before, so both must be over and within the permit.
     const loyalty = isShown(monthSpan(timeZone, year, -12, 24))
       ? await computeLoyalty(timeZone, year, models)
       : { returning: null, growingStakes: null };

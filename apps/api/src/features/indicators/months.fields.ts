@@ -54,6 +54,7 @@ export const figuresByMonth = defineField('Query', 'figuresByMonth', {
     const ends = [...listMonthEnds(period.from, permittedMoment(viewer, { asOf: end })!, timeZone)];
     const { formulaVersion } = savingsIndicator;
     const { enterprise, ...narrower } = scope;
+    // Reliability is shown only for one enterprise over all its joint actions.
     const isWholeRecord =
       enterprise !== undefined && Object.keys(narrower).length === 0 && (await viewer.sees(enterprise));
     const trend = isWholeRecord ? await models.records.overTime(enterprise, ends) : [];

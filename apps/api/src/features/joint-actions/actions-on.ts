@@ -51,8 +51,8 @@ export async function actionsOn(
   const { definition } = candidates[0]!;
   const now = models.clock.now();
   const { stream, state } = await models.load(definition.stream(draftCommand(definition, ids, viewer, now)));
-  const later = [...futureStates(aggregate, stream, state, deadlinesChecked)];
-  const actions = candidates.map((one) => checkCandidate(one, { due: now, state }, later, viewer, models));
+  const atDeadlines = [...futureStates(aggregate, stream, state, deadlinesChecked)];
+  const actions = candidates.map((one) => checkCandidate(one, { due: now, state }, atDeadlines, viewer, models));
   return (await Promise.all(actions)).filter((action) => action !== undefined);
 }
 
@@ -71,7 +71,7 @@ function listInputs({ input }: AnyCommandDefinition, ids: Ids, partIds: Readonly
 async function checkCandidate(
   { definition, inputs }: Candidate,
   now: FutureState,
-  later: readonly FutureState[],
+  atDeadlines: readonly FutureState[],
   viewer: Viewer,
   models: ReadModels,
 ): Promise<ViewerAction | undefined> {
@@ -84,6 +84,6 @@ async function checkCandidate(
   const refusal = await refusalIn(now);
   if (refusal?.code === 'NOT_PERMITTED') return undefined;
   if (refusal) return { command, dueAt: null, refusal: userError(refusal) };
-  for (const state of later) if (await refusalIn(state)) return { command, dueAt: state.due, refusal: null };
+  for (const state of atDeadlines) if (await refusalIn(state)) return { command, dueAt: state.due, refusal: null };
   return { command, dueAt: null, refusal: null };
 }

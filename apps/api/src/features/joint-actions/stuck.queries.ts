@@ -28,10 +28,10 @@ export const stuck = defineQuery({
     if (!viewer.seesTotals && !viewer.isLimited) return [];
     const others = uniq(viewer.officers).filter((person) => person !== viewer.person);
     // Roles are in the order in which they took effect.
-    const tasks = await mapAsync(others.slice(0, maxPeople), (person) => waitingFor(person, models));
+    const tasks = await mapAsync(others.slice(0, maxPeople), (person) => findWaitingTasks(person, models));
     const visibleTasks = await filterAsync(tasks.flat(), ({ subjectId }) => isSeen(viewer, subjectId, models));
-    const shared = groupBy(visibleTasks, ({ subjectId, command }) => `${subjectId} ${command}`);
-    const found = [...shared.values()].map(async (all) => ({
+    const byTask = groupBy(visibleTasks, ({ subjectId, command }) => `${subjectId} ${command}`);
+    const found = [...byTask.values()].map(async (all) => ({
       ...all[0]!,
       beganAt: all[0]!.dueAt ?? (await findLastChange(all[0]!.subjectId, models)),
       personIds: all.map(({ personId }) => personId),
@@ -47,7 +47,7 @@ async function isSeen(viewer: Viewer, subject: string, models: ReadModels): Prom
   return (await viewer.within(proposal?.subjectId ?? subject)).seesTotals;
 }
 
-async function waitingFor(personId: string, models: ReadModels) {
+async function findWaitingTasks(personId: string, models: ReadModels) {
   const viewer = await Viewer.of(models.association, personId as Viewer['person'], models.load, models.clock);
   const now = models.clock.now();
   return (await toDo.answer(viewer, {}, models))

@@ -15,12 +15,13 @@ import { changedEntity } from '../../core/commands/payload';
 
 export const returns = [changedEntity(jointSaleShape)];
 
-const lot: Part = { field: 'lotId', follows: ['saleId'] };
+/** Clients name only the lot. The server looks up the id in `follows`: that of its sale. */
+const lotPart: Part = { field: 'lotId', follows: ['saleId'] };
 
 /** The mutations of a joint sale. Proposals that result from them are approved or rejected with `decide`. */
 export const saleMutations = [
   mutationInCluster(OpenJointSale, { returns, creates: ['saleId', newSaleId] }),
   mutation(SendSaleLot, { returns, creates: ['lotId', newLotId] }),
-  mutation(RecordSaleLotResult, { returns, part: lot }),
+  mutation(RecordSaleLotResult, { returns, part: lotPart }),
   mutation(RecordSaleCost, { returns, creates: ['costId', newSaleCostId] }),
 ];

@@ -5,8 +5,11 @@ import type { RequestContext } from '../../core/graphql/context';
 import { Fault, readKnown, type FaultCode } from '../../core/http/fault';
 import type { Read } from './watch';
 
-/** An error about these would come only when somebody has written, so it is not sent. The server tries again. */
-const passing: readonly FaultCode[] = ['PROJECTION_BEHIND', 'OVERLOADED', 'UNAVAILABLE'];
+/**
+ * Faults that pass by themselves. The server tries again and does not send them: they occur only after a write, so they
+ * would reveal that somebody has written.
+ */
+const transientCodes: readonly FaultCode[] = ['PROJECTION_BEHIND', 'OVERLOADED', 'UNAVAILABLE'];
 
 /** Undefined for an unexpected error. */
 export function knownFault(error: unknown): Fault | undefined {
@@ -15,7 +18,7 @@ export function knownFault(error: unknown): Fault | undefined {
   return error.path ? knownFault(error.originalError) : new Fault('GRAPHQL_VALIDATION_FAILED', error.message, 400);
 }
 
-export const isPassing = (error: unknown): boolean => passing.some((code) => code === knownFault(error)?.code);
+export const isPassing = (error: unknown): boolean => transientCodes.some((code) => code === knownFault(error)?.code);
 
 /** As over HTTP, a part that the viewer may not see is null. @throws every other error, which ends the subscription */
 export async function answerOnce(args: ExecutionArgs, context: RequestContext): ReturnType<Read> {

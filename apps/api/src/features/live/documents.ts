@@ -29,7 +29,7 @@ const onlySubscriptions = (context: ValidationContext): ASTVisitor => ({
 /** These figures are computed for the time of the association's last event, whoever caused it. */
 const figuresOfLastEvent = new Set(['Reliability', 'MemberRecord', 'Participation', 'MemberParticipation']);
 
-/** A message about such a field would tell a member that a competitor has just done something. */
+/** Refuses fields that change with every event. Their updates would tell a member that a competitor has just acted. */
 const noTraceOfOthers = (context: ValidationContext): ASTVisitor => ({
   Field({ name: { value: name } }) {
     const [parent, field] = [context.getParentType(), context.getFieldDef()];
@@ -43,15 +43,16 @@ const noTraceOfOthers = (context: ValidationContext): ASTVisitor => ({
 });
 
 function notTooDeep(context: ValidationContext): ASTVisitor {
-  const ofFragments = new Map<string, number>();
+  const fragmentDepths = new Map<string, number>();
   const depthOf = (set: SelectionSetNode | undefined): number => Math.max(0, ...(set?.selections.map(depthAt) ?? []));
   function depthAt(selection: SelectionNode): number {
     if (selection.kind !== Kind.FRAGMENT_SPREAD)
       return depthOf(selection.selectionSet) + (selection.kind === Kind.FIELD ? 1 : 0);
     const name = selection.name.value;
-    // The first value stops at a cycle, which another rule refuses.
-    if (!ofFragments.has(name)) ofFragments.set(name, 0).set(name, depthOf(context.getFragment(name)?.selectionSet));
-    return ofFragments.get(name)!;
+    // The depth is set to 0 first, so that a cycle of fragments ends here. Another rule refuses the cycle.
+    if (!fragmentDepths.has(name))
+      fragmentDepths.set(name, 0).set(name, depthOf(context.getFragment(name)?.selectionSet));
+    return fragmentDepths.get(name)!;
   }
   return {
     OperationDefinition({ selectionSet }) {

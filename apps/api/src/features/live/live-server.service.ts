@@ -21,7 +21,7 @@ const maxConnections = 10_000;
 const maxMessageBytes = 32 << 10;
 
 /** The milliseconds between two looks at the log, two checks of all tokens, and two pings. */
-const every = { beat: 250, tokens: 1_000, ping: 30_000 };
+const intervals = { beat: 250, tokens: 1_000, ping: 30_000 };
 
 @Injectable()
 export class LiveServer implements OnApplicationBootstrap, OnModuleDestroy {
@@ -76,9 +76,9 @@ export class LiveServer implements OnApplicationBootstrap, OnModuleDestroy {
     const { installation, viewers, budget, log, connections } = this;
     const protocol = new Protocol({ schema, installation, viewers, budget, log });
     this.timers = [
-      setInterval(() => void this.beat(protocol), every.beat),
-      setInterval(() => connections.forEach((connection) => protocol.checkToken(connection)), every.tokens),
-      setInterval(() => connections.forEach(({ socket }) => socket.ping()), every.ping),
+      setInterval(() => void this.beat(protocol), intervals.beat),
+      setInterval(() => connections.forEach((connection) => protocol.checkToken(connection)), intervals.tokens),
+      setInterval(() => connections.forEach(({ socket }) => socket.ping()), intervals.ping),
     ].map((timer) => timer.unref());
     return protocol;
   }

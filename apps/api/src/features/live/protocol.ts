@@ -121,6 +121,7 @@ export class Protocol {
       this.subscribers.requireRoom(subscriber, cost);
     } catch (error) {
       const refusal = error as Error;
+      // An iterator that fails at once ends only this subscription. A thrown error would close the connection.
       return { [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(refusal) }) };
     }
     const { watches } = subscriber;

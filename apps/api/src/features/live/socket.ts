@@ -8,7 +8,7 @@ export const closeCodes = { stopping: 1001, tryLater: 1013, forbidden: 4403 } as
 const maxWaitingBytes = 1 << 20;
 
 /** The time that a client has to take the reason before the connection is cut. */
-const lastWordsMs = 10_000;
+const closeTimeoutMs = 10_000;
 
 const tooSlow = 'This client reads too slowly. Connect again.';
 
@@ -22,7 +22,7 @@ export class Socket implements ProtocolSocket {
   ) {
     this.protocol = ws.protocol;
     ws.on('pong', () => (this.hasAnswered = true));
-    // `ws` has answered the ping, so that waits for the client too.
+    // `ws` answers each ping with a pong, which also fills the buffer of a client that does not read.
     ws.on('ping', () => this.dropIfSlow());
     // After a malformed or too long message, `ws` closes the connection with a reason by itself.
     ws.on('error', () => undefined);
@@ -39,7 +39,7 @@ export class Socket implements ProtocolSocket {
   }
 
   /** A reason has room for 123 bytes. */
-  close(code?: number, reason = '', withinMs = lastWordsMs): void {
+  close(code?: number, reason = '', withinMs = closeTimeoutMs): void {
     this.ws.close(code, Buffer.byteLength(reason) > 123 ? `${reason.slice(0, 40)}…` : reason);
     setTimeout(() => this.ws.terminate(), withinMs).unref();
   }

@@ -8,7 +8,7 @@ import type { Socket } from './socket';
 import type { Watch } from './watch';
 
 /** For one person or key, on one server. Together, their subscriptions cost no more than one request may. */
-const most = { connections: 10, subscriptions: 50, cost: limits.cost };
+const quota = { connections: 10, subscriptions: 50, cost: limits.cost };
 
 export interface Subscriber {
   readonly socket: Socket;
@@ -36,11 +36,11 @@ export class Subscribers {
   /** @throws Fault RATE_LIMITED */
   add(subscriber: Subscriber): void {
     const audience: Audience = this.audiences.get(subscriber.association) ?? { byId: new Map() };
-    const own = audience.byId.get(subscriber.id) ?? new Set();
-    if (own.size >= most.connections)
-      throw new Fault('RATE_LIMITED', `You have ${most.connections} connections already. Close one of them.`, 429);
+    const connections = audience.byId.get(subscriber.id) ?? new Set();
+    if (connections.size >= quota.connections)
+      throw new Fault('RATE_LIMITED', `You have ${quota.connections} connections already. Close one of them.`, 429);
     this.audiences.set(subscriber.association, audience);
-    audience.byId.set(subscriber.id, own.add(subscriber));
+    audience.byId.set(subscriber.id, connections.add(subscriber));
   }
 
   remove(subscriber: Subscriber): void {
@@ -52,9 +52,9 @@ export class Subscribers {
 
   /** @throws Fault RATE_LIMITED */
   requireRoom({ association, id }: Subscriber, cost: number): void {
-    const own = [...(this.audiences.get(association)?.byId.get(id) ?? [])].flatMap(({ watches }) => [...watches]);
-    if (own.length < most.subscriptions && cost + sumBy(own, (watch) => watch.cost) <= most.cost) return;
-    const limit = `${most.subscriptions} subscriptions that cost ${most.cost} together`;
+    const running = [...(this.audiences.get(association)?.byId.get(id) ?? [])].flatMap(({ watches }) => [...watches]);
+    if (running.length < quota.subscriptions && cost + sumBy(running, (watch) => watch.cost) <= quota.cost) return;
+    const limit = `${quota.subscriptions} subscriptions that cost ${quota.cost} together`;
     throw new Fault('RATE_LIMITED', `You can have ${limit}. End one, or select fewer fields.`, 429);
   }
 
@@ -72,8 +72,8 @@ export class Subscribers {
       const seen = `${models.log.sizeOf(association)} ${models.clock.now().slice(0, 16)}`;
       const hasChanged = seen !== audience.seen;
       if (hasChanged) Object.assign(audience, { atLeast: tokens.encode(association, await models.head()), seen });
-      for (const own of audience.byId.values())
-        for (const { watches } of own)
+      for (const connections of audience.byId.values())
+        for (const { watches } of connections)
           for (const watch of watches) if (hasChanged || watch.wantsNextBeat) watch.outdate();
     }
   }

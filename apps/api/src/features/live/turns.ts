@@ -39,10 +39,10 @@ export class Turns {
   /** Resolves to the milliseconds in which the thread worked. */
   private async takeTurn(): Promise<number> {
     const [before, end] = [performance.eventLoopUtilization(), performance.now() + turnLength];
-    const impatience = rest(longestWaitForJob);
+    const timeout = rest(longestWaitForJob);
     for (const job of this.waiting) {
       this.waiting.delete(job);
-      await Promise.race([job(), impatience]);
+      await Promise.race([job(), timeout]);
       if (performance.now() > end) break;
     }
     return performance.eventLoopUtilization(before).active;

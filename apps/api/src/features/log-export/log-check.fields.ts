@@ -19,7 +19,7 @@ interface Progress {
   readonly faultAt?: number;
 }
 
-/** Goes on from where the last check ended. */
+/** Checks further events, from where the last check ended. Sets `faultAt` if an event or the tree's root is wrong. */
 export async function continueCheck(log: Pick<LogRows, 'rows'>, stored: LogTree, from: Progress): Promise<Progress> {
   const { association, size, root } = stored;
   const last = Math.min(size, from.tree.size + mostEvents);
@@ -34,6 +34,7 @@ export async function continueCheck(log: Pick<LogRows, 'rows'>, stored: LogTree,
   return { ...from, tree, ...(hasOtherRoot && { faultAt: size }) };
 }
 
+/** How far each association's check has come. It is kept in memory only. */
 const progressByLog = new WeakMap<LogRows, Map<AssociationId, Progress>>();
 
 const shape = defineDocument('LogCheck', 'How far the server has checked its own log. An export proves more.', {

@@ -18,7 +18,7 @@ import type { ActionDocument, AssociationDocument, SupplierDocument } from '@joi
 import type { Logger } from 'pino';
 import type { Installation, ReadModels } from '@jointly/installation';
 import { AddressRefused, type Letter } from '@jointly/messages';
-import { restoredDuring } from '../tender/restored';
+import { restoredWhileSealed } from '../tender/restored';
 import type { Letters } from './letters.service';
 import { contactsFor, loadMessages } from './people';
 import { localHour } from './tasks';
@@ -26,16 +26,16 @@ import { localHour } from './tasks';
 type Parts = Pick<Installation, 'channels' | 'models' | 'executor'> & {
   readonly log: Logger;
   readonly letters: Letters;
-  /** Only suppliers are told for whom this is the first choice. */
+  /** The channel that is sending. A supplier gets a message only if this is its preferred channel. */
   readonly channel: Contact;
 };
 
 /** A message to the suppliers of one tender. */
 interface Notice {
-  /** The same text for the same notice. */
+  /** Identifies the notice, so that a supplier gets it only once. */
   readonly key: string;
   readonly letter: () => Letter;
-  /** Records more than that the message was sent. */
+  /** Runs after sending, to record the reminder in the tender. Without it, `key` alone prevents a repeat. */
   readonly onSent?: (supplierId: string) => Promise<unknown>;
 }
 
@@ -43,13 +43,13 @@ interface Notice {
  * Reminds invited suppliers on the day before the deadline for bids, and asks them to bid again after a restore.
  * Officers tell those whom no message reaches.
  */
-export async function remindSuppliers(place: AssociationDocument, parts: Parts): Promise<void> {
-  const { id: association, name, locale, timeZone } = place;
+export async function remindSuppliers(settings: AssociationDocument, parts: Parts): Promise<void> {
+  const { id: association, name, locale, timeZone } = settings;
   const { letters, log } = parts;
   const models = parts.models.of(association);
-  const tellAll = async (ids: readonly string[], notice: Notice): Promise<void> => {
+  const sendToAll = async (ids: readonly string[], notice: Notice): Promise<void> => {
     for (const supplier of await models.directory.suppliersById(ids))
-      await tell(supplier, notice, place, parts).catch(({ name: error }: Error) =>
+      await sendNotice(supplier, notice, settings, parts).catch(({ name: error }: Error) =>
         log.warn({ error }, 'a supplier could not be reminded'),
       );
   };
@@ -57,14 +57,14 @@ export async function remindSuppliers(place: AssociationDocument, parts: Parts):
     const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(association, purchaseId));
     if (state.status !== 'UNDERWAY' || !state.tender) continue;
     const { tenderId, closesAt, supplierIds } = state.tender;
-    const letterOf = (more: object) => () =>
+    const letterWith = (more: object) => () =>
       letters.bidReminder(locale ?? 'en', { association: name, title, closesAt, timeZone, ...more });
-    const restoredAt = restoredDuring(state.tender, models);
+    const restoredAt = restoredWhileSealed(state.tender, models);
     if (restoredAt && models.clock.now() < closesAt)
-      await tellAll(supplierIds, { key: `${tenderId} ${restoredAt}`, letter: letterOf({ restoredAt }) });
-    await tellAll(toRemind(state.tender, models.clock.now()), {
+      await sendToAll(supplierIds, { key: `${tenderId} ${restoredAt}`, letter: letterWith({ restoredAt }) });
+    await sendToAll(toRemind(state.tender, models.clock.now()), {
       key: tenderId,
-      letter: letterOf({}),
+      letter: letterWith({}),
       onSent: (id) =>
         record(parts, association, RemindSuppliers.type, `${tenderId}_${id}`, { purchaseId, supplierIds: [id] }),
     });
@@ -79,27 +79,32 @@ const record = (
   data: JsonObject,
 ) => executor.execute({ type, association, actor: systemActor, idempotencyKey, data });
 
-/** As with messages to people, only one server sends each, none at night, and a failed one is tried again ever more rarely. */
-async function tell(supplier: SupplierDocument, notice: Notice, place: AssociationDocument, parts: Parts) {
-  const { id: association, timeZone } = place;
+/**
+ * Sends a notice to one supplier. As with messages to people, only one server sends it, never at night, and a failed
+ * one is retried at growing intervals.
+ */
+async function sendNotice(supplier: SupplierDocument, notice: Notice, settings: AssociationDocument, parts: Parts) {
+  const { id: association, timeZone } = settings;
   const models = parts.models.of(association);
   // Only people can stop messages. So none of the supplier's contacts is left out.
-  const [reach] = contactsFor(supplier, [], models);
+  const [firstContact] = contactsFor(supplier, [], models);
   const now = models.clock.now();
   // Messages to suppliers are recorded like those to people, with the supplier's id as `personId`.
   const { id: personId } = supplier;
   const messages = await loadMessages(personId, models);
-  if (reach?.contact !== parts.channel || !isTimeForMessage(messages, now, localHour(timeZone, now))) return;
+  if (firstContact?.contact !== parts.channel || !isTimeForMessage(messages, now, localHour(timeZone, now))) return;
   // Only the last message is known, so it also names the notices that were sent before it.
   const { last } = messages;
   if (last?.isRefused && last.about.includes(notice.key)) return;
-  const reminded = last && isOpen(last, now) ? last.about.slice(1) : (last?.about ?? []);
-  if (!notice.onSent && reminded.includes(notice.key)) return;
-  const about = uniq([notice.key, ...reminded]).slice(0, mostInMessage);
+  // A message that is still open was not delivered, so its own key, the first, does not count as sent.
+  const sentKeys = last && isOpen(last, now) ? last.about.slice(1) : (last?.about ?? []);
+  if (!notice.onSent && sentKeys.includes(notice.key)) return;
+  const about = uniq([notice.key, ...sentKeys]).slice(0, mostInMessage);
   const { events } = await record(parts, association, ClaimMessage.type, randomUUID(), { personId, about });
+  // Without an event, another server has claimed the message.
   if (events.length === 0) return;
   const messageId = events[0]!.data['messageId'] as string;
-  const { contact: channel, address } = reach;
+  const { contact: channel, address } = firstContact;
   const sent = { personId, messageId, channel };
   await parts.channels[channel]!(address, messageId, notice.letter()).catch(async (error: unknown) => {
     if (error instanceof AddressRefused) await record(parts, association, RecordMessageRefused.type, messageId, sent);

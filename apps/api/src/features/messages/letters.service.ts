@@ -53,18 +53,21 @@ export class Letters {
   async about(topics: readonly Topic[], { association, personId: person, state, ...choice }: Addressee) {
     const { origin, installation } = this;
     const now = installation.time.now();
-    const named = newAmong(topics, state, now);
-    const told = lastTold(state)?.about ?? [];
+    const newTopics = newAmong(topics, state, now);
+    const toldKeys = lastTold(state)?.about ?? [];
     const code = newLinkCode();
     const letter = await openConsole().messageOf(
       { now, ask: this.askingAs(association, person) },
       {
-        ...{ association, origin, to: shortId(person), ...choice },
+        association,
+        origin,
+        to: shortId(person),
+        ...choice,
         stop: `${origin}/my-messages/${this.choicePage(association, person)}`,
         shortLink: `${origin}/-/${association}/${person.slice(-personInLink)}${code}`,
-        isAboutLostPhone: named.some(({ lostPhone }) => lostPhone),
-        news: named.flatMap(({ news }) => news ?? []),
-        tasks: named.flatMap(({ key, task }) => (task ? [{ ...task, isRepeated: told.includes(key) }] : [])),
+        isAboutLostPhone: newTopics.some(({ lostPhone }) => lostPhone),
+        news: newTopics.flatMap(({ news }) => news ?? []),
+        tasks: newTopics.flatMap(({ key, task }) => (task ? [{ ...task, isRepeated: toldKeys.includes(key) }] : [])),
       },
     );
     const hash = this.linkHash(association, person, code);

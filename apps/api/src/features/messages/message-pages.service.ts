@@ -23,11 +23,11 @@ import { withContacts } from '../parties/contacts';
 import { personInLink, shortId, Letters } from './letters.service';
 import { contactsFor, listPeople, loadMessages } from './people';
 
-/** Everybody's contacts are opened to find whom a request names. */
+/** The cost of asking for a code. It is high, since all contacts are decrypted to find the person. */
 const costOfCode = 20 * costOfMillisecond;
 
 /** The seconds between the tries to send a code. Somebody waits for it, so they are short. */
-const pausesOfCode = [2, 10, 60, 240];
+const retrySeconds = [2, 10, 60, 240];
 
 /** What people can do without signing in: have a code sent to them, and choose how messages reach them. */
 @Injectable()
@@ -55,6 +55,7 @@ export class MessagePages implements MessageServer {
   private readonly logFailure = ({ code, name }: Error & { readonly code?: string }): void =>
     this.log.warn({ error: code ?? name }, 'a code to sign in could not be sent');
 
+  /** The page that a short link in a text message stands for. Undefined if no person has this link. */
   async behindShortLink(id: string, token: string) {
     const association = id as AssociationId;
     const models = this.installation.models.of(association);
@@ -71,8 +72,8 @@ export class MessagePages implements MessageServer {
 
   /** Each further association costs as much as a request of its own. */
   private async sendEverywhere(to: string): Promise<void> {
-    for (const [place, association] of (await this.installation.models.acrossAssociations.associationIds()).entries()) {
-      if (place > 0) this.budget.spend(anonymousHolder, costOfCode);
+    for (const [index, association] of (await this.installation.models.acrossAssociations.associationIds()).entries()) {
+      if (index > 0) this.budget.spend(anonymousHolder, costOfCode);
       await this.sendTo(association, to, `/${association}`);
     }
   }
@@ -124,9 +125,9 @@ export class MessagePages implements MessageServer {
     // A person who asks for a code gets it, even if they stopped other messages.
     const all = contactsFor(person, [], models).filter(({ contact }) => isContactConfirmed(state, contact));
     // Somebody who lost their telephone types their e-mail address.
-    const reach = all.find(({ address }) => typed.includes(address)) ?? all[0];
-    if (!reach) return;
-    const { contact, address } = reach;
+    const chosen = all.find(({ address }) => typed.includes(address)) ?? all[0];
+    if (!chosen) return;
+    const { contact, address } = chosen;
     const [codeEvent] = (await this.execute(SendSignInCode.type, association, systemActor, { personId, contact }))
       .events;
     if (!codeEvent) return;
@@ -142,7 +143,7 @@ export class MessagePages implements MessageServer {
 }
 
 async function withRetries(send: () => Promise<unknown>): Promise<unknown> {
-  for (const seconds of pausesOfCode) {
+  for (const seconds of retrySeconds) {
     try {
       return await send();
     } catch (error) {

@@ -18,7 +18,7 @@ import { never, Outbox } from './outbox';
  * The time between two checks, in milliseconds: the shortest, what each person adds whose tasks were searched, and the
  * longest. To search a person's tasks takes about one millisecond of processor time, so this stays a small part of it.
  */
-const pause = 2_000;
+const minPause = 2_000;
 const pausePerPerson = 30;
 const maxPause = 60_000;
 
@@ -65,12 +65,15 @@ export class Messenger implements OnModuleDestroy {
         // Messages wait for read models that are late.
         if (!isBehind(err)) this.log.error({ err }, 'messages could not be sent');
       }
-      const rest = Math.min(pause + pausePerPerson * outbox.searched, maxPause);
+      const rest = Math.min(minPause + pausePerPerson * outbox.searched, maxPause);
       await sleep(rest, undefined, { signal }).catch(() => undefined);
     }
   }
 
-  /** Returns the end of the log and the time. Nothing new waits as long as both are the same as `before`. */
+  /**
+   * Sends what is due. Returns a mark of the log's end and the time, which the next call gets as `before`. While the
+   * mark stays the same and no retry is due, there is nothing to send.
+   */
   private async check(outbox: Outbox, before: string): Promise<string> {
     const { models } = this.installation;
     const head = await models.head();
@@ -84,6 +87,7 @@ export class Messenger implements OnModuleDestroy {
       60_000,
       this.stopping.signal,
     );
+    // The loops of all channels share one call of `begin`.
     await (this.beginning ??= this.begin().finally(() => (this.beginning = undefined)));
     await outbox.sendAll();
     return seen;

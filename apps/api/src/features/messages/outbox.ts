@@ -25,7 +25,7 @@ import type { Letters } from './letters.service';
 import { listPeople, loadRecipient, sharedAddresses, type Recipient } from './people';
 import { localHour, topicsFor } from './tasks';
 
-/** Later than every time. */
+/** Stands for "no retry". Times are compared as text, and "~" sorts after all of them. */
 export const never = '~';
 
 interface Parts {
@@ -84,7 +84,7 @@ export class Outbox {
     return mapAsync(ids, async (id) => (await models.of(id).directory.association())!);
   }
 
-  /** Everybody for whom this channel is the first choice. */
+  /** Calls `take` for each person whose preferred channel this is. A failure is noted, and does not stop the others. */
   private async forEveryone(association: AssociationDocument, take: (place: Place, to: Recipient) => Promise<void>) {
     const models = this.parts.installation.models.of(association.id);
     const people = await listPeople(models);
@@ -111,6 +111,7 @@ export class Outbox {
     if (!isMessageDue(state, topics, now, hour)) return;
     await this.nextTurn();
     const { language = locale ?? 'en' } = state.choice;
+    // Amounts are left out if several people share one of the addresses.
     const withAmounts = !contacts.some(({ address }) => place.isShared(address));
     const written = await this.parts.letters.about(topics, { association, personId, state, language, withAmounts });
     const link = this.channel === 'PHONE' && written?.link;
@@ -131,6 +132,7 @@ export class Outbox {
       await this.deliver(written.letter, place, personId, events[0].data['messageId'] as string);
   }
 
+  /** Keeps the earliest time at which a failed message is to be tried again. */
   private noteRetry({ last }: MessagesState, now: Instant): void {
     const retryAt = last && isOpen(last, now) ? nextTry(last) : now;
     if (now < retryAt && retryAt < this.retryAt) this.retryAt = retryAt;
@@ -144,6 +146,7 @@ export class Outbox {
     const { contacts, isWarned } = await loadRecipient(place, person!, models);
     const [first, ...others] = contacts;
     if (!first) return;
+    // A warning about a lost phone also goes to the person's other contacts.
     for (const { contact, address } of isWarned ? others : [])
       channels[contact]!(address, messageId, letter).catch(() =>
         this.parts.log.warn('a copy of a warning was not sent'),

@@ -66,7 +66,10 @@ export async function loadRecipient(
   return { personId: person.id, state, isWarned, contacts: contactsFor(person, unusable, models) };
 }
 
-/** Makes the test whether several of these people have a number or an address. It opens their contacts when first used. */
+/**
+ * Returns a function that says whether several of these people share a telephone number or an e-mail address. Their
+ * contacts are decrypted at its first call.
+ */
 export function sharedAddresses(people: readonly PersonDocument[], models: ReadModels): (address: string) => boolean {
   let byAddress: ReadonlyMap<string, readonly unknown[]> | undefined;
   return (address) => {

@@ -70,7 +70,10 @@ async function toTopics(waiting: ToDo, viewer: Viewer, models: ReadModels): Prom
   return [{ key, dueAt, task: { subjectId, command, enterpriseId, standsIn: role === 'STANDS_IN' } }];
 }
 
-/** A person without an office is asked for a decision if no officer can make it, or if they look after the asset. */
+/**
+ * Why a person without an office is told of a proposal. OWN: they are among its deciders, such as the custodian of its
+ * asset. STANDS_IN: no officer can decide. NONE: others decide, so the person is not told.
+ */
 async function findPartInDecision(
   proposalId: string,
   viewer: Viewer,

@@ -35,7 +35,7 @@ import { articlePage, countSections, loadArticles, seesAgreements } from './read
 import { articlesField, sectionsField } from './article-list';
 
 const waitsFor = [orderRounds];
-const nothing = connectionOf({ entries: [], hasNextPage: false });
+const emptyPage = connectionOf({ entries: [], hasNextPage: false });
 
 export const agreementsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
   seesAgreements(viewer) ? models.orderRounds.agreementsById(ids) : [];
@@ -49,7 +49,7 @@ export const agreementList = defineField('Query', 'supplyAgreements', {
   args: PageArgs,
   waitsFor,
   answer: async (viewer, args, models) =>
-    seesAgreements(viewer) ? connectionOf(await models.orderRounds.agreements(pageRequest(args))) : nothing,
+    seesAgreements(viewer) ? connectionOf(await models.orderRounds.agreements(pageRequest(args))) : emptyPage,
 });
 
 export const priceListList = defineField('Query', 'priceLists', {
@@ -58,7 +58,7 @@ export const priceListList = defineField('Query', 'priceLists', {
   args: PriceListsArgs,
   waitsFor,
   async answer(viewer, args, models) {
-    if (!seesAgreements(viewer)) return nothing;
+    if (!seesAgreements(viewer)) return emptyPage;
     const only = { supplier: args.supplierId ?? undefined };
     return connectionOf(await models.orderRounds.priceLists(pageRequest(args), only));
   },
@@ -127,11 +127,12 @@ const nextRoundShape = defineDocument('NextRound', 'The input of `openOrderRound
   refusal: nullable(userErrorShape, 'Why the viewer can’t open it like this. Null if they can.'),
 });
 
-function datesAfter(last: OrderRoundDocument | undefined, now: Instant) {
-  if (!last) return { closesAt: later(now, days(7)), deliveryAt: null };
-  const weeks = Math.max(1, Math.ceil((Date.parse(now) + days(1) - Date.parse(last.closesAt)) / days(7)));
+/** The last round's dates, moved by whole weeks until the deadline is at least a day away. */
+function nextDates(lastRound: OrderRoundDocument | undefined, now: Instant) {
+  if (!lastRound) return { closesAt: later(now, days(7)), deliveryAt: null };
+  const weeks = Math.max(1, Math.ceil((Date.parse(now) + days(1) - Date.parse(lastRound.closesAt)) / days(7)));
   const moved = (at: Instant): Instant => later(at, days(7 * weeks));
-  return { closesAt: moved(last.closesAt), deliveryAt: last.deliveryAt ? moved(last.deliveryAt) : null };
+  return { closesAt: moved(lastRound.closesAt), deliveryAt: lastRound.deliveryAt ? moved(lastRound.deliveryAt) : null };
 }
 
 export const nextRound = defineField(supplyAgreementShape, 'nextRound', {
@@ -140,9 +141,9 @@ export const nextRound = defineField(supplyAgreementShape, 'nextRound', {
   cost: 50,
   waitsFor,
   async answer(viewer, { id: agreementId }, models) {
-    const [last] = (await models.orderRounds.rounds({ first: 1 }, { agreement: agreementId })).entries;
-    const round = { number: (last?.number ?? 0) + 1, ...datesAfter(last, models.clock.now()) };
-    const clusterId = last?.clusterId ?? (await models.directory.clusters({ first: 1 })).entries[0]?.id;
+    const [lastRound] = (await models.orderRounds.rounds({ first: 1 }, { agreement: agreementId })).entries;
+    const round = { number: (lastRound?.number ?? 0) + 1, ...nextDates(lastRound, models.clock.now()) };
+    const clusterId = lastRound?.clusterId ?? (await models.directory.clusters({ first: 1 })).entries[0]?.id;
     const refusal = await refusalNow(
       OpenOrderRound,
       { agreementId, ...round, ...(clusterId && { clusterId }) },
@@ -152,7 +153,7 @@ export const nextRound = defineField(supplyAgreementShape, 'nextRound', {
     return {
       ...round,
       clusterId: clusterId ?? null,
-      pickUp: last?.pickUp ?? null,
+      pickUp: lastRound?.pickUp ?? null,
       refusal: refusal ? userError(refusal) : null,
     };
   },

@@ -67,9 +67,9 @@ function contentWith(loaded: LoadedRound, wanted: readonly BasketLine[], priced:
     ...line,
     amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency),
   }));
-  const compared = lines.filter(({ article }) => article.priceAlone);
+  const withPriceAlone = lines.filter(({ article }) => article.priceAlone);
   const saved = sumBy(
-    compared,
+    withPriceAlone,
     (line) => minorAt(line.article.priceAlone!, line.taken ?? line.quantity) - line.amount.minor,
   );
   const goods = money(
@@ -80,7 +80,7 @@ function contentWith(loaded: LoadedRound, wanted: readonly BasketLine[], priced:
     lines,
     goods,
     ...basketLimits(loaded, wanted),
-    savingOnGoods: compared.length > 0 ? money(saved, currency) : null,
+    savingOnGoods: withPriceAlone.length > 0 ? money(saved, currency) : null,
   };
 }
 

@@ -47,7 +47,7 @@ async function paidAhead(
   };
 }
 
-/** Who may see what a member takes need not be allowed to see its account. */
+/** The baskets of these members. Credit, bill and the reason for leaving one out need the right to see its account. */
 async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels) {
   const [{ round }, contentOf] = [loaded, basketContents(loaded)];
   const own = await viewer.ownEnterprises(models.directory);
@@ -106,8 +106,9 @@ async function listMembers(
   if (args.status === 'NO_ANSWER') {
     const only = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
     const members = async (page: PageArgs) => connectionOf(await models.directory.enterprises(pageRequest(page), only));
-    const isSilent = ({ id }: { id: string }) => isSeen(id as EnterpriseId) && !round.baskets.has(id as EnterpriseId);
-    const { nodes, pageInfo } = await matchingPage(members, args, isSilent);
+    const hasNotAnswered = ({ id }: { id: string }) =>
+      isSeen(id as EnterpriseId) && !round.baskets.has(id as EnterpriseId);
+    const { nodes, pageInfo } = await matchingPage(members, args, hasNotAnswered);
     return { ...connectionOf({ entries: nodes, hasNextPage: false }, ({ id }) => id), pageInfo };
   }
   const fits = (one: Basket): boolean =>
@@ -150,13 +151,14 @@ export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
     const [last] = (await models.orderRounds.memberAnswers(member, { first: 1, after: round.since }, only)).entries;
     // A role may reach this round and not the earlier one.
     if (!last || !(await (await viewer.within(last.roundId)).sees(member))) return null;
-    const [now, then] = await Promise.all([loadRound(args.id, models), loadRound(last.roundId, models)]);
+    const [current, earlier] = await Promise.all([loadRound(args.id, models), loadRound(last.roundId, models)]);
+    // A line is copied only if its article still has the same unit, and the present round accepts it.
     const fits = (line: BasketLine): boolean =>
-      now.articles.get(line.article)?.unit === then.articles.get(line.article)!.unit &&
-      !basketRefusal(now.round, now.articles, [line]);
-    const { lines } = then.round.baskets.get(member)!;
+      current.articles.get(line.article)?.unit === earlier.articles.get(line.article)!.unit &&
+      !basketRefusal(current.round, current.articles, [line]);
+    const { lines } = earlier.round.baskets.get(member)!;
     const missingArticles = lines.filter((line) => !fits(line)).map(({ article }) => article);
-    return { roundId: last.roundId, ...draftBasket(now, lines.filter(fits)), missingArticles, refusal: null };
+    return { roundId: last.roundId, ...draftBasket(current, lines.filter(fits)), missingArticles, refusal: null };
   },
 });
 

@@ -36,14 +36,17 @@ export const listCostShape = defineDocument(
 
 type Wanted = readonly { readonly article: string; readonly quantity: string }[];
 
-/** The version that names the list, and the one that it replaces. A list that none names would replace the last. */
+/**
+ * The terms that go with a price list, and the version of the agreement that it replaces. If no version names the list
+ * yet, it would replace the last approved one.
+ */
 export async function versionsFor({ id, supplierId }: PriceListDocument, models: ReadModels) {
   const [{ versions = [] } = {}] = await models.orderRounds.agreementsById([agreementIdOf(supplierId)]);
-  const own = versions.find(({ priceListId }) => priceListId === id);
+  const namingVersion = versions.find(({ priceListId }) => priceListId === id);
   const replaced = versions.find(({ version, status }) =>
-    own ? version === own.replaces : status === 'CURRENT' || status === 'REPLACED',
+    namingVersion ? version === namingVersion.replaces : status === 'CURRENT' || status === 'REPLACED',
   );
-  return { terms: (own ?? replaced ?? versions[0])?.terms, replaced };
+  return { terms: (namingVersion ?? replaced ?? versions[0])?.terms, replaced };
 }
 
 /** Without `wanted`, one of each article of the first list is priced. */
@@ -54,9 +57,9 @@ export async function priceByLists(
 ) {
   const all = await mapAsync(lists, ({ id }) => loadArticles(id, models));
   const lines = wanted ?? [...all[0]!.keys()].map((article) => ({ article, quantity: '1' }));
-  const has = (articles: Articles, code: string): boolean =>
+  const hasInSameUnit = (articles: Articles, code: string): boolean =>
     articles.has(code) && articles.get(code)!.unit === all.find((list) => list.has(code))!.get(code)!.unit;
-  const common = lines.filter(({ article }) => all.every((articles) => has(articles, article)));
+  const common = lines.filter(({ article }) => all.every((articles) => hasInSameUnit(articles, article)));
   const costs = lists.map(async (list, index) => {
     const [articles, { terms }] = [all[index]!, await versionsFor(list, models)];
     const { currency } = listPriceOf(articles.first()!);
@@ -65,7 +68,7 @@ export async function priceByLists(
     );
     if (goods > 1e15) throw badInput('The quantities are too large to compare.', { field: 'lines' });
     const freight = terms ? money(freightFor(terms, goods), currency) : null;
-    const missingArticles = lines.flatMap(({ article }) => (has(articles, article) ? [] : article));
+    const missingArticles = lines.flatMap(({ article }) => (hasInSameUnit(articles, article) ? [] : article));
     const total = money(goods + (freight?.minor ?? 0), currency);
     return {
       priceListId: list.id,

@@ -66,7 +66,7 @@ export const ImportPriceListFile = {
 };
 
 /** The person's rights are checked before the file is read. */
-const importing = defineQuery({
+const checkImport = defineQuery({
   waitsFor: [],
   async answer(viewer, { supplierId }: Pick<Input, 'supplierId'>, models) {
     const { state } = await models.load<AssociationState>(associationStream(viewer.association));
@@ -127,7 +127,7 @@ async function readArticles(
     },
   );
   if (read.articles.length > articleLimits.inList) throw new MalformedCommand([tooLong(field)]);
-  const [codes, asked] = [new Set<string>(), new Set<string | undefined>()];
+  const [codes, askedFields] = [new Set<string>(), new Set<string | undefined>()];
   const articles = read.articles.map(({ article }) => toArticle(article, currency));
   const wrong = read.articles.flatMap(({ row }, index) => {
     const { code } = articles[index]!;
@@ -139,7 +139,8 @@ async function readArticles(
   });
   const unread = read.problems.map((problem) => refusalFor(problem, field));
   const all = [
-    ...unread.filter((one) => one.field === field || (!asked.has(one.field) && asked.add(one.field))),
+    // Problems in the list's own field are all reported. Any other field, such as `decimalMark`, is asked for once.
+    ...unread.filter((one) => one.field === field || (!askedFields.has(one.field) && askedFields.add(one.field))),
     ...wrong,
   ];
   if (all.length > 0) throw new MalformedCommand(all.slice(0, mostProblems));
@@ -150,7 +151,7 @@ const tooLong = (field: string): Refusal => refusal('PRICE_LIST_TOO_LONG', { mos
 
 export const importFile: MutationHandler = async ({ ask, send }, data) => {
   const { supplierId } = data as Input;
-  const { currency, refused } = await ask(importing, { supplierId });
+  const { currency, refused } = await ask(checkImport, { supplierId });
   if (refused) throw new MalformedCommand([refused]);
   const { articles, hidden } = await readArticles(data as Input, currency);
   const partFrom = (start: number) => {
@@ -161,6 +162,7 @@ export const importFile: MutationHandler = async ({ ask, send }, data) => {
   const priceListId = newPriceListId(outcome.commandId);
   for (let start = articleLimits.inRequest; start < articles.length; start += articleLimits.inRequest)
     outcome = await send(ImportPriceList, { priceListId, ...partFrom(start) }, String(start));
+  // The payload's field `hidden` reads this state.
   return { ...outcome, state: { hidden } };
 };
 
@@ -172,6 +174,7 @@ export const hiddenShape = defineDocument('HiddenRows', 'What a workbook hides. 
 export const hiddenRows: PayloadField = {
   field: 'hidden',
   type: hiddenShape,
-  many: 'The sheets and rows that the workbook hides. They were not imported. Empty if the list was refused.',
+  listDescription:
+    'The sheets and rows that the workbook hides. They were not imported. Empty if the list was refused.',
   read: ({ refusal, state }) => (refusal ? [] : ((state as { hidden: Hidden } | undefined)?.hidden ?? [])),
 };

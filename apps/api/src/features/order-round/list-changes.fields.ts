@@ -42,11 +42,11 @@ function kindOfChange(before: Article | null, after: Article | null): ChangeKind
 export async function findListChanges(id: string, models: ReadModels) {
   const [list] = (await models.orderRounds.priceListsById([id])) as [PriceListDocument];
   const { replaced } = await versionsFor(list, models);
-  const [now, then] = await mapAsync([id, replaced?.priceListId], async (one) =>
+  const [newArticles, oldArticles] = await mapAsync([id, replaced?.priceListId], async (one) =>
     one ? loadArticles(one, models) : undefined,
   );
-  const changes = uniq([...now!.keys(), ...(then?.keys() ?? [])]).flatMap((code) => {
-    const [before, after] = [then?.get(code) ?? null, now!.get(code) ?? null];
+  const changes = uniq([...newArticles!.keys(), ...(oldArticles?.keys() ?? [])]).flatMap((code) => {
+    const [before, after] = [oldArticles?.get(code) ?? null, newArticles!.get(code) ?? null];
     const kind = kindOfChange(before, after);
     return kind ? { kind, before, after } : [];
   });
@@ -108,15 +108,15 @@ export const listChanges = defineField(priceListShape, 'changes', {
       (kind) => [kind.toLowerCase(), changes.filter((one) => one.kind === kind).length] as const,
     );
     const only = { agreement: agreementIdOf(list.supplierId), phase: ['ORDERED', 'RECEIVED', 'BILLED'] };
-    const [last] = (await models.orderRounds.rounds({ first: 1 }, only)).entries;
-    const ordered = last && (await findOrderedLines(last.id, viewer, models));
+    const [lastRound] = (await models.orderRounds.rounds({ first: 1 }, only)).entries;
+    const ordered = lastRound && (await findOrderedLines(lastRound.id, viewer, models));
     const [old] = await models.orderRounds.priceListsById(replaced ? [replaced.priceListId] : []);
     const [lastOrderBefore = null, lastOrderAfter = null] =
       ordered && old ? await priceByLists([old, list], ordered, models) : [];
     return {
       priceListId: old?.id ?? null,
       ...Object.fromEntries(counts),
-      roundId: ordered ? last.id : null,
+      roundId: ordered ? lastRound.id : null,
       lastOrderBefore,
       lastOrderAfter,
     };

@@ -15,6 +15,9 @@ const nextStepShape = defineDocument('RoundStep', 'What has to happen next in a 
   isCorrection: described(Type.Boolean(), 'Whether members were billed before.'),
 });
 
+/**
+ * The next mutation and its deadline. The command is null while the server is at work. Undefined if the round is over.
+ */
 function commandFor({
   round,
   articles,

@@ -102,6 +102,7 @@ function listOrderLines(
         rest: '0',
         unitPrice: listPriceOf(article),
       };
+      // A further case is ordered once members accept the share `fillFrom` of it.
       const missing = wanted.gt(quantity)
         ? new Decimal(caseSize).times(round.terms.fillFrom).plus(quantity).minus(accepted)
         : 0;
@@ -130,10 +131,13 @@ export const order = defineField(orderRoundShape, 'order', {
   cost: 3_000,
   waitsFor: [],
   async answer(viewer, { id, without }, models) {
-    const { round: all, articles } = await loadRound(id, models);
-    if (!seesOrder(viewer, all)) return null;
+    const { round: withAllBaskets, articles } = await loadRound(id, models);
+    if (!seesOrder(viewer, withAllBaskets)) return null;
     // Leaving out one basket would show its lines to a viewer who may see only totals.
-    const round = all.order || !viewer.seesMembers ? all : withLeftOut(all, (without ?? []) as EnterpriseId[]);
+    const round =
+      withAllBaskets.order || !viewer.seesMembers
+        ? withAllBaskets
+        : withLeftOut(withAllBaskets, (without ?? []) as EnterpriseId[]);
     const demands = demandsIn(round);
     const figures = round.order
       ? { ...round.order, lines: [...round.order.lines.values()] }
@@ -190,11 +194,11 @@ export const billing = defineField(orderRoundShape, 'billing', {
     const { currency, isUnbilled } = round;
     const invoice = standingInvoice(round, articles);
     const sums = isUnbilled ? billsIn(round, articles).sums : round.billing!.sums;
-    const own = isUnbilled
+    const totals = isUnbilled
       ? borneIn(round, sums, invoice)
       : { borne: round.billing!.borne.minor, supplierTotal: round.billing!.supplierTotal.minor };
     const amounts = {
-      ...own,
+      ...totals,
       agreed: netAmountOf(agreedInvoice(round, articles)),
       invoiced: netAmountOf(invoice),
       supplierFreight: invoice.freight,

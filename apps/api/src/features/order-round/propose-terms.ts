@@ -7,10 +7,10 @@ import { defineQuery } from '../../core/queries/query';
 
 type Proposed = { readonly code: string; readonly supplierId: string };
 
-const isTaken = defineQuery({
+const isCodeTaken = defineQuery({
   waitsFor: [orderRounds],
   async answer(viewer, { code, supplierId }: Proposed, models) {
-    // All others hear from the command that they may not send it.
+    // Only coordinators learn that a code is taken. The command itself refuses everybody else.
     if (!viewer.holds('COORDINATOR')) return false;
     const found = await models.orderRounds.agreementsWithCode(code);
     return found.length > 0 && found.every((agreement) => agreement.supplierId !== supplierId);
@@ -19,7 +19,7 @@ const isTaken = defineQuery({
 
 export const proposeTerms: MutationHandler = async ({ ask, send }, data) => {
   const { code, supplierId } = data as Proposed;
-  if (await ask(isTaken, { code, supplierId }))
+  if (await ask(isCodeTaken, { code, supplierId }))
     throw new MalformedCommand([roundRefusal('AGREEMENT_CODE_TAKEN', { code })]);
   return send(ProposeSupplyTerms, data);
 };

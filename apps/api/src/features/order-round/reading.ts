@@ -58,8 +58,8 @@ export function articlePage(articles: Articles, { search, section, ...page }: Ar
 }
 
 export function countSections(articles: Articles): { name: string; articleCount: number }[] {
-  const counts = articles.valueSeq().flatMap(({ section }) => (section === undefined ? [] : [section]));
+  const names = articles.valueSeq().flatMap(({ section }) => (section === undefined ? [] : [section]));
   const sections = new Map<string, number>();
-  for (const name of counts) sections.set(name, (sections.get(name) ?? 0) + 1);
+  for (const name of names) sections.set(name, (sections.get(name) ?? 0) + 1);
   return [...sections].map(([name, articleCount]) => ({ name, articleCount }));
 }

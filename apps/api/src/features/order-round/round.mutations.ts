@@ -13,14 +13,14 @@ import { hiddenRows, importFile, ImportPriceListFile } from './import-file';
 import { proposeTerms } from './propose-terms';
 import { SetBaskets, setEachBasket } from './set-baskets';
 
-const list = { returns: [changedEntity(priceListShape)], creates: ['priceListId', idOfStream] } as const;
+const listOptions = { returns: [changedEntity(priceListShape)], creates: ['priceListId', idOfStream] } as const;
 
 export const agreementReturns = [changedEntity(supplyAgreementShape)];
 export const returns = [changedEntity(orderRoundShape)];
 
 export const roundMutations = [
-  mutation(ImportPriceList, list),
-  mutation(ImportPriceListFile, { ...list, returns: [...list.returns, hiddenRows], handle: importFile }),
+  mutation(ImportPriceList, listOptions),
+  mutation(ImportPriceListFile, { ...listOptions, returns: [...listOptions.returns, hiddenRows], handle: importFile }),
   mutation(ProposeSupplyTerms, {
     returns: agreementReturns,
     creates: ['agreementId', idOfStream],
@@ -29,5 +29,6 @@ export const roundMutations = [
   mutation(OpenOrderRound, { returns, creates: ['roundId', idOfStream] }),
   mutation(SetBaskets, { returns, handle: setEachBasket }),
   mutation(RecordRoundInvoice, { returns, creates: ['invoiceId', newRoundInvoiceId] }),
+  // Clients name only the invoice. The server looks up the id in `follows`: that of its round.
   mutation(VoidRoundInvoice, { returns, part: { field: 'invoiceId', follows: ['roundId'] } }),
 ];

@@ -69,7 +69,7 @@ export class EvidenceFiles {
     return storeEvidence(this.files, association, bytes);
   }
 
-  /** The same for the text of a bank's list. @throws Fault RATE_LIMITED */
+  /** Stores the text of a bank's list as a paper. @throws Fault RATE_LIMITED */
   async keepList(holder: TokenHolder, association: AssociationId, text: string): Promise<Evidence> {
     const bytes = Buffer.from(text);
     this.budget.spend(holder, uploadCost(bytes));
@@ -91,8 +91,9 @@ export class EvidenceFiles {
     // `name` returns the plain text of any sealed value, not only of names.
     const uri = sealed && this.installation.models.name(sealed);
     if (uri !== `${paperScheme}${sha256}` && !(seesLists && uri === `${listScheme}${sha256}`)) return null;
+    // It expires at the end of the next full hour.
     const until = (Math.floor(this.now() / hour) + 2) * hour;
-    return `${evidencePath}/${this.signed(reader, sha256, `${until}`)}`;
+    return `${evidencePath}/${this.signAddress(reader, sha256, `${until}`)}`;
   }
 
   /** Undefined for an address that was never issued or has expired. */
@@ -100,13 +101,13 @@ export class EvidenceFiles {
     const [association, person, sha256, until] = address.split('.') as [AssociationId, PersonId?, string?, string?];
     if (person === undefined || sha256 === undefined || until === undefined) return undefined;
     const reader = { association, person };
-    const isGood = address === this.signed(reader, sha256, until) && this.now() < Number(until);
-    if (!isGood) return undefined;
+    const isValid = address === this.signAddress(reader, sha256, until) && this.now() < Number(until);
+    if (!isValid) return undefined;
     const bytes = await this.files.read(paperFileName(association, sha256));
     return bytes && { bytes, type: paperTypeOf(bytes) ?? listType, reader };
   }
 
-  private signed({ association, person }: Reader, sha256: string, until: string): string {
+  private signAddress({ association, person }: Reader, sha256: string, until: string): string {
     const about = [person, sha256, until];
     return [association, ...about, this.installation.keys.secrets.paperAddress(association, ...about)].join('.');
   }

@@ -4,7 +4,7 @@ import { EvidenceObject } from '../../core/graphql/types/evidence';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
 import { isFull } from '../../core/rights/inspect';
-import { isOfSomebodyElse } from './first-citation.queries';
+import { isPaperOfOthers } from './first-citation.queries';
 import { EvidenceFiles, type Claimed } from './evidence-files.service';
 import { isOnAccount, seesListOfPayments } from './payment-lists.queries';
 
@@ -42,8 +42,9 @@ export const evidencePath = defineField(EvidenceObject, 'path', {
       return papers.addressOf(reader, evidence, maySee);
     }
     const path = papers.addressOf(reader, evidence, seesLists);
+    // People who may see signed lists need no further check. Others get no signed list, and no paper of another person.
     if (path === null || seesLists) return path;
     if (await ask(isSignedByMany, { sha256 })) return null;
-    return (await ask(isOfSomebodyElse, { sha256, eventId: uri!.place.eventId })) ? null : path;
+    return (await ask(isPaperOfOthers, { sha256, eventId: uri!.place.eventId })) ? null : path;
   },
 });

@@ -1,4 +1,4 @@
-// A hash is enough to cite a paper. It must not be enough to read one.
+// Anybody who knows a paper's hash can cite it as evidence. That must not let them read another person's paper.
 import { associationStream, holdsRole, offices, type ActiveAssociation } from '@jointly/domain';
 import { systemActor } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
@@ -12,10 +12,11 @@ interface Citation {
 }
 
 /**
- * Whether a person without an office cited a paper that somebody else, acting for somebody else, had cited before. Then it
- * does not open there. A person who really has the same file loses nothing by that.
+ * Whether an event cites a paper that belongs to others, so that the paper must not open from this event. A paper
+ * belongs to the person who cited it first, and to the member for which that person acted. Officers and the system may
+ * cite any paper.
  */
-export const isOfSomebodyElse = defineQuery({
+export const isPaperOfOthers = defineQuery({
   waitsFor: [history],
   latest: true,
   async answer({ association }, { sha256, eventId }: Citation, models): Promise<boolean> {
@@ -23,11 +24,12 @@ export const isOfSomebodyElse = defineQuery({
       models.history.mentions('PAPER', [sha256], 0, 1),
       models.history.mentions('EVENT', [eventId]),
     ]);
+    // Without both events it is unknown whose paper it is, so it stays closed.
     if (!first || !citing) return true;
-    const by = ({ sequence }: typeof first) => eventAt(sequence, models).event.metadata;
-    const [owner, { actor, onBehalfOf }] = [by(first), by(citing)];
-    const isOwn = actor === owner.actor || (onBehalfOf !== undefined && onBehalfOf === owner.onBehalfOf);
-    if (isOwn || actor === systemActor) return false;
+    const metadataAt = ({ sequence }: typeof first) => eventAt(sequence, models).event.metadata;
+    const [original, { actor, onBehalfOf }] = [metadataAt(first), metadataAt(citing)];
+    const isSameCiter = actor === original.actor || (onBehalfOf !== undefined && onBehalfOf === original.onBehalfOf);
+    if (isSameCiter || actor === systemActor) return false;
     const { grants } = (await models.load<ActiveAssociation>(associationStream(association))).state;
     return !holdsRole(grants, actor, offices, models.clock.now(), 'ANYWHERE');
   },

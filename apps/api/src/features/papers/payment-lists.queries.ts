@@ -3,19 +3,20 @@ import { account, associationBook } from '@jointly/domain';
 import { parseStreamId, type SealPlace } from '@jointly/kernel';
 import { defineQuery } from '../../core/queries/query';
 import { isFull } from '../../core/rights/inspect';
-import { isOfSomebodyElse } from './first-citation.queries';
+import { isPaperOfOthers } from './first-citation.queries';
 
+/** Whether the event that cites a paper is in the stream of an account. */
 export const isOnAccount = ({ stream }: SealPlace): boolean => parseStreamId(stream).category === account.category;
 
 /** The officers of a consortium see the lists of its book, unless somebody else cited the same list first. */
 export const seesListOfPayments = defineQuery({
-  waitsFor: isOfSomebodyElse.waitsFor,
+  waitsFor: isPaperOfOthers.waitsFor,
   latest: true,
   async answer(viewer, { sha256, stream, eventId }: SealPlace & { readonly sha256: string }, models) {
     if (viewer.isCoordinatorOrTreasurer || (viewer.permit && isFull(viewer.permit.scope))) return true;
     // The id of an account begins with its book.
     const [book = associationBook] = parseStreamId(stream).id.split('-');
     if (!(await viewer.withRightsIn(book)).seesMembers) return false;
-    return !(await isOfSomebodyElse.answer(viewer, { sha256, eventId }, models));
+    return !(await isPaperOfOthers.answer(viewer, { sha256, eventId }, models));
   },
 });

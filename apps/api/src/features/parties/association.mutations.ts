@@ -42,7 +42,8 @@ const grantRole: MutationHandler = async (work, { person, ...data }) => {
   return work.send(GrantRole, { ...data, ...(enteredPersonId && { personId: enteredPersonId }) });
 };
 
-const mandate: Part = { field: 'mandateId', follows: ['enterpriseId'] };
+/** Clients name only the mandate. The server looks up the id in `follows`: that of its enterprise. */
+const mandatePart: Part = { field: 'mandateId', follows: ['enterpriseId'] };
 
 /** Mutations to found and run an association: people, clusters, enterprises and suppliers. */
 export const associationMutations = [
@@ -67,7 +68,7 @@ export const associationMutations = [
 
   mutation(AdmitMember, { returns: [theEnterprise] }),
   mutation(EndMembership, { returns: [theEnterprise] }),
-  mutation(EndMandate, { returns: [theEnterprise], part: mandate }),
+  mutation(EndMandate, { returns: [theEnterprise], part: mandatePart }),
   mutation(LocatePlot, { returns: [theEnterprise] }),
 
   mutation(RegisterSupplier, {

@@ -4,8 +4,8 @@ import type { JsonObject, JsonValue } from '@jointly/kernel';
 import { defineQuery, type Ask } from '../../core/queries/query';
 import { association } from './association.fields';
 
-/** Somebody else may have founded the association a moment ago. */
-const whereWeAre = defineQuery({ ...association, latest: true });
+/** Waits for the read model, since the association may have been founded a moment ago. */
+const latestAssociation = defineQuery({ ...association, latest: true });
 
 /**
  * Converts all telephone numbers and e-mail addresses in an input, at any depth. A number without a country code
@@ -14,7 +14,7 @@ const whereWeAre = defineQuery({ ...association, latest: true });
 export async function withContacts(data: JsonObject, ask: Ask): Promise<JsonObject> {
   if (!/"(phones?|email)":/.test(JSON.stringify(data))) return data;
   // The input for a new association says where it is.
-  const place = 'timeZone' in data ? (data as { timeZone: string; locale?: string }) : await ask(whereWeAre, {});
+  const place = 'timeZone' in data ? (data as { timeZone: string; locale?: string }) : await ask(latestAssociation, {});
   return normalizeContacts(data, findCountry(place)) as JsonObject;
 }
 

@@ -76,14 +76,14 @@ export const enterprises = defineField('Query', 'enterprises', {
   waitsFor: [directory],
   async answer(viewer, args, models): Promise<Connection<EnterpriseDocument>> {
     const { clusterId, membership, search, byName, orderBy, only } = args;
-    if (byName || orderBy || only) return sorted(viewer, args, models);
+    if (byName || orderBy || only) return sortedEnterprises(viewer, args, models);
     const filter = { ...(clusterId && { clusterId }), ...ifSet({ membership }) };
     const list = async (page: PageArgs) => connectionOf(await models.directory.enterprises(pageRequest(page), filter));
     return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
   },
 });
 
-async function sorted(viewer: Viewer, args: EnterprisesArgs, models: ReadModels) {
+async function sortedEnterprises(viewer: Viewer, args: EnterprisesArgs, models: ReadModels) {
   const { clusterId, membership, search, only } = args;
   const { entries } = await models.directory.enterprises(wholeList);
   const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
@@ -93,6 +93,7 @@ async function sorted(viewer: Viewer, args: EnterprisesArgs, models: ReadModels)
     (one) =>
       (!clusterId || one.clusterId === clusterId) &&
       (!membership || one.membership === membership) &&
+      // OWING and OVERDUE keep members whose figure is not zero. NOT_TAKEN_PART keeps the others.
       (!figures || Boolean(figures.get(one.id)) !== (only === 'NOT_TAKEN_PART')) &&
       [names.get(one.since)!, ...(delegates?.get(one.id) ?? [])].some((name) => matchesSearch(search, name)),
   );

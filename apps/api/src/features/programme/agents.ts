@@ -6,7 +6,10 @@ import { readLeafBody } from '@jointly/kernel';
 import type { AgentTerm, Tie } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 
-/** It counts what the person did while their role reached the joint action, and not for a member. */
+/**
+ * Whether the agent recorded something in a joint action that their role covered, during their term and not for a
+ * member.
+ */
 async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): Promise<boolean> {
   const sequences = await models.history.eventsAboutBoth(actionId, term.personId);
   const stream = sequences.length > 0 && titledStream({ association: models.association, data: { id: actionId } });
@@ -19,6 +22,7 @@ async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): 
   });
 }
 
+/** The ties from joint actions in which no development agent acted. */
 export async function withoutAgents(ties: readonly Tie[], models: ReadModels): Promise<Tie[]> {
   const { agents } = (await models.directory.association())!;
   const hadAgent = async (actionId: string) =>

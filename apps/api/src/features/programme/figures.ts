@@ -59,6 +59,7 @@ export async function figuresAt(
   const computed: Readonly<Record<ClusterIndicator, Decimal | number | null>> = {
     ...actedTogether(await readActedTogether(scope, indicators, asOf), currency),
     ...(await firmFiguresAt(cluster, models, asOf)),
+    // `TRAINED` counts member enterprises, and `PEOPLE_TRAINED` the guests, such as workers.
     TRAINED: trainedUntil(trainings, asOf),
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),
     // Members that hired a machine from each other.

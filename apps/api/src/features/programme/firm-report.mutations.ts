@@ -12,7 +12,7 @@ const returns = [changedEntity(clusterShape, ({ data }) => data['clusterId'] as 
 
 type OfYear = YearArgs & { readonly id: string };
 
-const hasEnough = defineQuery({
+const hasEnoughReports = defineQuery({
   waitsFor: [directory],
   latest: true,
   answer: async (_viewer, { id, year }: OfYear, models) =>
@@ -21,8 +21,9 @@ const hasEnough = defineQuery({
 
 /** Publishing ends the reporting for good, so it is refused while it would show nothing. */
 const publish: MutationHandler = async (work, data) => {
+  // The command is tried first, so that only people who may publish learn that there are too few reports.
   await work.rehearsed().send(PublishFirmTotals, data);
-  if (!(await work.ask(hasEnough, { id: data['clusterId'] as string, year: data['year'] as number })))
+  if (!(await work.ask(hasEnoughReports, { id: data['clusterId'] as string, year: data['year'] as number })))
     throw new MalformedCommand([programmeRefusal('TOO_FEW_REPORTS')]);
   return work.send(PublishFirmTotals, data);
 };

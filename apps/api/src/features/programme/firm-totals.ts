@@ -37,6 +37,7 @@ type FirmTotals = Static<typeof firmTotalsShape>;
 function sumUnlessFew(values: readonly (number | undefined)[]): number | null {
   const given = values.filter((value) => value !== undefined);
   const parts = given.filter((value) => value > 0);
+  // Firms that report zero hide nothing, so they count only if all report zero.
   const isShown = (parts.length === 0 ? given : parts).length >= smallestGroup;
   return isShown ? sum(parts) : null;
 }

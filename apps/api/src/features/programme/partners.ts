@@ -37,9 +37,9 @@ export async function findPartners(
     .map(({ supplierId }) => supplierId);
   const ids = new Set([...dealings.map(({ party }) => party), ...withDuty]);
   return (await directory.suppliersById([...ids])).map(({ id: supplierId, institution }) => {
-    const own = dealings.filter(({ party }) => party === supplierId);
-    const hasBought = own.some(({ actionId, isCharged }) => isCharged && actionId.startsWith('sale_'));
-    const role = institution || own.length === 0 ? 'INSTITUTION' : hasBought ? 'BUYER' : 'SUPPLIER';
-    return { supplierId, role, actionIds: own.map(({ actionId }) => actionId) };
+    const itsDealings = dealings.filter(({ party }) => party === supplierId);
+    const hasBought = itsDealings.some(({ actionId, isCharged }) => isCharged && actionId.startsWith('sale_'));
+    const role = institution || itsDealings.length === 0 ? 'INSTITUTION' : hasBought ? 'BUYER' : 'SUPPLIER';
+    return { supplierId, role, actionIds: itsDealings.map(({ actionId }) => actionId) };
   });
 }

@@ -33,8 +33,8 @@ export const readiness = defineField(clusterShape, 'readiness', {
     const members = new Set(found.flatMap(({ id, membership }) => (membership === 'MEMBER' ? id : [])));
     const isSeen = (id: EnterpriseId): boolean => members.has(id) && (viewer.seesTotals || own.includes(id));
     const visibleMembers = ready.filter(({ enterpriseId }) => isSeen(enterpriseId));
-    return [...groupBy(visibleMembers, ({ activity }) => activity)].map(([activity, those]) => {
-      const ids = those.map(({ enterpriseId }) => enterpriseId);
+    return [...groupBy(visibleMembers, ({ activity }) => activity)].map(([activity, entries]) => {
+      const ids = entries.map(({ enterpriseId }) => enterpriseId);
       return {
         activity,
         members: viewer.seesTotals ? ids.length : null,

@@ -33,8 +33,9 @@ export const results = defineField(clusterShape, 'results', {
       const total = actedTogether(after, currency);
       const saved = total.SAVED.minus(before ? actedTogether(before, currency).SAVED : 0);
       // Joint actions in which nothing happened in the period are left out.
-      const isSame = JSON.stringify(before?.participation.funnel) === JSON.stringify(after.participation.funnel);
-      if (after.participation.actions === 0 || (isSame && saved.isZero())) return [];
+      const isFunnelUnchanged =
+        JSON.stringify(before?.participation.funnel) === JSON.stringify(after.participation.funnel);
+      if (after.participation.actions === 0 || (isFunnelUnchanged && saved.isZero())) return [];
       return [{ actionId, members: total.TAKING_PART.toNumber(), saved: roundMoney(saved, currency) }];
     });
     return (await Promise.all(found)).flat();

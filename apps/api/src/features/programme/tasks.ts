@@ -33,13 +33,14 @@ interface Now {
 function lastPeriod({ startsAt, endsAt }: ClusterDocument['plans'][number], months: number, { at, timeZone }: Now) {
   const end = earliest(endsAt, at);
   const [first, last] = [localTime(startsAt, timeZone), localTime(end, timeZone)];
-  const after = (periods: number) => calendarLater(startsAt, { months: periods * months }, timeZone);
-  const most = Math.floor(((last.year - first.year) * 12 + last.month - first.month) / months);
-  const finished = after(most) > end ? most - 1 : most;
-  return finished > 0 ? { from: after(finished - 1), until: after(finished) } : undefined;
+  const endOfPeriod = (periods: number) => calendarLater(startsAt, { months: periods * months }, timeZone);
+  const periodsByMonths = Math.floor(((last.year - first.year) * 12 + last.month - first.month) / months);
+  // Counting whole months ignores the day, so the last of these periods may not be over yet.
+  const finished = endOfPeriod(periodsByMonths) > end ? periodsByMonths - 1 : periodsByMonths;
+  return finished > 0 ? { from: endOfPeriod(finished - 1), until: endOfPeriod(finished) } : undefined;
 }
 
-/** A figure that was counted after the last finished period began is its report. */
+/** The task to report figures by hand. A figure is due unless it was counted since the last finished period began. */
 function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: ClusterDocument, now: Now): ToDo[] {
   const plan = plans.at(-1);
   const due = (plan?.targets ?? []).flatMap(({ name, indicator, reporterId, every }) => {

@@ -15,16 +15,17 @@ export function buildGraph(members: ReadonlySet<string>, ties: readonly Tie[]): 
 export function countLinked(graph: UndirectedGraph, members: ReadonlySet<string>): number {
   const groups = connectedComponents(graph).map((group) => group.filter((one) => members.has(one)).length);
   const largest = Math.max(0, ...groups);
+  // A member alone is linked to nobody.
   return largest > 1 ? largest : 0;
 }
 
-/** The same if the member that took part in most joint actions had not been there. */
+/** How many members would be linked without the one that took part in most joint actions. */
 export function countLinkedWithoutFirst(graph: UndirectedGraph, members: ReadonlySet<string>): number {
-  const [first] = graph
+  const [mostActive] = graph
     .filterNodes((one) => members.has(one))
     .sort((one, other) => graph.degree(other) - graph.degree(one));
   const others = graph.copy();
-  if (first) others.dropNode(first);
+  if (mostActive) others.dropNode(mostActive);
   return countLinked(others, members);
 }
 

@@ -109,10 +109,10 @@ export async function membersOverTime(clusterId: string, moments: readonly Insta
   return moments.map((at) => {
     const members = new Set<string>(entries.filter((one) => wasMember(one, at)).map(({ id }) => id));
     const earlierTies = all.filter(({ recordedAt }) => recordedAt <= at);
-    const own = unaided.filter(
+    const unaidedSoFar = unaided.filter(
       ({ recordedAt, parties }) => recordedAt <= at && parties.some((one) => members.has(one)),
     );
-    const withoutAgent = new Set(own.map(({ actionId }) => actionId)).size;
+    const withoutAgent = new Set(unaidedSoFar.map(({ actionId }) => actionId)).size;
     return { members: members.size, linked: countLinked(buildGraph(members, earlierTies), members), withoutAgent };
   });
 }

@@ -93,8 +93,8 @@ async function attendanceCounter(viewer: Viewer, all: readonly TrainingDocument[
   const { seesMembers } = viewer;
   const isAgent = viewer.holds('CDA');
   const mandates = await models.directory.mandates();
-  const led = mandates.flatMap(({ given, enterpriseId }) => (given === 'ELECTED' ? [enterpriseId] : []));
-  const ledEnterprises = await models.directory.enterprisesById(uniq(led));
+  const ledIds = mandates.flatMap(({ given, enterpriseId }) => (given === 'ELECTED' ? [enterpriseId] : []));
+  const ledEnterprises = await models.directory.enterprisesById(uniq(ledIds));
   const consortia = new Set(ledEnterprises.flatMap(({ id, kind }) => (kind === 'CONSORTIUM' ? [id] : [])));
   const delegates = delegatesAt(models.clock.now(), mandates, consortia);
   const people = await models.directory.personsById(
@@ -110,19 +110,19 @@ async function attendanceCounter(viewer: Viewer, all: readonly TrainingDocument[
     const speakers = [...members].map((id) => delegates.get(id));
     const came = uniq([...speakers, ...guests]).flatMap((id) => known.get(id!) ?? []);
     const year = Number(held.at(-1)?.heldAt.slice(0, 4));
-    const ofSex = came.filter(({ sex }) => sex !== null);
-    const ofAge = came.filter(({ born }) => born > 0);
-    const count = (some: typeof came, isCounted: (one: (typeof came)[number]) => boolean) =>
-      (seesMembers && some.length > 0) || (isAgent && some.length >= smallestGroup)
-        ? some.filter(isCounted).length
+    const withKnownSex = came.filter(({ sex }) => sex !== null);
+    const withKnownAge = came.filter(({ born }) => born > 0);
+    const countIfVisible = (group: typeof came, isCounted: (one: (typeof came)[number]) => boolean) =>
+      (seesMembers && group.length > 0) || (isAgent && group.length >= smallestGroup)
+        ? group.filter(isCounted).length
         : null;
     return {
       members: members.size,
       guests: guests.size,
       sexUnknown: [...speakers, ...guests].filter((id) => !known.get(id!)?.sex).length,
-      women: count(ofSex, ({ sex }) => sex === 'FEMALE'),
-      men: count(ofSex, ({ sex }) => sex === 'MALE'),
-      under35: count(ofAge, ({ born }) => year - born < 35),
+      women: countIfVisible(withKnownSex, ({ sex }) => sex === 'FEMALE'),
+      men: countIfVisible(withKnownSex, ({ sex }) => sex === 'MALE'),
+      under35: countIfVisible(withKnownAge, ({ born }) => year - born < 35),
     };
   };
 }

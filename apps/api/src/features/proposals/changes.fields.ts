@@ -34,14 +34,14 @@ const changesShown = defineQuery({
     const viewer = await withRightsFor(proposal, asking);
     if (!(await seesChanges(viewer, proposal, models))) return null;
     const event = registry.upcast(eventAt(proposal.since, models).event);
-    const present = proposal.status === 'OPEN' && {
+    const whileOpen = proposal.status === 'OPEN' && {
       state: (await models.load(event.stream)).state,
       now: models.clock.now(),
     };
-    const added = present ? [await proposedPrices(event, models), await auditorInterests(event, models)] : [];
-    const listed = listProposalChanges(event, present || undefined);
+    const added = whileOpen ? [await proposedPrices(event, models), await auditorInterests(event, models)] : [];
+    const listed = listProposalChanges(event, whileOpen || undefined);
     const named = proposal.roundId ? await withArticleNames(listed, proposal.roundId, models) : listed;
-    const figures = present ? await closingFigures(event, models) : [];
+    const figures = whileOpen ? await closingFigures(event, models) : [];
     const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer, models);
     return showChanges(visible, await formatterFor(visible, event, viewer, models));
   },
@@ -95,16 +95,16 @@ async function findNamedEntries(changes: readonly FieldChange[], viewer: Viewer,
 /** Makes the function that gives a value its text. It leaves out contacts that somebody does not have. */
 async function formatterFor(changes: readonly FieldChange[], event: RecordedEvent, viewer: Viewer, models: ReadModels) {
   const entries = await findNamedEntries(changes, viewer, models);
-  const open = (text: Entry['name']) => (typeof text === 'string' ? text : models.name(text ?? null));
+  const plainText = (text: Entry['name']) => (typeof text === 'string' ? text : models.name(text ?? null));
   return ({ type, value }: TypedValue): object | undefined => {
-    if (isSealed(value)) return { text: open(sealedAt(value, event)) };
+    if (isSealed(value)) return { text: plainText(sealedAt(value, event)) };
     if (value instanceof EntryDetail) {
-      const text = open(entries.get(value.id)?.[value.detail]);
+      const text = plainText(entries.get(value.id)?.[value.detail]);
       return text === null ? undefined : { text };
     }
     const entry = entries.get(value as string);
     return type === 'REFERENCE'
-      ? { subjectId: value, text: open(entry?.name ?? entry?.title) }
+      ? { subjectId: value, text: plainText(entry?.name ?? entry?.title) }
       : { text: String(value) };
   };
 }

@@ -61,13 +61,13 @@ export const waitingForViewer = defineField('Query', 'proposals', {
  * A list of members leaves thousands of these. Only people with a role, or the enterprise's delegates, decide on them.
  * `WORD` is what a signed paper says.
  */
-const fromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
+const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
 
 /** Without the proposals on which the viewer can't decide, as far as that is known without checking their rules. */
 async function withoutImpossible(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   if (viewer.hasOffice) return proposals;
   const own = await viewer.ownEnterprises(models.directory);
-  return proposals.filter(({ kind, enterpriseId }) => !fromLists.includes(kind) || own.includes(enterpriseId!));
+  return proposals.filter(({ kind, enterpriseId }) => !kindsFromLists.includes(kind) || own.includes(enterpriseId!));
 }
 
 /**

@@ -35,6 +35,9 @@ export async function maySee(viewer: Viewer, proposal: ProposalDocument, models:
   );
 }
 
+/**
+ * Prepares proposals for a viewer: hides others' details, and adds the viewer's involvement to the input for deciding.
+ */
 export async function withOwnInvolvement(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   const found = await withoutOthersDetails(proposals, viewer, models);
   return mapAsync(found, (one) => addInvolvement(viewer, one, models));

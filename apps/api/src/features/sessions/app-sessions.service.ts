@@ -70,42 +70,47 @@ export class AppSessions {
     if ('code' in session) return session;
     if (await this.sessions.hasEnded(session)) return refusal('CODE_USED');
     const listed = await this.sessions.noteUse(session, device);
+    // A repeated request gets the tokens again only until the first refresh token was used.
     return listed.rotation ? refusal('CODE_USED') : this.issueTokens(listed, 1);
   }
 
   /** @throws Fault RATE_LIMITED */
   async refresh(token: string): Promise<Tokens | NoTokens> {
-    const named = this.readRefreshToken(token);
-    if (!named) return refreshRefusals.UNKNOWN;
-    this.pay(named);
-    const session = (await this.sessions.of(named)).find(({ id }) => id === named.id);
+    const claims = this.readRefreshToken(token);
+    if (!claims) return refreshRefusals.UNKNOWN;
+    this.chargeBudget(claims);
+    const session = (await this.sessions.of(claims)).find(({ id }) => id === claims.id);
     // A log that was restored may lack the sign-in.
-    const isKnown = session && (await this.viewers.personOf(holderOfSession(accessTo(session)), session.association));
+    const isKnown =
+      session && (await this.viewers.personOf(holderOfSession(accessGrant(session)), session.association));
     if (!isKnown) return refreshRefusals.ENDED;
-    const outcome = await this.sessions.rotate(session, named.rotation);
-    return outcome === 'ROTATED' ? this.issueTokens(session, named.rotation + 1) : refreshRefusals[outcome];
+    const outcome = await this.sessions.rotate(session, claims.rotation);
+    return outcome === 'ROTATED' ? this.issueTokens(session, claims.rotation + 1) : refreshRefusals[outcome];
   }
 
   /** Ends the session of a refresh token, or of an access token that has not expired. Any other text has no effect. */
   async revoke(token: string): Promise<void> {
-    const named = this.readRefreshToken(token) ?? this.readAccessToken(token);
-    if (!named) return;
-    this.pay(named);
-    await this.sessions.end(named);
+    const claims = this.readRefreshToken(token) ?? this.readAccessToken(token);
+    if (!claims) return;
+    this.chargeBudget(claims);
+    await this.sessions.end(claims);
   }
 
-  /** Each session has a budget for this alone, so that neither its own queries nor others' wrong codes sign it out. */
-  private pay({ id }: Pick<Session, 'id'>): void {
+  /**
+   * Refreshes have a work budget of their own for each session. So neither the session's queries nor other people's
+   * wrong codes can use it up and sign the person out.
+   */
+  private chargeBudget({ id }: Pick<Session, 'id'>): void {
     this.budget.spend({ issuer: codeIssuer, subject: id }, costOfRefresh);
   }
 
   private issueTokens(session: Session, rotation: number): Tokens {
-    const named = [refreshTokenPrefix, session.association, session.person, session.id, rotation].join('.');
+    const unsigned = [refreshTokenPrefix, session.association, session.person, session.id, rotation].join('.');
     return {
-      access_token: accessTokenPrefix + this.accessTokens.encode(accessTo(session)),
+      access_token: accessTokenPrefix + this.accessTokens.encode(accessGrant(session)),
       token_type: 'Bearer',
       expires_in: accessSeconds,
-      refresh_token: this.withProof(named),
+      refresh_token: this.withProof(unsigned),
       association: session.association,
     };
   }
@@ -129,7 +134,7 @@ export class AppSessions {
 }
 
 /** Like all bearer tokens, an access token expires by the real time, even if the log's clock is set by hand. */
-const accessTo = ({ id, association, person, subject, since }: Session): SessionGrant => ({
+const accessGrant = ({ id, association, person, subject, since }: Session): SessionGrant => ({
   id,
   association,
   person,

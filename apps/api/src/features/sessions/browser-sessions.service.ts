@@ -18,7 +18,10 @@ const renewedAfter = days(1);
 @Injectable()
 export class BrowserSessions {
   private readonly cookies;
-  /** When this server last renewed a session. A program that keeps its old cookie would have it written at every page. */
+  /**
+   * When this server last renewed each session. Without it, a client that keeps sending its old cookie would cause a
+   * write to the shared files with every page.
+   */
   private readonly renewedAt = new LRUCache<string, Instant>({ max: 10_000 });
 
   constructor(
@@ -54,8 +57,8 @@ export class BrowserSessions {
   renewed(grant: SessionGrant, userAgent?: string): string | undefined {
     const now = this.installation.time.now();
     if (idleUntil(now) <= later(grant.expiresAt, renewedAfter)) return undefined;
-    const last = this.renewedAt.get(grant.id);
-    if (!last || now > later(last, renewedAfter)) {
+    const lastRenewal = this.renewedAt.get(grant.id);
+    if (!lastRenewal || now > later(lastRenewal, renewedAfter)) {
       this.renewedAt.set(grant.id, now);
       void this.noteUse(grant, userAgent);
     }

@@ -28,7 +28,7 @@ export type Session = Omit<SessionGrant, 'expiresAt'>;
 export const deriveSessionId = (subject: string, text: string): string =>
   `session_${createHash('sha256').update(`${subject} ${text}`).digest('hex').slice(0, 32)}`;
 
-/** The one way in for pages and apps: both have their codes checked here, under the same limits. */
+/** Checks the sign-in codes of both pages and apps, under the same limits. */
 @Injectable()
 export class Codes {
   constructor(

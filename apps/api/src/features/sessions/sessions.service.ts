@@ -14,7 +14,7 @@ export const idleUntil = (usedAt: Instant): Instant => later(usedAt, days(180));
 /** The most sessions of one person. A further one ends the one that was not used for the longest time. */
 const mostSessions = 100;
 
-type Named = Owner & Pick<Session, 'id'>;
+type SessionKey = Owner & Pick<Session, 'id'>;
 
 /** The sessions of pages and apps. Shared files say which ones there are, and the log says which ones were ended. */
 @Injectable()
@@ -24,10 +24,10 @@ export class Sessions {
     private readonly files: SessionFiles,
   ) {}
 
-  /** The sessions that last, beginning with the one that was used last. */
+  /** The active sessions of a person, the one used last first. */
   async of(owner: Owner): Promise<ListedSession[]> {
-    const [listed, lasts] = await Promise.all([this.files.read(owner), this.loadLastingCheck(owner)]);
-    return listed.filter(lasts);
+    const [listed, isActive] = await Promise.all([this.files.read(owner), this.loadIsActive(owner)]);
+    return listed.filter(isActive);
   }
 
   async hasEnded(session: Session): Promise<boolean> {
@@ -35,7 +35,7 @@ export class Sessions {
   }
 
   /** Whether the person has this session, or had it until they ended it. */
-  async isKnown({ id, ...owner }: Named): Promise<boolean> {
+  async isKnown({ id, ...owner }: SessionKey): Promise<boolean> {
     const { endedSessions = [] } = await this.loadPerson(owner);
     return endedSessions.includes(id) || (await this.of(owner)).some((one) => one.id === id);
   }
@@ -43,16 +43,16 @@ export class Sessions {
   /** Records that a session is in use now, and lists it if it is new. */
   async noteUse(session: Session, device: Device): Promise<ListedSession> {
     const { id, association, person, subject, since } = session;
-    const lasts = await this.loadLastingCheck(session);
+    const isActive = await this.loadIsActive(session);
     const usedAt = this.installation.time.now();
-    const inUse = (listed: readonly ListedSession[]): ListedSession => ({
+    const markUsed = (listed: readonly ListedSession[]): ListedSession => ({
       ...(listed.find((one) => one.id === id) ?? { id, association, person, subject, since, ...device }),
       usedAt,
     });
-    const others = (listed: readonly ListedSession[]) => listed.filter((one) => one.id !== id && lasts(one));
-    const before = await this.files.change(session, (listed) => [inUse(listed), ...others(listed)]);
+    const others = (listed: readonly ListedSession[]) => listed.filter((one) => one.id !== id && isActive(one));
+    const before = await this.files.change(session, (listed) => [markUsed(listed), ...others(listed)]);
     for (const oldest of others(before).slice(mostSessions - 1)) await this.end(oldest);
-    return inUse(before);
+    return markUsed(before);
   }
 
   /**
@@ -62,15 +62,18 @@ export class Sessions {
    */
   async rotate(session: Session, rotation: number): Promise<'ROTATED' | 'COPIED' | 'ENDED'> {
     const usedAt = this.installation.time.now();
-    const isIt = ({ id }: Session): boolean => id === session.id;
-    const isAhead = (one: ListedSession): boolean => (one.rotation ?? 0) > rotation;
+    const isThisSession = ({ id }: Session): boolean => id === session.id;
+    const usedNewerToken = (one: ListedSession): boolean => (one.rotation ?? 0) > rotation;
     const before = await this.files.change(session, (listed) => [
-      ...listed.filter((one) => isIt(one) && !isAhead(one)).map((one) => ({ ...one, rotation, usedAt })),
-      ...listed.filter((one) => !isIt(one)),
+      // The session moves to the front of the list. If its token was copied, it is dropped instead.
+      ...listed
+        .filter((one) => isThisSession(one) && !usedNewerToken(one))
+        .map((one) => ({ ...one, rotation, usedAt })),
+      ...listed.filter((one) => !isThisSession(one)),
     ]);
-    const found = before.find(isIt);
+    const found = before.find(isThisSession);
     if (!found) return 'ENDED';
-    if (!isAhead(found)) return 'ROTATED';
+    if (!usedNewerToken(found)) return 'ROTATED';
     const { association, person: personId, id: sessionId } = session;
     const request = { association, actor: systemActor, idempotencyKey: randomUUID(), data: { personId, sessionId } };
     await this.installation.executor.execute({ type: EndCopiedSession.type, ...request });
@@ -78,7 +81,7 @@ export class Sessions {
   }
 
   /** Ends a session for the person who has it. */
-  async end(session: Named): Promise<void> {
+  async end(session: SessionKey): Promise<void> {
     const { association, person: actor, id: sessionId } = session;
     const request = { association, actor, idempotencyKey: randomUUID(), data: { sessionId } };
     await this.installation.executor.execute({ type: EndSession.type, ...request });
@@ -86,11 +89,12 @@ export class Sessions {
   }
 
   /** Removes a session that has ended. Its refresh token then stays invalid even if an older log is restored. */
-  async unlist({ id, ...owner }: Named): Promise<void> {
+  async unlist({ id, ...owner }: SessionKey): Promise<void> {
     await this.files.change(owner, (listed) => listed.filter((one) => one.id !== id));
   }
 
-  private async loadLastingCheck(owner: Owner): Promise<(session: ListedSession) => boolean> {
+  /** Returns the test whether a session of this person has neither expired nor been ended. */
+  private async loadIsActive(owner: Owner): Promise<(session: ListedSession) => boolean> {
     const [person, now] = [await this.loadPerson(owner), this.installation.time.now()];
     return (session) => now < idleUntil(session.usedAt) && !hasSessionEnded(person, session);
   }

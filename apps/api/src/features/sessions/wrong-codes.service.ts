@@ -13,7 +13,7 @@ const maxTries = 10;
 @Injectable()
 export class WrongCodes {
   /** The tries on this server. They count at once, even while their bytes are not written yet. */
-  private readonly here = new Map<string, number>();
+  private readonly localTries = new Map<string, number>();
   private readonly files: SharedFiles;
 
   constructor(@Inject(INSTALLATION) private readonly installation: Installation) {
@@ -21,7 +21,7 @@ export class WrongCodes {
   }
 
   async add(half: string): Promise<void> {
-    this.here.set(half, (this.here.get(half) ?? 0) + 1);
+    this.localTries.set(half, (this.localTries.get(half) ?? 0) + 1);
     await this.files.change(this.fileName(half), (before = Buffer.alloc(0)) =>
       Buffer.concat([before, Buffer.from('.')]),
     );
@@ -29,7 +29,7 @@ export class WrongCodes {
 
   /** Whether a code with this half was guessed too often to be accepted. */
   async isSpent(half: string): Promise<boolean> {
-    if ((this.here.get(half) ?? 0) >= maxTries) return true;
+    if ((this.localTries.get(half) ?? 0) >= maxTries) return true;
     return ((await this.files.read(this.fileName(half)))?.length ?? 0) >= maxTries;
   }
 

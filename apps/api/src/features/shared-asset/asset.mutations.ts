@@ -53,37 +53,43 @@ const asset = changedEntity(assetShape);
 /** The booking that the mutation created or that its input names. */
 const booking = changedEntity(bookingShape, ({ created, data }) => created ?? (data.bookingId as string | undefined));
 
-const displaced: PayloadField = {
+const displacedField: PayloadField = {
   field: 'displaced',
   type: bookingShape,
-  many: 'The bookings that this mutation displaced, each with free slots, as far as the viewer may see them.',
+  listDescription:
+    'The bookings that this mutation displaced, each with free slots, as far as the viewer may see them.',
   read: ({ id, command }, ask) => ask(displacedBookings, { id, command }),
 };
 
-/** Read from the same state by which the time was refused, since a read model may be older. */
-const slots: PayloadField = {
+/**
+ * The free slots that a refused request offers. They come from the state that refused it: a read model may be older.
+ */
+const freeSlotsField: PayloadField = {
   field: 'nextFreeSlots',
   type: slotSchema,
-  many: 'If the slot is taken: the next three free slots of the same length. Empty otherwise.',
+  listDescription: 'If the slot is taken: the next three free slots of the same length. Empty otherwise.',
   read: ({ refusal, state, data }) => {
     const { start, end } = data as Slot;
     return refusal?.code.startsWith('SLOT_') ? nextFreeSlots(state as SharedAssetState, start, end) : [];
   },
 };
 
+/** What clients can ask for in the payload of most mutations here. */
 export const returns = [asset];
+// A `Part` is something within an asset. Clients send only its id (`field`), and the server looks up the ids in
+// `follows` and adds them to the command. If the part has an `entity`, the sender must be allowed to see it.
 const bookingPart: Part = { field: 'bookingId', follows: ['assetId', 'enterpriseId'], entity: bookingShape };
 const bookingOptions = { returns: [asset, booking], part: bookingPart };
 const requestOptions = {
-  returns: [asset, booking, slots],
+  returns: [asset, booking, freeSlotsField],
   // `creates` also passes the stream. `newBookingId` must not get it: its second parameter is the number in a series.
   creates: ['bookingId', (command: CommandId) => newBookingId(command)],
 } as const;
 
-const reading: Part = { field: 'readingId', follows: ['assetId'], entity: readingShape };
-const cost: Part = { field: 'costId', follows: ['assetId'] };
-const maintenance: Part = { field: 'maintenanceId', follows: ['assetId'] };
-const run: Part = { field: 'runId', follows: ['assetId'] };
+const readingPart: Part = { field: 'readingId', follows: ['assetId'], entity: readingShape };
+const costPart: Part = { field: 'costId', follows: ['assetId'] };
+const maintenancePart: Part = { field: 'maintenanceId', follows: ['assetId'] };
+const runPart: Part = { field: 'runId', follows: ['assetId'] };
 
 export const assetMutations = [
   mutationInCluster(RegisterAsset, { returns, creates: ['assetId', idOfStream] }),
@@ -91,7 +97,7 @@ export const assetMutations = [
   mutation(DeclareHireBaseline, { returns, creates: ['baselineId', newBaselineId] }),
 
   mutation(RecordAssetCost, { returns, creates: ['costId', newCostId] }),
-  mutation(VoidAssetCost, { returns, part: cost }),
+  mutation(VoidAssetCost, { returns, part: costPart }),
 
   mutation(RequestBooking, requestOptions),
   mutation(ConfirmBooking, bookingOptions),
@@ -106,17 +112,17 @@ export const assetMutations = [
   mutation(ExcuseBooking, bookingOptions),
   mutation(BillBooking, bookingOptions),
   mutation(RecordMeterReading, { returns, creates: ['readingId', newReadingId] }),
-  mutation(CorrectMeterReading, { returns, part: reading }),
+  mutation(CorrectMeterReading, { returns, part: readingPart }),
   mutation(ReportDamage, { returns, creates: ['damageId', newDamageId] }),
 
-  mutation(ReportDowntime, { returns: [asset, displaced] }),
-  mutation(ScheduleMaintenance, { returns: [asset, displaced], creates: ['maintenanceId', newMaintenanceId] }),
-  mutation(CancelMaintenance, { returns, part: maintenance }),
+  mutation(ReportDowntime, { returns: [asset, displacedField] }),
+  mutation(ScheduleMaintenance, { returns: [asset, displacedField], creates: ['maintenanceId', newMaintenanceId] }),
+  mutation(CancelMaintenance, { returns, part: maintenancePart }),
 
   mutation(ScheduleRun, { returns, creates: ['runId', newRunId] }),
-  mutation(JoinRun, { returns, part: run }),
-  mutation(LeaveRun, { returns, part: run }),
-  mutation(CancelRun, { returns, part: run }),
-  mutation(CompleteRun, { returns, part: run }),
-  mutation(CorrectRunCost, { returns, part: run }),
+  mutation(JoinRun, { returns, part: runPart }),
+  mutation(LeaveRun, { returns, part: runPart }),
+  mutation(CancelRun, { returns, part: runPart }),
+  mutation(CompleteRun, { returns, part: runPart }),
+  mutation(CorrectRunCost, { returns, part: runPart }),
 ];

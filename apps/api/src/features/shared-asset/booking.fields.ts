@@ -58,8 +58,8 @@ export const assetBookings = defineField(assetShape, 'bookings', {
   waitsFor,
   async answer(viewer, { id, ...args }, models): Promise<Connection<BookingDocument>> {
     const { all, own } = await assetVisibility(viewer, id, models);
-    const whose = all ? [{ asset: id }] : own.map((enterprise) => ({ asset: id, enterprise }));
-    return bookingPage(args, whose, models);
+    const filters = all ? [{ asset: id }] : own.map((enterprise) => ({ asset: id, enterprise }));
+    return bookingPage(args, filters, models);
   },
 });
 
@@ -71,8 +71,8 @@ export const myBookings = defineField('Query', 'myBookings', {
   waitsFor,
   async answer(viewer, args, models): Promise<Connection<BookingDocument>> {
     const own = await viewer.ownEnterprises(models.directory);
-    const whose = own.map((enterprise) => ({ enterprise }));
-    return bookingPage(args, whose, models);
+    const filters = own.map((enterprise) => ({ enterprise }));
+    return bookingPage(args, filters, models);
   },
 });
 
@@ -111,24 +111,24 @@ export const displacedBookings = defineQuery({
   },
 });
 
-interface Whose {
+interface BookingFilter {
   readonly asset?: string;
   readonly enterprise?: EnterpriseId;
 }
 
-const ever = { from: '0000-01-01T00:00:00.000Z' as Instant, until: '9999-12-31T23:59:59.999Z' as Instant };
+const allTime = { from: '0000-01-01T00:00:00.000Z' as Instant, until: '9999-12-31T23:59:59.999Z' as Instant };
 
 /** Merges the pages of several enterprises. Each begins after the same booking, in the same order. */
 async function bookingPage(
   { start, end, statuses, ...paged }: BookingsArgs,
-  whose: readonly Whose[],
+  filters: readonly BookingFilter[],
   models: ReadModels,
 ): Promise<Connection<BookingDocument>> {
   const only = {
-    period: { from: start ?? ever.from, until: end ?? ever.until },
+    period: { from: start ?? allTime.from, until: end ?? allTime.until },
     ...(statuses?.length && { statuses }),
   };
-  const pages = await mapAsync(whose, (who) => models.bookings.bookings(pageRequest(paged), { ...who, ...only }));
+  const pages = await mapAsync(filters, (who) => models.bookings.bookings(pageRequest(paged), { ...who, ...only }));
   return connectionOf(mergePages(pages, paged, byTime));
 }
 

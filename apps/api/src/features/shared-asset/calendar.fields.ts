@@ -123,13 +123,19 @@ async function toCalendarDays(
     models.sharedAssets.freeSpans(asset.id, { ...period, now: models.clock.now() }),
   ]);
   return days.map(({ date, ...span }) => {
-    const isThen = (slot: Slot): boolean => overlap(slot, span);
-    const partOf = ({ start, end }: Slot): Slot => ({
+    const isOnDay = (slot: Slot): boolean => overlap(slot, span);
+    const clipToDay = ({ start, end }: Slot): Slot => ({
       start: latest(start, span.start),
       end: earliest(end, span.end),
     });
     const openingTimes = [...openings(asset, span)];
-    return { date, span, open: openingTimes, free: free.filter(isThen).map(partOf), entries: entries.filter(isThen) };
+    return {
+      date,
+      span,
+      open: openingTimes,
+      free: free.filter(isOnDay).map(clipToDay),
+      entries: entries.filter(isOnDay),
+    };
   });
 }
 

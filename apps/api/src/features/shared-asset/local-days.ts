@@ -13,8 +13,8 @@ export interface LocalDay {
 
 /** Undefined if the date does not exist or is outside the years of the calendar. */
 export function localDay(date: string, timeZone: string): LocalDay | undefined {
-  const read = parseDate(date);
-  return read && toLocalDay(read, timeZone);
+  const parsed = parseDate(date);
+  return parsed && toLocalDay(parsed, timeZone);
 }
 
 interface LocalWeek {
@@ -26,9 +26,9 @@ interface LocalWeek {
 
 /** The week of ISO 8601 that contains the date; undefined if the date does not exist. */
 export function localWeek(date: string, timeZone: string): LocalWeek | undefined {
-  const read = parseDate(date);
-  if (!read) return undefined;
-  const monday = read.subtract({ days: read.dayOfWeek - 1 });
+  const parsed = parseDate(date);
+  if (!parsed) return undefined;
+  const monday = parsed.subtract({ days: parsed.dayOfWeek - 1 });
   return {
     week: weekText(monday),
     days: [0, 1, 2, 3, 4, 5, 6].map((days) => toLocalDay(monday.add({ days }), timeZone)),

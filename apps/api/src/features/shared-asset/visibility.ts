@@ -23,10 +23,10 @@ export const managesAsset = async (
   asset: Pick<AssetDocument, 'id' | 'custodianIds'>,
 ): Promise<boolean> => asset.custodianIds.includes(viewer.person) || (await viewer.withRightsIn(asset.id)).seesMembers;
 
-type Seen = Pick<AssetDocument, 'id' | 'custodianIds' | 'owner' | 'shareCapital' | 'disclosure'>;
+type AssetFields = Pick<AssetDocument, 'id' | 'custodianIds' | 'owner' | 'shareCapital' | 'disclosure'>;
 type Models = Pick<ReadModels, 'directory' | 'sharedAssets'>;
 
-export async function findVisibility(viewer: Viewer, asset: Seen, models: Models): Promise<AssetVisibility> {
+export async function findVisibility(viewer: Viewer, asset: AssetFields, models: Models): Promise<AssetVisibility> {
   const all = await managesAsset(viewer, asset);
   const isOpenToMembers = asset.disclosure === 'OPEN';
   const own = await viewer.ownEnterprises(models.directory);
@@ -37,14 +37,14 @@ export async function findVisibility(viewer: Viewer, asset: Seen, models: Models
   return {
     all,
     names: all || isOpenToMembers,
-    totals: totals || (await ownsSome(own, asset, models)),
+    totals: totals || (await ownsAssetOrShare(own, asset, models)),
     own,
   };
 }
 
-async function ownsSome(
+async function ownsAssetOrShare(
   own: readonly EnterpriseId[],
-  { id, owner, shareCapital }: Seen,
+  { id, owner, shareCapital }: AssetFields,
   { sharedAssets }: Models,
 ): Promise<boolean> {
   if (owner.enterpriseId !== undefined && own.includes(owner.enterpriseId)) return true;

@@ -103,6 +103,7 @@ async function shownTo(viewer: Viewer, report: Report, models: ReadModels) {
     reportedById: reportedBy,
     confirmedById: confirmed?.by ?? null,
     codeStartsAt: confirmed ? codePeriodAfter(confirmed.at).start : null,
+    // The reporter gets the first half, the person who confirmed it the second, and everybody else none.
     half: halves[[reportedBy, confirmed?.by].indexOf(viewer.person)] ?? null,
     mayConfirm: await may('confirm'),
     mayCancel: await may('cancel'),

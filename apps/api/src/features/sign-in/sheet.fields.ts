@@ -105,13 +105,13 @@ export const expiredSignInCodes = defineField('Query', 'expiredSignInCodes', {
     const expired = state.sheets.filter(isExpired);
     if (expired.length === 0) return null;
     const usedCodes = await models.directory.usedCodes(state.sheets);
-    const done = new Set(usedCodes.map(({ personId }) => personId));
+    const needNoCode = new Set(usedCodes.map(({ personId }) => personId));
     for (const { personIds } of state.sheets.filter((sheet) => !isExpired(sheet)))
-      for (const id of personIds) done.add(id);
+      for (const id of personIds) needNoCode.add(id);
     const mandates = await models.directory.mandates();
     const delegates = new Set(mandates.flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : [one.personId])));
     const personIds = uniq(expired.flatMap((sheet) => sheet.personIds)).filter(
-      (id) => delegates.has(id) && !done.has(id),
+      (id) => delegates.has(id) && !needNoCode.has(id),
     );
     const expiredAt = expired
       .map(({ handedOut }) => handedOut!.expiresAt)

@@ -9,12 +9,12 @@ import { sheetShape, signInSheets } from './sheet.fields';
 const sheets: PayloadField = {
   field: 'signInSheets',
   type: sheetShape,
-  many: 'Those that the viewer prepared or hands out.',
+  listDescription: 'Those that the viewer prepared or hands out.',
   read: (_written, ask) => ask(signInSheets, {}),
 };
 const returns = [sheets];
 
-/** One session begins no other, so that ending it takes all access from whoever had it. */
+/** Refuses people who signed in with a code. They could begin a second session, and keep access when the first ends. */
 const givingOwnCode: MutationHandler = async ({ send, holder }, data) => {
   if (!holder.session) return send(GiveOwnSignInCode, data);
   throw new MalformedCommand([refusal('NOT_PERMITTED', { who: 'somebody with a token of their own' })]);

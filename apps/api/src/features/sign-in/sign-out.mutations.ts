@@ -18,11 +18,14 @@ import { inputToDecide, lostPhones, lostPhoneShape } from './lost-phone.fields';
 const reports: PayloadField = {
   field: 'lostPhones',
   type: lostPhoneShape,
-  many: 'All reports that the viewer sees now.',
+  listDescription: 'All reports that the viewer sees now.',
   read: (_written, ask) => ask(lostPhones, {}),
 };
 
-/** A token says when it was issued by the real time. So a log whose clock is set by hand needs that time too. */
+/**
+ * Gives the function that ends a person's tokens. Tokens are dated by the real time, so a log whose clock is set by
+ * hand must also record the real time of a sign-out. With the wall clock, the function does nothing.
+ */
 const tokenEnder = defineQuery({
   waitsFor: [],
   isAboutViewer: () => true,
@@ -35,7 +38,8 @@ const tokenEnder = defineQuery({
     }),
 });
 
-const signingOut =
+/** Runs `handle`, and then ends the person's tokens by the real time if the log needs that. */
+const thenEndTokens =
   (handle: MutationHandler): MutationHandler =>
   async (work, data) => {
     const outcome = await handle(work, data);
@@ -62,17 +66,17 @@ const returns = [reports];
 export const signOutMutations = [
   mutation(SignOutEverywhere, {
     returns: [changedEntity(personShape)],
-    handle: signingOut(sending(SignOutEverywhere)),
+    handle: thenEndTokens(sending(SignOutEverywhere)),
   }),
   mutation(ReportLostPhone, {
     returns,
     creates: ['reportId', newReportId],
-    handle: signingOut(sending(ReportLostPhone)),
+    handle: thenEndTokens(sending(ReportLostPhone)),
   }),
   mutation(ConfirmLostPhone, {
     returns,
     omit: ['memberId'],
-    handle: signingOut(deciding('confirm', ConfirmLostPhone)),
+    handle: thenEndTokens(deciding('confirm', ConfirmLostPhone)),
   }),
   mutation(CancelLostPhone, { returns, omit: ['memberId'], handle: deciding('cancel', CancelLostPhone) }),
 ];

@@ -19,7 +19,7 @@ import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { userError, type UserError } from '../../core/graphql/types/mutation-payload';
 import { Fault } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
-import { restoredDuring } from './restored';
+import { restoredWhileSealed } from './restored';
 import { resultFor } from './result';
 
 /** The link that a supplier's browser sent. */
@@ -41,7 +41,7 @@ interface Invited {
 /** A supplier's form has the fields of this mutation, by which officers enter an offer. */
 export const bidMutation = 'recordOffer';
 
-const isId = /^[\w-]{1,80}$/;
+const idPattern = /^[\w-]{1,80}$/;
 
 /** Receives the sealed bids of suppliers, who have no account and use a link. It never shows a bid. */
 @Injectable()
@@ -57,7 +57,7 @@ export class Bidding {
     if (!found) return undefined;
     const { association, purchase, tender } = found;
     const file = await this.fileOf(found);
-    // Otherwise a new time on the file would show that the supplier has bid.
+    // Each visit sets the time of the supplier's file. Otherwise a new time would show that the supplier has bid.
     if (file) await this.models.bids.touch(file);
     const { name, timeZone } = (await this.models.of(association).directory.association())!;
     const { title, item, currency, terms } = purchase;
@@ -66,7 +66,7 @@ export class Bidding {
     // Suppliers see the members' quantity rounded to two digits.
     const about = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
     const wanted = { ...tender, title, item, currency, about, packSize: terms.packSize, takes };
-    const restoredAt = restoredDuring(tender, this.models.of(association));
+    const restoredAt = restoredWhileSealed(tender, this.models.of(association));
     return { association: name, timeZone, restoredAt, ...wanted, ...resultFor(found) };
   }
 
@@ -90,8 +90,9 @@ export class Bidding {
       return { at };
     }
     const bid = checkedBid(purchase, tender, { ...sent, ...(scan && { paper: evidenceOf(scan) }) });
+    // `checkedBid` returns the bid, which has `tiers`, or a list of refusals.
     if (!('tiers' in bid)) return bid.map((one) => userError(one));
-    const evidence = hashed(bid, at);
+    const evidence = createEvidence(bid, at);
     await this.write(found, () => ({ bid, evidence, receivedAt: at, ...(scan && { scan: scan.toString('base64') }) }));
     return { at, code: evidence.sha256.slice(0, 12) };
   }
@@ -107,13 +108,13 @@ export class Bidding {
   private async write(invited: Invited, change: (before: SealedBid) => SealedBid): Promise<void> {
     const { purchase, tender } = invited;
     const file = await this.fileOf(invited);
-    let isRepeated = false;
+    let isRetry = false;
     const unlessOpened = (before: SealedBid): SealedBid => {
       // This is called again if another server changed the file meanwhile. After the deadline, that was the opening of
       // the bids, which did not see this one.
-      if (isRepeated && latenessOf(purchase, tender, this.models.clock.now()))
+      if (isRetry && latenessOf(purchase, tender, this.models.clock.now()))
         throw new Fault('UNAVAILABLE', 'The bids were opened before this one was stored. It was not received.', 503);
-      isRepeated = true;
+      isRetry = true;
       return change(before);
     };
     if (file) await this.models.bids.change(file, unlessOpened);
@@ -122,7 +123,7 @@ export class Bidding {
   /** The tender and the supplier that a link belongs to. Undefined unless both halves are right. */
   private async find({ association: named, purchaseId, halves, address }: SentLink): Promise<Invited | undefined> {
     this.budget.spend({ issuer: 'address', subject: address }, cost);
-    if (!isId.test(named) || !isId.test(purchaseId) || halves.length !== 2) return undefined;
+    if (!idPattern.test(named) || !idPattern.test(purchaseId) || halves.length !== 2) return undefined;
     const association = named as AssociationId;
     const { state } = await this.models.load<BulkPurchaseState>(bulkPurchaseStream(association, purchaseId));
     const tender = state.status === 'ABSENT' ? undefined : state.tender;
@@ -135,8 +136,8 @@ export class Bidding {
   }
 }
 
-/** The `uri` is random and part of the hash, so that nobody can find the price by hashing guesses. */
-function hashed(bid: Bid, receivedAt: Instant) {
+/** A bid's hash. It includes a random `uri`, so that nobody can find the price by hashing guesses. */
+function createEvidence(bid: Bid, receivedAt: Instant) {
   const uri = `bid:${randomUUID()}`;
   return {
     uri,

@@ -16,7 +16,7 @@ const phases = ['SETTLING', 'CLOSED'] as const;
 const maxPurchases = 100;
 
 /** The last purchases whose delivery is complete. They are read once for all suppliers of a request. */
-async function delivered({ association }: Viewer, { bulkPurchases: list, load }: ReadModels): Promise<Purchase[]> {
+async function loadDelivered({ association }: Viewer, { bulkPurchases: list, load }: ReadModels): Promise<Purchase[]> {
   const { entries } = await list.actions({ first: maxPurchases }, { phases });
   const all = await mapAsync(entries, ({ id }) => load<BulkPurchaseState>(bulkPurchaseStream(association, id)));
   return all.flatMap(({ state }) => (state.status !== 'ABSENT' && state.confirmation ? [state] : []));
@@ -32,7 +32,7 @@ export const record = defineField(supplierShape, 'record', {
   async answer(viewer, { id }, models) {
     if (!viewer.seesTotals) return null;
     // The empty text is the key of the answer, which is the same for all suppliers.
-    const all = await viewer.once(delivered, '', () => delivered(viewer, models));
+    const all = await viewer.once(loadDelivered, '', () => loadDelivered(viewer, models));
     const orders = all.filter(({ confirmation }) => confirmation!.supplierId === id);
     return supplierRecord(orders, viewer.rules.reliability.minimumObservations);
   },

@@ -18,7 +18,7 @@ import type { ReadModels } from '@jointly/installation';
 import { bidFiles, requireAll } from '@jointly/papers';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
-import { restoredDuring } from './restored';
+import { restoredWhileSealed } from './restored';
 
 const { supplierIds: _, ...invitation } = invitationFields;
 
@@ -85,7 +85,7 @@ export const tender = defineField(bulkPurchaseShape, 'tender', {
         const contacts = { phone: models.name(phone), email: models.name(email) };
         return { supplierId, ...contacts, link: linkOf(supplierId) };
       }),
-      restoredAt: restoredDuring(found, models),
+      restoredAt: restoredWhileSealed(found, models),
       isSealed: areBidsSealed(found),
       linksToBeSentByIds: linksAwaitedFrom(found, models.clock.now()),
     };

@@ -27,9 +27,9 @@ export class SchemaDriver extends MercuriusDriver {
     const resolvers = this.explorer.explore() as Resolvers;
     for (const type of Object.values(schema.getTypeMap()).filter(isObjectType)) {
       const inherited = type.getInterfaces().map(({ name }) => resolvers[name]);
-      const own = Object.assign({}, ...inherited, resolvers[type.name]) as NonNullable<Resolvers[string]>;
+      const fieldResolvers = Object.assign({}, ...inherited, resolvers[type.name]) as NonNullable<Resolvers[string]>;
       for (const [name, field] of Object.entries(type.getFields()))
-        if (own[name]) field.resolve = toResolver(own[name]);
+        if (fieldResolvers[name]) field.resolve = toResolver(fieldResolvers[name]);
     }
     return lexicographicSortSchema(await transformSchema!(schema));
   }

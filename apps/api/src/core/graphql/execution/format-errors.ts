@@ -35,9 +35,9 @@ export function formatErrors(
   const errors = failed.map(({ error, fault }) =>
     located(error, errorBody(afterRecording(fault, asRequest(context)), reply.request)),
   );
-  const why = withheld.map(({ error: { path }, fault: { code, message } }) => ({ path, reason: code, message }));
+  const reasons = withheld.map(({ error: { path }, fault: { code, message } }) => ({ path, reason: code, message }));
   // Mercurius uses only data and errors of the returned object, so the extensions are added to the result itself.
-  if (why.length > 0) Object.assign(result, { extensions: { withheld: why } });
+  if (reasons.length > 0) Object.assign(result, { extensions: { withheld: reasons } });
   const response = { data, ...(errors.length > 0 && { errors: errors as unknown as GraphQLError[] }) };
   // The reply is that of the page, which may have its status already while one of its queries still runs.
   if ('isPage' in context) return { statusCode: reply.statusCode, response };

@@ -20,8 +20,8 @@ export function toApiType(
   toObjectType: (schema: TObject) => object,
 ): object {
   if (schema.type === 'array') return [toApiType(schema.items as TSchema, known, toObjectType)];
-  const own = scalars[schema.title ?? ''] ?? known[schema.title ?? ''];
-  if (own) return own;
+  const titledType = scalars[schema.title ?? ''] ?? known[schema.title ?? ''];
+  if (titledType) return titledType;
   if (schema.type === 'object') return toObjectType(schema as TObject);
   if (schema.format === 'instant') return DateTime;
   return schema.words ? toEnum(schema as WordList<string>) : plain[schema.type as string]!;

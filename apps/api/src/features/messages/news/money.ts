@@ -7,13 +7,16 @@ import { isRecent } from '../../joint-actions/outcomes';
 import type { FindNews, FoundNews } from './news';
 
 /** The payments and invoices of a member that are looked at. */
-const most = 20;
+const pageSize = 20;
 
-const shown = ({ minor, currency }: Money) => ({ amount: formatMoney(money(Math.abs(minor), currency)), currency });
+const formatAmount = ({ minor, currency }: Money) => ({
+  amount: formatMoney(money(Math.abs(minor), currency)),
+  currency,
+});
 
 export const newsOfPayments: FindNews = async (enterpriseId, models) => {
   const only = { party: enterpriseId, kinds: ['PAYMENT_IN', 'DEPOSIT'], status: 'POSTED' } as const;
-  const { entries } = await models.accounts.items({ first: most, backward: true }, only);
+  const { entries } = await models.accounts.items({ first: pageSize, backward: true }, only);
   return entries
     .filter(({ amount, recordedAt }) => amount.minor !== 0 && isRecent(recordedAt, models))
     .map(({ id: subjectId, amount, paidAt, recordedAt }): FoundNews => ({
@@ -21,21 +24,21 @@ export const newsOfPayments: FindNews = async (enterpriseId, models) => {
       enterpriseId,
       title: '',
       became: 'PAYMENT_RECEIVED',
-      amount: shown(amount),
+      amount: formatAmount(amount),
       at: paidAt ?? recordedAt,
     }));
 };
 
 export const newsOfInvoices: FindNews = async (enterpriseId, models) => {
-  const { entries } = await models.memberInvoices.list({ first: most }, { enterpriseId });
+  const { entries } = await models.memberInvoices.list({ first: pageSize }, { enterpriseId });
   const found = entries
     .filter(({ issuedAt }) => isRecent(issuedAt, models))
     .map(async ({ id: subjectId, kind: became, number, actionId, total, dueAt }): Promise<FoundNews> => {
-      const all = entries.filter((one) => one.actionId === actionId);
+      const ofSameAction = entries.filter((one) => one.actionId === actionId);
       const [round] = await models.orderRounds.roundsById([actionId]);
       const { title = '' } = round ?? (await models.bulkPurchases.action(actionId)) ?? {};
-      const isPaid = await arePaid(all, enterpriseId, models);
-      return { subjectId, enterpriseId, title, became, number, amount: shown(total), ...(!isPaid && { dueAt }) };
+      const isPaid = await arePaid(ofSameAction, enterpriseId, models);
+      return { subjectId, enterpriseId, title, became, number, amount: formatAmount(total), ...(!isPaid && { dueAt }) };
     });
   return Promise.all(found);
 };
@@ -47,7 +50,7 @@ async function arePaid(
   { accounts }: ReadModels,
 ): Promise<boolean> {
   const only = { party, actionId: invoices[0]!.actionId, kinds: ['CHARGE'] } as const;
-  const { entries } = await accounts.items({ first: most }, only);
+  const { entries } = await accounts.items({ first: pageSize }, only);
   const settled = sumBy(entries, ({ amount, open }) => amount.minor - open.minor);
   return settled >= sumBy(invoices, ({ total }) => total.minor);
 }

@@ -23,14 +23,14 @@ async function newsFor(part: ParticipantDocument, action: ActionDocument, models
   const { id: subjectId, title, item, collection: place, phase, phaseSince } = action;
   const { enterpriseId, acceptedQuantity: gets, commitment, isHandedOut } = part;
   const deliveries = (await models.bulkPurchases.purchase(subjectId))?.deliveries ?? [];
-  const last = deliveries.findLast(({ inspection }) => inspection && Number(inspection.accepted.value) > 0);
-  const isNew = last !== undefined && isRecent(last.recordedAt, models);
+  const lastAccepted = deliveries.findLast(({ inspection }) => inspection && Number(inspection.accepted.value) > 0);
+  const isNew = lastAccepted !== undefined && isRecent(lastAccepted.recordedAt, models);
   const about = { subjectId, enterpriseId, title };
   const ordered = commitment!.quantity;
   const found: FoundNews[] = [];
   if (isNew && gets?.value !== '0')
-    found.push({ ...about, became: 'ARRIVED', version: last.id, at: last.recordedAt, place });
-  // A member knows what it took at a hand-out.
+    found.push({ ...about, became: 'ARRIVED', version: lastAccepted.id, at: lastAccepted.recordedAt, place });
+  // After a hand-out no cut is reported, since the member was there and knows what it took.
   const isCut = gets !== null && !isHandedOut && new Decimal(gets.value).lt(ordered.value);
   if (isCut && (isNew || (phase === 'SETTLING' && isRecent(phaseSince, models))))
     found.push({ ...about, became: 'CUT', version: gets.value, cuts: [{ name: item.name, ordered, gets }] });

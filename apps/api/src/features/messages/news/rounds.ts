@@ -36,6 +36,7 @@ async function newsFor(
     };
   });
   const cuts = lines.filter(({ ordered, gets }) => new Decimal(gets.value).lt(ordered.value));
+  // The total shortfall. If it changes, the cut is news again.
   const version = Decimal.sum(
     0,
     ...cuts.map(({ ordered, gets }) => new Decimal(ordered.value).minus(gets.value)),

@@ -26,15 +26,15 @@ export function listedPerson({ name, person, phones = [], email, sex, yearOfBirt
   return defined<string>({ name: person ?? name, phone, otherPhones, email, sex, yearOfBirth });
 }
 
-const changed = (known: object, listed: Values): Values =>
+const changedValues = (known: object, listed: Values): Values =>
   Object.fromEntries(Object.entries(listed).filter(([field, value]) => (known as Values)[field] !== value));
 
 export function findDifferences(row: Listed, known: KnownMember): Differences {
-  const entry = changed(known, defined({ name: row.name, village: row.village }));
-  const delegate = whoIsMeant(row, known.delegates) ?? onlyDelegate(row, known);
+  const entry = changedValues(known, defined({ name: row.name, village: row.village }));
+  const delegate = findListedPerson(row, known.delegates) ?? onlyDelegate(row, known);
   // A row with an id is an officer's own decision, and may appoint somebody again.
-  const isDismissed = !delegate && !row.id && whoIsMeant(row, known.dismissed) !== undefined;
-  if (isDismissed || namesAll(row, known)) return { entry, person: {} };
+  const isDismissed = !delegate && !row.id && findListedPerson(row, known.dismissed) !== undefined;
+  if (isDismissed || namesAllDelegates(row, known)) return { entry, person: {} };
   if (!delegate) return { entry, person: listedPerson(row) };
   const { name: _, phone, otherPhones, email, ...details } = listedPerson(row);
   const isNew = (contact: string): boolean => !delegate.contacts.includes(contact);
@@ -43,10 +43,11 @@ export function findDifferences(row: Listed, known: KnownMember): Differences {
     ...(row.phones?.some(isNew) && { phone, otherPhones }),
     ...(email && isNew(email) && { email }),
   };
-  return { entry, delegate, person: changed(delegate, defined({ ...listed, ...details })) };
+  return { entry, delegate, person: changedValues(delegate, defined({ ...listed, ...details })) };
 }
 
-function whoIsMeant(row: Listed, people: readonly KnownDelegate[]): KnownDelegate | undefined {
+/** The person whom the row means: by name, else by a contact, else by a similar name if the row has no contacts. */
+function findListedPerson(row: Listed, people: readonly KnownDelegate[]): KnownDelegate | undefined {
   const listed = row.person ?? row.name;
   return (
     people.find(({ name, confirmedName }) => [name, confirmedName].some((one) => one && sameName(one, listed))) ??
@@ -59,8 +60,10 @@ function whoIsMeant(row: Listed, people: readonly KnownDelegate[]): KnownDelegat
 const onlyDelegate = ({ person, id }: Listed, { delegates }: KnownMember): KnownDelegate | undefined =>
   !person && !id && delegates.length === 1 ? delegates[0] : undefined;
 
-/** The downloaded list of members has all delegates in one cell. */
-function namesAll(row: Listed, { delegates }: KnownMember): boolean {
+/**
+ * Whether the row names several delegates in one cell, as the downloaded list of members does. That is no new person.
+ */
+function namesAllDelegates(row: Listed, { delegates }: KnownMember): boolean {
   const names = delegates.map(({ confirmedName }) => confirmedName ?? '');
   const isListed = (text: string) =>
     sameName(names.join(''), text) || text.split(',').every((one) => names.includes(one.trim()));

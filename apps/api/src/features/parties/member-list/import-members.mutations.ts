@@ -68,7 +68,7 @@ async function importList(work: MutationContext, list: List, report?: (counts: C
 
 /** Notes the `newIds` of each group. @throws MalformedCommand with the refusals of all rows */
 async function tryAll(rehearsal: MutationContext, list: List, groups: readonly Group[]): Promise<void> {
-  const about = await aboutAll(rehearsal, list);
+  const about = await commonDetails(rehearsal, list);
   const refusals: Refusal[] = [];
   for (const { rows, newIds } of groups) {
     const send: SendCommand = async (definition, data, part) => {
@@ -93,8 +93,8 @@ async function enterAll(
 ) {
   const counts = { total: list.members.length, done: 0, entered: 0, updated: 0 };
   report?.(counts);
-  const { send, written } = recording(work);
-  const about = await aboutAll({ ...work, send }, list);
+  const { send, written } = trackWrites(work);
+  const about = await commonDetails({ ...work, send }, list);
   const refusals: Refusal[] = [];
   for (const { rows, newIds } of groups) {
     work.keys.store.createKeys(work.association, newIds);
@@ -111,7 +111,7 @@ async function enterAll(
 }
 
 /** A `send` that notes the latest outcome, and the rows that sent anything. */
-function recording(work: MutationContext) {
+function trackWrites(work: MutationContext) {
   const written: { last?: Outcome; parts: Set<string | undefined> } = { parts: new Set() };
   const send: SendCommand = async (definition, data, part) => {
     const outcome = await work.send(definition, data, part);
@@ -123,7 +123,7 @@ function recording(work: MutationContext) {
   return { send, written };
 }
 
-const aboutAll = async (work: MutationContext, { members: _, evidence, ...cluster }: List): Promise<About> => ({
+const commonDetails = async (work: MutationContext, { members: _, evidence, ...cluster }: List): Promise<About> => ({
   ...(await firstCluster(work, cluster)),
   ...cluster,
   evidence: asSignedList(evidence),

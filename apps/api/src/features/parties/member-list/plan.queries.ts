@@ -47,23 +47,27 @@ export const changesSomething = (plan: Extract<Plan, { is: 'KNOWN' }>): boolean 
   plan.number !== undefined ||
   plan.known.membership === 'NONE';
 
+/** Reuses the person whom an interrupted import has entered for this member, so that they are not entered twice. */
 const withLeftPerson = (plan: Plan, { takeLeftPerson }: Register): Plan =>
   plan.is === 'KNOWN' && !plan.differences.delegate && 'name' in plan.differences.person
     ? { ...plan, personId: takeLeftPerson(plan.known, plan.differences.person) }
     : plan;
 
-async function planRow(row: Listed, register: Register, ownIdentity: string): Promise<Plan> {
+async function planRow(row: Listed, register: Register, namesakeIdentity: string): Promise<Plan> {
   const { registrationNumber: number, name } = row;
   const identity = number ?? `without number ${name}`;
-  const owner = await register.withNumber(identity);
-  const chosen = row.isNew ? await register.withNumber(ownIdentity) : register.withId(row.id ?? '');
-  if (chosen) return knownAs(row, chosen, owner ? undefined : number);
+  const numberHolder = await register.withNumber(identity);
+  const chosen = row.isNew ? await register.withNumber(namesakeIdentity) : register.withId(row.id ?? '');
+  if (chosen) return knownAs(row, chosen, numberHolder ? undefined : number);
   if (row.isNew)
-    return owner || !number ? { is: 'NEW', identity: ownIdentity, number: undefined } : { is: 'NEW', identity, number };
-  const original = findOriginal(row, number ? [owner] : register.withName(name));
+    return numberHolder || !number
+      ? { is: 'NEW', identity: namesakeIdentity, number: undefined }
+      : { is: 'NEW', identity, number };
+  const original = findOriginal(row, number ? [numberHolder] : register.withName(name));
   if (original) return knownAs({ ...row, name: original.name ?? name }, original);
-  if (owner && number) return fitsNumber(row, owner) ? knownAs(row, owner) : unclear('NUMBER_OF_ANOTHER', [owner]);
-  const like = lookAlikes(row, register, owner);
+  if (numberHolder && number)
+    return fitsNumber(row, numberHolder) ? knownAs(row, numberHolder) : unclear('NUMBER_OF_ANOTHER', [numberHolder]);
+  const like = lookAlikes(row, register, numberHolder);
   if (like.length === 0) return { is: 'NEW', identity, number };
   return number ? withUnknownNumber(row, number, like, register) : withoutNumber(row, like);
 }
@@ -81,10 +85,10 @@ const knownAs = (row: Listed, known: KnownMember, number?: string): Plan =>
     : { is: 'KNOWN', known, differences: findDifferences(row, known), number };
 
 /** The members with this name, the one that was once registered under it, and those with a contact and nearly the name. */
-function lookAlikes(row: Listed, register: Register, owner: KnownMember | undefined): KnownMember[] {
+function lookAlikes(row: Listed, register: Register, numberHolder: KnownMember | undefined): KnownMember[] {
   const withContact = listContacts(row).flatMap((contact) => register.withContact(contact).slice(0, 20));
   const nearly = withContact.filter(({ name }) => name !== null && isAlike(name, row.name));
-  return uniq([...register.withName(row.name).slice(0, 20), ...nearly, ...(owner ? [owner] : [])]);
+  return uniq([...register.withName(row.name).slice(0, 20), ...nearly, ...(numberHolder ? [numberHolder] : [])]);
 }
 
 const hasName = ({ name }: Listed, known: KnownMember): boolean => known.name !== null && sameName(known.name, name);
@@ -110,9 +114,10 @@ function contradicts(row: Listed, { village, delegates }: KnownMember): boolean 
 }
 
 /** A number alone renames nobody: it may be mistyped, or be from another list that also counts from 1. */
-const fitsNumber = (row: Listed, owner: KnownMember): boolean =>
-  owner.name === null || isAlike(owner.name, row.name) || isConfirmed(row, owner);
+const fitsNumber = (row: Listed, numberHolder: KnownMember): boolean =>
+  numberHolder.name === null || isAlike(numberHolder.name, row.name) || isConfirmed(row, numberHolder);
 
+/** The plan for a row without a registration number that resembles members in the register. */
 function withoutNumber(row: Listed, like: readonly KnownMember[]): Plan {
   const named = like.filter((one) => hasName(row, one));
   const confirmed = named.filter((one) => isConfirmed(row, one));
@@ -122,7 +127,10 @@ function withoutNumber(row: Listed, like: readonly KnownMember[]): Plan {
   return unchanged ?? (plans.length === 1 ? plans[0]! : unclear('SAME_NAME', like));
 }
 
-/** Two firms with numbers can have one name. But a firm may get its number later, and spreadsheets drop zeros. */
+/**
+ * The plan for a row whose number is unknown, but which resembles members in the register. It may be another firm with
+ * the same name, a member that got its number later, or a number whose leading zeros a spreadsheet dropped.
+ */
 async function withUnknownNumber(
   row: Listed,
   number: string,
@@ -132,8 +140,8 @@ async function withUnknownNumber(
   const digits = /^0*(\d+)$/.exec(plain(number))?.[1];
   const spellings = digits ? ['', '0', '00', '000', '0000', '00000'].map((zeros) => zeros + digits) : [];
   const owners = await mapAsync(spellings, (spelling) => register.withNumber(spelling));
-  const owner = like.find((one) => owners.includes(one));
-  if (owner) return knownAs(row, owner);
+  const numberHolder = like.find((one) => owners.includes(one));
+  if (numberHolder) return knownAs(row, numberHolder);
   const possible = like.filter((one) => isConfirmed(row, one) || (one.memberNumber && !contradicts(row, one)));
   const [only, another] = possible;
   if (!only) return { is: 'NEW', identity: number, number };

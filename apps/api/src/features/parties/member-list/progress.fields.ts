@@ -42,13 +42,14 @@ const reports = new EventEmitter().setMaxListeners(0);
  */
 export function inTurn<Result>(work: MutationContext, run: (report: (counts: Counts) => void) => Promise<Result>) {
   const { association } = work;
-  const start = () => reported(work, run);
+  const start = () => runWithProgress(work, run);
   const turn = turns.get(association)?.then(start, start) ?? start();
   turns.set(association, turn);
+  // The entry is removed only if no later import has queued behind this one.
   return turn.finally(() => turns.get(association) === turn && turns.delete(association));
 }
 
-async function reported<Result>(
+async function runWithProgress<Result>(
   { association, actor, idempotencyKey: request }: MutationContext,
   run: (report: (counts: Counts) => void) => Promise<Result>,
 ): Promise<Result> {

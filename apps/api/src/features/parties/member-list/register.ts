@@ -48,41 +48,48 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
   const { association } = models;
   const { entries } = await models.directory.enterprises(wholeList);
   const people = new Map((await models.directory.people()).map((one) => [one.id, toKnownDelegate(one, models)]));
-  const mandates = indexed(await models.directory.mandates(), ({ enterpriseId }) => [enterpriseId]);
+  const mandatesOf = buildLookup(await models.directory.mandates(), ({ enterpriseId }) => [enterpriseId]);
   const peopleOf = (id: string, fits: (mandate: MandateDocument) => boolean) =>
-    mandates(id).flatMap((mandate) => (fits(mandate) && people.get(mandate.personId)) || []);
+    mandatesOf(id).flatMap((mandate) => (fits(mandate) && people.get(mandate.personId)) || []);
   const joinedIds = entries.flatMap(({ duplicateIds = [] }) => duplicateIds);
-  const joined = indexed(await models.directory.enterprisesById(joinedIds), ({ originalId }) => [originalId!]);
+  const duplicatesOf = buildLookup(await models.directory.enterprisesById(joinedIds), ({ originalId }) => [
+    originalId!,
+  ]);
   const all = entries.map(({ id, since, membership, memberNumber, name, village }) => ({
-    ...{ id, since, membership, memberNumber, name: models.name(name), village: models.name(village) },
-    otherNames: joined(id).flatMap((other) => models.name(other.name) ?? []),
+    id,
+    since,
+    membership,
+    memberNumber,
+    name: models.name(name),
+    village: models.name(village),
+    otherNames: duplicatesOf(id).flatMap((other) => models.name(other.name) ?? []),
     delegates: peopleOf(id, (mandate) => !hasEnded(mandate, models.clock.now())),
     dismissed: peopleOf(id, ({ endedAt }) => endedAt !== null),
   }));
   // The id, the number and the name of a duplicate lead to its original.
   const keysOf =
     (keyOf: (entry: Pick<KnownMember, 'id' | 'name' | 'memberNumber'>) => string | null) => (one: KnownMember) =>
-      [one, ...joined(one.id).map((other) => ({ ...other, name: models.name(other.name) }))].flatMap(
+      [one, ...duplicatesOf(one.id).map((other) => ({ ...other, name: models.name(other.name) }))].flatMap(
         (entry) => keyOf(entry) ?? [],
       );
-  const byId = indexed<KnownMember>(
+  const byId = buildLookup<KnownMember>(
     all,
     keysOf(({ id }) => id),
   );
-  const byNumber = indexed<KnownMember>(
+  const byNumber = buildLookup<KnownMember>(
     all,
     keysOf(({ memberNumber }) => memberNumber && plain(memberNumber)),
   );
-  const byName = indexed<KnownMember>(
+  const byName = buildLookup<KnownMember>(
     all,
     keysOf(({ name }) => name && plain(name)),
   );
   return {
-    nextNumber: nextMemberNumber([...entries, ...entries.flatMap(({ id }) => joined(id))]),
+    nextNumber: nextMemberNumber([...entries, ...entries.flatMap(({ id }) => duplicatesOf(id))]),
     takeLeftPerson: await leftPeople(people, models),
     withId: (id) => byId(id)[0],
     withName: (name) => byName(plain(name)),
-    withContact: indexed(all, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),
+    withContact: buildLookup(all, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),
     async withNumber(number) {
       const stream = legalIdentityStream(association, models.legalIdentityKey(association, number));
       return (
@@ -92,24 +99,25 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
   };
 }
 
-function indexed<Entry>(all: readonly Entry[], keysOf: (entry: Entry) => readonly string[]) {
+/** Returns a function that finds the entries with a key. An entry can have several keys. */
+function buildLookup<Entry>(all: readonly Entry[], keysOf: (entry: Entry) => readonly string[]) {
   const index = new Map<string, Entry[]>();
   for (const entry of all)
     for (const key of new Set(keysOf(entry))) (index.get(key) ?? index.set(key, []).get(key)!).push(entry);
   return (key: string): readonly Entry[] => index.get(key) ?? [];
 }
 
-function toKnownDelegate(one: PersonDocument, { name: opened }: ReadModels): KnownDelegate {
+function toKnownDelegate(one: PersonDocument, { name: decrypt }: ReadModels): KnownDelegate {
   const contacts = [one.phone, one.newPhone, one.otherPhones, one.email, one.newEmail];
   return {
     id: one.id,
-    name: opened(one.corrections?.name ?? one.name),
-    confirmedName: opened(one.name),
-    phone: opened(one.newPhone ?? one.phone),
-    otherPhones: opened(one.otherPhones),
-    email: opened(one.newEmail ?? one.email),
-    sex: opened(one.sex),
-    yearOfBirth: opened(one.yearOfBirth),
-    contacts: contacts.flatMap((sealed) => opened(sealed)?.split(' ') ?? []),
+    name: decrypt(one.corrections?.name ?? one.name),
+    confirmedName: decrypt(one.name),
+    phone: decrypt(one.newPhone ?? one.phone),
+    otherPhones: decrypt(one.otherPhones),
+    email: decrypt(one.newEmail ?? one.email),
+    sex: decrypt(one.sex),
+    yearOfBirth: decrypt(one.yearOfBirth),
+    contacts: contacts.flatMap((sealed) => decrypt(sealed)?.split(' ') ?? []),
   };
 }

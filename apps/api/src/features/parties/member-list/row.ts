@@ -38,7 +38,7 @@ export async function planRows(work: MutationContext, members: readonly Listed[]
 }
 
 /** The same work for one row, with idempotency keys of its own. */
-const within = (work: MutationContext, part: string): MutationContext => ({
+const contextOfRow = (work: MutationContext, part: string): MutationContext => ({
   ...work,
   idempotencyKey: `${work.idempotencyKey} ${part}`,
   send: (definition, data, step = '') => work.send(definition, data, `${part} ${step}`),
@@ -58,7 +58,7 @@ export async function enterRow(
   { member, plan, part, memberNumber }: Row,
   { evidence, ...about }: About,
 ): Promise<void> {
-  const work = within(list, part);
+  const work = contextOfRow(list, part);
   if (plan.is === 'KNOWN') return amend(work, member, plan, evidence);
   if (plan.is !== 'NEW') return;
   const { name, village } = member;
