@@ -1,16 +1,17 @@
 import '../pages';
 import { visitBy } from '../shown-pages.fixture';
-import { runCheck } from './checks';
+import { runChecks } from './checks';
 import { splitIntoRequests, toForm } from './requests';
+import type { Mutation } from '../api/mutations';
 
-const check = async (name: string, fields: Readonly<Record<string, string>>) =>
-  runCheck(toForm(Object.entries({ check: name, ...fields })), visitBy([]));
+const check = async (mutation: Mutation, fields: Readonly<Record<string, string>>) =>
+  runChecks(mutation, toForm(Object.entries(fields)), visitBy([]));
 
 const requestsAfter = async (...form: Parameters<typeof check>) =>
   splitIntoRequests((await check(...form)) as FormData);
 
 it('typedParties books a bank row to the party whose name was typed, and to nobody if it is unknown', async () => {
-  const [sent] = await requestsAfter('typedParties', {
+  const [sent] = await requestsAfter('enterPayments', {
     parties: JSON.stringify({ 'Gera Press': 'party.kind=MEMBER&party.id=gera' }),
     'each.payments.0.': 'party.id=abay&obligationId=item_1',
     'each.payments.0.who': 'Gera Press',
@@ -28,14 +29,14 @@ it('An agenda with 60 filled rows is one request, so that it never calls two mee
     fields[`each.agenda.${row}.ifFilled`] = 'subject=RESOLUTION';
     fields[`each.agenda.${row}.text`] = row === 0 ? ' ' : `Question ${row}`;
   }
-  const requests = await requestsAfter('filledItems', fields);
+  const requests = await requestsAfter('callMeeting', fields);
   const sent = ['0.subject', '0.text', '59.text', '60.subject'].map((name) => requests[0]!.get(`agenda.${name}`));
   expect([requests.length, ...sent]).toEqual([1, 'RESOLUTION', 'Question 1', 'Question 60', null]);
 });
 
 it('An order is refused if its field has another quantity than its button names', async () => {
   const order = (typed: string) =>
-    check('unchangedQuantity', { 'said.quantity.value': '1,250', 'quantity.value': typed, 'quantity.unit': 'bag' });
+    check('makeCommitment', { 'said.quantity.value': '1,250', 'quantity.value': typed, 'quantity.unit': 'bag' });
   expect(await order('1250')).toBeInstanceOf(FormData);
   expect(await order('1300')).toMatchObject({ code: 'CHANGED_SINCE' });
 });

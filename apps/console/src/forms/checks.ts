@@ -1,18 +1,22 @@
-// What a form does before it is sent. The form names its check in the hidden field `check`.
+// What is done with a form before it is sent. Each check stands beside the form that needs it.
 import type { Refusal } from '@jointly/console-contract';
+import type { Mutation } from '../api/mutations';
 import type { MemberVisit } from '../visit';
-import { readText } from './form-text';
 
 /** Gives the form to send, or a refusal. A refusal can be a question, which the person answers in the form. */
 type Check = (form: FormData, visit: MemberVisit) => FormData | Refusal | Promise<FormData | Refusal>;
 
-const checks = new Map<string, Check>();
+const checks: (readonly [Mutation, Check])[] = [];
 
-/** Returns the value for the field `check`. */
-export function defineCheck(name: string, check: Check): string {
-  if (checks.has(name)) throw new Error(`Two checks are named ${name}.`);
-  checks.set(name, check);
-  return name;
+/**
+ * The check runs on every form for this mutation, so it must pass those that lack its fields. The server chooses it,
+ * and not a field of the form, so that it also runs on a page that was opened before an update.
+ */
+export const checkBefore = (mutation: Mutation, check: Check): void => void checks.push([mutation, check]);
+
+export async function runChecks(mutation: Mutation, form: FormData, visit: MemberVisit): Promise<FormData | Refusal> {
+  let checked: FormData | Refusal = form;
+  for (const [name, check] of checks)
+    if (name === mutation && checked instanceof FormData) checked = await check(checked, visit);
+  return checked;
 }
-
-export const runCheck: Check = (form, visit) => checks.get(readText(form, 'check'))?.(form, visit) ?? form;

@@ -2,7 +2,7 @@
 import type { Refusal, Sent, Server } from '@jointly/console-contract';
 import { hasForm, type Mutation } from '../api/mutations';
 import { takesPart, type MemberVisit } from '../visit';
-import { runCheck } from './checks';
+import { runChecks } from './checks';
 import { readText } from './form-text';
 import { readerFor } from './reader';
 import { splitIntoRequests } from './requests';
@@ -19,14 +19,14 @@ interface Outcome extends Pick<Sent, 'awaitsApproval'> {
   readonly secret?: string;
 }
 
-/** Runs the form's check, and sends the form to the API, or the rows that were chosen in it. */
+/** Runs the form's checks, and sends the form to the API, or the rows that were chosen in it. */
 export async function sendForm(
   server: Server,
   member: MemberVisit,
   form: FormData,
   mutation: Mutation,
 ): Promise<Outcome> {
-  const checked = await runCheck(form, member);
+  const checked = await runChecks(mutation, form, member);
   if (!(checked instanceof FormData)) return { reasons: [checked] };
   const reasons: Refusal[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;

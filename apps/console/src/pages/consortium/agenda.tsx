@@ -3,7 +3,7 @@ import { Card, Checkbox, CheckboxWithFields, Hidden, Input, showsNextRow, Stack 
 import { useVisit } from '../../visit';
 import type { MeetingCallData } from './call.query';
 import { MotionField, listMotions } from './motion-fields';
-import { defineCheck } from '../../forms/checks';
+import { checkBefore } from '../../forms/checks';
 import { readText } from '../../forms/form-text';
 
 const offices = ['CHAIR', 'MANAGER', 'TREASURER', 'BOARD'] as const;
@@ -12,7 +12,7 @@ const freeItems = 10;
 const rowAt = (place: number): string => `each.agenda.${place}.`;
 
 /** A free item is chosen by writing it. Its field `ifFilled` has the choice. */
-const filledItems = defineCheck('filledItems', (form) => {
+checkBefore('callMeeting', (form) => {
   for (const [name, choice] of [...form]) {
     const row = /^(.*)ifFilled$/.exec(name)?.[1];
     if (row && readText(form, `${row}text`).trim()) form.set(row, choice);
@@ -29,7 +29,7 @@ export function Agenda({ of }: { readonly of: MeetingCallData }) {
   const afterElections = motions.length + offices.length * delegates.length;
   return (
     <>
-      <Hidden values={{ check: filledItems, isOneRequest: 'true' }} />
+      <Hidden values={{ isOneRequest: 'true' }} />
       <Card title={t('meeting.call.agenda')} note={t('meeting.call.agendaHelp')}>
         <div>
           {motions.map(({ label, values, fields }, place) => (

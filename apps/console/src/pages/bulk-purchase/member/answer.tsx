@@ -4,7 +4,7 @@ import { maySend } from '../../../api/mutations';
 import { MutationForm, Notice } from '../../../components';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { MyPurchase, Parts } from './member.query';
-import { defineCheck } from '../../../forms/checks';
+import { checkBefore } from '../../../forms/checks';
 import { readText } from '../../../forms/form-text';
 
 export const formId = 'answer';
@@ -55,7 +55,7 @@ export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
 }
 
 /** Refuses an order if the typed quantity is no longer the one on the button, which is in `said.quantity.value`. */
-const unchangedQuantity = defineCheck('unchangedQuantity', (form, { format }) => {
+checkBefore('makeCommitment', (form, { format }) => {
   if (!form.has('said.quantity.value')) return form;
   const read = (name: string) => format.read(readText(form, name), { unit: readText(form, 'quantity.unit') });
   const typed = read('quantity.value');
@@ -73,7 +73,6 @@ function buildValues({ format }: MemberVisit, { firm, purchase, quantity, quote 
   const price = quote?.highest.unitPrice;
   return {
     ...always,
-    check: unchangedQuantity,
     'said.quantity.value': price && quantity && format.typed(quantity.value),
     'maximumLandedUnitPrice.amount': price && format.typed(price.amount),
     'maximumLandedUnitPrice.currency': price?.currency,

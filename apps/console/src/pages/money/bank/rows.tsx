@@ -7,7 +7,7 @@ import { BankRow, NotRead } from './row';
 import type { Row } from './bank.query';
 import type { Book } from '../book';
 import { TillField } from '../till';
-import { defineCheck } from '../../../forms/checks';
+import { checkBefore } from '../../../forms/checks';
 import { parsedField, readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
 
@@ -65,7 +65,8 @@ function Pager({ page, last, total }: Readonly<Record<'page' | 'last' | 'total',
 const unknownParty = 'party.kind=MEMBER&party.id=unknown';
 
 /** A name that was typed into a row's field `who` is the choice for that row. It is looked up in the field `parties`. */
-const typedParties = defineCheck('typedParties', (form) => {
+checkBefore('enterPayments', (form) => {
+  if (!form.has('parties')) return form;
   const parties = parsedField(readText(form, 'parties')) as RowsProps['parties'];
   const choose = (name: string) => name && (parties[name.trim()] ?? unknownParty);
   return toForm(
@@ -90,7 +91,6 @@ export function Rows({ book, values, rows: all, parties }: RowsProps) {
       then={book.linkTo()}
       values={{
         ...values,
-        check: typedParties,
         page: String(page),
         parties: JSON.stringify(parties),
         'same.bankList': 'rows',

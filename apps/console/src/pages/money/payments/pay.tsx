@@ -4,7 +4,7 @@ import { useVisit } from '../../../visit';
 import { agreedDate, dateWithoutEvidence, questionAboutDate } from './late-entry';
 import { agreedPayment, moreThanOwed, questionAboutAmount } from './owed';
 import { TillField, type tills } from '../till';
-import { defineCheck } from '../../../forms/checks';
+import { checkBefore } from '../../../forms/checks';
 
 /**
  * The kind of party in the input of a payment. An item without a party, such as a cost that is owed to nobody, concerns
@@ -16,8 +16,8 @@ export const getPartyKind = (party: { readonly __typename: string } | null): str
 /** Cash has no reference, but the API requires one. */
 export const noReference = '–';
 
-const paymentQuestions = defineCheck(
-  'paymentQuestions',
+checkBefore(
+  'enterPayments',
   async (form, visit) => questionAboutAmount(form, visit.format) ?? (await questionAboutDate(visit, form)) ?? form,
 );
 
@@ -62,7 +62,6 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
       )}
       <Hidden
         values={{
-          check: paymentQuestions,
           'else.payments.0.reference': noReference,
           owed: owed && JSON.stringify(owed),
         }}
