@@ -5,11 +5,11 @@ import { listChanges, type FieldChange, type Schemas, type Values } from '../fra
 import { lookUp } from '../framework/proposals';
 import { allCommands, allEvents, allProposals } from './catalogue';
 
-/** They say that the proposal waits and how it was recorded. The proposal shows its paper itself. */
-const aboutRecording = ['awaitsApproval', 'awaitsConfirmation', 'consent', 'evidence', 'proposedBy'];
+/** Fields that only say that the proposal waits and how it was recorded. They are not listed as changes. */
+const recordingFields = ['awaitsApproval', 'awaitsConfirmation', 'consent', 'evidence', 'proposedBy'];
 
-/** These are listed by name, also if the proposal is about them. */
-const isNamed = (id: string): boolean => /^(person|enterprise|supplier|cluster|network|consortium)_/.test(id);
+/** Ids of parties are listed as changes, with their names, even if the proposal is about that party. */
+const isShownByName = (id: string): boolean => /^(person|enterprise|supplier|cluster|network|consortium)_/.test(id);
 
 /**
  * What the approval of the proposal that this event opened changes.
@@ -17,23 +17,25 @@ const isNamed = (id: string): boolean => /^(person|enterprise|supplier|cluster|n
  */
 export function listProposalChanges(event: RecordedEvent, present?: { state: unknown; now: Instant }): FieldChange[] {
   const { data } = event;
-  const ofPaper = event.type === 'WordRecorded' ? allProposals.changesOfPapers[data['command'] as string] : undefined;
-  const { leftOut = [], adds, effects, before } = { ...allProposals.changes[event.type], ...ofPaper };
-  const fields = Object.entries(data).filter(([field]) => !leftOut.includes(field) && !aboutRecording.includes(field));
-  const inState = (values: typeof before): Values =>
-    (present && values?.({ ...data, ...(ofPaper && (data['said'] as JsonObject)) }, present.state, present.now)) ?? {};
-  const after = { ...Object.fromEntries(fields), ...adds?.(data), ...inState(effects) };
-  const names = ownIds(event);
-  return listChanges(inState(before), after, fieldSchemas(event)).filter(
-    ({ after: [first] }) => first?.type !== 'REFERENCE' || !names.has(first.value),
+  const paperChanges =
+    event.type === 'WordRecorded' ? allProposals.changesOfPapers[data['command'] as string] : undefined;
+  const { leftOut = [], adds, effects, before } = { ...allProposals.changes[event.type], ...paperChanges };
+  const fields = Object.entries(data).filter(([field]) => !leftOut.includes(field) && !recordingFields.includes(field));
+  const readFromState = (values: typeof before): Values =>
+    (present && values?.({ ...data, ...(paperChanges && (data['said'] as JsonObject)) }, present.state, present.now)) ??
+    {};
+  const after = { ...Object.fromEntries(fields), ...adds?.(data), ...readFromState(effects) };
+  const hiddenIds = proposalIds(event);
+  return listChanges(readFromState(before), after, fieldSchemas(event)).filter(
+    ({ after: [first] }) => first?.type !== 'REFERENCE' || !hiddenIds.has(first.value),
   );
 }
 
 /** The ids that only say which proposal it is, and in which joint action. */
-function ownIds(event: RecordedEvent): ReadonlySet<unknown> {
+function proposalIds(event: RecordedEvent): ReadonlySet<unknown> {
   const { id, data } = lookUp(allProposals.opened, event)!;
   const ids = [id, parseStreamId(event.stream).id, ...Object.values(data)];
-  return new Set(ids.filter((one) => typeof one === 'string' && !isNamed(one)));
+  return new Set(ids.filter((one) => typeof one === 'string' && !isShownByName(one)));
 }
 
 /** The fields of the event, of its inner objects, and of the command that it recorded from a paper. */

@@ -133,7 +133,7 @@ export const eventSentences: Readonly<Record<string, string>> = {
 const descriptions = new Map(allEvents.map(({ type, description }) => [type, description]));
 
 /** Fields whose values are codes, not free text. `at` is the part of the log that an auditor looked at. */
-const codes: ReadonlySet<string> = new Set(['kind', 'role', 'basis', 'at', 'reason', 'decision']);
+const codeFields: ReadonlySet<string> = new Set(['kind', 'role', 'basis', 'at', 'reason', 'decision']);
 
 /** Replaces the id of an enterprise, a person or a supplier by its name. Any other text stays as it is. */
 export type NameOf = (id: string) => string;
@@ -163,13 +163,13 @@ export function describeEvent(
     // An auditor who looked at the whole log has no `about`.
     const found = data[field] ?? 'all';
     if (typeof found !== 'string') return formatFigure(found as never);
-    return codes.has(field) ? found.toLowerCase().replaceAll('_', ' ') : nameOf(found);
+    return codeFields.has(field) ? found.toLowerCase().replaceAll('_', ' ') : nameOf(found);
   };
-  const what = (isReplaced({ type, metadata }, next) ? replacedCommitment : eventSentences[type])
+  const filledTemplate = (isReplaced({ type, metadata }, next) ? replacedCommitment : eventSentences[type])
     ?.replace(/\[(.*?\{(\w+)\}.*?)\]/g, (_, text: string, field: string) => (field in data ? text : ''))
     .replace(/\{(\w+)\}/g, (_, field: string) => value(field));
-  const sentence = what ?? descriptions.get(type)?.split(/\.(?: |$)/)[0] ?? type;
+  const sentence = filledTemplate ?? descriptions.get(type)?.split(/\.(?: |$)/)[0] ?? type;
   const { actor, onBehalfOf } = metadata;
-  const who = actor === systemActor ? '' : onBehalfOf ? `; ${nameOf(actor)} for it` : `; by ${nameOf(actor)}`;
-  return `${sentence[0]!.toUpperCase()}${sentence.slice(1)}${who}.`;
+  const byWhom = actor === systemActor ? '' : onBehalfOf ? `; ${nameOf(actor)} for it` : `; by ${nameOf(actor)}`;
+  return `${sentence[0]!.toUpperCase()}${sentence.slice(1)}${byWhom}.`;
 }

@@ -18,7 +18,7 @@ export interface OrderOutcome {
 const tolerance = '1.02';
 
 function purchasePricesHeld({ memberCosts, confirmation, accepted, handOut }: Purchase): boolean | null {
-  const held = [...memberCosts].flatMap(([member, { charged, includesGoods }]) => {
+  const heldPerMember = [...memberCosts].flatMap(([member, { charged, includesGoods }]) => {
     const [share, taken] = [confirmation?.shares.get(member), handOut?.taken.get(member) ?? accepted?.get(member)];
     if (!includesGoods || charged.minor === 0 || !share || !taken || taken.value === '0') return [];
     return new Decimal(share.cost.minor)
@@ -27,12 +27,12 @@ function purchasePricesHeld({ memberCosts, confirmation, accepted, handOut }: Pu
       .times(tolerance)
       .gte(charged.minor);
   });
-  return held.length === 0 ? null : held.every(Boolean);
+  return heldPerMember.length === 0 ? null : heldPerMember.every(Boolean);
 }
 
 /** The order of a round confirms the price of each article, so the goods of each member are compared. */
 function roundPricesHeld({ bills, order }: Round): boolean | null {
-  const held = [...bills.values()].flatMap(({ lines }) => {
+  const heldPerMember = [...bills.values()].flatMap(({ lines }) => {
     const goods = lines.filter(({ code }) => code !== undefined && order!.lines.has(code));
     if (goods.length === 0) return [];
     const confirmed = goods.map(({ code, quantity }) => minorAt(order!.lines.get(code!)!.unitPrice, quantity!));
@@ -40,13 +40,13 @@ function roundPricesHeld({ bills, order }: Round): boolean | null {
       .times(tolerance)
       .gte(Decimal.sum(...goods.map(({ minor }) => minor)));
   });
-  return held.length === 0 ? null : held.every(Boolean);
+  return heldPerMember.length === 0 ? null : heldPerMember.every(Boolean);
 }
 
 /** Goods are expected on a day, not at a minute. */
 const isOnTheDay = (arrivedAt: Instant, expectedAt: Instant): boolean => arrivedAt < later(expectedAt, days(1));
 
-function ofPurchase(purchase: Purchase, of: OrderOutcome['of']): OrderOutcome {
+function purchaseOutcome(purchase: Purchase, of: OrderOutcome['of']): OrderOutcome {
   const arrivals = [...purchase.deliveries.values()].map(({ arrivedAt }) => arrivedAt);
   const at = arrivals.reduce(latest, purchase.confirmation!.orderedAt);
   const wasOnTime = () => onTime(purchase).map(Boolean)[0] ?? null;
@@ -58,7 +58,7 @@ function ofPurchase(purchase: Purchase, of: OrderOutcome['of']): OrderOutcome {
   };
 }
 
-function ofRound(round: Round, of: OrderOutcome['of']): OrderOutcome {
+function roundOutcome(round: Round, of: OrderOutcome['of']): OrderOutcome {
   const { roundId: actionId, deliveryAt } = round;
   const at = round.receipt!.receivedAt;
   const wasOnTime = () => (deliveryAt ? isOnTheDay(at, deliveryAt) : null);
@@ -67,8 +67,8 @@ function ofRound(round: Round, of: OrderOutcome['of']): OrderOutcome {
 
 /** @param after the state of the event's stream after it */
 export function orderOutcomeIn({ type }: Pick<RecordedEvent, 'type'>, after: unknown): OrderOutcome | undefined {
-  if (type === 'MemberCostAllocated') return ofPurchase(after as Purchase, 'pricesHeld');
-  if (type === 'DeliveryCompleted') return ofPurchase(after as Purchase, 'delivered');
-  if (type === 'RoundBillingFinished') return ofRound(after as Round, 'pricesHeld');
-  return type === 'RoundReceiptRecorded' ? ofRound(after as Round, 'delivered') : undefined;
+  if (type === 'MemberCostAllocated') return purchaseOutcome(after as Purchase, 'pricesHeld');
+  if (type === 'DeliveryCompleted') return purchaseOutcome(after as Purchase, 'delivered');
+  if (type === 'RoundBillingFinished') return roundOutcome(after as Round, 'pricesHeld');
+  return type === 'RoundReceiptRecorded' ? roundOutcome(after as Round, 'delivered') : undefined;
 }

@@ -14,7 +14,7 @@ import type { NetworkEvent } from './network/events';
 import type { PersonEvent } from './person/events';
 
 /** The present values of the fields that a proposal has. */
-const replacedBy = (proposed: Values, present: Values): Values =>
+const presentValues = (proposed: Values, present: Values): Values =>
   Object.fromEntries(Object.keys(proposed).map((field) => [field, present[field]]));
 
 /** The same role of the same person, if it is in force. */
@@ -31,7 +31,7 @@ const ofAssociation: ChangesByEvent<AssociationEvent, ActiveAssociation> = {
   RulesProposed: {
     leftOut: ['rules'],
     adds: ({ rules }) => rules,
-    before: ({ rules }, association) => replacedBy(rules, statedRulesOf(association.rules)),
+    before: ({ rules }, association) => presentValues(rules, statedRulesOf(association.rules)),
   },
   PaymentAccountProposed: { before: (_, { paymentAccount }) => ({ ...paymentAccount }) },
 };
@@ -45,7 +45,7 @@ const ofCluster: ChangesByEvent<ClusterEvent, Cluster> = {
 };
 
 /** One confirmation covers all enterprises that were recorded from signed lists. */
-const joining = (_: unknown, { enterprises, awaits }: Network): Values => ({
+const unconfirmedEnterprises = (_: unknown, { enterprises, awaits }: Network): Values => ({
   enterpriseIds: [...enterprises].filter((id) => awaits.has(id)).sort(),
 });
 
@@ -57,14 +57,14 @@ const ofNetwork: ChangesByEvent<NetworkEvent, Network> = {
       // The present leader gets a mandate of these enterprises.
       const { electionId: _, ...terms } =
         (leadership && awaits.has(leadership.electionId) ? previous : leadership) ?? {};
-      return { ...joining(data, network), leader: terms };
+      return { ...unconfirmedEnterprises(data, network), leader: terms };
     },
   },
   LeaderElected: {
     leftOut: ['leadership'],
     adds: ({ leadership }) => leadership,
     effects: (data, network) =>
-      joining(data, { ...network, awaits: network.awaits.deleteAll(network.afterElection ?? []) }),
+      unconfirmedEnterprises(data, { ...network, awaits: network.awaits.deleteAll(network.afterElection ?? []) }),
     before: (_, { previous }) => ({ ...previous, electionId: undefined }),
   },
 };

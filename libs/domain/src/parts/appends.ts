@@ -24,8 +24,9 @@ export const appendCount = (events: readonly unknown[], size = maxMembersPerAppe
  * The first items whose events fit in one append, by the same measure, and at least one.
  * @param taken the number of lines that other events of the append have
  */
-export function firstThatFit<Item>(items: readonly Item[], linesOf: (item: Item) => number, taken = 0): Item[] {
+export function firstThatFit<Item>(items: readonly Item[], countLines: (item: Item) => number, taken = 0): Item[] {
   let lines = taken;
-  const over = items.findIndex((item) => (lines += linesOf(item) + 4) > linesPerAppend);
-  return items.slice(0, over < 0 ? undefined : Math.max(1, over));
+  // An event without lines is as large as four lines.
+  const firstTooMany = items.findIndex((item) => (lines += countLines(item) + 4) > linesPerAppend);
+  return items.slice(0, firstTooMany < 0 ? undefined : Math.max(1, firstTooMany));
 }

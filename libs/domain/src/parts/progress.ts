@@ -64,7 +64,7 @@ export function withChangedPart(progress: Progress, { data, metadata, occurredAt
   const { enterpriseId, consent } = data as unknown as PartChange;
   const person = consent?.how === 'DELEGATE' ? metadata.actor : enterpriseId;
   const earlier = progress.changedBy.get(enterpriseId);
-  const persons = (earlier === undefined ? progress.persons : without(progress.persons, earlier)).update(
+  const persons = (earlier === undefined ? progress.persons : decrementCount(progress.persons, earlier)).update(
     person,
     0,
     (count) => count + 1,
@@ -74,7 +74,7 @@ export function withChangedPart(progress: Progress, { data, metadata, occurredAt
   return { ...progress, changedBy, persons, ...(isDue && { dueAt: later(occurredAt, days(1)) }) };
 }
 
-function without(persons: Progress['persons'], person: string): Progress['persons'] {
+function decrementCount(persons: Progress['persons'], person: string): Progress['persons'] {
   const count = persons.get(person)!;
   return count === 1 ? persons.delete(person) : persons.set(person, count - 1);
 }

@@ -10,15 +10,16 @@ export type PeopleLookups = AssociationLookups & Readonly<Record<string, StreamS
 
 /** The lookups and the rule of a command that names people. */
 export function naming<Data>(peopleIn: (data: Data) => readonly (PersonId | undefined)[]) {
-  // A form that is not filled in yet names nobody. Its copy has no field that throws when it is read.
-  const named = (data: Data) => peopleIn({ ...data }).filter((id) => id !== undefined);
+  // When a form is checked before it is filled in, reading a field of `data` throws. A copy of it has no such fields,
+  // so it names nobody.
+  const namedPeople = (data: Data) => peopleIn({ ...data }).filter((id) => id !== undefined);
   return {
     lookups: ({ association, data }: { readonly association: AssociationId; readonly data: Data }) => ({
-      ...Object.fromEntries(named(data).map((id) => [`person ${id}`, personStream(association, id)])),
+      ...Object.fromEntries(namedPeople(data).map((id) => [`person ${id}`, personStream(association, id)])),
       ...withAssociation({ association, data }),
     }),
     areKnown: (_cluster: unknown, { data }: { readonly data: Data }, known: PeopleLookups): Refusal | undefined =>
-      named(data).some((id) => (known[`person ${id}`]!.state as PersonState).status === 'ABSENT')
+      namedPeople(data).some((id) => (known[`person ${id}`]!.state as PersonState).status === 'ABSENT')
         ? noSuch('person')
         : undefined,
   };

@@ -88,6 +88,7 @@ export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
   ClusterStudied: unchanged,
   ClusterPlanAdopted: (cluster, { data: { version: plans, activities, targets } }) => {
     const reporters = targets.flatMap(({ name, reporterId }) => (reporterId ? { name, reporterId } : []));
+    // `reporters` stays absent until a plan names one. From then on, each plan replaces it.
     const named = (reporters.length > 0 || cluster.reporters) && { reporters };
     return { ...cluster, plans, activities: activities.map(({ name }) => name), ...named };
   },

@@ -14,10 +14,10 @@ export const bulkPurchaseFacts: FactTable<BulkPurchaseState, BulkPurchaseEvent> 
   BulkPurchaseOpened: noFacts,
   TermsChanged: noFacts,
   TitleCorrected: noFacts,
-  EnterpriseInvited: (_before, { data }) => [about(data, { fact: 'invited', enterprise: data.enterpriseId })],
+  EnterpriseInvited: (_before, { data }) => [purchaseFact(data, { fact: 'invited', enterprise: data.enterpriseId })],
   InvitationDeclined: (_before, { data }) => {
     const { enterpriseId: enterprise, reason } = data;
-    return [about(data, { fact: 'responded', enterprise, response: 'DECLINED', reason })];
+    return [purchaseFact(data, { fact: 'responded', enterprise, response: 'DECLINED', reason })];
   },
   DemandRegistered: (before, event) => [...joinedFacts(before, event.data), intendedFact(before, event)],
   DemandRevised: (before, event) => [intendedFact(before, event)],
@@ -30,7 +30,7 @@ export const bulkPurchaseFacts: FactTable<BulkPurchaseState, BulkPurchaseEvent> 
   BaselineRejected: noFacts,
   BaselineVerified: (_before, { data }) => {
     const { baselineId: baseline, basis } = data;
-    return [about(data, { fact: 'baselineLocked', baseline, basis, class: baselineClass[basis] })];
+    return [purchaseFact(data, { fact: 'baselineLocked', baseline, basis, class: baselineClass[basis] })];
   },
   SuppliersInvited: noFacts,
   InvitationApproved: noFacts,
@@ -61,7 +61,7 @@ export const bulkPurchaseFacts: FactTable<BulkPurchaseState, BulkPurchaseEvent> 
   PrepaymentChanged: noFacts,
   PurchaseConfirmed: noFacts,
   MemberShareConfirmed: (before, { data: { enterpriseId, quantity, cost } }) =>
-    savings(requireExisting(before), 'CONTRACTED', enterpriseId, quantity, cost),
+    savingFacts(requireExisting(before), 'CONTRACTED', enterpriseId, quantity, cost),
   PurchaseFailed: (before) => calledOffFacts(requireExisting(before)),
   DeliveryRecorded: noFacts,
   DeliveryInspected: noFacts,
@@ -69,7 +69,7 @@ export const bulkPurchaseFacts: FactTable<BulkPurchaseState, BulkPurchaseEvent> 
   DeliveryCompleted: noFacts,
   // A member that received nothing lost its contracted saving, so its realised saving is zero.
   MemberDeliveryShared: (before, { data: { enterpriseId, quantity } }) =>
-    quantity.value === '0' ? noSavings(requireExisting(before), enterpriseId, 'REALISED') : [],
+    quantity.value === '0' ? zeroSavingFacts(requireExisting(before), enterpriseId, 'REALISED') : [],
   HandOutRecorded: noFacts,
   HandOutApproved: noFacts,
   HandOutRejected: noFacts,
@@ -90,7 +90,7 @@ interface OfPurchase {
 }
 
 /** The fact, with the purchase that it is about. */
-const about = ({ purchaseId }: OfPurchase, fact: FactWithoutAction): NewFact => ({
+const purchaseFact = ({ purchaseId }: OfPurchase, fact: FactWithoutAction): NewFact => ({
   ...fact,
   action: { kind: 'bulkPurchase', id: purchaseId },
 });
@@ -102,7 +102,7 @@ const committedFactId = (eventId: string): string => `${eventId}/committed`;
 /** The first demand answers the invitation. Later changes do not answer it again. */
 function joinedFacts(before: BulkPurchaseState, data: OfPurchase & { readonly enterpriseId: EnterpriseId }): NewFact[] {
   const answered = requireExisting(before).invitations.get(data.enterpriseId)?.response === 'JOINED';
-  return answered ? [] : [about(data, { fact: 'responded', enterprise: data.enterpriseId, response: 'JOINED' })];
+  return answered ? [] : [purchaseFact(data, { fact: 'responded', enterprise: data.enterpriseId, response: 'JOINED' })];
 }
 
 function intendedFact(
@@ -112,7 +112,7 @@ function intendedFact(
   const earlier = requireExisting(before).demands.get(data.enterpriseId);
   const { enterpriseId: enterprise, quantity } = data;
   const fact = { fact: 'intended' as const, enterprise, quantity, id: intendedFactId(eventId) };
-  return about(data, earlier ? { ...fact, supersedes: intendedFactId(earlier.statedBy) } : fact);
+  return purchaseFact(data, earlier ? { ...fact, supersedes: intendedFactId(earlier.statedBy) } : fact);
 }
 
 function committedFacts(
@@ -124,17 +124,17 @@ function committedFacts(
   const value = amountAt(data.maximumLandedUnitPrice, quantity);
   return [
     ...joinedFacts(before, data),
-    about(data, { fact: 'committed', enterprise, quantity, value, binding: true, id: committedFactId(eventId) }),
+    purchaseFact(data, { fact: 'committed', enterprise, quantity, value, binding: true, id: committedFactId(eventId) }),
     // The member is bound for this amount, and nothing of it is secured.
-    about(data, { fact: 'exposure', enterprise, value, secured: money(0, value.currency) }),
-    ...savingsBy(purchase, baselines, 'ESTIMATED', enterprise, quantity, estimatedCost),
+    purchaseFact(data, { fact: 'exposure', enterprise, value, secured: money(0, value.currency) }),
+    ...savingFactsAgainst(purchase, baselines, 'ESTIMATED', enterprise, quantity, estimatedCost),
   ];
 }
 
 function withdrawnDemandFact(purchase: Purchase, enterprise: EnterpriseId, eventId: string): NewFact {
   const { statedBy } = getOrThrow(purchase.demands, enterprise);
   const fact = { fact: 'intended' as const, enterprise, quantity: { value: '0', unit: purchase.item.unit } };
-  return about(purchase, { ...fact, id: intendedFactId(eventId), supersedes: intendedFactId(statedBy) });
+  return purchaseFact(purchase, { ...fact, id: intendedFactId(eventId), supersedes: intendedFactId(statedBy) });
 }
 
 const lapsedFacts = (purchase: Purchase, enterprise: EnterpriseId, eventId: string): NewFact[] => [
@@ -148,7 +148,7 @@ function endedCommitmentFacts(purchase: Purchase, enterprise: EnterpriseId, even
   const none = money(0, purchase.currency);
   const fact = { fact: 'committed' as const, enterprise, quantity, value: none, binding: false };
   return [
-    about(purchase, { ...fact, id: committedFactId(eventId), supersedes: committedFactId(madeBy) }),
+    purchaseFact(purchase, { ...fact, id: committedFactId(eventId), supersedes: committedFactId(madeBy) }),
     ...voidedFacts(purchase, enterprise),
   ];
 }
@@ -159,26 +159,26 @@ function endedCommitmentFacts(purchase: Purchase, enterprise: EnterpriseId, even
 const calledOffFacts = (purchase: Purchase): NewFact[] =>
   [...purchase.commitments.filter(({ released }) => !released).keys()].flatMap((enterprise) => [
     ...voidedFacts(purchase, enterprise),
-    ...(purchase.confirmation?.shares.has(enterprise) ? noSavings(purchase, enterprise, 'CONTRACTED') : []),
+    ...(purchase.confirmation?.shares.has(enterprise) ? zeroSavingFacts(purchase, enterprise, 'CONTRACTED') : []),
   ]);
 
 /** The member no longer has to pay anything (`exposure`), and its estimated saving is zero. */
 function voidedFacts(purchase: Purchase, enterprise: EnterpriseId): NewFact[] {
   const nothing = money(0, purchase.currency);
   return [
-    about(purchase, { fact: 'exposure', enterprise, value: nothing, secured: nothing }),
-    ...noSavings(purchase, enterprise, 'ESTIMATED'),
+    purchaseFact(purchase, { fact: 'exposure', enterprise, value: nothing, secured: nothing }),
+    ...zeroSavingFacts(purchase, enterprise, 'ESTIMATED'),
   ];
 }
 
-const noSavings = (purchase: Purchase, enterprise: EnterpriseId, stage: SavingStage): NewFact[] =>
-  savings(purchase, stage, enterprise, { value: '0', unit: purchase.item.unit }, money(0, purchase.currency));
+const zeroSavingFacts = (purchase: Purchase, enterprise: EnterpriseId, stage: SavingStage): NewFact[] =>
+  savingFacts(purchase, stage, enterprise, { value: '0', unit: purchase.item.unit }, money(0, purchase.currency));
 
 /** A tie connects members that bought together. It is stated once, when the first costs are shared. */
 function tieFacts(before: BulkPurchaseState, { data }: RecordedBulkPurchaseEvent<'CostsAllocated'>): NewFact[] {
   const { accepted, memberCosts } = requireExisting(before);
   if (!accepted || !memberCosts.isEmpty()) return [];
-  return [about(data, { fact: 'tie', parties: [...accepted.filter(({ value }) => value !== '0').keys()] })];
+  return [purchaseFact(data, { fact: 'tie', parties: [...accepted.filter(({ value }) => value !== '0').keys()] })];
 }
 
 /**
@@ -195,12 +195,12 @@ function realisedFacts(
   if (!includesGoods) return [];
   const shared = purchase.invoices.filter(({ allocationId }) => allocationId !== undefined);
   return shared.some(({ lines }) => lines.some(({ kind }) => kind === 'GOODS'))
-    ? savings(purchase, 'REALISED', data.enterpriseId, data.acceptedQuantity, cost)
-    : noSavings(purchase, data.enterpriseId, 'REALISED');
+    ? savingFacts(purchase, 'REALISED', data.enterpriseId, data.acceptedQuantity, cost)
+    : zeroSavingFacts(purchase, data.enterpriseId, 'REALISED');
 }
 
 /** The saving against every baseline, at the price that was fixed when the member committed. */
-const savings = (
+const savingFacts = (
   purchase: Purchase,
   stage: SavingStage,
   enterprise: EnterpriseId,
@@ -208,11 +208,11 @@ const savings = (
   jointCost: Money,
 ): NewFact[] => {
   const { baselines } = getOrThrow(purchase.commitments, enterprise);
-  return savingsBy(purchase, baselines, stage, enterprise, quantity, jointCost);
+  return savingFactsAgainst(purchase, baselines, stage, enterprise, quantity, jointCost);
 };
 
 /** The same against given baselines, since a new commitment is not in the purchase's state yet. */
-const savingsBy = (
+const savingFactsAgainst = (
   purchase: Purchase,
   baselines: readonly FrozenBaseline[],
   stage: SavingStage,
@@ -224,5 +224,5 @@ const savingsBy = (
     const { basis } = getOrThrow(purchase.baselines, baselineId);
     const against = { baseline: baselineId, basis, class: baselineClass[basis] };
     const baselineCost = amountAt(unitPrice, quantity);
-    return about(purchase, { fact: 'saving', stage, enterprise, ...against, quantity, baselineCost, jointCost });
+    return purchaseFact(purchase, { fact: 'saving', stage, enterprise, ...against, quantity, baselineCost, jointCost });
   });

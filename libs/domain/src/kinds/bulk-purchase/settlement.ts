@@ -27,21 +27,26 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
   {
     InvoiceRecorded: ({ data }) => {
       const { credits: undoes, awaitsApproval } = data;
-      return awaitsApproval ? [] : [...invoicePosted(data, undoes), ...continuePurchase(data)];
+      return awaitsApproval ? [] : [...postInvoice(data, undoes), ...continuePurchase(data)];
     },
-    InvoiceApproved: ({ data }) => [...invoicePosted(data), ...continuePurchase(data)],
+    InvoiceApproved: ({ data }) => [...postInvoice(data), ...continuePurchase(data)],
     InvoiceVoided: ({ data }) => {
       const { purchaseId, supplierId, invoiceId: undoes, awaitsApproval } = data;
-      const cancellation = { itemId: `${undoes}_void`, action: purchase(purchaseId), undoes, datedAt: data.invoicedAt };
+      const cancellation = {
+        itemId: `${undoes}_void`,
+        action: purchaseAction(purchaseId),
+        undoes,
+        datedAt: data.invoicedAt,
+      };
       const posted = awaitsApproval
         ? []
-        : [...postCancellation(supplierParty(supplierId), cancellation), ...withinBook(data, -1)];
+        : [...postCancellation(supplierParty(supplierId), cancellation), ...postInternalTransfers(data, -1)];
       return [...posted, ...continuePurchase(data)];
     },
     // `goesOn` is set if more members get money back than fit in one append.
     PrepaymentChanged: ({ data }) => {
       const { purchaseId, enterpriseId, itemId, amount, dueAt, goesOn } = data;
-      const change = { itemId, action: purchase(purchaseId), amount, dueAt, corrects: true as const };
+      const change = { itemId, action: purchaseAction(purchaseId), amount, dueAt, corrects: true as const };
       return [...postDebt(memberParty(enterpriseId), change), ...(goesOn ? continuePurchase({ purchaseId }) : [])];
     },
     CommitmentMade: (event) => (event.data.waiver ? updateWaiver(event) : []),
@@ -58,7 +63,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
     CostsAllocated: ({ data }) => {
       const { purchaseId, allocationId, borneByAssociation: borne, fromReserve, tax, fee } = data;
       return [
-        ...postOwnShare(purchase(purchaseId), allocationId, { borne, fromReserve, tax, fee }),
+        ...postOwnShare(purchaseAction(purchaseId), allocationId, { borne, fromReserve, tax, fee }),
         ...continuePurchase(data),
       ];
     },
@@ -69,7 +74,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
       const documents = pick(data, ['document', 'formerDocuments', 'replacedBy']);
       const charge = {
         itemId,
-        action: purchase(purchaseId),
+        action: purchaseAction(purchaseId),
         amount,
         dueAt,
         undoes,
@@ -95,20 +100,28 @@ interface OfPurchase {
   readonly parts?: number;
 }
 
-const purchase = (id: string): Action => ({ kind, id });
+const purchaseAction = (id: string): Action => ({ kind, id });
 
 function updateWaiver({ data }: { readonly data: OfPurchase & ByEnterprise }): Reaction[] {
-  return noteWaiver(data.enterpriseId, purchase(data.purchaseId));
+  return noteWaiver(data.enterpriseId, purchaseAction(data.purchaseId));
 }
 
 /** A credit note is posted as the opposite of an invoice. */
-const invoicePosted = (invoice: Invoiced, undoes?: string): Reaction[] => {
+const postInvoice = (invoice: Invoiced, undoes?: string): Reaction[] => {
   const { purchaseId, supplierId, invoiceId: itemId, number: document, total: amount, dueAt } = invoice;
   const foreign = invoice.foreignAmount && amount.minor > 0 && { foreignAmount: invoice.foreignAmount };
-  const owed = { itemId, action: purchase(purchaseId), amount, dueAt, undoes, document, datedAt: invoice.invoicedAt };
+  const owed = {
+    itemId,
+    action: purchaseAction(purchaseId),
+    amount,
+    dueAt,
+    undoes,
+    document,
+    datedAt: invoice.invoicedAt,
+  };
   return [
     ...(supplierId === associationBook ? [] : postCredit(supplierParty(supplierId), { ...owed, ...foreign })),
-    ...withinBook(invoice),
+    ...postInternalTransfers(invoice),
   ];
 };
 
@@ -116,7 +129,7 @@ const invoicePosted = (invoice: Invoiced, undoes?: string): Reaction[] => {
  * Transfers within the book. An invoice that names the association itself as the supplier is for its fee, which goes to
  * its reserve. Refundable tax is no cost of the members. The `sign` is -1 to reverse the transfers of a voided invoice.
  */
-function withinBook(
+function postInternalTransfers(
   {
     purchaseId,
     supplierId,
@@ -129,7 +142,7 @@ function withinBook(
 ): Reaction[] {
   const suffix = sign > 0 ? '' : '_void';
   const signed = ({ minor, currency }: Money) => ({
-    action: purchase(purchaseId),
+    action: purchaseAction(purchaseId),
     amount: money(sign * minor, currency),
     datedAt,
   });

@@ -93,8 +93,10 @@ const hasValidLines: CampaignRule<Budgeted> = (campaign, { data: { lines } }) =>
 const keepsWhatWasSpentOn: CampaignRule<Pick<Budgeted, 'lines'>> = (campaign, { data: { lines } }) => {
   const isKept = ({ name, alone }: BudgetLine): boolean =>
     lines.some((line) => line.name === name && line.alone?.minor === alone?.minor);
-  const lost = campaign.lines.find((line) => !isKept(line) && campaign.costs.some((cost) => cost.line === line.name));
-  return lost && refusal('LINE_SPENT_ON', { line: lost.name });
+  const changedLine = campaign.lines.find(
+    (line) => !isKept(line) && campaign.costs.some((cost) => cost.line === line.name),
+  );
+  return changedLine && refusal('LINE_SPENT_ON', { line: changedLine.name });
 };
 
 const assetsExist: CampaignRule<Budgeted, AssetsLookups> = (_campaign, { data: { assetIds } }, known) => {

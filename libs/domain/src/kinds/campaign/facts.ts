@@ -38,21 +38,26 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
     const { verifiedIn } = sales.get(enterpriseId) ?? {};
     return [
       {
-        ...sold(campaignId, enterpriseId, amount, 'REALISED'),
+        ...salesFact(campaignId, enterpriseId, amount, 'REALISED'),
         ...(verifiedIn && { supersedes: verifiedFactId(verifiedIn) }),
       },
     ];
   },
   CampaignSalesVerified: (_before, { data: { campaignId, enterpriseId, amount }, eventId }) => [
-    { ...sold(campaignId, enterpriseId, amount, 'VERIFIED'), id: verifiedFactId(eventId) },
+    { ...salesFact(campaignId, enterpriseId, amount, 'VERIFIED'), id: verifiedFactId(eventId) },
   ],
   /** This event may correct an earlier one, whose savings are set to zero first, since a member may have none now. */
   CampaignEnded: (before, { data: { campaignId, spent, parts } }) => {
     const nothing = money(0, spent.currency);
     const earlier = requireExisting(before).ended?.parts ?? [];
-    const gone = earlier.map(({ enterpriseId }) => ({ enterpriseId, alone: nothing, cost: nothing, subsidy: nothing }));
-    return [...gone, ...parts].map(({ enterpriseId, alone, cost, subsidy }) => ({
-      ...saving(campaignId, enterpriseId, 'REALISED'),
+    const zeroedParts = earlier.map(({ enterpriseId }) => ({
+      enterpriseId,
+      alone: nothing,
+      cost: nothing,
+      subsidy: nothing,
+    }));
+    return [...zeroedParts, ...parts].map(({ enterpriseId, alone, cost, subsidy }) => ({
+      ...savingFields(campaignId, enterpriseId, 'REALISED'),
       ...standalone,
       baselineCost: alone,
       jointCost: cost,
@@ -64,7 +69,7 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
 const verifiedFactId = (event: EventId): string => `${event}/verified`;
 
 /** Facts about savings need a quantity. Here it is always one part for each member. */
-const saving = (id: string, enterprise: EnterpriseId, stage: SavingStage) => ({
+const savingFields = (id: string, enterprise: EnterpriseId, stage: SavingStage) => ({
   ...({ fact: 'saving', stage, enterprise, baseline: id } as const),
   quantity: quantityOf(new Decimal(1), 'part'),
   action: { kind: 'campaign', id },
@@ -74,8 +79,8 @@ const saving = (id: string, enterprise: EnterpriseId, stage: SavingStage) => ({
  * Sales are stated like a saving, with the amount sold in `jointCost`. They are compared with zero, since nobody can
  * prove what would have been sold without the campaign.
  */
-const sold = (id: string, enterprise: EnterpriseId, jointCost: Money, stage: SavingStage): NewFact => ({
-  ...saving(id, enterprise, stage),
+const salesFact = (id: string, enterprise: EnterpriseId, jointCost: Money, stage: SavingStage): NewFact => ({
+  ...savingFields(id, enterprise, stage),
   basis: campaignSales,
   class: 'SOFT',
   baselineCost: money(0, jointCost.currency),

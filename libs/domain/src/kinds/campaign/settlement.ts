@@ -10,19 +10,19 @@ export const campaignSettlementProcess = defineProcessManager<CampaignEvent>('ca
   CampaignCostRecorded: ({ data }) => (data.awaitsApproval ? [] : postCost(data)),
   CampaignCostApproved: ({ data }) => postCost(data),
   CampaignCostVoided: ({ data: { campaignId, costId: undoes, supplierId } }) =>
-    postCancellation(creditor(campaign(campaignId), supplierId), {
+    postCancellation(creditor(campaignAction(campaignId), supplierId), {
       itemId: `${undoes}_void`,
-      action: campaign(campaignId),
+      action: campaignAction(campaignId),
       undoes,
     }),
   CampaignEnded: ({ data: { campaignId: actionId, fundingIds, spent } }) =>
     fundingIds.map((fundingId) => ({ type: 'ReturnUnspent', data: { actionId, fundingId, spent } })),
 });
 
-const campaign = (id: string) => ({ kind: 'campaign', id });
+const campaignAction = (id: string) => ({ kind: 'campaign', id });
 
 function postCost(cost: RecordedCampaignEvent<'CampaignCostApproved'>['data']): Reaction[] {
   const { costId: itemId, supplierId, amount, dueAt } = cost;
-  const action = campaign(cost.campaignId);
+  const action = campaignAction(cost.campaignId);
   return postCredit(creditor(action, supplierId), { itemId, action, amount, dueAt, against: 'cost' });
 }

@@ -35,8 +35,8 @@ export const RecordCampaignCost = campaignCommand({
   decide: (command, campaign, known) => {
     const { id, data } = command;
     const { amount } = campaign.lines.find(({ name }) => name === data.line)!;
-    const isBeyond = spentOn(campaign, data.line) + data.amount.minor > amount.minor;
-    const waits = isBeyond && { awaitsApproval: true as const };
+    const exceedsBudgetLine = spentOn(campaign, data.line) + data.amount.minor > amount.minor;
+    const waits = exceedsBudgetLine && { awaitsApproval: true as const };
     return accept({
       type: 'CampaignCostRecorded',
       data: { ...data, ...supplierDebt(command, known), ...waits, costId: newCampaignCostId(id) },

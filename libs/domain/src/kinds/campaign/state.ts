@@ -39,7 +39,7 @@ export interface Campaign {
 export type CampaignState = { readonly status: 'ABSENT' } | Campaign;
 
 /** How each event type changes a campaign. */
-const folded = evolveByType<CampaignState, CampaignEvent>({
+const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
   CampaignOpened: {
     creates: ({ data: { campaignId, clusterId, title, currency } }) => ({
       status: 'UNDERWAY',
@@ -84,7 +84,7 @@ const folded = evolveByType<CampaignState, CampaignEvent>({
 });
 
 export const evolveCampaign = (state: CampaignState, event: RecordedEvent<CampaignEvent>): Campaign =>
-  withDelegate(folded(state, event), event);
+  withDelegate(evolveCampaignEvents(state, event), event);
 
 /** What was spent on a budget line so far, in minor units. */
 export const spentOn = ({ costs }: Campaign, name: string): number =>

@@ -27,7 +27,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
   {
     SharesIssued: ({ data }) => {
       const { enterpriseId, chargeId: itemId, amount, dueAt, held: isHeldByAssociation, called } = data;
-      const capitalItem = { itemId, action: consortium(data), against: 'capital' };
+      const capitalItem = { itemId, action: consortiumAction(data), against: 'capital' };
       // Shares that a member signed for come with their price, which it now owes.
       if (amount) {
         const book = isHeldByAssociation && inAssociationBook;
@@ -37,7 +37,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       // deducted.
       const { rest, fundingId } = called!;
       const deduction = { amount: money(-rest.minor, rest.currency), corrects: true as const };
-      const action = { ...consortium(data), part: fundingId };
+      const action = { ...consortiumAction(data), part: fundingId };
       return postDebt(memberParty(enterpriseId), { ...capitalItem, itemId: `${itemId}_rest`, action, ...deduction });
     },
     ConsortiumRegistered: ({ data: { consortiumId, enterpriseId, held: amount } }) =>
@@ -48,34 +48,46 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
     },
     SharesRedeemed: ({ data }) => {
       const { enterpriseId, redemptionId: itemId, unpaid, amount, dueAt } = data;
-      const owed = { itemId, action: consortium(data), against: 'capital', amount, dueAt };
+      const owed = { itemId, action: consortiumAction(data), against: 'capital', amount, dueAt };
       return [
         ...postCredit(memberParty(enterpriseId), owed),
-        ...unpaid.flatMap(({ chargeId, paid }) => cancelCharge(consortium(data), { enterpriseId, chargeId }, paid)),
+        ...unpaid.flatMap(({ chargeId, paid }) =>
+          cancelCharge(consortiumAction(data), { enterpriseId, chargeId }, paid),
+        ),
       ];
     },
     RedemptionCorrected: ({ data }) => {
       const { enterpriseId, correctionId: itemId, difference: amount } = data;
-      return postCredit(memberParty(enterpriseId), { itemId, action: consortium(data), against: 'capital', amount });
+      return postCredit(memberParty(enterpriseId), {
+        itemId,
+        action: consortiumAction(data),
+        against: 'capital',
+        amount,
+      });
     },
     DividendShared: ({ data }) => {
       const { enterpriseId, itemId, amount } = data;
-      return postCredit(memberParty(enterpriseId), { itemId, action: consortium(data), against: 'surplus', amount });
+      return postCredit(memberParty(enterpriseId), {
+        itemId,
+        action: consortiumAction(data),
+        against: 'surplus',
+        amount,
+      });
     },
     LoanReceived: (event) => {
       const { loanId, supplierId, amount, dueAt } = event.data;
       const itemId = partId('due', event.eventId, loanId);
-      return postCredit(supplierParty(supplierId), { itemId, action: consortium(event.data), amount, dueAt });
+      return postCredit(supplierParty(supplierId), { itemId, action: consortiumAction(event.data), amount, dueAt });
     },
-    GuaranteeCalled: ({ data }) => guaranteeCalled(data),
-    ConsortiumAbandoned: ({ data }) => data.charges.flatMap((charge) => cancelCharge(consortium(data), charge)),
+    GuaranteeCalled: ({ data }) => postCalledGuarantee(data),
+    ConsortiumAbandoned: ({ data }) => data.charges.flatMap((charge) => cancelCharge(consortiumAction(data), charge)),
     DecisionTaken: ({ data }) => {
       const { consortiumId: actionId, decisionId, motion } = data;
       const { subject, amount, supplierId, closesAt } = motion;
       if (subject === 'SPEND')
-        return postCredit(creditor(consortium(data), supplierId), {
+        return postCredit(creditor(consortiumAction(data), supplierId), {
           itemId: partId('spent', decisionId, supplierId ?? actionId),
-          action: consortium(data),
+          action: consortiumAction(data),
           against: 'cost',
           amount: amount!,
         });
@@ -83,7 +95,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       if (subject === 'BORROW')
         return postDebt(supplierParty(supplierId!), {
           itemId: loanItemId(decisionId),
-          action: consortium(data),
+          action: consortiumAction(data),
           amount: amount!,
         });
       return subject === 'CALL_CAPITAL' ? [request('OpenFunding', { actionId, target: amount, closesAt })] : [];
@@ -107,7 +119,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
 
 const kind = 'consortium';
 
-const consortium = ({ consortiumId: id }: { readonly consortiumId: string }) => ({ kind, id });
+const consortiumAction = ({ consortiumId: id }: { readonly consortiumId: string }) => ({ kind, id });
 
 /** Before the registration, the association holds the consortium's money and owes it to the consortium. */
 const inAssociationBook = { book: associationBook };
@@ -129,7 +141,7 @@ type FounderCharge = RecordedConsortiumEvent<'ConsortiumAbandoned'>['data']['cha
  * a party.
  */
 function handOver(consortiumId: string, { enterpriseId: companyId, amount }: Held, itemId: string): Reaction[] {
-  const capital = { action: consortium({ consortiumId }), against: 'capital', amount };
+  const capital = { action: consortiumAction({ consortiumId }), against: 'capital', amount };
   return [
     ...postCredit(memberParty(companyId), { ...capital, ...inAssociationBook, itemId }),
     ...postDebt(ownAccount(), { ...capital, itemId: `${itemId}_due` }),
@@ -143,9 +155,9 @@ const request = (type: string, data: object): Reaction => ({ type, data: data as
  * The member owes the consortium what the consortium pays for it. If the association is the creditor, this part of the
  * member's debt to the association is settled, and the consortium owes it instead.
  */
-function guaranteeCalled(claim: RecordedConsortiumEvent<'GuaranteeCalled'>['data']): Reaction[] {
+function postCalledGuarantee(claim: RecordedConsortiumEvent<'GuaranteeCalled'>['data']): Reaction[] {
   const { guaranteeId, enterpriseId, supplierId, companyId, amount, dueAt } = claim;
-  const claimItem = { action: { ...consortium(claim), part: guaranteeId }, amount };
+  const claimItem = { action: { ...consortiumAction(claim), part: guaranteeId }, amount };
   const recourse = postDebt(memberParty(enterpriseId), { ...claimItem, itemId: claimItemId(guaranteeId), dueAt });
   const paid = { ...claimItem, itemId: `${guaranteeId}_paid` };
   if (supplierId !== undefined) return [...recourse, ...postCredit(supplierParty(supplierId), { ...paid, dueAt })];
@@ -164,12 +176,12 @@ type OfOfficer = Extract<RecordedEvent<ConsortiumEvent>, { type: 'OfficerElected
 function changeMandates({ type, data, occurredAt: start }: OfOfficer): readonly Reaction[] {
   const { enterpriseId, personId, electionId } = data;
   if (enterpriseId === undefined) return [];
-  const mandateBy = (election: string) => ({ enterpriseId, mandateId: partId('mandate', election, enterpriseId) });
-  if (type === 'OfficerDismissed') return [request('TakeMandateBack', mandateBy(electionId))];
+  const mandateIds = (election: string) => ({ enterpriseId, mandateId: partId('mandate', election, enterpriseId) });
+  if (type === 'OfficerDismissed') return [request('TakeMandateBack', mandateIds(electionId))];
   const { replaces, most: spendingLimit } = data;
   const scopes = ['COMMIT', 'BOOK', 'VOTE', 'PLEDGE'];
   return [
-    ...(replaces === undefined ? [] : [request('TakeMandateBack', mandateBy(replaces))]),
-    request('GiveMandate', { ...mandateBy(electionId), personId, scopes, most: spendingLimit, start }),
+    ...(replaces === undefined ? [] : [request('TakeMandateBack', mandateIds(replaces))]),
+    request('GiveMandate', { ...mandateIds(electionId), personId, scopes, most: spendingLimit, start }),
   ];
 }

@@ -24,22 +24,24 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   // The terms say which traders' prices gains are measured against. So this is fixed before any offer arrives. `HARD`
   // means that these prices do not depend on the offers.
   JointSaleOpened: (_before, { data }) => [
-    about(data, { fact: 'baselineLocked', baseline: data.saleId, basis: gatePrice, class: 'HARD' }),
+    saleFact(data, { fact: 'baselineLocked', baseline: data.saleId, basis: gatePrice, class: 'HARD' }),
   ],
   SalePromised: (before, event) => {
     const { enterpriseId: enterprise, promised } = event.data;
     const { item, promises } = requireExisting(before);
     return [
-      ...(promises.has(enterprise) ? [] : [about(event.data, { fact: 'responded', enterprise, response: 'JOINED' })]),
-      about(event.data, { fact: 'intended', enterprise, quantity: quantityOf(totalOf(promised), item.unit) }),
+      ...(promises.has(enterprise)
+        ? []
+        : [saleFact(event.data, { fact: 'responded', enterprise, response: 'JOINED' })]),
+      saleFact(event.data, { fact: 'intended', enterprise, quantity: quantityOf(totalOf(promised), item.unit) }),
     ];
   },
   SalePromiseLapsed: (_before, { data: { enterpriseId: enterprise } }, sale) => {
     const nothing = promisedGain(sale, enterprise, noPrices);
     return [
-      about(sale, { fact: 'intended', enterprise, quantity: nothing.quantity }),
+      saleFact(sale, { fact: 'intended', enterprise, quantity: nothing.quantity }),
       // The others now bear its part of the costs.
-      ...(sale.proposed ? [gainFact(nothing, 'ESTIMATED'), ...gains(sale, sale.proposed, 'ESTIMATED')] : []),
+      ...(sale.proposed ? [gainFact(nothing, 'ESTIMATED'), ...gainFacts(sale, sale.proposed, 'ESTIMATED')] : []),
     ];
   },
   TitleCorrected: noFacts,
@@ -63,7 +65,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   SaleProceedsShared: (before, { data }) => {
     const parties = new Set([...requireExisting(before).deliveries.values()].map(({ enterpriseId }) => enterpriseId));
     // A `tie` says that these parties acted together.
-    return data.isFinal && parties.size > 1 ? [about(data, { fact: 'tie', parties: [...parties].sort() })] : [];
+    return data.isFinal && parties.size > 1 ? [saleFact(data, { fact: 'tie', parties: [...parties].sort() })] : [];
   },
   MemberProceedsShared: (_before, { data }) => (data.isFinal ? [gainFact(data, 'REALISED')] : []),
   SaleGainVerified: (_before, _event, sale) =>
@@ -74,7 +76,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   SaleSettlementRecorded: withdrawnOrRestoredGains,
 };
 
-const about = ({ saleId: id }: { readonly saleId: string }, fact: FactWithoutAction): NewFact => ({
+const saleFact = ({ saleId: id }: { readonly saleId: string }, fact: FactWithoutAction): NewFact => ({
   ...fact,
   action: { kind: 'jointSale', id },
 });
@@ -92,7 +94,7 @@ interface Gain {
 /** In a sale, `baselineCost` and `jointCost` contain income. The saving is how much higher the joint income is. */
 const gainFact = ({ saleId, enterpriseId: enterprise, quantity, alone, due }: Gain, stage: SavingStage): NewFact => {
   const against = { baseline: saleId, basis: gatePrice, class: 'HARD' as const };
-  return about(
+  return saleFact(
     { saleId },
     { fact: 'saving', stage, enterprise, ...against, quantity, baselineCost: alone, jointCost: due },
   );
@@ -128,12 +130,15 @@ function promisedGain(sale: Sale, enterpriseId: EnterpriseId, prices: PriceList)
   };
 }
 
-/** What traders paid when these prices were proposed or approved. What they pay more since is lost to the market. */
+/**
+ * What traders paid when these prices were proposed or approved. Later prices of traders don't change the gain. Callers
+ * pass the object `sale.proposed` itself for a proposal, so comparing by identity tells the two cases apart.
+ */
 const gatePricesFor = ({ proposed, gatePricesThen }: Sale, prices: PriceList): PriceList =>
   (prices === proposed ? gatePricesThen.proposed : gatePricesThen.contracted) ?? noPrices;
 
 /** What members would gain at these prices, after the costs so far. */
-function gains(sale: Sale, prices: PriceList, stage: SavingStage): NewFact[] {
+function gainFacts(sale: Sale, prices: PriceList, stage: SavingStage): NewFact[] {
   const costs = expectedCosts(sale, prices);
   return [...sale.promises.keys()].map((id) => {
     const { due, ...gain } = promisedGain(sale, id, prices);
@@ -143,13 +148,13 @@ function gains(sale: Sale, prices: PriceList, stage: SavingStage): NewFact[] {
 
 /** The gains by the proposed contract. Without one, they are those of the approved contract, or nothing. */
 function estimatedGains(_before: JointSaleState, _event: RecordedEvent, sale: Sale): NewFact[] {
-  return gains(sale, sale.proposed ?? pricesInForce(sale), 'ESTIMATED');
+  return gainFacts(sale, sale.proposed ?? pricesInForce(sale), 'ESTIMATED');
 }
 
 /** A cost lowers what is expected of the proposed contract, and of the one that is approved. */
 const gainsAfterCosts = (sale: Sale): NewFact[] => [
-  ...(sale.proposed ? gains(sale, sale.proposed, 'ESTIMATED') : []),
-  ...(sale.contract ? gains(sale, pricesInForce(sale), 'CONTRACTED') : []),
+  ...(sale.proposed ? gainFacts(sale, sale.proposed, 'ESTIMATED') : []),
+  ...(sale.contract ? gainFacts(sale, pricesInForce(sale), 'CONTRACTED') : []),
 ];
 
 const pricesInForce = ({ status, contract }: Sale): PriceList =>
@@ -160,9 +165,9 @@ function commitmentFacts(_before: JointSaleState, event: RecordedEvent, sale: Sa
   const commitments = [...sale.promises.keys()].flatMap((enterprise) => {
     const { quantity, due: value } = promisedGain(sale, enterprise, pricesInForce(sale));
     const commitment = { fact: 'committed' as const, enterprise, quantity, value, binding: quantity.value !== '0' };
-    return [about(sale, commitment), ...deliveryObligation(sale, enterprise, event)];
+    return [saleFact(sale, commitment), ...deliveryObligation(sale, enterprise, event)];
   });
-  return [...commitments, ...gains(sale, pricesInForce(sale), 'CONTRACTED')];
+  return [...commitments, ...gainFacts(sale, pricesInForce(sale), 'CONTRACTED')];
 }
 
 /**
@@ -180,12 +185,12 @@ function deliveryObligation(
   const { deliveryDueAt: dueAt } = contract!;
   const obligation = `${saleId}_${enterprise}`;
   const owing = { counterparty, dueAt, graceDays: 0, value };
-  const due = about(sale, { fact: 'obligationDue', obligation, of: 'QUANTITY', enterprise, ...owing });
+  const due = saleFact(sale, { fact: 'obligationDue', obligation, of: 'QUANTITY', enterprise, ...owing });
   const inTime = [...deliveries.values()].filter((one) => one.enterpriseId === enterprise && one.weighedAt <= dueAt);
   const isNeutral = excused.has(enterprise) || (quantity.value === '0' && inTime.length === 0);
   if (!ended && !isNeutral) return [due];
   const outcome = isNeutral ? neutral : quantityOutcome(quantityOf(totalOf(inTime), item.unit), quantity);
   // The outcome is about the whole obligation, so its share is 1.
   const observation = { outcome, share: '1', observedAt: dueAt };
-  return [due, about(sale, { fact: 'obligationDischarged', obligation, enterprise, ...observation })];
+  return [due, saleFact(sale, { fact: 'obligationDischarged', obligation, enterprise, ...observation })];
 }

@@ -19,13 +19,13 @@ export const saleSettlementProcess = defineProcessManager<JointSaleEvent | Accou
   'sale-settlement',
   {
     SaleDelivered: ({ data: { saleId, enterpriseId, creditId: itemId, amount } }) =>
-      postCredit(memberParty(enterpriseId), { itemId, action: sale(saleId), amount }),
+      postCredit(memberParty(enterpriseId), { itemId, action: saleAction(saleId), amount }),
     // A new result for a lot can lower what the buyer owes. `corrects` then reduces the oldest open items first.
     SaleLotJudged: ({ data: { saleId, lotId, buyerId, chargeId: itemId, difference: amount, dueAt } }) =>
-      postDebt(supplierParty(buyerId), { itemId, action: sale(saleId, lotId), amount, dueAt, corrects: true }),
+      postDebt(supplierParty(buyerId), { itemId, action: saleAction(saleId, lotId), amount, dueAt, corrects: true }),
     SaleCostRecorded: ({ data: { saleId, supplierId, costId: undoes, itemId, difference: amount, dueAt } }) => {
       // The first amount of a cost is an item with the id of the cost. A lower amount later reduces that item.
-      const cost = { itemId, action: sale(saleId), amount };
+      const cost = { itemId, action: saleAction(saleId), amount };
       // A cost of the association itself is charged to the sale (`to`) and credited to the reserve (`against`).
       return supplierId === undefined
         ? postTransfer({ ...cost, against: 'reserve', to: 'action' })
@@ -33,10 +33,10 @@ export const saleSettlementProcess = defineProcessManager<JointSaleEvent | Accou
     },
     SaleProceedsShared: ({ data }) => {
       const { saleId, shareId: itemId, buyerId, fromBuyer, fromReserve, lost, dueAt, isFinal } = data;
-      const [party, transfer] = [supplierParty(buyerId), { action: sale(saleId), against: 'action' }];
+      const [party, transfer] = [supplierParty(buyerId), { action: saleAction(saleId), against: 'action' }];
       // Members may keep advances above what is due to them. The buyer, the reserve or the association pays for it.
       return [
-        ...postDebt(party, { itemId, action: sale(saleId), amount: fromBuyer, dueAt }),
+        ...postDebt(party, { itemId, action: saleAction(saleId), amount: fromBuyer, dueAt }),
         ...postTransfer({ itemId: `${itemId}_reserve`, ...transfer, amount: fromReserve, to: 'reserve' }),
         ...postTransfer({ itemId: `${itemId}_loss`, ...transfer, amount: lost, to: 'loss' }),
         ...(isFinal ? [freeAdvances(party, saleId, dueAt)] : []),
@@ -44,11 +44,11 @@ export const saleSettlementProcess = defineProcessManager<JointSaleEvent | Accou
     },
     MemberProceedsShared: ({ data: { saleId, enterpriseId, creditId: itemId, amount, dueAt, isFinal } }) => {
       const party = memberParty(enterpriseId);
-      const credit = postCredit(party, { itemId, action: sale(saleId), amount, dueAt });
+      const credit = postCredit(party, { itemId, action: saleAction(saleId), amount, dueAt });
       return [...credit, ...(isFinal ? [freeAdvances(party, saleId, dueAt)] : [])];
     },
     JointSaleCancelled: ({ data: { saleId, lost: amount } }) =>
-      postTransfer({ itemId: `${saleId}_loss`, action: sale(saleId), amount, against: 'action', to: 'loss' }),
+      postTransfer({ itemId: `${saleId}_loss`, action: saleAction(saleId), amount, against: 'action', to: 'loss' }),
   },
   // Tells the sale which of its items were paid, or are open again.
   (event) =>
@@ -59,10 +59,10 @@ export const saleSettlementProcess = defineProcessManager<JointSaleEvent | Accou
 );
 
 const kind = 'jointSale';
-const sale = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ part }) });
+const saleAction = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ part }) });
 
 /** The rest of a party's advances or deposits becomes a debt or free credit. */
 const freeAdvances = (party: Party, saleId: string, dueAt: Instant): Reaction => ({
   type: 'FreeAdvances',
-  data: { party, action: sale(saleId), dueAt },
+  data: { party, action: saleAction(saleId), dueAt },
 });

@@ -106,12 +106,15 @@ export function partsOf(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
   const amountFor = (parts: Parts, id: EnterpriseId): Money => money(parts.get(id)?.toNumber() ?? 0, currency);
   return new Map(
     [...participants(sale)].sort().map((id) => {
-      const own = { proceeds: amountFor(proceeds, id), costs: amountFor(costs, id) };
+      const proceedsAndCosts = { proceeds: amountFor(proceeds, id), costs: amountFor(costs, id) };
       const { advances, inAll: credited } = creditedTo(sale, id);
       // The final part can be less than what was credited. The member then owes the difference, or keeps its advances.
       const leastDue = !isFinal ? credited.minor : terms.overpaid === 'KEPT' ? advances.minor : -Infinity;
-      const due = money(Math.max(own.proceeds.minor - own.costs.minor, leastDue), currency);
-      return [id, { ...own, quantity: handedOver.get(id) ?? new Decimal(0), due, alone: amountFor(alone, id) }];
+      const due = money(Math.max(proceedsAndCosts.proceeds.minor - proceedsAndCosts.costs.minor, leastDue), currency);
+      return [
+        id,
+        { ...proceedsAndCosts, quantity: handedOver.get(id) ?? new Decimal(0), due, alone: amountFor(alone, id) },
+      ];
     }),
   );
 }

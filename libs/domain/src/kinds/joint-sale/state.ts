@@ -127,7 +127,7 @@ const ofBuyer = 'buyer';
 export const ofMembers = 'members';
 const ofSuppliers = 'suppliers';
 
-const folded = evolveByType<JointSaleState, JointSaleEvent>({
+const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   JointSaleOpened: {
     creates: ({ data, occurredAt, eventId }) => ({
       ...data,
@@ -233,7 +233,8 @@ const folded = evolveByType<JointSaleState, JointSaleEvent>({
 
 /** Also keeps the delegates of members and, as `words`, commands from signed papers that wait for another person. */
 export const evolveJointSale = withUnconfirmedCommands(
-  (state: JointSaleState, event: RecordedEvent<JointSaleEvent>): Sale => withDelegate(folded(state, event), event),
+  (state: JointSaleState, event: RecordedEvent<JointSaleEvent>): Sale =>
+    withDelegate(evolveSaleEvents(state, event), event),
 );
 
 function withDelivery(sale: Sale, { data }: RecordedSaleEvent<'SaleDelivered'>): Sale {

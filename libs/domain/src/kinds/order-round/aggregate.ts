@@ -12,7 +12,7 @@ import type { RoundEvent } from './events';
 import { evolveRound } from './evolve';
 import { basketsIn, type Round, type RoundState } from './state';
 
-/** Members are not bound without end. */
+/** The round fails unless it is ordered by this time, so that baskets don't bind their members for ever. */
 export const orderDueAt = ({ closesAt }: Pick<Round, 'closesAt'>): Instant => later(closesAt, days(14));
 
 function deadlines(state: RoundState): Deadline[] {
@@ -27,8 +27,10 @@ function deadlines(state: RoundState): Deadline[] {
 function passDeadline(state: RoundState, { name }: Deadline): RoundEvent[] {
   const round = requireExisting(state);
   const { roundId, terms, openedIn } = round;
+  // The deadline `baskets` closes the baskets, and `order` lets the round fail.
   if (name !== progressDeadline)
     return [{ type: name === 'order' ? 'OrderRoundFailed' : 'BasketsClosed', data: { roundId } }];
+  // The deadline for progress publishes how near the baskets are to the minimum order.
   const goods = new Decimal(sumBy(basketsIn(round), (basket) => basket.goods));
   return [
     { type: 'PoolProgressTold', data: { progress: stepOf(goods, new Decimal(terms.minimumOrder!.minor), openedIn) } },

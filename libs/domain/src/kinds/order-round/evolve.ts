@@ -12,9 +12,10 @@ import { withLeftOut, type Basket, type HandedOut, type Round, type RoundState }
 const byArticle = <Line extends { readonly article: string }>(lines: readonly Line[]) =>
   Map(lines.map((line) => [line.article, line]));
 
+/** Sets a member's basket. It gets the next number when it first has lines, and keeps that number from then on. */
 function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: EventId): Round {
-  const earlier = round.baskets.get(basket.enterpriseId)?.number ?? 0;
-  const number = earlier === 0 && basket.lines.length > 0 ? round.numbered + 1 : earlier;
+  const earlierNumber = round.baskets.get(basket.enterpriseId)?.number ?? 0;
+  const number = earlierNumber === 0 && basket.lines.length > 0 ? round.numbered + 1 : earlierNumber;
   const baskets = round.baskets.set(basket.enterpriseId, {
     ...basket,
     number,
@@ -23,7 +24,7 @@ function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: Event
   return { ...round, baskets, numbered: Math.max(number, round.numbered) };
 }
 
-const toAllot = (of: 'ORDER' | 'RECEIPT', articles: readonly string[]) =>
+const pendingAllotment = (of: 'ORDER' | 'RECEIPT', articles: readonly string[]) =>
   articles.length > 0 ? { of, articles, done: 0 } : undefined;
 
 function withAllotment(round: Round, { article, of, shares }: RoundData<'ArticleAllotted'>): Round {
@@ -41,7 +42,7 @@ function withBill(round: Round, { enterpriseId, memberInvoice, sums }: RoundData
   return { ...round, billing, bills: round.bills.set(enterpriseId, bill) };
 }
 
-const folded = evolveByType<RoundState, RoundEvent>({
+const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   OrderRoundOpened: {
     creates: ({ data, eventId }) => ({
       ...data,
@@ -65,7 +66,8 @@ const folded = evolveByType<RoundState, RoundEvent>({
     const { enterpriseId, lines, goods, limit, waiver } = event.data;
     const waived = withWaiver(round, enterpriseId, waiver?.amount.minor ?? 0);
     const next = withBasket(waived, { enterpriseId, lines, goods: goods.minor, limit: limit.minor }, event.eventId);
-    // An answer that changes no amount would let one member publish a step by itself.
+    // Only a changed amount counts towards publishing the progress. Otherwise a step could be published after just one
+    // member has really changed its part.
     const isChanged = goods.minor !== (round.baskets.get(enterpriseId)?.goods ?? 0);
     return isChanged ? { ...next, progress: withChangedPart(round.progress, event) } : next;
   },
@@ -78,7 +80,7 @@ const folded = evolveByType<RoundState, RoundEvent>({
     ...round,
     status: 'ORDERED',
     order: { orderedAt, lines: byArticle(lines), goods, freight, total },
-    allotting: toAllot(
+    allotting: pendingAllotment(
       'ORDER',
       lines.map(({ article }) => article),
     ),
@@ -94,7 +96,7 @@ const folded = evolveByType<RoundState, RoundEvent>({
       recordedBy: metadata.actor,
       differences: byArticle(lines).map(({ quantity }) => quantity),
     },
-    allotting: toAllot('RECEIPT', replanned),
+    allotting: pendingAllotment('RECEIPT', replanned),
     isUnbilled: true,
   }),
   RoundGoodsHandedOut: (round, { data: { enterpriseId, lines }, metadata: { actor: by } }) => {
@@ -125,4 +127,4 @@ const folded = evolveByType<RoundState, RoundEvent>({
   RoundBillingFinished: unchanged,
 });
 
-export const evolveRound = withUnconfirmedCommands(folded);
+export const evolveRound = withUnconfirmedCommands(evolveRoundEvents);

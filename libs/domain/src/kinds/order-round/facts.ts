@@ -8,12 +8,12 @@ import { versionIdOf, type AgreementState } from './agreement/state';
 import type { RoundData, RoundEvent } from './events';
 import { isInOrder, type Round, type RoundState } from './state';
 
-const about = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
+const roundFact = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
   ...fact,
   action: { kind: 'orderRound', id: roundId },
 });
 
-const baskets = (count: 0 | 1) => ({ value: String(count), unit: 'basket' });
+const basketQuantity = (count: 0 | 1) => ({ value: String(count), unit: 'basket' });
 
 /** The commitment of a basket. One that was emptied or left out counts neither for nor against the member. */
 function committedFacts(
@@ -26,7 +26,7 @@ function committedFacts(
   if (!binding && !earlier?.statedIn) return [];
   const value = money(binding ? basket.limit : 0, after.currency);
   const ids = { id: `${eventId}/committed`, ...(earlier?.statedIn && { supersedes: `${earlier.statedIn}/committed` }) };
-  return [about(after, { fact: 'committed', enterprise, quantity: baskets(1), value, binding, ...ids })];
+  return [roundFact(after, { fact: 'committed', enterprise, quantity: basketQuantity(1), value, binding, ...ids })];
 }
 
 /** The member's whole saving in the round. A correction states it again, as zero if nothing is covered any more. */
@@ -36,8 +36,8 @@ function savingFacts(round: Round, { enterpriseId: enterprise, sums }: RoundData
   const { basis, currency } = round;
   const against = { baseline: versionIdOf(round), basis, class: baselineClass[basis] };
   const costs = { baselineCost: money(alone, currency), jointCost: money(alone - saving, currency) };
-  const quantity = baskets(covered > 0 ? 1 : 0);
-  return [about(round, { fact: 'saving', stage: 'REALISED', enterprise, ...against, quantity, ...costs })];
+  const quantity = basketQuantity(covered > 0 ? 1 : 0);
+  return [roundFact(round, { fact: 'saving', stage: 'REALISED', enterprise, ...against, quantity, ...costs })];
 }
 
 export const roundFacts: FactTable<RoundState, RoundEvent> = {
@@ -61,7 +61,7 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
   // A tie connects the members that took goods. It is stated once, with the first invoices.
   RoundBilled: (_before, { data: { members } }, round) =>
     round.bills.isEmpty() && members.length > 0
-      ? [about(round, { fact: 'tie', parties: members.map(({ enterpriseId }) => enterpriseId) })]
+      ? [roundFact(round, { fact: 'tie', parties: members.map(({ enterpriseId }) => enterpriseId) })]
       : [],
   RoundMemberBilled: (before, { data }) => savingFacts(requireExisting(before), data),
   RoundBillingFinished: noFacts,

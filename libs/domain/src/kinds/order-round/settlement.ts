@@ -24,26 +24,33 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
   BasketLeftOut: ({ data }) => noteWaiver(data.enterpriseId, actionOf(data)),
   RoundOrderPlaced: ({ data }) => countOrder(data),
   OrderRoundCancelled: ({ data }) => countOrder(data),
-  ArticleAllotted: ({ data }) => continued(data),
-  RoundInvoiceRecorded: ({ data }) => (data.grounds.length > 0 ? [] : invoicePosted(data)),
-  RoundInvoiceApproved: ({ data }) => invoicePosted(data),
+  ArticleAllotted: ({ data }) => continueIfUnfinished(data),
+  RoundInvoiceRecorded: ({ data }) => (data.grounds.length > 0 ? [] : postInvoice(data)),
+  RoundInvoiceApproved: ({ data }) => postInvoice(data),
   RoundInvoiceVoided: ({ data }) => {
     const { supplierId, invoiceId: undoes, recovered, wasOwed } = data;
     if (!wasOwed) return [];
     return [
       ...postCancellation(supplierParty(supplierId), { itemId: `${undoes}_void`, action: actionOf(data), undoes }),
-      ...taxRecovered(data, `${undoes}_tax_void`, -recovered.minor),
+      ...postRecoveredTax(data, `${undoes}_tax_void`, -recovered.minor),
     ];
   },
   RoundBilled: ({ data }) => postOwnShare(actionOf(data), data.billingId, data.change),
   RoundMemberBilled: ({ data }) => {
     const { billingId, corrects, total: amount, dueAt } = data.memberInvoice;
     // The debt and the invoice are two things, so each has an id of its own.
-    const itemOf = (billing: string): string => partId('item', billing, data.enterpriseId);
-    const undoes = corrects !== undefined && amount.minor < 0 ? itemOf(corrects) : undefined;
-    const debt = { itemId: itemOf(billingId), action: actionOf(data), amount, dueAt, undoes, corrects: true as const };
+    const debtItemId = (billing: string): string => partId('item', billing, data.enterpriseId);
+    const undoes = corrects !== undefined && amount.minor < 0 ? debtItemId(corrects) : undefined;
+    const debt = {
+      itemId: debtItemId(billingId),
+      action: actionOf(data),
+      amount,
+      dueAt,
+      undoes,
+      corrects: true as const,
+    };
     const revision = corrects !== undefined && { revises: true as const };
-    return [...postDebt(memberParty(data.enterpriseId), { ...debt, ...revision }), ...continued(data)];
+    return [...postDebt(memberParty(data.enterpriseId), { ...debt, ...revision }), ...continueIfUnfinished(data)];
   },
 });
 
@@ -57,11 +64,11 @@ const countOrder = ({ roundId, agreementId }: OfRound & { readonly agreementId: 
   { type: 'CountRoundOrder', data: { agreementId, roundId } },
 ];
 
-const continued = ({ roundId, goesOn }: OfRound & { readonly goesOn?: true }): Reaction[] =>
+const continueIfUnfinished = ({ roundId, goesOn }: OfRound & { readonly goesOn?: true }): Reaction[] =>
   goesOn ? [{ type: 'ContinueRound', data: { roundId } }] : [];
 
 /** A credit note is posted as the opposite of an invoice. */
-function invoicePosted(owed: Owed): Reaction[] {
+function postInvoice(owed: Owed): Reaction[] {
   const { supplierId, invoiceId: itemId, number: document, total: amount, credits: undoes, dueAt } = owed;
   const datedAt = owed.invoicedAt;
   return [
@@ -74,13 +81,17 @@ function invoicePosted(owed: Owed): Reaction[] {
       document,
       datedAt,
     }),
-    ...taxRecovered(owed, `${itemId}_tax`, owed.recovered.minor, datedAt),
+    ...postRecoveredTax(owed, `${itemId}_tax`, owed.recovered.minor, datedAt),
   ];
 }
 
 /** Tax that the association gets back is no cost of the round. */
-const taxRecovered = (owed: Owed, itemId: string, minor: number, datedAt?: Instant): Reaction[] =>
+const postRecoveredTax = (owed: Owed, itemId: string, minor: number, datedAt?: Instant): Reaction[] =>
   postTransfer({
-    ...{ itemId, action: actionOf(owed), amount: money(minor, owed.total.currency) },
-    ...{ against: 'action', to: 'tax', ...ifSet({ datedAt }) },
+    itemId,
+    action: actionOf(owed),
+    amount: money(minor, owed.total.currency),
+    against: 'action',
+    to: 'tax',
+    ...ifSet({ datedAt }),
   });

@@ -59,10 +59,10 @@ export interface QualityMark {
 
 export type QualityMarkState = { readonly status: 'ABSENT' } | QualityMark;
 
-const nothingYet: MarkHolder = { pending: Map(), licences: [] };
+const emptyHolder: MarkHolder = { pending: Map(), licences: [] };
 
 export const holderIn = ({ holders }: QualityMark, enterprise: EnterpriseId): MarkHolder =>
-  holders.get(enterprise, nothingYet);
+  holders.get(enterprise, emptyHolder);
 
 /** The status of a licence at some time; undefined before there was one. */
 export function licenceAt<Licence extends MarkLicence>(licences: readonly Licence[], at: Instant): Licence | undefined {
@@ -96,7 +96,7 @@ const withoutPending = (holder: MarkHolder, subject: MarkSubject): MarkHolder =>
   application: subject === 'APPLICATION' ? undefined : holder.application,
 });
 
-const folded = evolveByType<QualityMarkState, QualityMarkEvent>({
+const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
   QualityMarkSetUp: {
     creates: ({ data: { markId, title, years } }) => ({
       status: 'IN_USE',
@@ -146,4 +146,4 @@ const folded = evolveByType<QualityMarkState, QualityMarkEvent>({
 
 /** Also remembers who acted for each member. These people can't decide on its licence. */
 export const evolveQualityMark = (state: QualityMarkState, event: RecordedMarkEvent): QualityMark =>
-  withDelegate(folded(state, event), event);
+  withDelegate(evolveMarkEvents(state, event), event);

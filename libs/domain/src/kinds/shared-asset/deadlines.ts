@@ -6,12 +6,12 @@ import { feeFor, passReview } from './rules/billing';
 import { depreciationEvents, depreciationDue } from './rules/depreciation';
 import type { SharedAssetEvent } from './events';
 import { bookingDisplacedEvent, withPromotions } from './rules/freeing';
-import { actFor } from './state/downtimes';
+import { allActForEnterprise } from './state/downtimes';
 import { isUnderway } from './state/phase';
 import { joiningEnded } from './rules/runs';
 import { nextFreeSlots } from './rules/slots';
 import type { Asset, Booking, SharedAssetState } from './state/asset';
-import { passMaintenanceDue, upkeepDeadlines } from './rules/upkeep';
+import { maintenanceDueByDateEvents, upkeepDeadlines } from './rules/upkeep';
 import { bookingIds, currentUse, firstDay } from './state/bookings';
 
 /** The next deadlines that change a shared asset without a command. */
@@ -31,7 +31,7 @@ function nextOnAgenda({ agenda, bookings }: Asset): Deadline[] {
 }
 
 const deadlineOf = (booking: Booking): Deadline => ({
-  name: `${kindOf(booking)}:${booking.bookingId}`,
+  name: `${nextDeadlineKind(booking)}:${booking.bookingId}`,
   due: booking.dueAt!,
 });
 
@@ -41,7 +41,7 @@ const deadlineOf = (booking: Booking): Deadline => ({
  */
 type Kind = 'decision' | 'hold' | 'cutoff' | 'noshow' | 'overdue' | 'waitlist' | 'review';
 
-function kindOf({ status, cutOffPassed }: Booking): Kind {
+function nextDeadlineKind({ status, cutOffPassed }: Booking): Kind {
   if (status === 'REQUESTED') return 'decision';
   if (status === 'HELD') return 'hold';
   if (status === 'WAITLISTED') return 'waitlist';
@@ -93,7 +93,7 @@ function deadlineEvents(asset: Asset, { name }: Deadline, now: Instant): SharedA
     case 'joining':
       return [joiningEnded(asset, getOrThrow(asset.runs, id))];
     case 'maintenance':
-      return passMaintenanceDue(asset);
+      return maintenanceDueByDateEvents(asset);
     case 'depreciation':
       return depreciationEvents(asset, now);
   }
@@ -108,7 +108,7 @@ const idsOf = (asset: Asset, bookingId: string) => bookingIds(asset, getOrThrow(
 function missedOrDisplaced(asset: Asset, booking: Booking, now: Instant): SharedAssetEvent[] {
   const { start, end } = booking;
   const alternatives = nextFreeSlots(asset, start, end, now);
-  if (asset.downtime && !actFor(asset, booking, asset.downtime.reporters))
+  if (asset.downtime && !allActForEnterprise(asset, booking, asset.downtime.reporters))
     return [bookingDisplacedEvent(asset, booking, 'DOWNTIME', asset.downtime.downtimeId, alternatives)];
   const inUse = currentUse(asset);
   if (inUse) return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', inUse.bookingId, alternatives)];

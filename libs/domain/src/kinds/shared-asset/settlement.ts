@@ -19,7 +19,7 @@ import { priceOf } from './rules/depreciation';
  * taken off the item that `undoes` names.
  */
 export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('asset-settlement', {
-  UsageBilled: ({ data }) => useCharged(data),
+  UsageBilled: ({ data }) => postUseCharge(data),
   // Only the enterprise's own record says whether it is still a member.
   BookingPromoted: ({ data: { assetId, bookingId, enterpriseId } }) => [
     { type: 'ReviewPromotion', data: { assetId, bookingId, enterpriseId } },
@@ -29,13 +29,13 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
     return postDebt(memberParty(enterpriseId), fee);
   },
   // The price of an asset that somebody else owns is not in this book.
-  AssetAcquired: ({ data }) => (data.isOthers ? [] : priceOwed(data)),
+  AssetAcquired: ({ data }) => (data.isOthers ? [] : postPrice(data)),
   AssetDepreciated: ({ eventId, data: { assetId, amount } }) => {
     const itemId = partId('depreciation', assetId, eventId);
     return postTransfer({ itemId, action: actionOf(assetId), amount, against: 'asset', to: 'cost' });
   },
-  RunCostStated: ({ data }) => (data.awaitsApproval ? [] : runCostOwed(data)),
-  RunCostApproved: ({ data }) => runCostOwed(data),
+  RunCostStated: ({ data }) => (data.awaitsApproval ? [] : postRunCost(data)),
+  RunCostApproved: ({ data }) => postRunCost(data),
   BookingFeeWaived: ({ data: { assetId, bookingId, enterpriseId, chargeId: undoes, creditId: itemId } }) =>
     postCancellation(memberParty(enterpriseId), { itemId, action: actionOf(assetId, bookingId), undoes }),
   RunCostShared: ({ data: { assetId, runId, enterpriseId, chargeId: itemId, amount, dueAt, replaces } }) => {
@@ -43,8 +43,8 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
     const correction = replaces && { amount: subtractMoney(amount, replaces), corrects: true as const };
     return postDebt(memberParty(enterpriseId), { ...part, ...correction });
   },
-  AssetCostRecorded: ({ data }) => (data.awaitsApproval ? [] : costOwed(data, 'cost')),
-  AssetCostApproved: ({ data }) => costOwed(data, 'cost'),
+  AssetCostRecorded: ({ data }) => (data.awaitsApproval ? [] : postCost(data, 'cost')),
+  AssetCostApproved: ({ data }) => postCost(data, 'cost'),
   AssetCostVoided: ({ data: { assetId, costId: undoes, supplierId } }) =>
     postCancellation(creditor(actionOf(assetId), supplierId), {
       itemId: `${undoes}_void`,
@@ -60,7 +60,7 @@ const actionOf = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ 
  * A corrected bill posts the difference: an increase is due anew, and a reduction was never owed. If another enterprise
  * owns the asset, it earns the charge, and the association's part goes to its reserve.
  */
-function useCharged(bill: RecordedSharedAssetEvent<'UsageBilled'>['data']): Reaction[] {
+function postUseCharge(bill: RecordedSharedAssetEvent<'UsageBilled'>['data']): Reaction[] {
   const { assetId, bookingId, enterpriseId, chargeId, dueAt, amount, member: isMember, owner, replaces } = bill;
   const action = actionOf(assetId, bookingId);
   const difference = replaces ? subtractMoney(amount, replaces.amount) : amount;
@@ -86,7 +86,7 @@ function useCharged(bill: RecordedSharedAssetEvent<'UsageBilled'>['data']): Reac
 }
 
 /** The cost of a run is owed to its supplier, or posted to the book's own account. */
-function runCostOwed({ assetId, runId, costId: itemId, cost, supplierId, dueAt, replaces }: RunCost): Reaction[] {
+function postRunCost({ assetId, runId, costId: itemId, cost, supplierId, dueAt, replaces }: RunCost): Reaction[] {
   const amount = replaces ? subtractMoney(cost, replaces.cost) : cost;
   const owed = { itemId, action: actionOf(assetId, runId), amount, dueAt, undoes: replaces?.costId };
   return postCredit(creditor(actionOf(assetId), supplierId), owed);
@@ -94,7 +94,7 @@ function runCostOwed({ assetId, runId, costId: itemId, cost, supplierId, dueAt, 
 type RunCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
 
 /** Posts the asset's whole price, including what grants paid. Advances to the supplier are settled. */
-function priceOwed(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Reaction[] {
+function postPrice(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Reaction[] {
   const { assetId, supplierId, acquiredAt: incurredAt, replaces } = bill;
   const action = actionOf(assetId);
   const cost = { ...bill, costId: priceItemOf(bill), amount: priceOf(bill), incurredAt };
@@ -102,7 +102,7 @@ function priceOwed(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Rea
   const data = { party: creditor(action, supplierId), action };
   return [
     ...(cancellation ? postCancellation(creditor(action, replaces.supplierId), cancellation) : []),
-    ...costOwed(cost, 'asset'),
+    ...postCost(cost, 'asset'),
     ...(supplierId === undefined ? [] : [{ type: 'FreeAdvances', data }]),
   ];
 }
@@ -112,7 +112,7 @@ type Cost = Pick<
   'assetId' | 'costId' | 'supplierId' | 'amount' | 'incurredAt' | 'dueAt'
 >;
 
-const costOwed = (
+const postCost = (
   { assetId, costId: itemId, supplierId, amount, incurredAt, dueAt = incurredAt }: Cost,
   against: string,
 ): Reaction[] =>

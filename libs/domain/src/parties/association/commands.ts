@@ -81,8 +81,8 @@ const officersAreKnown: CreateAssociationRule = ({ data }, _state, known) => {
 };
 
 /**
- * Two different people are needed, since one person could not control themselves. An auditor's role must have an end,
- * which can't be given here.
+ * The first coordinator can't be one of the other officers, since nobody can check their own work. None of them can be
+ * an auditor: that role must have an end, which can't be given here.
  */
 const officersAreSeparatePeople: CreateAssociationRule = ({ data: { personId, officers } }) => {
   if (officers.some(({ role }) => role === 'AUDITOR')) return refusal('AUDIT_NOT_BOUNDED', { field: 'officers' });

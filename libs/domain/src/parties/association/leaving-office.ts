@@ -10,20 +10,24 @@ export interface WithGrants {
   readonly leftOffice?: Readonly<Record<PersonId, number>>;
 }
 
-/** The state with other roles. A role that has ended by its date is noted at the next change of any role. */
+/**
+ * The state with the new grants. It notes in `leftOffice` who was a coordinator or treasurer and is neither now. A role
+ * that has ended by its date is noted at the next change of any role.
+ */
 export function withGrants<State extends WithGrants>(
   state: State,
   grants: readonly RoleGrant[],
   { revision, recordedAt }: Pick<RecordedEvent, 'revision' | 'recordedAt'>,
 ): State {
-  const left = state.grants
+  // Somebody stays in office only if they hold such a role now by both the old grants and the new ones.
+  const leavers = state.grants
     .filter((grant) => bookkeepingRoles.includes(grant.role) && !grant.awaits && !isLimited(grant))
     .filter(
       ({ personId }) => ![state.grants, grants].every((all) => holdsRole(all, personId, bookkeepingRoles, recordedAt)),
     )
     .map(({ personId }) => [personId, revision] as const);
-  if (left.length === 0) return { ...state, grants };
-  return { ...state, grants, leftOffice: { ...state.leftOffice, ...Object.fromEntries(left) } };
+  if (leavers.length === 0) return { ...state, grants };
+  return { ...state, grants, leftOffice: { ...state.leftOffice, ...Object.fromEntries(leavers) } };
 }
 
 /** Whether the person has been a coordinator or treasurer without a break since this revision. */

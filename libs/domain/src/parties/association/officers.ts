@@ -71,7 +71,7 @@ const limitsFitTheRole: GrantRoleRule = ({ data: { role, scope, end, ...limits }
   return undefined;
 };
 
-const endsLater: GrantRoleRule = ({ now, data: { end } }) =>
+const endsInTheFuture: GrantRoleRule = ({ now, data: { end } }) =>
   end !== undefined && end <= now ? refusal('ENDS_IN_THE_PAST') : undefined;
 
 /**
@@ -122,7 +122,7 @@ export const GrantRole = associationCommand({
     personIsKnown,
     personIsNoDuplicate,
     limitsFitTheRole,
-    endsLater,
+    endsInTheFuture,
     predecessorHoldsRole,
     staysImpartial,
     aLastingCoordinatorStays,
@@ -218,7 +218,7 @@ const mayRevoke: RevokeRoleRule = (command, association, known) =>
     ? undefined
     : byCoordinator(command, association, known);
 
-const isHeld: RevokeRoleRule = ({ data }, association) => {
+const roleIsHeld: RevokeRoleRule = ({ data }, association) => {
   const { grants } = requireExisting(association);
   if (data.onlyProposed) return waitingGrant(grants, data) ? undefined : noSuch('proposal');
   return grants.some(({ personId, role }) => personId === data.personId && role === data.role)
@@ -240,6 +240,6 @@ export const RevokeRole = associationCommand({
   description: 'A coordinator revokes a role.',
   lookups: lookUpPerson,
   fields: revokeRoleInput.properties,
-  rules: [mayRevoke, isHeld, anotherCoordinatorStays, reasonCanBeKept],
+  rules: [mayRevoke, roleIsHeld, anotherCoordinatorStays, reasonCanBeKept],
   decide: recordAs('RoleRevoked'),
 });

@@ -149,10 +149,10 @@ export const withoutRole = (grants: Grants, held: HeldRole & { readonly onlyProp
 export function withRole(
   grants: Grants,
   { awaitsConfirmation, ...grant }: RoleGrant & { readonly awaitsConfirmation?: true },
-  by: PersonId,
+  grantedBy: PersonId,
 ): Grants {
   if (!awaitsConfirmation) return [...withoutRole(grants, grant), grant];
-  return [...withoutRole(grants, { ...grant, onlyProposed: true }), { ...grant, awaits: by }];
+  return [...withoutRole(grants, { ...grant, onlyProposed: true }), { ...grant, awaits: grantedBy }];
 }
 
 export const waitingGrant = (grants: Grants, held: HeldRole): RoleGrant | undefined =>

@@ -28,17 +28,17 @@ const mayChangeAlone: { readonly [Name in RuleName]?: MayChange<Name> } = {
   costLimit: (to, from) => to.minor < from.minor,
   smallDifferenceLimit: (to, from) => to.minor <= (from?.minor ?? 0),
   disclosure: (to) => to === 'BANDED',
-  // It has no effect any more.
+  // This rule is deprecated and has no effect, so any change is harmless.
   paymentReference: () => true,
 };
 
-/** A fee or a tax that is absent is zero. */
+/** Decimals are compared as numbers, so "0.10" equals "0.1". A fee or a tax that is absent is zero. */
 const isSameValue = (one: StatedRules[RuleName] = '0', other: StatedRules[RuleName] = '0'): boolean =>
   typeof one === 'string' && /^\d/.test(one)
     ? new Decimal(one).eq(other as string)
     : canonicalJson(one) === canonicalJson(other);
 
-/** The rules that have other values than the present ones. */
+/** The rules that have other values than the present ones. Without a setting, the year starts in January. */
 export const changedRules = (rules: SomeRules, present: StatedRules): RuleName[] =>
   (Object.keys(rules) as RuleName[]).filter(
     (name) => !isSameValue(rules[name], { financialYearStartMonth: 1, ...present }[name]),
@@ -81,24 +81,25 @@ const thisChange = objectSchema({ ruleChangeId: optional(idSchema, 'The proposed
 type Decision = Static<typeof thisChange>;
 type DecisionRule = Policy<Decision, AssociationState, EnterpriseLookups>;
 
-const deciding: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'];
+const decidingRoles: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'];
 
 /**
- * If nobody but the proposer has one of these roles, any other officer or a delegate of another member decides. The
- * change does not apply at once then, since a coordinator can end the roles of all others.
+ * People with one of the `decidingRoles` decide. If only the proposer has one, any other officer or a delegate of
+ * another member does. A second person is needed even then, since a coordinator could end the roles of all others.
  */
 const mayDecide: DecisionRule = (command, association, { enterprise }) => {
-  const refused = roleRefusal(association, command, deciding);
+  const refused = roleRefusal(association, command, decidingRoles);
   if (!refused || association.status === 'ABSENT' || !association.proposedRules) return refused;
   const { by } = association.proposedRules;
-  const isAlone = !association.grants.some(
-    (one) => one.personId !== by && deciding.includes(one.role) && isInForce(one, command.now) && !isLimited(one),
+  const isProposerOnlyDecider = !association.grants.some(
+    (grant) =>
+      grant.personId !== by && decidingRoles.includes(grant.role) && isInForce(grant, command.now) && !isLimited(grant),
   );
-  const standsIn = holdsOffice(association, command) || isDelegateOfAnother(enterprise.state, command, by);
-  return isAlone && standsIn ? undefined : refused;
+  const mayStandIn = holdsOffice(association, command) || isDelegateOfAnother(enterprise.state, command, by);
+  return isProposerOnlyDecider && mayStandIn ? undefined : refused;
 };
 
-/** Neither has an id if the rules were proposed in an earlier version of Jointly. */
+/** The proposed rules with this id. Old proposals have no id, and are matched by a command without one. */
 const waitingChange = (association: AssociationState, { ruleChangeId }: Decision) => {
   const { proposedRules } = requireExisting(association);
   return proposedRules?.ruleChangeId === ruleChangeId ? proposedRules : undefined;

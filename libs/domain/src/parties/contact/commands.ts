@@ -19,7 +19,10 @@ const thisContact = objectSchema({
 });
 type Decision = Static<typeof thisContact>;
 
-/** Whoever recorded a login could have signed in with it, and entered the contact in its owner's name. */
+/**
+ * If people enter their own contact, the person who recorded their login can't confirm it. That person could have
+ * signed in with the login, and entered the contact in the owner's name.
+ */
 const deciderDidNotRecordLogin: Policy<Decision, PersonState, AssociationLookups> = (
   { actor, data },
   { contacts, login },

@@ -62,14 +62,20 @@ const areJoinable: Policy<Pair, Entry, Lookups> = ({ data: { duplicateId, origin
   return isMemberEntry(duplicate) && !isMemberEntry(original) ? refusal('ORIGINAL_IS_NO_MEMBER') : undefined;
 };
 
-/** The history that a command can see. The API also searches the log for joint actions that name the duplicate. */
+/**
+ * The duplicate must have no account and no role. A command can't see the rest of its history, so the API also searches
+ * the log for joint actions that name it.
+ */
 const hasNoAccountOrRole: Policy<Pair, Entry, Lookups> = ({ data }, _duplicate, { account, association }) => {
   const grants = association.state.status === 'ABSENT' ? [] : association.state.grants;
   const hasRole = grants.some(({ personId }) => personId === data.duplicateId);
   return hasRole || account.state.status !== 'ABSENT' ? refusal('ENTRY_HAS_HISTORY') : undefined;
 };
 
-/** Otherwise an officer could get a member's mandate by calling its delegate a duplicate. */
+/**
+ * The actor can't be one of the two entries, or a delegate of the duplicate. Otherwise an officer could get a member's
+ * mandate by calling its delegate a duplicate.
+ */
 function ownMatterRefusal(actor: PersonId, { duplicateId, originalId }: Pair, duplicate: Entry): Refusal | undefined {
   const isDelegate = 'mandates' in duplicate && everMandated(duplicate, actor);
   return isDelegate || actor === duplicateId || actor === originalId ? refusal('OWN_MATTER') : undefined;
@@ -84,6 +90,7 @@ function holderRefusal(
   now: Instant,
   { association, original }: Lookups,
 ): Refusal | undefined {
+  // If two people are joined, the original gets the mandates. If two enterprises are, the duplicate's delegates do.
   const holders = terms.enterpriseIds.length > 0 ? [terms.originalId as PersonId] : terms.personIds;
   if (holders.some((actor) => isClusterAgent(association.state, { actor, now }))) return refusal('CDA_IS_IMPARTIAL');
   const login = 'login' in original.state ? original.state.login : undefined;

@@ -27,7 +27,11 @@ const aboutTheEntry = collectEvents(
   messageEvents,
 ).filter((event) => event !== PlotLocated);
 
-const harmless = new Set<string>([...aboutTheEntry.map(({ type }) => type), 'EnterpriseInvited', 'LogInspected']);
+const typesWithoutHistory = new Set<string>([
+  ...aboutTheEntry.map(({ type }) => type),
+  'EnterpriseInvited',
+  'LogInspected',
+]);
 
 /** Being entered, corrected, invited, written to or signed in is no history. Every other event is. */
-export const isHistory = (eventType: string): boolean => !harmless.has(eventType);
+export const isHistory = (eventType: string): boolean => !typesWithoutHistory.has(eventType);

@@ -13,6 +13,7 @@ type Lookups = { readonly duplicate: StreamState<EnterpriseState | PersonState> 
 const movedMandateId = (joinId: string, enterpriseId: string, personId: string) =>
   partId('mandate', joinId, `${enterpriseId} ${personId}`);
 
+/** Whether the mandate was confirmed and had not ended when the entries were joined. Elected mandates never pass. */
 const mayPass = ({ awaits, isElected, endedAt, end }: Mandate, joinedAt: Instant): boolean =>
   !awaits && !isElected && (!endedAt || endedAt >= joinedAt) && (!end || end > joinedAt);
 
@@ -36,8 +37,10 @@ export const MoveMandate = enterpriseSystemCommand({
   ) => {
     const join = 'join' in state ? state.join : undefined;
     if (enterprise.status !== 'REGISTERED' || join?.terms.joinId !== joinId) return accept();
+    // A duplicate enterprise has the mandates itself. Those of a duplicate person are in this enterprise.
     const [source, holder] = 'mandates' in state ? [state, personId] : [enterprise, duplicateId];
     const held = [...source.mandates.values()].filter((one) => one.personId === holder && !one.isElected);
+    // A duplicate person's mandates end here. Those of a duplicate enterprise were ended by `ConfirmJoin`.
     const ended = (source === enterprise ? held : [])
       .filter(({ endedAt }) => !endedAt)
       .map(({ mandateId }) => ({ type: 'MandateEnded' as const, data: { enterpriseId, mandateId } }));

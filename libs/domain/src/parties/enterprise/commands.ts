@@ -47,16 +47,16 @@ type RegisterEnterpriseLookups = AssociationLookups &
 type RegisterEnterpriseRule = Policy<RegisterEnterpriseInput, EnterpriseState, RegisterEnterpriseLookups>;
 
 /** A role that is limited to the enterprise's cluster is not enough. */
-const coordinatesAll: RegisterEnterpriseRule = (command, _state, { association }) =>
+const mustCoordinateAllClusters: RegisterEnterpriseRule = (command, _state, { association }) =>
   roleRefusal(association.state, command, ['COORDINATOR']);
 
-const ownsItsLegalIdentity: RegisterEnterpriseRule = ({ data }, _state, { legalIdentity }) => {
+const mustOwnLegalIdentity: RegisterEnterpriseRule = ({ data }, _state, { legalIdentity }) => {
   const owner = legalIdentity.state.enterpriseId;
   if (owner === undefined) return refusal('LEGAL_IDENTITY_NOT_RESERVED');
   return owner === data.enterpriseId ? undefined : refusal('ALREADY_REGISTERED');
 };
 
-const isNew: RegisterEnterpriseRule = (_command, { status }) =>
+const mustNotBeRegistered: RegisterEnterpriseRule = (_command, { status }) =>
   status === 'ABSENT' ? undefined : refusal('ALREADY_REGISTERED');
 
 /** The second step of a registration, after the registration number was reserved for this record. */
@@ -69,16 +69,16 @@ export const RegisterEnterprise = enterpriseCommand({
     legalIdentity: legalIdentityStream(association, data.legalIdentity),
   }),
   fields: registerEnterpriseInput.properties,
-  rules: [coordinatesAll, clusterExists, ownsItsLegalIdentity, isNew],
+  rules: [mustCoordinateAllClusters, clusterExists, mustOwnLegalIdentity, mustNotBeRegistered],
   // The event needs no hash, since the stream of the legal identity is named after it.
   decide: ({ data: { legalIdentity: _hash, ...data } }) => accept({ type: 'EnterpriseRegistered', data }),
 });
 type MembershipRule = Policy<unknown, EnterpriseState, AssociationLookups>;
 
-const isNoMember: MembershipRule = (_command, enterprise) =>
+const mustNotBeMember: MembershipRule = (_command, enterprise) =>
   isMember(enterprise) ? refusal('ALREADY_A_MEMBER') : undefined;
 
-const isAMember: MembershipRule = (_command, enterprise) =>
+const mustBeMember: MembershipRule = (_command, enterprise) =>
   isMember(enterprise) ? undefined : refusal('NOT_A_MEMBER');
 
 /** A former member gets back its old record with its history. */
@@ -86,7 +86,7 @@ export const AdmitMember = enterpriseCommand({
   type: 'AdmitMember',
   description: 'A coordinator admits an enterprise as a member, for the first time or again.',
   fields: { enterpriseId: enterpriseIdSchema },
-  rules: [requiresRole('COORDINATOR'), isRegistered, isNoMember],
+  rules: [requiresRole('COORDINATOR'), isRegistered, mustNotBeMember],
   decide: recordAs('MemberAdmitted'),
 });
 
@@ -99,7 +99,7 @@ export const EndMembership = enterpriseCommand({
     enterpriseId: enterpriseIdSchema,
     reason: described(reasonSchema, 'Why the membership ends. Stored encrypted.'),
   },
-  rules: [requiresRole('COORDINATOR'), isRegistered, isAMember],
+  rules: [requiresRole('COORDINATOR'), isRegistered, mustBeMember],
   decide: recordAs('MembershipEnded'),
 });
 

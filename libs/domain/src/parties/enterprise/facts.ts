@@ -8,8 +8,8 @@ import type { EnterpriseEvent } from './events';
 /** Who was a member, and when. Participation is measured against the members. */
 export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
   EnterpriseRegistered: noFacts,
-  MemberAdmitted: (before, { data }) => membership(before, data.enterpriseId, true),
-  MembershipEnded: (before, { data }) => membership(before, data.enterpriseId, false),
+  MemberAdmitted: (before, { data }) => membershipFacts(before, data.enterpriseId, true),
+  MembershipEnded: (before, { data }) => membershipFacts(before, data.enterpriseId, false),
   DelegateAppointed: noFacts,
   MandateConfirmed: noFacts,
   MandateEnded: noFacts,
@@ -24,7 +24,7 @@ export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
  * A consortium itself is not counted as a member, since its members are. Membership belongs to no joint action, so
  * `action` names the enterprise.
  */
-const membership = (before: EnterpriseState, enterprise: EnterpriseId, active: boolean): NewFact[] =>
+const membershipFacts = (before: EnterpriseState, enterprise: EnterpriseId, active: boolean): NewFact[] =>
   requireExisting(before).kind === 'CONSORTIUM'
     ? []
     : [{ fact: 'membership', enterprise, active, action: { kind: 'enterprise', id: enterprise } }];

@@ -53,14 +53,14 @@ const isNoAgent: AppointDelegateRule = ({ now, data }, _state, { association }) 
  * The mandate under which a delegate appoints another one. The new mandate can't cover more or last longer. The elected
  * leader of a network can't appoint delegates.
  */
-const ownMandate = (enterprise: EnterpriseState, { actor, now, data }: Command<AppointDelegateInput>) =>
+const findAppointingMandate = (enterprise: EnterpriseState, { actor, now, data }: Command<AppointDelegateInput>) =>
   requireExisting(enterprise).mandates.find(
-    (own) =>
-      own.personId === actor &&
-      !own.isElected &&
-      isMandateInForce(own, now) &&
-      data.scopes.every((scope) => own.scopes.includes(scope)) &&
-      (own.end === undefined || (data.end !== undefined && data.end <= own.end)),
+    (held) =>
+      held.personId === actor &&
+      !held.isElected &&
+      isMandateInForce(held, now) &&
+      data.scopes.every((scope) => held.scopes.includes(scope)) &&
+      (held.end === undefined || (data.end !== undefined && data.end <= held.end)),
   );
 
 /**
@@ -69,12 +69,12 @@ const ownMandate = (enterprise: EnterpriseState, { actor, now, data }: Command<A
  */
 const isAuthorised: AppointDelegateRule = (command, enterprise, known) => {
   // This mandate takes effect without a confirmation, so the new delegate's login is checked now.
-  if (ownMandate(enterprise, command)) return hasThisLogin(command, enterprise, known);
+  if (findAppointingMandate(enterprise, command)) return hasThisLogin(command, enterprise, known);
   const refused = roleRefusal(known.association.state, command, ['COORDINATOR'], 'the enterprise’s own delegate');
   return refused ?? (command.data.evidence ? undefined : refusal('EVIDENCE_NEEDED'));
 };
 
-const endsLater: AppointDelegateRule = ({ now, data: { start = now, end } }) =>
+const endsInTheFuture: AppointDelegateRule = ({ now, data: { start = now, end } }) =>
   end !== undefined && (end <= start || end <= now) ? refusal('ENDS_IN_THE_PAST') : undefined;
 
 /** The id of the mandate that this command gives. */
@@ -86,12 +86,12 @@ export const AppointDelegate = enterpriseCommand({
     'An enterprise’s delegate passes the mandate on, or a coordinator records a mandate that the enterprise signed. The signed one takes effect once another person has confirmed it.',
   lookups: withPerson,
   fields: appointDelegateInput.properties,
-  rules: [isRegistered, isAuthorised, personIsKnown, personIsNoDuplicate, isNoAgent, endsLater],
+  rules: [isRegistered, isAuthorised, personIsKnown, personIsNoDuplicate, isNoAgent, endsInTheFuture],
   decide: (command, enterprise) => {
     const { identity: _, evidence, ...mandate } = command.data;
-    const own = ownMandate(enterprise, command);
-    const consent = own
-      ? { how: 'DELEGATE' as const, mandateId: own.mandateId }
+    const actorsMandate = findAppointingMandate(enterprise, command);
+    const consent = actorsMandate
+      ? { how: 'DELEGATE' as const, mandateId: actorsMandate.mandateId }
       : { how: 'RECORDED_ON_BEHALF' as const, evidence: evidence! };
     const data = { start: command.now, ...mandate, mandateId: newMandateId(command.id), consent };
     return accept({ type: 'DelegateAppointed', data });
@@ -140,8 +140,8 @@ const endMandateInput = objectSchema({
 type EndMandateInput = Static<typeof endMandateInput>;
 type EndMandateRule = Policy<EndMandateInput, EnterpriseState, AssociationLookups>;
 
-/** An unconfirmed mandate can be rejected by everybody who could confirm it. */
-const itsHolderOrACoordinator: EndMandateRule = (command, enterprise, known) => {
+/** Its holder or a coordinator ends a mandate. Everybody who could confirm an unconfirmed one can reject it. */
+const mayEndMandate: EndMandateRule = (command, enterprise, known) => {
   const mandate = requireExisting(enterprise).mandates.get(command.data.mandateId);
   if (mandate?.personId === command.actor) return undefined;
   return mandate?.awaits === undefined
@@ -158,6 +158,6 @@ export const EndMandate = enterpriseCommand({
   type: 'EndMandate',
   description: 'A coordinator or its holder ends a mandate. What was done under it stays valid.',
   fields: endMandateInput.properties,
-  rules: [isRegistered, itsHolderOrACoordinator, hasNotEnded],
+  rules: [isRegistered, mayEndMandate, hasNotEnded],
   decide: recordAs('MandateEnded'),
 });

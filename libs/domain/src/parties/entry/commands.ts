@@ -97,6 +97,7 @@ const isNotErased: CorrectionRule = (_command, { status }) => (status === 'ERASE
 
 const personalFields = ['phone', 'email', 'removes', 'identity', ...Object.keys(personDetails)];
 
+/** Only people have the `personalFields`, except that suppliers have a telephone number and an e-mail address. */
 const onlyPeopleHaveContacts: CorrectionRule = ({ data }) => {
   const checkedData = data.id.startsWith('supplier_') ? omit(data, ['phone', 'email']) : data;
   return !data.id.startsWith('person_') && personalFields.some((field) => field in checkedData)
@@ -166,7 +167,7 @@ type Erasure = Static<typeof erasure>;
 type Lookups = AssociationLookups & PlatformLookups & Readonly<Record<string, StreamState>>;
 type ErasureRule = Policy<Erasure, Entry, Lookups>;
 
-const oneselfOrWhoAdministers: ErasureRule = (command, entry, known) =>
+const isSelfOrAdministrator: ErasureRule = (command, entry, known) =>
   command.actor === command.data.id ? undefined : administersPeople('the person')(command, entry, known);
 
 const hasLeft: ErasureRule = (_command, entry) => {
@@ -185,12 +186,13 @@ const holdsNoRole: ErasureRule = ({ data, now }, _entry, { association }) => {
   return refusal('HOLDS_ROLES', { roles });
 };
 
-const namedBooks = ({ books = [] }: Erasure): readonly string[] => [associationBook, ...books];
+const booksToCheck = ({ books = [] }: Erasure): readonly string[] => [associationBook, ...books];
 
 /** A party that still has to pay or be paid, in any book, must stay known by name until then. */
 const isSettledEverywhere: ErasureRule = ({ data }, { status }, known) => {
+  // A repeated erasure records nothing, so it needs no check.
   if (status === 'ERASED') return undefined;
-  const accounts = namedBooks(data).map((book) => known[`account ${book}`]!.state as AccountState);
+  const accounts = booksToCheck(data).map((book) => known[`account ${book}`]!.state as AccountState);
   if (!accounts.every(isSettled)) return refusal('ACCOUNT_OPEN');
   const consortia = (data.books ?? []).map((book) => known[book]!.state as BookOwnerState);
   const holdsShares = consortia.some((one) => one.status !== 'ABSENT' && one.shares.has(data.id as EnterpriseId));
@@ -210,12 +212,12 @@ export const EraseEntry = defineCommand<Erasure, Entry, Lookups, EntryEvent>({
     ...withAssociation({ association, data }),
     platform: platformStream(),
     ...Object.fromEntries(
-      namedBooks(data).map((book) => [`account ${book}`, accountStream(association, data.id, book)]),
+      booksToCheck(data).map((book) => [`account ${book}`, accountStream(association, data.id, book)]),
     ),
     ...Object.fromEntries((data.books ?? []).map((book) => [book, consortiumStream(association, book)])),
   }),
   input: erasure,
-  policies: [oneselfOrWhoAdministers, exists, hasLeft, holdsNoRole, isSettledEverywhere],
+  policies: [isSelfOrAdministrator, exists, hasLeft, holdsNoRole, isSettledEverywhere],
   decide: ({ data: { id: subjectId, reason } }, { status }) =>
     status === 'ERASED' ? accept() : accept({ type: 'EntryErased', data: { subjectId, reason } }),
 });

@@ -1,5 +1,5 @@
-// Corrections that need a second person. With another name, a confirmed person's rights would pass to somebody else.
-// With another contact, a supplier's link to bid would.
+// Corrections that need a second person. By changing a person's name, one officer could pass that person's rights to
+// somebody else. By changing a supplier's contact, one officer could receive the supplier's link for bidding.
 import type { Static } from '@sinclair/typebox';
 import {
   defineEvent,

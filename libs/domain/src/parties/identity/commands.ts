@@ -41,10 +41,10 @@ export const LinkIdentity = defineCommand<Input, IdentityState, PersonLookups, I
   input,
   policies: [],
   decide: ({ data: { identity, personId } }, login, { person }) => {
-    const isTheirs = person.state.login?.identity === identity;
+    const isPersonsLogin = person.state.login?.identity === identity;
     if (login.personId === personId)
-      return isTheirs ? accept() : accept({ type: 'IdentityReleased', data: { personId } });
-    if (!isTheirs) return accept();
+      return isPersonsLogin ? accept() : accept({ type: 'IdentityReleased', data: { personId } });
+    if (!isPersonsLogin) return accept();
     return login.personId === undefined
       ? accept({ type: 'IdentityLinked', data: { personId } })
       : refuse(refusal('IDENTITY_TAKEN'));
@@ -64,13 +64,13 @@ const signInInput = objectSchema({ ...input.properties, sheetId: described(idSch
 type SigningIn = Static<typeof signInInput>;
 type SheetsLookups = PersonLookups & { readonly signIn: StreamState<SignInState> };
 
-const sheetOf = ({ data, now }: Command<SigningIn>, { signIn, person }: SheetsLookups): SignInSheet | undefined =>
+const findSheet = ({ data, now }: Command<SigningIn>, { signIn, person }: SheetsLookups): SignInSheet | undefined =>
   [...signIn.state.sheets, ...sheetAfterLoss(data.personId, person.state, now)].find(
     ({ sheetId, personIds }) => sheetId === data.sheetId && personIds.includes(data.personId),
   );
 
-const codeIsGood: Policy<SigningIn, IdentityState, SheetsLookups> = (command, _login, known) => {
-  const sheet = sheetOf(command, known);
+const codeIsValid: Policy<SigningIn, IdentityState, SheetsLookups> = (command, _login, known) => {
+  const sheet = findSheet(command, known);
   const isValid = sheet && hasValidCodes(sheet, command.now) && isStillTheirs(sheet, known.person.state);
   return isValid ? undefined : refusal('CODE_NOT_GOOD');
 };
@@ -85,11 +85,11 @@ export const SignIn = defineCommand<SigningIn, IdentityState, SheetsLookups, Ide
     person: personStream(association, data.personId),
   }),
   input: signInInput,
-  policies: [codeIsGood, personIsKnown],
+  policies: [codeIsValid, personIsKnown],
   decide: (command, login, known) => {
     if (login.personId !== undefined) return refuse(refusal('CODE_USED'));
     const { personId, sheetId } = command.data;
-    const codeFrom = sheetOf(command, known)!.handedOut!.by;
+    const codeFrom = findSheet(command, known)!.handedOut!.by;
     return accept({ type: 'SignedIn', data: { personId, sheetId, codeFrom } });
   },
 });

@@ -24,7 +24,7 @@ const reportInput = objectSchema({
 type OfPerson = Static<typeof reportInput>;
 
 /** Whoever has the lost phone could be acting in the name of its owner. */
-const isSomebodyElse: Policy<OfPerson, PersonState, unknown> = ({ actor, data }) =>
+const isNotThePhoneOwner: Policy<OfPerson, PersonState, unknown> = ({ actor, data }) =>
   actor === data.personId ? refusal('NOT_PERMITTED', { who: 'somebody other than the owner of the phone' }) : undefined;
 
 const isRegistered: Policy<unknown, PersonState, unknown> = (_command, { status }) =>
@@ -35,7 +35,7 @@ export const ReportLostPhone = personCommand({
   description:
     'An officer reports that another person has lost their phone. The person is signed out on all devices at once. Another officer or a member’s delegate has three days to confirm the report.',
   fields: reportInput.properties,
-  rules: [requiresRole(...mayApproveSheets), isSomebodyElse, isRegistered],
+  rules: [requiresRole(...mayApproveSheets), isNotThePhoneOwner, isRegistered],
   decide: ({ id, data: { personId } }, person) =>
     accept<PersonEvent>(
       { type: 'LostPhoneReported', data: { personId, reportId: newReportId(id) } },
@@ -66,8 +66,8 @@ const noReport = noSuch('report', 'reportId');
 
 /** The delegate's member must be one for which the officer who made the report never acted. */
 const isSecondPerson: Rule = (command, { lostPhone }, known) => {
-  const isOfReporter = lostPhone && everMandated(known.enterprise.state, lostPhone.reportedBy);
-  return holdsOffice(known.association.state, command) || (isDelegate(command, known) && !isOfReporter)
+  const reporterActedForMember = lostPhone && everMandated(known.enterprise.state, lostPhone.reportedBy);
+  return holdsOffice(known.association.state, command) || (isDelegate(command, known) && !reporterActedForMember)
     ? undefined
     : notPermitted;
 };
@@ -83,7 +83,7 @@ export const ConfirmLostPhone = personCommand({
     'Another officer or a member’s delegate confirms that a person has lost their phone. The person is signed out again, no codes are sent to their contacts, and all members are told. A day later, the two each get one half of a new code.',
   fields: decisionInput.properties,
   lookups,
-  rules: [isSecondPerson, isSomebodyElse, isProposedByAnother],
+  rules: [isSecondPerson, isNotThePhoneOwner, isProposedByAnother],
   decide: ({ data: { personId, reportId } }, person) =>
     accept<PersonEvent>(
       { type: 'LostPhoneConfirmed', data: { personId, reportId } },
@@ -92,13 +92,13 @@ export const ConfirmLostPhone = personCommand({
 });
 
 /**
- * Until the report is confirmed, whoever has the phone can still get a code, so its owner can't cancel yet. Delegates
- * can object as long as the report is shown to them.
+ * Officers can always cancel a report, and delegates until it is over. The owner of the phone can only after the
+ * confirmation: until then, whoever has the phone could still get a code and act as the owner.
  */
 const mayCancel: Rule = (command, person, known) => {
   const { lostPhone } = person;
   if (command.actor === command.data.personId)
-    return lostPhone?.confirmed ? undefined : isSomebodyElse(command, person, known);
+    return lostPhone?.confirmed ? undefined : isNotThePhoneOwner(command, person, known);
   const isOver = lostPhone && lostPhoneStatus(lostPhone, command.now) === 'OVER';
   return holdsOffice(known.association.state, command) || (isDelegate(command, known) && !isOver)
     ? undefined

@@ -61,6 +61,7 @@ export const ClaimMessage = serverCommand<Omit<DataOf<'MessageClaimed'>, 'messag
   'A server takes over sending a message to a person.',
   { ...claimFields, seen: optional(Type.String({ maxLength: 200 })) },
   ({ id, data: { seen, ...data }, now }, state) => {
+    // Another server was faster. Accepting without an event tells this one not to send.
     if (seen !== undefined && seen !== sendingMark(state)) return accept();
     const { last } = state;
     const openMessage = last && isOpen(last, now) ? last : undefined;

@@ -36,8 +36,8 @@ const isUrgent = ({ dueAt }: Task, at: Instant): boolean => dueAt === null || du
 
 /** The tasks that a message names: those that the person was not told of, and those that have become urgent since. */
 export function newAmong<Each extends Task>(tasks: readonly Each[], state: MessagesState, now: Instant): Each[] {
-  const told = lastTold(state);
+  const lastMessage = lastTold(state);
   return tasks.filter(
-    (task) => !told?.about.includes(task.key) || (isUrgent(task, now) && !isUrgent(task, told.triedAt)),
+    (task) => !lastMessage?.about.includes(task.key) || (isUrgent(task, now) && !isUrgent(task, lastMessage.triedAt)),
   );
 }

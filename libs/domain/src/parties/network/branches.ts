@@ -16,40 +16,43 @@ export const waitingElection = ({ leadership, awaits }: Network): Leadership | u
 export const confirmedLeader = (network: Network): Leadership | undefined =>
   waitingElection(network) ? network.previous : network.leadership;
 
-/** What both leaders may do. Undefined if that is nothing. */
-function sharedLeadership(upper: Leadership | undefined, own: Leadership | undefined): Leadership | undefined {
-  const scopes = upper?.scopes.filter((scope) => own?.scopes.includes(scope)) ?? [];
-  if (!upper || !own || scopes.length === 0) return undefined;
+/**
+ * What the leader of the larger network may do for a branch: only what the branch's `own` leader may do too. Undefined
+ * if that is nothing.
+ */
+function sharedLeadership(parentLeader: Leadership | undefined, own: Leadership | undefined): Leadership | undefined {
+  const scopes = parentLeader?.scopes.filter((scope) => own?.scopes.includes(scope)) ?? [];
+  if (!parentLeader || !own || scopes.length === 0) return undefined;
   // The largest amount that a leader can commit an enterprise to. The lower one of the two applies.
-  const limits = [upper.most, own.most].flatMap((one) => one ?? []);
+  const limits = [parentLeader.most, own.most].flatMap((one) => one ?? []);
   const [lowerLimit] = sortBy(limits, ['minor']);
   return {
-    electionId: partId('election', upper.electionId, own.electionId),
-    personId: upper.personId,
-    start: upper.start,
+    electionId: partId('election', parentLeader.electionId, own.electionId),
+    personId: parentLeader.personId,
+    start: parentLeader.start,
     scopes,
     ...ifSet({ most: lowerLimit }),
-    end: earliest(upper.end, own.end),
+    end: earliest(parentLeader.end, own.end),
   };
 }
 
 /**
  * What changes for a branch (a network in a larger one) when it or the leader of the larger network changes. `own` is
- * the branch's leader, and `upper` is that of the larger network.
+ * the branch's leader.
  */
 function branchFollowedEvent(
   { networkId, parentId, branches }: Network,
   branchId: string,
   { own, enterpriseIds }: Pick<Branch, 'own' | 'enterpriseIds'>,
-  upper: Leadership | undefined,
+  parentLeader: Leadership | undefined,
 ): NetworkEvent {
   const before = branches.get(branchId);
-  const leadership = sharedLeadership(upper, own);
-  const isSame = leadership?.electionId === before?.leadership?.electionId;
+  const leadership = sharedLeadership(parentLeader, own);
+  const hasSameLeaders = leadership?.electionId === before?.leadership?.electionId;
   // Under the same two leaders, only the mandates of enterprises that left the branch end. Otherwise all of them end.
   const ended = before?.leadership && {
     electionId: before.leadership.electionId,
-    enterpriseIds: before.enterpriseIds.filter((id) => !isSame || !enterpriseIds.includes(id)),
+    enterpriseIds: before.enterpriseIds.filter((id) => !hasSameLeaders || !enterpriseIds.includes(id)),
   };
   const leaders = ifSet({ own, leadership, ended });
   const ids = { networkId, branchId, ...ifSet({ parentId }) };
@@ -57,8 +60,8 @@ function branchFollowedEvent(
 }
 
 /** The same for all branches, when the leader of the larger network changes. */
-export const branchFollowedEvents = (network: Network, upper: Leadership | undefined): NetworkEvent[] =>
-  [...network.branches].map(([id, branch]) => branchFollowedEvent(network, id, branch, upper));
+export const branchFollowedEvents = (network: Network, parentLeader: Leadership | undefined): NetworkEvent[] =>
+  [...network.branches].map(([id, branch]) => branchFollowedEvent(network, id, branch, parentLeader));
 
 const input = objectSchema({ networkId: idSchema, branchId: idSchema });
 

@@ -77,7 +77,7 @@ const { command: networkCommand, memberCommand: memberNetworkCommand } = command
 );
 
 /** Names the larger network, if there is one, in events that it has to learn of. */
-const inParent = ({ parentId }: Network) => ifSet({ parentId });
+const parentIdField = ({ parentId }: Network) => ifSet({ parentId });
 
 export const JoinNetwork = memberNetworkCommand({
   type: 'JoinNetwork',
@@ -95,7 +95,7 @@ export const JoinNetwork = memberNetworkCommand({
     const leadership = data.consent.how === 'DELEGATE' ? confirmedLeader(network) : undefined;
     return accept({
       type: 'NetworkJoined',
-      data: { ...data, ...inParent(network), ...ifSet({ leadership }) },
+      data: { ...data, ...parentIdField(network), ...ifSet({ leadership }) },
     });
   },
 });
@@ -116,7 +116,7 @@ export const LeaveNetwork = memberNetworkCommand({
       type: 'NetworkLeft',
       data: {
         ...data,
-        ...inParent(network),
+        ...parentIdField(network),
         ...ifSet({ electionId: leadership?.electionId }),
         ...(isLastToConfirm(network, data.enterpriseId) && { nothingToConfirm: true }),
       },
@@ -131,7 +131,7 @@ type LeaderLookups = AssociationLookups & PersonLookups;
 const leaderIsNoAgent: ActionRule<Network, ElectionTerms, LeaderLookups> = (_network, { data, now }, { association }) =>
   isClusterAgent(association.state, { actor: data.personId, now }) ? refusal('CDA_IS_IMPARTIAL') : undefined;
 
-const endsLater: ActionRule<Network, ElectionTerms> = (_network, { data, now }) =>
+const endsInTheFuture: ActionRule<Network, ElectionTerms> = (_network, { data, now }) =>
   data.end > now ? undefined : refusal('ENDS_IN_THE_PAST');
 
 /** `most` is the largest amount that the leader can commit an enterprise to at once. */
@@ -147,7 +147,7 @@ const dismissalEvents = (network: Network, leadership: Leadership | undefined): 
   const { networkId, enterprises } = network;
   if (!leadership) return [];
   const ended = { networkId, electionId: leadership.electionId, enterpriseIds: [...enterprises] };
-  return [{ type: 'LeaderDismissed', data: { ...ended, ...inParent(network) } }];
+  return [{ type: 'LeaderDismissed', data: { ...ended, ...parentIdField(network) } }];
 };
 
 export const ElectLeader = networkCommand({
@@ -157,7 +157,7 @@ export const ElectLeader = networkCommand({
   fields: { ...leadershipFields, evidence: described(evidenceSchema, 'The signed minutes of the election.') },
   lookups: withPerson,
   allowed: [requiresRole('COORDINATOR'), personIsKnown],
-  rules: [recorderIsNotElected, leaderIsNoAgent, endsLater, isValidAmount],
+  rules: [recorderIsNotElected, leaderIsNoAgent, endsInTheFuture, isValidAmount],
   decide: ({ id, now: start, data: { evidence, networkId, ...terms } }, network, _known: LeaderLookups) => {
     const leadership = { electionId: newId('election', id), start, ...terms };
     const { personId } = terms;
@@ -186,11 +186,14 @@ function coveredByConfirmation(network: Network, { personId }: Confirming) {
   );
 }
 
-/** Whoever recorded a list can confirm only those that others recorded. */
+/**
+ * The actor can't confirm an election that they recorded. Without an election, at least one of the waiting lists must
+ * have been recorded by somebody else.
+ */
 const isProposedByAnother: ActionRule<Network, Confirming> = (network, { actor, data }) => {
   const waiting = coveredByConfirmation(network, data);
-  const electionBy = waiting.get(network.leadership?.electionId ?? '');
-  const by = electionBy ?? waiting.find((recorder) => recorder !== actor) ?? waiting.first();
+  const electionRecorder = waiting.get(network.leadership?.electionId ?? '');
+  const by = electionRecorder ?? waiting.find((recorder) => recorder !== actor) ?? waiting.first();
   return secondPersonRefusal(actor, by ? { by } : nothingWaits);
 };
 const nothingWaits = noSuch('proposal');
@@ -219,7 +222,7 @@ export const ConfirmNetwork = networkCommand({
     ];
     const othersWait = unconfirmed.size > 0 && { othersWait: true as const };
     const leader = leadership && { leadership };
-    const confirmation = { networkId, enterpriseIds, ...inParent(network), ...leader, ...othersWait };
+    const confirmation = { networkId, enterpriseIds, ...parentIdField(network), ...leader, ...othersWait };
     return accept<NetworkEvent>(
       ...(isElection ? dismissalEvents(network, network.previous) : []),
       { type: 'NetworkConfirmed', data: confirmation },

@@ -15,7 +15,7 @@ export const networkMandatesProcess = defineProcessManager<NetworkEvent>('networ
     ...parentUpdate(data),
   ],
   NetworkLeft: ({ data: { enterpriseId, electionId, ...data } }) => [
-    ...(electionId === undefined ? [] : [endsMandate(enterpriseId, electionId)]),
+    ...(electionId === undefined ? [] : [endMandate(enterpriseId, electionId)]),
     ...parentUpdate(data),
   ],
   BranchFollowed: ({ data }) => [
@@ -32,26 +32,26 @@ interface LedEnterprises {
 }
 
 const mandatesGiven = ({ leadership, enterpriseIds }: LedEnterprises): Reaction[] =>
-  leadership ? enterpriseIds.map((id) => givesMandate(id, leadership)) : [];
+  leadership ? enterpriseIds.map((id) => giveMandate(id, leadership)) : [];
 
 const mandatesEnded = ({ electionId, enterpriseIds }: { readonly electionId: string } & LedEnterprises): Reaction[] =>
-  enterpriseIds.map((id) => endsMandate(id, electionId));
+  enterpriseIds.map((id) => endMandate(id, electionId));
 
 /** A branch is a network in a larger one, the parent. The parent reads the present state of its branch. */
 const parentUpdate = ({ parentId, networkId: branchId }: { readonly parentId?: string; readonly networkId: string }) =>
   parentId === undefined ? [] : [{ type: 'FollowBranch', data: { networkId: parentId, branchId } }];
 
-const mandateOf = (enterpriseId: EnterpriseId, electionId: string) => ({
+const mandateIds = (enterpriseId: EnterpriseId, electionId: string) => ({
   enterpriseId,
   mandateId: partId('mandate', electionId, enterpriseId),
 });
 
-const givesMandate = (enterpriseId: EnterpriseId, { electionId, ...terms }: Leadership): Reaction => ({
+const giveMandate = (enterpriseId: EnterpriseId, { electionId, ...terms }: Leadership): Reaction => ({
   type: 'GiveMandate',
-  data: { ...mandateOf(enterpriseId, electionId), ...terms },
+  data: { ...mandateIds(enterpriseId, electionId), ...terms },
 });
 
-const endsMandate = (enterpriseId: EnterpriseId, electionId: string): Reaction => ({
+const endMandate = (enterpriseId: EnterpriseId, electionId: string): Reaction => ({
   type: 'TakeMandateBack',
-  data: mandateOf(enterpriseId, electionId),
+  data: mandateIds(enterpriseId, electionId),
 });

@@ -112,11 +112,8 @@ export const RegisterGuest = defineCommand<Static<typeof guestSchema>, PersonSta
 });
 
 /** If this is refused, the message names 'the person' among those who may do it. */
-const oneselfOrWhoAdministers: Policy<{ readonly personId: PersonId }, PersonState, Lookups> = (
-  command,
-  state,
-  known,
-) => (command.actor === command.data.personId ? undefined : administersPeople('the person')(command, state, known));
+const isSelfOrAdministrator: Policy<{ readonly personId: PersonId }, PersonState, Lookups> = (command, state, known) =>
+  command.actor === command.data.personId ? undefined : administersPeople('the person')(command, state, known);
 
 const isRegistered: Policy<unknown, PersonState, Lookups> = (_command, { status }) =>
   status === 'ABSENT' ? noSuch('person', 'personId') : undefined;
@@ -132,14 +129,14 @@ const isProposedByAnother: ConfirmsLogin = ({ actor }, { corrected }) =>
  * The person who confirms the login must have learned it from its owner. Otherwise the person who entered it could sign
  * in as the owner.
  */
-const isTheirs: ConfirmsLogin = ({ data }, { corrected }) =>
+const matchesCorrectedLogin: ConfirmsLogin = ({ data }, { corrected }) =>
   corrected!.identity === data.identity ? undefined : refusal('SIGNS_IN_OTHERWISE');
 
 export const ConfirmLogin = personCommand({
   type: 'ConfirmLogin',
   description: 'Another person confirms the correction of a login.',
   fields: confirmation.properties,
-  rules: [requiresOffice, isProposedByAnother, isTheirs],
+  rules: [requiresOffice, isProposedByAnother, matchesCorrectedLogin],
   decide: ({ data }, { login }) =>
     accept({ type: 'LoginConfirmed', data: { ...data, ...ifSet({ formerly: login?.identity }) } }),
 });
@@ -150,7 +147,7 @@ export const SignOutEverywhere = personCommand({
     'A person signs out on all devices, or a coordinator does it for them. Their earlier sessions, tokens and codes are refused from now on.',
   lookups: withPlatform,
   fields: { personId: personIdSchema },
-  rules: [oneselfOrWhoAdministers, isRegistered],
+  rules: [isSelfOrAdministrator, isRegistered],
   decide: ({ data }, state) => accept(...signedOutEverywhere(data.personId, state)),
 });
 

@@ -28,7 +28,7 @@ export const EndSession = defineCommand<Static<typeof ownSession>, PersonState, 
   input: ownSession,
   policies: [],
   decide: ({ actor: personId, data }, person) =>
-    isOver(person, data) ? accept() : accept({ type: 'SessionEnded', data: { personId, ...data } }),
+    isSessionOver(person, data) ? accept() : accept({ type: 'SessionEnded', data: { personId, ...data } }),
 });
 
 const copiedSession = objectSchema({ personId: personIdSchema, sessionId });
@@ -41,8 +41,8 @@ export const EndCopiedSession = defineCommand<Static<typeof copiedSession>, Pers
   input: copiedSession,
   policies: [systemOnly],
   decide: ({ data }, person) =>
-    isOver(person, data) ? accept() : accept({ type: 'SessionEnded', data: { ...data, wasCopied: true } }),
+    isSessionOver(person, data) ? accept() : accept({ type: 'SessionEnded', data: { ...data, wasCopied: true } }),
 });
 
-const isOver = ({ status, endedSessions = [] }: PersonState, data: Static<typeof ownSession>): boolean =>
+const isSessionOver = ({ status, endedSessions = [] }: PersonState, data: Static<typeof ownSession>): boolean =>
   status !== 'REGISTERED' || endedSessions.includes(data.sessionId);

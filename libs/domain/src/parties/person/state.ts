@@ -96,7 +96,8 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
     lostPhone: { ...person.lostPhone!, confirmed: { by, at } },
     contactsLostAt: at,
   }),
-  // A report that nobody confirmed does not lift what two people decided on an earlier one.
+  // `contactsLostAt` is removed only with a confirmed report. If this one is unconfirmed, the time is from an earlier
+  // report, and stays.
   LostPhoneCancelled: ({ lostPhone, contactsLostAt, ...person }) =>
     contactsLostAt && !lostPhone?.confirmed ? { ...person, contactsLostAt } : person,
   ...correctionFolds,

@@ -46,7 +46,7 @@ const { command: keyCommand } = commandsIn<KeysState, KeyEvent, Known>({
   allowed: [requiresRole(...bookkeepingRoles)],
 });
 
-const hasRoom: Rule = ({ now }, { keys }, known) =>
+const isBelowKeyLimit: Rule = ({ now }, { keys }, known) =>
   keys.filter((key) => !hasKeyEnded(keyStatusOf(key, known, now))).length < mostKeys
     ? undefined
     : refusal('TOO_MANY_KEYS', { most: mostKeys });
@@ -57,7 +57,7 @@ export const CreateProgramKey = keyCommand({
     'A coordinator or treasurer makes a key with which a program reads `eventFeed`. It works once another of them has approved it, and ends with its maker’s role.',
   fields: { ...keyFields, secretHash },
   rules: [
-    hasRoom,
+    isBelowKeyLimit,
     ({ now, data: { endsAt } }) =>
       now < endsAt && endsAt <= later(now, longestLife) ? undefined : refusal('KEY_END_OUT_OF_RANGE'),
   ],

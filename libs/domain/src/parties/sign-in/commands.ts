@@ -95,9 +95,12 @@ export const [ApproveSignInSheet, RejectSignInSheet] = approval({
     description:
       'Another person approves a sheet. Each code can be used once, within three days or until the end of the meeting that the sheet is for.',
     decide: ({ now, data }, { sheets }) => {
-      const usual = later(now, validFor);
-      const { expiresAt: asked = usual } = sheets.find(({ sheetId }) => sheetId === data.sheetId)!;
-      return accept({ type: 'SignInSheetApproved', data: { ...data, expiresAt: asked > usual ? asked : usual } });
+      const usualEnd = later(now, validFor);
+      const { expiresAt: meetingEnd = usualEnd } = sheets.find(({ sheetId }) => sheetId === data.sheetId)!;
+      return accept({
+        type: 'SignInSheetApproved',
+        data: { ...data, expiresAt: meetingEnd > usualEnd ? meetingEnd : usualEnd },
+      });
     },
   },
   reject: {

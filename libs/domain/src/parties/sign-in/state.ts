@@ -39,8 +39,8 @@ export function sheetAfterLoss(personId: PersonId, { lostPhone }: PersonState, n
 }
 
 /**
- * Whether a code still signs in the person it was made for. No code does once the person was signed out everywhere, as
- * after a loss. A code that was sent to a telephone or an e-mail address does not once this is removed or replaced.
+ * Whether a code still signs in the person it was made for. A code ends when the person is signed out everywhere, as
+ * after the loss of a phone. A code that was sent to a contact also ends when that contact is removed or replaced.
  */
 export function isStillTheirs({ handedOut, sentTo }: SignInSheet, { signedOutAt, contacts }: PersonState): boolean {
   if (!handedOut || handedOut.at <= (signedOutAt ?? '')) return false;

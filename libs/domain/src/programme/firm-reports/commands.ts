@@ -48,7 +48,10 @@ const ofReport = {
 const [withdrawing, reporting] = [objectSchema(ofReport), objectSchema({ ...ofReport, ...firmFigureFields })];
 type About = Static<typeof withdrawing>;
 
-/** Two totals of one year could be subtracted, and would reveal the firm that reported between them. */
+/**
+ * The year must be over, and its totals not published yet. With a second total, subtracting the first would reveal the
+ * figures of a firm that reported in between.
+ */
 function yearRefusal(
   { records }: Cluster,
   { data: { year }, now }: Command<{ year: number }>,
@@ -59,7 +62,7 @@ function yearRefusal(
   return records.has(publishedYear(year)) ? refusal('REPORTS_CLOSED', { year: String(year) }) : undefined;
 }
 
-const isOpen: Policy<About, Years, Lookups> = (command, _years, known) =>
+const reportsAreOpen: Policy<About, Years, Lookups> = (command, _years, known) =>
   requireExisting(known.enterprise.state).clusterId === command.data.clusterId
     ? yearRefusal(requireExisting(known.cluster.state), command, known)
     : noSuch('member of this cluster', 'enterpriseId');
@@ -71,7 +74,7 @@ const onReport = {
 };
 
 /** The mandate to commit also covers statements that bind nobody. */
-const mayReport = [requiresMandate('COMMIT'), clusterExists, isOpen];
+const mayReport = [requiresMandate('COMMIT'), clusterExists, reportsAreOpen];
 
 function figuresRefusal(
   { jobs, women, young, sales, exports }: Static<typeof reporting>,

@@ -47,8 +47,10 @@ export const newFigureId = newIdOf('figure');
 
 /** The person whom the plan names for a target needs no role to report it. */
 const isReporterOrPlanner: Policy<{ readonly name: string }, unknown, AssociationLookups> = (command, state, known) => {
-  const own = (state as Partial<Cluster>).reporters?.filter(({ reporterId }) => reporterId === command.actor);
-  return own?.some(({ name }) => name === command.data.name) ? undefined : requiresPlanner(command, state, known);
+  const actorsTargets = (state as Partial<Cluster>).reporters?.filter(({ reporterId }) => reporterId === command.actor);
+  return actorsTargets?.some(({ name }) => name === command.data.name)
+    ? undefined
+    : requiresPlanner(command, state, known);
 };
 
 export const ReportClusterFigure = clusterCommand({

@@ -34,8 +34,9 @@ export const EndReadinessOfLeaver = leaverClusterCommand({
   type: 'EndReadinessOfLeaver',
   description: 'The system no longer counts a former member among those that would take part in an activity.',
   ends: ({ clusterId, ready }, { enterpriseId }) => {
-    const own = readinessOf({ enterpriseId, activity: '' });
-    const activities = [...ready].filter((one) => one.startsWith(own)).map((one) => one.slice(own.length));
+    // Each key in `ready` is the enterprise's id followed by an activity.
+    const keyPrefix = readinessOf({ enterpriseId, activity: '' });
+    const activities = [...ready].filter((key) => key.startsWith(keyPrefix)).map((key) => key.slice(keyPrefix.length));
     return activities.map((activity) => ({
       type: 'ClusterReadinessLapsed',
       data: { clusterId, enterpriseId, activity },

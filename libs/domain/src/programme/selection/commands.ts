@@ -46,7 +46,7 @@ interface Options<Fields extends TProperties, Data = Static<TObject<Fields>>> {
   readonly decide: (command: Command<Data>, programme: Programme) => Decision<ProgrammeEvent>;
 }
 
-const clustersIn = (data: object): readonly string[] => {
+const namedClusterIds = (data: object): readonly string[] => {
   const { clusterId, clusterIds = [] } = data as {
     readonly clusterId?: string;
     readonly clusterIds?: readonly string[];
@@ -54,27 +54,27 @@ const clustersIn = (data: object): readonly string[] => {
   return clusterId ? [clusterId] : clusterIds;
 };
 
-/** Roles that are limited to some clusters give no say about the others. */
+/** Defines a command on the programme. It concerns all clusters, so a role that is limited to some is not enough. */
 const programmeCommand = <Fields extends TProperties>({ fields, refuses, ...command }: Options<Fields>) =>
   defineCommand<Static<TObject<Fields>>, Programme, Lookups, ProgrammeEvent>({
     ...command,
     input: objectSchema<TProperties>(fields),
     stream: ({ association }) => programmeStream(association),
     lookups: ({ association, data }) => ({
-      ...Object.fromEntries(clustersIn(data).map((id) => [`cluster ${id}`, clusterStream(association, id)])),
+      ...Object.fromEntries(namedClusterIds(data).map((id) => [`cluster ${id}`, clusterStream(association, id)])),
       ...withAssociation({ association, data }),
     }),
     policies: [
       (sent, _programme, { association }) => roleRefusal(association.state, sent, plannerRoles, undefined, []),
       ({ data }, _programme, known) =>
-        clustersIn(data).some((id) => (known[`cluster ${id}`]!.state as { status: string }).status === 'ABSENT')
+        namedClusterIds(data).some((id) => (known[`cluster ${id}`]!.state as { status: string }).status === 'ABSENT')
           ? noSuch('cluster')
           : undefined,
       ({ data }, programme) => refuses(data, programme),
     ],
   });
 
-function twiceRefusal(names: readonly string[], field: string): Refusal | undefined {
+function repeatedNameRefusal(names: readonly string[], field: string): Refusal | undefined {
   const name = names.find((one, place) => names.indexOf(one) < place);
   return name === undefined ? undefined : refusal('NAME_REPEATED', { name, field });
 }
@@ -85,7 +85,7 @@ export const SetSelectionCriteria = programmeCommand({
     'A coordinator, a development agent or the commission records the steering committee’s criteria for choosing clusters. Marks stay with the criteria that keep their names.',
   fields: { criteria: criteriaSchema },
   refuses: ({ criteria }) =>
-    twiceRefusal(
+    repeatedNameRefusal(
       criteria.map(({ name }) => name),
       'criteria',
     ),
@@ -101,7 +101,7 @@ export const MarkCandidate = programmeCommand({
       return noSuch('criterion', 'marks');
     const others = candidates.filter((one) => one.clusterId !== clusterId);
     if (others.length >= maxClusters) return refusal('TOO_MANY_CANDIDATES', { most: maxClusters });
-    return twiceRefusal(
+    return repeatedNameRefusal(
       marks.map(({ criterion }) => criterion),
       'marks',
     );

@@ -24,12 +24,13 @@ const deliveryIsComplete: PurchaseRule = ({ accepted }) => (accepted ? undefined
 
 /** Only a member with a part in the order has agreed to a maximum price. */
 const namesBuyersOnce: HandOutRule = (purchase, { data: { members } }) => {
-  const firstPlaces = new Map(members.map(({ enterpriseId }, place) => [enterpriseId, place] as const).toReversed());
-  return firstRefusalIn(members, ({ enterpriseId, quantity }, place) => {
-    const field = `members.${place}.enterpriseId`;
+  // The list is reversed, so that the map keeps the first index of a member that is named twice.
+  const firstIndexes = new Map(members.map(({ enterpriseId }, index) => [enterpriseId, index] as const).toReversed());
+  return firstRefusalIn(members, ({ enterpriseId, quantity }, index) => {
+    const field = `members.${index}.enterpriseId`;
     if (!purchase.accepted!.has(enterpriseId)) return inputRefusal(field, 'must be a member with a part in the order');
-    if (firstPlaces.get(enterpriseId) !== place) return inputRefusal(field, 'must name each member only once');
-    return quantityRefusal(purchase, quantity, `members.${place}.quantity`, { zero: true });
+    if (firstIndexes.get(enterpriseId) !== index) return inputRefusal(field, 'must name each member only once');
+    return quantityRefusal(purchase, quantity, `members.${index}.quantity`, { zero: true });
   });
 };
 
@@ -65,6 +66,7 @@ export const RecordHandOut = purchaseCommand({
   decide: ({ id, data }) => accept({ type: 'HandOutRecorded', data: { ...data, handOutId: newHandOutId(id) } }),
 });
 
+/** The approver must not have acted for any member whose quantity the hand-out changes. */
 const isNotOwnQuantity: PurchaseRule = (purchase, { actor }) =>
   membersChangedBy(purchase, purchase.recordedHandOut!.taken).some((id) => purchase.delegates.get(id)?.has(actor))
     ? refusal('OWN_MATTER')

@@ -53,8 +53,8 @@ export function sharingAgainEvents(
   const waiting = purchase.accepted ? invoicesToShareAgain(purchase) : [];
   if (waiting.length === 0) return [];
   // An event has room for 500 lines and 50 invoices. The others follow in the next step.
-  const most = Math.min(mostLines(purchase), 100);
-  const fits = (count: number): boolean => countLines(purchase, waiting.slice(0, count)) <= most;
+  const maxLines = Math.min(mostLines(purchase), 100);
+  const fits = (count: number): boolean => countLines(purchase, waiting.slice(0, count)) <= maxLines;
   const invoiceIds = waiting.filter((_, index) => index === 0 || fits(index + 1));
   const salesTax = billedTaxRate(purchase, invoiceIds.at(-1)!) ?? '0';
   return costAllocationEvents(purchase, invoiceIds, { ...given, salesTax });

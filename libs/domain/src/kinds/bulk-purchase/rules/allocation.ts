@@ -85,9 +85,10 @@ export function allocateInvoices(
       lines.get(id)!.push(line);
     }
   const isCorrection = chosen.every((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
-  const billed = sortedById(lines).filter(([, own]) => !isCorrection || changesPart(own));
-  const members = billed.map(([id, own]) => {
-    const member = memberAllocation(purchase, id, own);
+  // If invoices are only shared again, members whose part stays the same get no bill.
+  const billed = sortedById(lines).filter(([, memberLines]) => !isCorrection || changesPart(memberLines));
+  const members = billed.map(([id, memberLines]) => {
+    const member = memberAllocation(purchase, id, memberLines);
     return taxRate === undefined ? member : { ...member, tax: taxAdded(purchase, member, taxRate) };
   });
   const sum = (amounts: Money[]): Money => sumMoney(amounts, currency);
@@ -103,13 +104,17 @@ export function allocateInvoices(
 function changesPart(lines: readonly AllocatedLine[]): boolean {
   const byLine = groupBy(lines, ({ invoiceId, lineId }) => `${invoiceId}/${lineId}`);
   return [...byLine.values()].some(
-    ([old, now]) => !now || old!.weight !== now.weight || old!.amount.minor + now.amount.minor !== 0,
+    ([takenBack, charged]) =>
+      !charged || takenBack!.weight !== charged.weight || takenBack!.amount.minor + charged.amount.minor !== 0,
   );
 }
 
 const feeLine = 'fee';
 
-/** An invoice that was shared already is taken back by the same quantities, whatever was accepted since. */
+/**
+ * The passes over one invoice: a voided one is reversed, one that is shared again is reversed and then shared, and any
+ * other is shared. A reversal uses the quantities of the original sharing, whatever was accepted since.
+ */
 function planPasses(purchase: Purchase, invoiceId: string): Pass[] {
   const invoice = getOrThrow(purchase.invoices, invoiceId);
   const { voided, sharedBy, sharedBefore } = invoice;
@@ -121,7 +126,7 @@ function planPasses(purchase: Purchase, invoiceId: string): Pass[] {
 /** One sharing of an invoice's lines, or the reversal of one. */
 type Pass = ReturnType<typeof linesToShare>;
 
-/** Shares the lines of an invoice and the association's fee. Members that received nothing pay nothing. */
+/** The lines of an invoice with the association's fee, and the members who share them: those that received goods. */
 function linesToShare(purchase: Purchase, invoiceId: string, { accepted, surplus }: Accepted, sign: 1 | -1) {
   const invoice = getOrThrow(purchase.invoices, invoiceId);
   const takers = sortedById(accepted?.filter(({ value }) => value !== '0') ?? []);
@@ -147,7 +152,7 @@ function* invoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId,
   const { invoiceId, takers, surplus, lines } = pass;
   for (const { lineId, kind, lineAmount } of takers.length > 0 ? lines : []) {
     const method = terms.allocation[kind];
-    const weights = new Map<string, Decimal>(takers.map(([id, quantity]) => [id, weightBy(method, quantity)]));
+    const weights = new Map<string, Decimal>(takers.map(([id, quantity]) => [id, memberWeight(method, quantity)]));
     // The surplus is what was accepted beyond the commitments. The association takes it, and bears its part of the
     // costs that go by quantity. It does not count as a member.
     if (surplus && method !== 'EQUAL') weights.set(associationBook, quantityToDecimal(surplus));
@@ -158,18 +163,19 @@ function* invoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId,
       { action, line: `${invoiceId}/${lineId}` },
     );
     const driver = method === 'EQUAL' ? ('MEMBER' as const) : ('ACCEPTED_QUANTITY' as const);
-    const totalWeight = asText(Decimal.sum(0, ...weights.values()));
+    const totalWeight = weightAsText(Decimal.sum(0, ...weights.values()));
     const shared = { invoiceId, lineId, kind, method, driver, totalWeight, lineAmount };
-    for (const [id] of takers) yield [id, { ...shared, weight: asText(weights.get(id)!), amount: shares.get(id)! }];
+    for (const [id] of takers)
+      yield [id, { ...shared, weight: weightAsText(weights.get(id)!), amount: shares.get(id)! }];
   }
 }
 
 /** The weight of a member in this method. */
-const weightBy = (method: AllocationMethod, quantity: Quantity): Decimal =>
+const memberWeight = (method: AllocationMethod, quantity: Quantity): Decimal =>
   method === 'EQUAL' ? new Decimal(1) : quantityToDecimal(quantity);
 
 /** The number alone, so the unit is left empty. */
-const asText = (weight: Decimal): string => quantityOf(weight, '').value;
+const weightAsText = (weight: Decimal): string => quantityOf(weight, '').value;
 
 /**
  * Over all allocations, no member pays more than its maximum price times the quantity that it received. The total is

@@ -47,11 +47,13 @@ function correctedBilling({ invoices }: Purchase, invoiceIds: readonly string[],
 
 /** One line for each kind of cost, and one for the part above the member's maximum price. */
 function billedLines(purchase: Purchase, { lines, relief }: MemberAllocation, quantity: Decimal): BilledLine[] {
-  const all = (Object.keys(costKindSchema.words) as (keyof typeof costKindSchema.words)[]).map((kind): BilledLine => {
-    const minor = sumBy(lines, (line) => (line.kind === kind ? line.amount.minor : 0));
-    return kind === 'GOODS' ? goodsLine(purchase, minor, quantity) : { kind, minor };
-  });
-  const invoiceLines = [...all, { kind: 'RELIEF' as const, minor: 0 - relief.minor }].filter(
+  const linesByKind = (Object.keys(costKindSchema.words) as (keyof typeof costKindSchema.words)[]).map(
+    (kind): BilledLine => {
+      const minor = sumBy(lines, (line) => (line.kind === kind ? line.amount.minor : 0));
+      return kind === 'GOODS' ? goodsLine(purchase, minor, quantity) : { kind, minor };
+    },
+  );
+  const invoiceLines = [...linesByKind, { kind: 'RELIEF' as const, minor: 0 - relief.minor }].filter(
     (line) => line.minor !== 0 || line.quantity !== undefined,
   );
   // A member's part of a small amount can be nothing.
@@ -63,7 +65,8 @@ function goodsLine({ item: { name, unit }, currency }: Purchase, minor: number, 
   if (quantity.isZero()) return { kind: 'GOODS', name, minor };
   const digits = currencyDigits(currency);
   const price = new Decimal(minor).div(10 ** digits).div(quantity);
-  const isPrice = price.gt(0) && price.lt(1e12);
-  const priced = isPrice && { unitPrice: price.toDecimalPlaces(Math.min(6, digits + 2)).toFixed() };
+  // A unit price that is not positive, or absurdly high, is left out.
+  const isPlausiblePrice = price.gt(0) && price.lt(1e12);
+  const priced = isPlausiblePrice && { unitPrice: price.toDecimalPlaces(Math.min(6, digits + 2)).toFixed() };
   return { kind: 'GOODS', name, quantity: quantity.toFixed(), unit, ...priced, minor };
 }

@@ -31,11 +31,11 @@ export function orderPrices(purchase: Purchase): OrderPrice[] {
   if (!offer) return [];
   const { terms, invitations, commitments, demands, currency } = purchase;
   const threshold = quantityToDecimal(terms.minimumQuantity);
-  const tooLow = maximaTooLow(purchase);
+  const tooLow = membersWithTooLowMaximum(purchase);
   return [...invitations.keys()].map((enterpriseId) => {
-    const known = (commitments.get(enterpriseId) ?? demands.get(enterpriseId))?.quantity;
+    const statedQuantity = (commitments.get(enterpriseId) ?? demands.get(enterpriseId))?.quantity;
     // Whoever has named no quantity is taken to buy an equal part of the threshold.
-    const taken = known ? quantityToDecimal(known) : threshold.div(terms.minimumMembers);
+    const taken = statedQuantity ? quantityToDecimal(statedQuantity) : threshold.div(terms.minimumMembers);
     const pools = [smallestPool(purchase, taken), quotedPool(purchase, enterpriseId, taken, isBanded(purchase))];
     const share = Decimal.max(
       ...pools.map((pool) => highestShare(poolCost(offer, purchase, pool.quantity), pool, taken)),
@@ -48,7 +48,7 @@ export function orderPrices(purchase: Purchase): OrderPrice[] {
  * The members whose maximum is below the present price, if all orders together reach the threshold and the purchase
  * still can't go ahead. Without these members, the price rises for the others.
  */
-function maximaTooLow(purchase: Purchase): ReadonlyMap<EnterpriseId, unknown> {
+function membersWithTooLowMaximum(purchase: Purchase): ReadonlyMap<EnterpriseId, unknown> {
   const { quantity, members } = committedPool(purchase);
   const { minimumQuantity, minimumMembers } = purchase.terms;
   const isEnough = members >= minimumMembers && quantity.gte(minimumQuantity.value);

@@ -17,11 +17,12 @@ export function packSizeOf(purchase: Purchase): string | undefined {
   if (agreed === undefined || delivered === undefined) return agreed ?? delivered;
   return new Decimal(agreed)
     .times(delivered)
-    .div(commonDivisor(new Decimal(agreed), new Decimal(delivered)))
+    .div(greatestCommonDivisor(new Decimal(agreed), new Decimal(delivered)))
     .toFixed();
 }
 
-const commonDivisor = (a: Decimal, b: Decimal): Decimal => (b.isZero() ? a : commonDivisor(b, a.mod(b)));
+const greatestCommonDivisor = (a: Decimal, b: Decimal): Decimal =>
+  b.isZero() ? a : greatestCommonDivisor(b, a.mod(b));
 
 /** By how much a member can change its quantity: one package or, if there are none, one unit. */
 export const smallestStep = (purchase: Purchase): Decimal => new Decimal(packSizeOf(purchase) ?? 1);
@@ -57,8 +58,8 @@ type Weights = readonly { readonly id: EnterpriseId; readonly weight: Decimal }[
 type Shares = ReadonlyMap<string, Decimal>;
 
 /**
- * Shares goods in proportion to what each member is committed to, in whole packages if all committed to such. What
- * is left of an incomplete package goes to the member that lacks most.
+ * Shares goods in proportion to what each member is committed to. It shares whole packages if every commitment is in
+ * whole packages. The rest of an incomplete package goes to the member that lacks most.
  */
 export function sharedByWeight(purchase: Purchase, goods: Decimal, weights: Weights): Shares {
   const { purchaseId: action, item, terms } = purchase;

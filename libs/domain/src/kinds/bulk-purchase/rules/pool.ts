@@ -28,13 +28,13 @@ export const committedPool = ({ committedQuantity, commitments }: Purchase): Poo
  */
 export function expectedPool(purchase: Purchase, except?: EnterpriseId): Pool {
   const openDemands = currentDemands(purchase).filter((_, id) => id !== except && !purchase.commitments.has(id));
-  const own = except === undefined ? undefined : purchase.commitments.get(except);
+  const excludedCommitment = except === undefined ? undefined : purchase.commitments.get(except);
   const committed = committedPool(purchase);
   return {
     quantity: committed.quantity
-      .minus(own ? quantityToDecimal(own.quantity) : 0)
+      .minus(excludedCommitment ? quantityToDecimal(excludedCommitment.quantity) : 0)
       .plus(sumQuantities([...openDemands.values()].map(({ quantity }) => quantity))),
-    members: committed.members - (own ? 1 : 0) + openDemands.size,
+    members: committed.members - (excludedCommitment ? 1 : 0) + openDemands.size,
   };
 }
 

@@ -78,7 +78,7 @@ export function unpaidMembers({ charges, commitments }: Purchase): EnterpriseId[
 export const isAskedAgain = (purchase: Purchase, member: EnterpriseId): boolean =>
   purchase.leftOutAt !== undefined && !purchase.confirmation && outlookOf(purchase).released.has(member);
 
-/** Until when members can answer whose maximum is now exceeded. Undefined if there are none. */
+/** Until when members can answer if the price now exceeds their maximum. Undefined if it exceeds nobody's. */
 export const answersUntil = (purchase: Purchase): Instant | undefined =>
   purchase.leftOutAt !== undefined && outlookOf(purchase).released.size > 0
     ? later(purchase.leftOutAt, days(daysToAnswer))
@@ -99,10 +99,10 @@ export function restReturnEvents(purchase: Purchase, id: string): BulkPurchaseEv
   const isOver = purchase.status === 'FAILED' || purchase.status === 'CANCELLED' || isBilled(purchase);
   const membersToRepay = membersWithRest.filter((member) => isOver || buysNothing(purchase, member)).toArray();
   const events = prepaymentReturnEvents(purchase, id, membersToRepay.slice(0, maxMembersPerAppend()));
-  const last = events.at(-1);
-  if (membersToRepay.length <= maxMembersPerAppend() || last?.type !== 'PrepaymentChanged') return events;
+  const lastEvent = events.at(-1);
+  if (membersToRepay.length <= maxMembersPerAppend() || lastEvent?.type !== 'PrepaymentChanged') return events;
   // An append has a limited size. `goesOn` makes the system repeat this for the other members.
-  return [...events.slice(0, -1), { ...last, data: { ...last.data, goesOn: true } }];
+  return [...events.slice(0, -1), { ...lastEvent, data: { ...lastEvent.data, goesOn: true } }];
 }
 
 /** Whether all costs are shared, and the supplier has invoiced everything that was agreed. */

@@ -80,15 +80,16 @@ export function positiveAmountRefusal(
  */
 export function scheduleRefusal(purchase: Purchase, tiers: readonly Tier[], field: string): Refusal | undefined {
   for (const [index, { from, unitPrice }] of tiers.entries()) {
-    const at = `${field}.${index}`;
-    const before = tiers[index - 1];
+    const tierField = `${field}.${index}`;
+    const previousTier = tiers[index - 1];
     const quantity = { value: from, unit: purchase.item.unit };
     // The first price may apply from zero on.
-    const unfit =
-      quantityRefusal(purchase, quantity, `${at}.from`, { zero: true }) ??
-      currencyRefusal(purchase, unitPrice, `${at}.unitPrice`);
-    if (unfit) return unfit;
-    if (before && quantityToDecimal(quantity).lte(before.from)) return refusal('TIERS_NOT_ASCENDING', { field: at });
+    const refused =
+      quantityRefusal(purchase, quantity, `${tierField}.from`, { zero: true }) ??
+      currencyRefusal(purchase, unitPrice, `${tierField}.unitPrice`);
+    if (refused) return refused;
+    if (previousTier && quantityToDecimal(quantity).lte(previousTier.from))
+      return refusal('TIERS_NOT_ASCENDING', { field: tierField });
   }
   return undefined;
 }

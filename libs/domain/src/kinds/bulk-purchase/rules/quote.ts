@@ -131,7 +131,7 @@ export function quote(
   const pool = quotedPool(purchase, enterprise, quantityTaken, banded);
   const largerQuantity = quantityTaken.plus(smallestStep(purchase));
   const largerPool = quotedPool(purchase, enterprise, largerQuantity, banded);
-  const offer = offerFor(purchase, pool);
+  const offer = cheapestOfferInForce(purchase, pool);
   if (!offer) return undefined;
   const landed = (inPool: Pool, taken: Decimal): LandedPrice => priceAt(purchase, offer, inPool, taken);
   const present = landed(pool, quantityTaken);
@@ -153,8 +153,8 @@ export function quote(
 }
 
 /**
- * The refusal for an invalid quantity, or one that is too large for the purchase. What the member has stated keeps a
- * price, even if the goods come in other packages since.
+ * The refusal for an invalid quantity, or one that is too large for the purchase. The quantity of the member's own
+ * demand or commitment stays valid, even if the size of the packages has changed since.
  */
 export function quoteRefusal(purchase: Purchase, quantity: Quantity, member?: EnterpriseId): Refusal | undefined {
   const ownQuantity = member && (purchase.commitments.get(member) ?? purchase.demands.get(member))?.quantity;
@@ -189,7 +189,7 @@ const offersInForce = (purchase: Purchase): Offer[] => {
 };
 
 /** The awarded offer, or the one with the lowest cost for this pool. */
-const offerFor = (purchase: Purchase, { quantity }: Pool): Offer | undefined =>
+const cheapestOfferInForce = (purchase: Purchase, { quantity }: Pool): Offer | undefined =>
   minBy(offersInForce(purchase), (offer) => landedTotal(offer, purchase, quantity).toNumber());
 
 function atNextTier(purchase: Purchase, offer: Offer, pool: Pool, landed: (reached: Pool) => LandedPrice) {

@@ -55,9 +55,9 @@ export function automaticallySharedInvoices(purchase: Purchase, { invoiceToleran
   if (waitsForHandOut(purchase)) return [];
   if (!accepted || invoiceIds.length === 0 || !isAsAgreed(purchase, invoiceIds, invoiceTolerance)) return [];
   // Each line may be rounded up by one minor unit for each member.
-  const rounding = countLines(purchase, invoiceIds) * accepted.size;
+  const roundingTolerance = countLines(purchase, invoiceIds) * accepted.size;
   // After the purchase was closed, members pay at most their maximum price. The association bears the rest.
-  return wasClosed || allocateInvoices(purchase, invoiceIds).excess.minor <= rounding ? invoiceIds : [];
+  return wasClosed || allocateInvoices(purchase, invoiceIds).excess.minor <= roundingTolerance ? invoiceIds : [];
 }
 
 /** If less was accepted than had been invoiced, another person is asked once how to proceed. */
@@ -95,8 +95,8 @@ export function costAllocationEvents(
     currency,
   );
   // If a voided invoice is the only one, the event names the allocation that is reversed.
-  const first = getOrThrow(purchase.invoices, invoiceIds[0]!);
-  const reversedId = invoiceIds.length === 1 && first.voided ? first.allocationId : undefined;
+  const firstInvoice = getOrThrow(purchase.invoices, invoiceIds[0]!);
+  const reversedId = invoiceIds.length === 1 && firstInvoice.voided ? firstInvoice.allocationId : undefined;
   const allocation = {
     invoiceIds,
     dueAt,
@@ -114,7 +114,7 @@ export function costAllocationEvents(
     borneByAssociation,
     members: memberEvents.length,
     parts: appendCount(memberEvents, size),
-    ...(isSharedAgain(first) && { again: true as const }),
+    ...(isSharedAgain(firstInvoice) && { again: true as const }),
     ...(fromReserve !== 0 && { fromReserve: money(fromReserve, currency) }),
     ...(taxRate !== undefined && { tax }),
     ...(fee.minor !== 0 && { fee }),

@@ -154,7 +154,7 @@ export const allocationEvents = (
     const toChargeId = (allocation: string): string => partId('charge', allocation, member.enterpriseId);
     const charge = { chargeId: toChargeId(allocationId), ...(undoes !== undefined && { undoes: toChargeId(undoes) }) };
     const prepaid = prepaidField(purchase, member);
-    const last = place === members.length - 1 && { lastOf: members.length };
+    const lastOfField = place === members.length - 1 && { lastOf: members.length };
     const data = {
       purchaseId: purchase.purchaseId,
       allocationId,
@@ -165,7 +165,7 @@ export const allocationEvents = (
       ...member,
       ...prepaid,
       dueAt,
-      ...(makeInvoice && { memberInvoice: { ...makeInvoice(member), ...prepaid, ...last } }),
+      ...(makeInvoice && { memberInvoice: { ...makeInvoice(member), ...prepaid, ...lastOfField } }),
     };
     return { type: 'MemberCostAllocated', data };
   });

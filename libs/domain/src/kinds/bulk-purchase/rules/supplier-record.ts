@@ -7,22 +7,25 @@ import { isAboveContract } from './contract';
 import { awardedOffer } from './pool';
 import { totalAccepted } from './sharing';
 
-const unlessFew = 'Null while too few orders are known.';
+const nullIfFewOrders = 'Null while too few orders are known.';
 
 export const supplierRecordShape = named(
   'SupplierRecord',
   'How a supplier kept its orders: the last 100 purchases whose delivery is complete count.',
   objectSchema({
     orders: described(Type.Integer(), 'The number of its orders among them.'),
-    onTime: optional(shareSchema, `The share of orders that arrived within the promised days. ${unlessFew}`),
-    accepted: optional(shareSchema, `The average share of the ordered quantity that was accepted. ${unlessFew}`),
-    priceHeld: optional(shareSchema, `The share of orders that were not invoiced above the agreed price. ${unlessFew}`),
+    onTime: optional(shareSchema, `The share of orders that arrived within the promised days. ${nullIfFewOrders}`),
+    accepted: optional(shareSchema, `The average share of the ordered quantity that was accepted. ${nullIfFewOrders}`),
+    priceHeld: optional(
+      shareSchema,
+      `The share of orders that were not invoiced above the agreed price. ${nullIfFewOrders}`,
+    ),
   }),
 );
 export type SupplierRecord = Static<typeof supplierRecordShape>;
 
 /** Suppliers round their invoices. */
-const rounding = '0.001';
+const roundingTolerance = '0.001';
 
 // Each of these returns one value from 0 to 1, or none if the purchase says nothing about it.
 export const onTime = (purchase: Purchase): number[] => {
@@ -40,7 +43,7 @@ const accepted = (purchase: Purchase): number[] => {
 const priceHeld = (purchase: Purchase): number[] => {
   const { supplierId } = purchase.confirmation!;
   const isInvoiced = purchase.invoices.some((invoice) => !invoice.voided && invoice.supplierId === supplierId);
-  return isInvoiced ? [Number(!isAboveContract(purchase, rounding))] : [];
+  return isInvoiced ? [Number(!isAboveContract(purchase, roundingTolerance))] : [];
 };
 
 /**

@@ -18,12 +18,13 @@ export function latenessOf({ status }: Purchase, tender: Tender, now: Instant): 
  */
 export function checkedBid(purchase: Purchase, tender: Tender, sent: JsonObject): Bid | readonly Refusal[] {
   // `exchange` is the rate of the bid's currency. It comes from the invitation, and never from the supplier.
-  const [first] = (sent['tiers'] ?? []) as readonly { readonly unitPrice: { readonly currency: string } | null }[];
-  const { currency, ...exchange } = tender.currencies?.find((one) => one.currency === first?.unitPrice?.currency) ?? {};
-  const { exchange: _, ...own } = sent;
-  const bid = currency ? { ...own, exchange } : own;
-  const wrong = inputRefusals(bidSchema, bid);
-  if (wrong.length > 0) return wrong;
+  const [firstTier] = (sent['tiers'] ?? []) as readonly { readonly unitPrice: { readonly currency: string } | null }[];
+  const { currency, ...exchange } =
+    tender.currencies?.find((one) => one.currency === firstTier?.unitPrice?.currency) ?? {};
+  const { exchange: _, ...withoutExchange } = sent;
+  const bid = currency ? { ...withoutExchange, exchange } : withoutExchange;
+  const invalidFields = inputRefusals(bidSchema, bid);
+  if (invalidFields.length > 0) return invalidFields;
   // The offer has to be valid when the bids are opened, which is after the deadline.
   const refused = isAnOffer(purchase, { data: bid, now: tender.closesAt } as unknown as Command<Bid>, undefined);
   return refused ? [refused] : (bid as unknown as Bid);

@@ -37,8 +37,8 @@ import type { Tender } from './tender';
 type SuppliersLookups = AssociationLookups & Readonly<Record<`supplier:${string}`, StreamState<SupplierState>>>;
 
 const areActive: PurchaseRule<{ readonly supplierIds: readonly string[] }, SuppliersLookups> = (_, { data }, known) => {
-  const inactive = data.supplierIds.findIndex((id) => known[`supplier:${id}`]!.state.status !== 'ACTIVE');
-  return inactive < 0 ? undefined : refusal('SUPPLIER_INACTIVE', { field: `supplierIds.${inactive}` });
+  const inactiveIndex = data.supplierIds.findIndex((id) => known[`supplier:${id}`]!.state.status !== 'ACTIVE');
+  return inactiveIndex < 0 ? undefined : refusal('SUPPLIER_INACTIVE', { field: `supplierIds.${inactiveIndex}` });
 };
 
 /** Members commit after the award, so bids close before commitments do. */
@@ -82,7 +82,7 @@ const isProposedByAnother: PurchaseRule = ({ tender }, { actor }) => {
   return tender.approvedById ? refusal('ALREADY_APPROVED') : secondPersonRefusal(actor, { by: tender.preparedBy });
 };
 
-const closesLater: PurchaseRule = ({ tender }, { now }) =>
+const deadlineIsAhead: PurchaseRule = ({ tender }, { now }) =>
   tender!.closesAt <= now ? refusal('DEADLINE_PASSED') : undefined;
 
 /** Accepts a command, and records its data with the id of the latest invitation. */
@@ -98,7 +98,7 @@ export const ApproveInvitation = purchaseCommand({
     'Another person approves the invitation of suppliers, and sends each of them the other half of its link.',
   isStep: true,
   allowed: [officers],
-  rules: [hasNoConflict, isProposedByAnother, closesLater],
+  rules: [hasNoConflict, isProposedByAnother, deadlineIsAhead],
   decide: recordForTender('InvitationApproved'),
 });
 
@@ -245,11 +245,11 @@ export const RecordBids = purchaseCommand({
       ...purchase.tender!.supplierIds.map((invitedId): BulkPurchaseEvent => {
         const { bid, evidence, receivedAt, lateAt } = bids.find((sent) => sent.supplierId === invitedId) ?? {};
         // `lateAt` is when the supplier tried to change its bid after the deadline, which had no effect.
-        const about = { purchaseId, supplierId: invitedId, ...ifSet({ lateAt }) };
+        const supplierFields = { purchaseId, supplierId: invitedId, ...ifSet({ lateAt }) };
         if (!bid || !evidence || !receivedAt)
-          return { type: 'NoBidReceived', data: { ...about, tenderId: purchase.tender!.tenderId } };
+          return { type: 'NoBidReceived', data: { ...supplierFields, tenderId: purchase.tender!.tenderId } };
         const offer = { offerId: partId('offer', id, invitedId), ...bid, evidence, receivedAt };
-        return { type: 'OfferRecorded', data: { ...about, ...offer, termsVersion: purchase.termsVersion } };
+        return { type: 'OfferRecorded', data: { ...supplierFields, ...offer, termsVersion: purchase.termsVersion } };
       }),
     ),
 });

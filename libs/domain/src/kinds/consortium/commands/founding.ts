@@ -124,7 +124,7 @@ const hasNotSigned: ConsortiumRule<ByEnterprise> = ({ signatures, version }, { d
   signatures.get(data.enterpriseId)?.version === version ? refusal('SIGNED_ALREADY') : undefined;
 
 /** Checked only during the founding. Later, the number of members is checked when one is admitted. */
-const hasRoom: ConsortiumRule<ByEnterprise> = (consortium) =>
+const isBelowMemberLimit: ConsortiumRule<ByEnterprise> = (consortium) =>
   consortium.status === 'PROPOSED' ? memberLimitRefusal(consortium, founders(consortium).length + 1) : undefined;
 
 export const SignStatutes = memberConsortiumCommand({
@@ -138,7 +138,7 @@ export const SignStatutes = memberConsortiumCommand({
   // A delegate may commit the member only up to the amount in its mandate.
   worth: ({ shares }, consortium) => new Decimal(sharePrice(consortium).minor).times(shares),
   allowed: [requiresMembership],
-  rules: [areStatutesComplete, isCurrentVersion, hasNotSigned, hasRoom],
+  rules: [areStatutesComplete, isCurrentVersion, hasNotSigned, isBelowMemberLimit],
   decide: ({ data }) => accept({ type: 'StatutesSigned', data }),
 });
 
@@ -164,11 +164,11 @@ export const FoundConsortium = consortiumCommand({
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
   rules: [isNotFounded, areStatutesComplete, hasEnoughMembers, hasEnoughCapital],
   decide: ({ id, now, data }, consortium) => {
-    const all = founders(consortium);
+    const allFounders = founders(consortium);
     const founding = { decisionId: newId('founding', id), now };
     return accept<ConsortiumEvent>(
-      { type: 'ConsortiumFounded', data: { ...data, members: all.length } },
-      ...all.map(([enterpriseId, { shares }]) => sharesIssuedEvent(consortium, enterpriseId, shares, founding)),
+      { type: 'ConsortiumFounded', data: { ...data, members: allFounders.length } },
+      ...allFounders.map(([enterpriseId, { shares }]) => sharesIssuedEvent(consortium, enterpriseId, shares, founding)),
     );
   },
 });

@@ -29,8 +29,9 @@ interface Calling {
 
 /** A second call has exactly the items that the first meeting could not decide for lack of a quorum. */
 const wholeAgenda = ({ meetings }: Consortium, { agenda = [], secondCallOf }: Calling): readonly Motion[] => {
-  const first = secondCallOf === undefined ? undefined : meetings.get(secondCallOf);
-  const itemsWithoutQuorum = first?.items.valueSeq().filter(({ result }) => result?.outcome === 'NO_QUORUM') ?? [];
+  const firstMeeting = secondCallOf === undefined ? undefined : meetings.get(secondCallOf);
+  const itemsWithoutQuorum =
+    firstMeeting?.items.valueSeq().filter(({ result }) => result?.outcome === 'NO_QUORUM') ?? [];
   return [...agenda, ...[...itemsWithoutQuorum].map(({ motion }) => motion)];
 };
 

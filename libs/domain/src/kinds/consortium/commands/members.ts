@@ -65,12 +65,11 @@ export const LeaveConsortium = memberConsortiumCommand({
   mandate: 'PLEDGE',
   binds: true,
   rules: [canLeave],
-  decide: ({ now, data: { stays, ...withoutStays } }, consortium) => {
-    if (stays) return accept<ConsortiumEvent>({ type: 'LeaveWithdrawn', data: withoutStays });
-    if (consortium.signatures.has(withoutStays.enterpriseId))
-      return accept({ type: 'SignatureWithdrawn', data: withoutStays });
+  decide: ({ now, data: { stays, ...member } }, consortium) => {
+    if (stays) return accept<ConsortiumEvent>({ type: 'LeaveWithdrawn', data: member });
+    if (consortium.signatures.has(member.enterpriseId)) return accept({ type: 'SignatureWithdrawn', data: member });
     const noticeDays = ruleValue(neededRule(consortium, 'EXIT_NOTICE_DAYS'));
-    return accept({ type: 'LeaveAnnounced', data: { ...withoutStays, leavesAt: later(now, days(noticeDays)) } });
+    return accept({ type: 'LeaveAnnounced', data: { ...member, leavesAt: later(now, days(noticeDays)) } });
   },
 });
 

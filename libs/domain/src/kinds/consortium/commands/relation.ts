@@ -26,7 +26,7 @@ const isRegistered: ConsortiumRule<unknown, RelatedLookups> = (_consortium, _com
   enterpriseRefusal(enterprise.state);
 
 /** `findGroupHead` returns the main enterprise of a group. Two enterprises with the same one belong together already. */
-const isNoCircle: ConsortiumRule<Relating> = (consortium, { data }) =>
+const areNotRelatedYet: ConsortiumRule<Relating> = (consortium, { data }) =>
   data.relatedId !== undefined &&
   findGroupHead(consortium, data.relatedId) === findGroupHead(consortium, data.enterpriseId)
     ? refusal('RELATED_ALREADY')
@@ -43,6 +43,6 @@ export const RecordRelation = consortiumCommand({
   },
   lookups: withEnterprise,
   allowed: [isNotClusterAgent],
-  rules: [isOfficerOrCoordinator, isRegistered, isNoCircle],
+  rules: [isOfficerOrCoordinator, isRegistered, areNotRelatedYet],
   decide: ({ data }, _consortium, _known: RelatedLookups) => accept({ type: 'RelationRecorded', data }),
 });

@@ -13,8 +13,8 @@ import { freeSurplus } from './share-value';
 
 type Field = Exclude<keyof Motion, 'subject'>;
 /**
- * A debt may be owed to the association itself, but the association lends nothing. Money may be spent on somebody who
- * is not registered here.
+ * The supplier can be left out in two kinds of motion. Without one, a guaranteed debt is owed to the association, and
+ * money is spent on somebody who is not registered here.
  */
 const isOptional = (subject: Subject, field: Field): boolean =>
   field === 'supplierId' && (subject === 'GUARANTEE' || subject === 'SPEND');
@@ -69,7 +69,7 @@ const isTransferable: Refuses = (consortium, motion, now) => {
   if (!hasPaid(consortium, sellerId)) return refusal('SHARES_UNPAID');
   const remaining =
     sellerShares === soldShares ? shares.delete(sellerId) : shares.set(sellerId, sellerShares - soldShares);
-  const sharesAfter = remaining.update(motion.enterpriseId!, 0, (own) => own + soldShares);
+  const sharesAfter = remaining.update(motion.enterpriseId!, 0, (held) => held + soldShares);
   return limitsRefusal(consortium, sharesAfter, motion);
 };
 
@@ -91,24 +91,24 @@ const canBeCalled: Refuses = (consortium, motion, now) => {
   return isInItsCurrency(consortium, motion, now);
 };
 
-const isAnAmount: Refuses = (consortium, motion, now) =>
+const hasValidAmount: Refuses = (consortium, motion, now) =>
   motion.amount!.minor === 0 ? refusal('AMOUNT_NOT_POSITIVE') : isInItsCurrency(consortium, motion, now);
 
 const canBeBorrowed: Refuses = (consortium, motion, now) =>
-  motion.dueAt! > now ? isAnAmount(consortium, motion, now) : refusal('DEADLINE_PASSED', { field: 'dueAt' });
+  motion.dueAt! > now ? hasValidAmount(consortium, motion, now) : refusal('DEADLINE_PASSED', { field: 'dueAt' });
 
 /** The amount must be covered by the net assets in the last accounts above capital and reserves. */
 const isCoveredBySurplus: Refuses = (consortium, motion, now) => {
   const surplus = freeSurplus(consortium);
   return (
-    isAnAmount(consortium, motion, now) ??
+    hasValidAmount(consortium, motion, now) ??
     (motion.amount!.minor <= surplus.minor ? undefined : refusal('ABOVE_SURPLUS', { surplus }))
   );
 };
 
 const canBeGuaranteed: Refuses = (consortium, motion, now) =>
   holdsShares(consortium, motion, now) ??
-  isAnAmount(consortium, motion, now) ??
+  hasValidAmount(consortium, motion, now) ??
   leverageRefusal(consortium, guaranteedAmount({ debt: motion.amount!, part: motion.part! }).minor);
 
 /** The fund without the member's capital must still be large enough for all guarantees. */
@@ -128,9 +128,9 @@ const kinds: Readonly<Record<Subject, Kind>> = {
   CHANGE_STATUTES: { takes: ['rules'], refuses: keepsTheLaw, ...byMeetingAtAnyTime },
   APPROVE_ACCOUNTS: { takes: ['amount'], refuses: isInItsCurrency, byMeetingOnly: true },
   CALL_CAPITAL: { takes: ['amount', 'closesAt'], refuses: canBeCalled },
-  INVEST: { takes: ['assetId', 'amount'], refuses: isAnAmount },
-  AWARD: { takes: ['purchaseId', 'amount'], refuses: isAnAmount },
-  SPEND: { takes: ['supplierId', 'amount'], refuses: isAnAmount },
+  INVEST: { takes: ['assetId', 'amount'], refuses: hasValidAmount },
+  AWARD: { takes: ['purchaseId', 'amount'], refuses: hasValidAmount },
+  SPEND: { takes: ['supplierId', 'amount'], refuses: hasValidAmount },
   BORROW: { takes: ['supplierId', 'amount', 'dueAt'], refuses: canBeBorrowed },
   PAY_OUT: { takes: ['amount'], refuses: isCoveredBySurplus, byMeetingOnly: true },
   GUARANTEE: { takes: ['enterpriseId', 'supplierId', 'amount', 'part'], refuses: canBeGuaranteed },

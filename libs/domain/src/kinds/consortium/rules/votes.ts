@@ -25,10 +25,10 @@ export function electorateOf({ signatures }: Consortium, { opened }: Meeting, { 
 /** If a member holds more proxies than the statutes allow, the latest ones are void. */
 function validProxies({ proxies, opened }: Meeting) {
   const maxProxies = ruleValue(neededRule(opened!.statutes, 'PROXIES'));
-  const heldBy = new Map<EnterpriseId, number>();
+  const proxiesPerHolder = new Map<EnterpriseId, number>();
   return proxies.filter((holder) => {
-    heldBy.set(holder, (heldBy.get(holder) ?? 0) + 1);
-    return heldBy.get(holder)! <= maxProxies;
+    proxiesPerHolder.set(holder, (proxiesPerHolder.get(holder) ?? 0) + 1);
+    return proxiesPerHolder.get(holder)! <= maxProxies;
   });
 }
 
@@ -56,7 +56,7 @@ function tally(consortium: Consortium, meeting: Meeting, item: Item): Count {
 }
 
 /** The count of the votes, and the number that is needed by the rules at the beginning of the meeting. */
-function standingOf(consortium: Consortium, meeting: Meeting, item: Item): Omit<Result, 'outcome'> {
+function countWithRequirements(consortium: Consortium, meeting: Meeting, item: Item): Omit<Result, 'outcome'> {
   const { statutes } = meeting.opened!;
   const { subject } = item.motion;
   const { votesFor, votesAgainst, abstained } = tally(consortium, meeting, item);
@@ -80,7 +80,7 @@ const requiredMajority = ({ opened }: Meeting, { motion }: Item, cast: number): 
 
 /** What is shown of a vote while it goes on: who is present, and how many votes it takes if nobody abstains. */
 export function turnoutOf(consortium: Consortium, meeting: Meeting, item: Item) {
-  const { electorate, present, quorum } = standingOf(consortium, meeting, item);
+  const { electorate, present, quorum } = countWithRequirements(consortium, meeting, item);
   return { electorate, present, quorum, majority: requiredMajority(meeting, item, present) };
 }
 
@@ -92,17 +92,17 @@ const requiredVotes = (rule: Rule, whole: number, least: number): Result['quorum
 });
 
 function decideResult(consortium: Consortium, meeting: Meeting, item: Item, now: Instant): Result {
-  const count = standingOf(consortium, meeting, item);
+  const count = countWithRequirements(consortium, meeting, item);
   if (count.present < count.quorum.votes) return { outcome: 'NO_QUORUM', ...count };
   if (count.votesFor < count.majority.votes) return { outcome: 'REJECTED', ...count };
   if (hasOtherOffice(consortium, meeting, item) || motionRefusal(consortium, item.motion, now))
     return { outcome: 'MOOT', ...count };
-  return { outcome: outcomeAmong(consortium, meeting, item, count.votesFor), ...count };
+  return { outcome: outcomeAgainstRivals(consortium, meeting, item, count.votesFor), ...count };
 }
 
 /**
- * Whether the person was just elected to another office at this meeting, which has one holder. Nobody has two offices, so
- * a second election would leave that one without a holder.
+ * Whether this meeting has just elected the person to another office that has a single holder. Nobody can have two
+ * offices, so a second election would leave that office empty.
  */
 const wasElectedElsewhere = ({ items }: Meeting, { motion: { subject, office, personId } }: Item): boolean =>
   subject === 'ELECT' &&
@@ -115,7 +115,7 @@ const wasElectedElsewhere = ({ items }: Meeting, { motion: { subject, office, pe
       other.office !== 'BOARD',
   );
 
-/** Whether a candidate for the board has held another office since before, and this meeting elects no successor. */
+/** Whether a candidate for the board holds another office, for which this meeting elects no successor. */
 function keepsOffice(consortium: Consortium, meeting: Meeting, { motion: { office, personId } }: Item): boolean {
   const held = consortium.officers.get(personId!)?.office;
   if (office !== 'BOARD' || held === undefined || held === 'BOARD') return false;
@@ -125,7 +125,7 @@ function keepsOffice(consortium: Consortium, meeting: Meeting, { motion: { offic
       item.motion.office === held &&
       item.motion.personId !== personId &&
       !item.result &&
-      (meeting.byTellers || isElectable(standingOf(consortium, meeting, item))),
+      (meeting.byTellers || isElectable(countWithRequirements(consortium, meeting, item))),
   );
   return !hasSuccessor;
 }
@@ -149,25 +149,32 @@ const findRivals = (
     : [];
 
 /** At one meeting, the candidates for an office with the most votes are elected, as many as there are seats. */
-function outcomeAmong(consortium: Consortium, meeting: Meeting, item: Item, votesFor: number): Outcome {
+function outcomeAgainstRivals(consortium: Consortium, meeting: Meeting, item: Item, votesFor: number): Outcome {
   if (item.motion.subject !== 'ELECT') return 'PASSED';
-  if (isFilled(consortium, meeting, item, (rival) => rival.votesFor > votesFor)) return 'OUTVOTED';
-  return isFilled(consortium, meeting, item, (rival) => rival.votesFor >= votesFor) ? 'TIED' : 'PASSED';
+  if (rivalsFillAllSeats(consortium, meeting, item, (rival) => rival.votesFor > votesFor)) return 'OUTVOTED';
+  return rivalsFillAllSeats(consortium, meeting, item, (rival) => rival.votesFor >= votesFor) ? 'TIED' : 'PASSED';
 }
 
-/** Whether other candidates with enough votes, who are `before` this one, fill all free seats. */
-function isFilled(consortium: Consortium, meeting: Meeting, item: Item, before: (rival: Count) => boolean): boolean {
+/** Whether all free seats go to other candidates that have enough votes and for which `isAhead` is true. */
+function rivalsFillAllSeats(
+  consortium: Consortium,
+  meeting: Meeting,
+  item: Item,
+  isAhead: (rival: Count) => boolean,
+): boolean {
   const rivals = findRivals(consortium, meeting, item);
   const candidates = new Set([item, ...rivals].map(({ motion }) => motion.personId));
-  const counts = rivals.map((rival) => rival.result ?? standingOf(consortium, meeting, rival)).filter(isElectable);
-  return counts.filter(before).length >= freeSeats(consortium, item.motion.office!, candidates);
+  const counts = rivals
+    .map((rival) => rival.result ?? countWithRequirements(consortium, meeting, rival))
+    .filter(isElectable);
+  return counts.filter(isAhead).length >= freeSeats(consortium, item.motion.office!, candidates);
 }
 
 /** A member of the board who stands again and is not elected leaves it if others have enough votes for all seats. */
-function dismissedFromBoard(consortium: Consortium, meeting: Meeting, item: Item): ConsortiumEvent[] {
+function boardDismissalEvents(consortium: Consortium, meeting: Meeting, item: Item): ConsortiumEvent[] {
   const { office, personId } = item.motion;
   const isOnBoard = office === 'BOARD' && consortium.officers.get(personId!)?.office === office;
-  return isOnBoard && isFilled(consortium, meeting, item, () => true)
+  return isOnBoard && rivalsFillAllSeats(consortium, meeting, item, () => true)
     ? [officerDismissedEvent(consortium, personId!)]
     : [];
 }
@@ -201,7 +208,7 @@ export function voteEnded(consortium: Consortium, meetingId: string, itemId: str
   const counted: ConsortiumEvent = { type: 'VotesCounted', data: { ...ids, ...result } };
   return result.outcome === 'PASSED'
     ? [counted, ...decisionEvents(consortium, { decisionId: itemId, by: 'MEETING', motion }, now)]
-    : [counted, ...(result.outcome === 'TIED' ? [] : dismissedFromBoard(consortium, meeting, item))];
+    : [counted, ...(result.outcome === 'TIED' ? [] : boardDismissalEvents(consortium, meeting, item))];
 }
 
 /** Whether an item's count is final. Its result may still wait for the counts of other candidates. */

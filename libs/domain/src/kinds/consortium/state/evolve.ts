@@ -16,7 +16,7 @@ import {
 } from './consortium';
 import { sharePrice, multiplyMoney } from './statutes';
 
-const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
+const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   ConsortiumProposed: {
     creates: ({ data }) => ({
       status: 'PROPOSED',
@@ -123,12 +123,12 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
     charges: updateOrThrow(consortium.charges, chargeId, { open }),
   }),
   SharesTransferred: (consortium, { data: { enterpriseId, sellerId, shares } }) => {
-    const buyer = withoutSignature(consortium, enterpriseId);
+    const withoutBuyerSignature = withoutSignature(consortium, enterpriseId);
     const left = getOrThrow(consortium.shares, sellerId) - shares;
     const sold = left > 0 ? consortium.shares.set(sellerId, left) : consortium.shares.delete(sellerId);
     // A member that has sold all its shares has left already, so nothing is paid back at the end of its notice.
     const leaving = left > 0 ? consortium.leaving : consortium.leaving.delete(sellerId);
-    return { ...buyer, leaving, shares: sold.update(enterpriseId, 0, (held) => held + shares) };
+    return { ...withoutBuyerSignature, leaving, shares: sold.update(enterpriseId, 0, (held) => held + shares) };
   },
   LeaveAnnounced: (consortium, { data: { enterpriseId, leavesAt } }) => ({
     ...consortium,
@@ -218,7 +218,7 @@ const folded = evolveByType<ConsortiumState, ConsortiumEvent>({
 });
 
 /** Also keeps, as `words`, the commands from signed papers that another person still has to confirm. */
-export const evolveConsortium = withUnconfirmedCommands(folded);
+export const evolveConsortium = withUnconfirmedCommands(evolveConsortiumEvents);
 
 /** The id of the loan that a decision leads to. There is only one, so its part of the decision has a fixed name. */
 export const loanItemId = (decisionId: string): string => partId('loan', decisionId, 'lender');

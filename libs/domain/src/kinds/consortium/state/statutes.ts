@@ -46,29 +46,44 @@ export const sharePrice = (consortium: Consortium): Money =>
 /**
  * Without these rules no vote could be held, and nobody could join or leave. Such statutes could never be corrected.
  */
-const needed: readonly RuleName[] = [
-  ...(['FEWEST_MEMBERS', 'SHARE_PRICE', 'VOTES_BY_SHARES', 'NOTICE_DAYS', 'QUORUM', 'SECOND_QUORUM'] as const),
-  ...(['MAJORITY', 'PROXIES', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS'] as const),
+const requiredRules: readonly RuleName[] = [
+  'FEWEST_MEMBERS',
+  'SHARE_PRICE',
+  'VOTES_BY_SHARES',
+  'NOTICE_DAYS',
+  'QUORUM',
+  'SECOND_QUORUM',
+  'MAJORITY',
+  'PROXIES',
+  'EXIT_NOTICE_DAYS',
+  'EXIT_PAID_DAYS',
 ];
 
 export function incompleteRefusal(statutes: Statutes): Refusal | undefined {
-  const missing = needed.filter((rule) => !ruleOn(statutes, rule));
+  const missing = requiredRules.filter((rule) => !ruleOn(statutes, rule));
   return missing.length > 0 ? refusal('STATUTES_INCOMPLETE', { rules: missing.join(', ') }) : undefined;
 }
 
 /** The rules for which the law sets a maximum. For all others it sets a minimum. */
 const limitedByMaximum: readonly RuleName[] = [
-  ...(['MOST_MEMBERS', 'LARGEST_HOLDING', 'OUTSIDERS_HOLDING', 'VOTES_BY_SHARES', 'PROXIES'] as const),
-  ...(['OFFICERS_UP_TO', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS'] as const),
+  'MOST_MEMBERS',
+  'LARGEST_HOLDING',
+  'OUTSIDERS_HOLDING',
+  'VOTES_BY_SHARES',
+  'PROXIES',
+  'OFFICERS_UP_TO',
+  'EXIT_NOTICE_DAYS',
+  'EXIT_PAID_DAYS',
 ];
 
 /** The rules whose value is an amount of money. */
-const amounts: readonly RuleName[] = ['SHARE_PRICE', 'LEAST_CAPITAL', 'OFFICERS_UP_TO'];
+const rulesWithAmounts: readonly RuleName[] = ['SHARE_PRICE', 'LEAST_CAPITAL', 'OFFICERS_UP_TO'];
 
-function isLooser(rule: Rule, than: Rule, statutes: Priced): boolean {
-  const [[numerator, denominator], [lawNumerator, lawDenominator]] = [toFraction(rule), toFraction(than)];
-  const [inStatutes, bound] = amounts.includes(rule.rule)
-    ? [inMajor(rule, statutes), inMajor(than, statutes)]
+function isLooser(rule: Rule, lawRule: Rule, statutes: Priced): boolean {
+  const [[numerator, denominator], [lawNumerator, lawDenominator]] = [toFraction(rule), toFraction(lawRule)];
+  // Two fractions are compared by multiplying each numerator with the other's denominator.
+  const [inStatutes, bound] = rulesWithAmounts.includes(rule.rule)
+    ? [inMajor(rule, statutes), inMajor(lawRule, statutes)]
     : [numerator.times(lawDenominator), lawNumerator.times(denominator)];
   return limitedByMaximum.includes(rule.rule) ? inStatutes.gt(bound) : inStatutes.lt(bound);
 }

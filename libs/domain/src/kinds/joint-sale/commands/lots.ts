@@ -60,11 +60,11 @@ const lotRefusal = (lot: Lot | undefined) => {
 const canBeSent: SaleRule<Sending> = (sale, { data: { lotId, deliveries } }) => {
   // Without deliveries, a lot is dissolved. So it must exist.
   const isNewLot = lotId === undefined && deliveries.length > 0;
-  const unfit = isNewLot ? undefined : lotRefusal(sale.lots.get(lotId ?? ''));
+  const refused = isNewLot ? undefined : lotRefusal(sale.lots.get(lotId ?? ''));
   const seen = new Set<string>();
   const { grade } = sale.deliveries.get(deliveries[0]?.deliveryId ?? '') ?? {};
   return (
-    unfit ??
+    refused ??
     firstRefusalIn(deliveries, ({ deliveryId, quantity }, place) => {
       const field = `deliveries.${place}`;
       const delivery = sale.deliveries.get(deliveryId);
@@ -129,7 +129,7 @@ function billBuyer(sale: Sale, { lotId, accepted, deduction, exchange: rate }: J
   return { worth, owed, buyerId: contract.buyerId };
 }
 
-const addsUp: SaleRule<Judged> = (sale, { data }) => {
+const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
   const { lotId, accepted, deduction } = data;
   const lot = getOrThrow(sale.lots, lotId);
   const { worth, owed } = billBuyer(sale, data);
@@ -154,7 +154,7 @@ export const RecordSaleLotResult = saleCommand({
     evidence: described(evidenceSchema, 'The buyer’s document.'),
   },
   allowed: [requiresRole('TREASURER', 'COORDINATOR', 'INSPECTOR'), isNotClusterAgent],
-  rules: [isSentByAnother, addsUp],
+  rules: [isSentByAnother, resultFitsTheLot],
   decide: ({ id, now, data }, sale, { association }) => {
     const lot = getOrThrow(sale.lots, data.lotId);
     const { owed, buyerId } = billBuyer(sale, data);

@@ -43,6 +43,7 @@ import { saleCommand } from './sale-command';
 /** The id of the cost that this command records. */
 export const newSaleCostId = newIdOf('cost');
 
+/** A cost that replaces an earlier one must be owed to the same supplier. */
 const isOfTheSameParty: SaleRule<{ readonly costId?: string; readonly supplierId?: string }> = ({ costs }, { data }) =>
   data.costId === undefined || (costs.has(data.costId) && costs.get(data.costId)!.supplierId === data.supplierId)
     ? undefined

@@ -64,8 +64,8 @@ const isValidPromise: SaleRule<Promising> = (sale, { data: { promised } }) =>
   gradesRefusal(sale.terms.grades, promised, { field: 'promised' }) ??
   firstRefusalIn(promised, ({ quantity, leastPrice }, place) => {
     const field = `promised.${place}.quantity`;
-    const unfit = quantityRefusal(sale, quantity, field) ?? largeQuantityRefusal(quantity, field);
-    return unfit ?? moneyRefusal(sale, leastPrice, `promised.${place}.leastPrice`);
+    const refused = quantityRefusal(sale, quantity, field) ?? largeQuantityRefusal(quantity, field);
+    return refused ?? moneyRefusal(sale, leastPrice, `promised.${place}.leastPrice`);
   });
 
 export const PromiseToSell = memberSaleCommand({
@@ -98,7 +98,8 @@ export const EndPromiseOfLeaver = leaverSaleCommand({
   description: 'The system ends a former member’s promise, unless a contract binds the member to it.',
   ends: (sale, { enterpriseId, leftAt }) => {
     const { saleId, status, promises, contract, contractedAt } = sale;
-    // A contract that replaced an earlier one after the member left does not say whether the member was bound then.
+    // If the contract was approved after the member left, it is unknown whether an earlier one bound the member. So its
+    // promise stays.
     const isBound =
       contract && (contractedAt! > leftAt || findBindingPromises(sale, contract, enterpriseId).length > 0);
     const isOpen = status === 'UNDERWAY' && promises.has(enterpriseId) && !isBound;

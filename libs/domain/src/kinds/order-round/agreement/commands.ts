@@ -94,7 +94,7 @@ export const EndSupplierInterest = command({
   decide: recordAs('SupplierInterestEnded'),
 });
 
-/** It compares with the round's present state, so it records nothing when it is sent again. */
+/** Records nothing if the round's present amount is counted already, so it can be sent again. */
 const CountRoundOrder = command({
   type: 'CountRoundOrder',
   description: 'The system counts the order of a round towards the ceiling of its agreement.',

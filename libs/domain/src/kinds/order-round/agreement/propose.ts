@@ -57,6 +57,7 @@ type Input = Static<typeof proposal>;
 type Lookups = AssociationLookups & SupplierLookups & PriceListLookups;
 type Rule = Policy<Input, AgreementState, Lookups>;
 
+/** For an existing agreement, the proposer must have no interest in the supplier, and must use the same code. */
 const fitsAgreement: Rule = (command, state, known) => {
   if (state.status === 'ABSENT') return undefined;
   const refused = hasNoConflict(state, command, known);
@@ -81,14 +82,17 @@ const hasValidTerms: Rule = ({ data: { terms, pricesAlone }, now }, _state, { as
   );
 };
 
-/** The ceiling is the value of the award, so many small rounds can't avoid the rule on sealed bids unseen. */
-const isExplained: Rule = ({ data: { terms, reason } }, _state, { association }) => {
+/**
+ * A ceiling above the limit for sealed bids needs a reason. Otherwise many small rounds could avoid sealed bids without
+ * anybody noticing.
+ */
+const highCeilingHasReason: Rule = ({ data: { terms, reason } }, _state, { association }) => {
   const { sealedBidsAbove: limit } = getRules(association);
   const needsReason = limit && limit.minor > 0 && terms.ceiling.minor > limit.minor;
   return needsReason && reason === undefined ? refusal('CEILING_NEEDS_REASON', { limit }) : undefined;
 };
 
-const basisOf = ({ pricesAlone }: Input, now: Instant): BaselineBasis =>
+const baselineBasis = ({ pricesAlone }: Input, now: Instant): BaselineBasis =>
   pricesAlone && later(pricesAlone.quotedAt, days(oldestDays.STANDALONE!)) >= now ? 'STANDALONE' : 'BENCHMARK';
 
 /** Ends the proposal that waits, if there is one. */
@@ -115,14 +119,14 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
     fitsAgreement,
     listIsComplete,
     hasValidTerms,
-    isExplained,
+    highCeilingHasReason,
   ],
   decide: ({ data, now }, state, { association }) => {
     const { directAwardLimit, awardApprovals } = getRules(association);
     const version = {
       agreementId: agreementIdOf(data.supplierId),
       version: state.status === 'ABSENT' ? 1 : state.versions + 1,
-      basis: basisOf(data, now),
+      basis: baselineBasis(data, now),
       approvalsNeeded: data.terms.ceiling.minor <= directAwardLimit.minor ? 1 : awardApprovals,
     };
     return accept(...lapsedTermsEvents(state), { type: 'SupplyTermsProposed', data: { ...data, ...version } });

@@ -41,17 +41,21 @@ const hasRoom: BasketRule = ({ baskets }, { data }) =>
     ? undefined
     : refusal('ROUND_FULL', { most: mostBaskets });
 
-function lineRefusal({ quantity, most = quantity }: BasketLine, article: Article, at: string): Refusal | undefined {
+function lineRefusal(
+  { quantity, most = quantity }: BasketLine,
+  article: Article,
+  linePath: string,
+): Refusal | undefined {
   const { code, unit, step, priceAlone } = article;
-  const [wanted, accepted, size] = [millionths(quantity), millionths(most), millionths(step)];
-  if (wanted % size !== 0n || accepted % size !== 0n) {
-    const field = `${at}.${wanted % size === 0n ? 'most' : 'quantity'}`;
+  const [wanted, accepted, stepSize] = [millionths(quantity), millionths(most), millionths(step)];
+  if (wanted % stepSize !== 0n || accepted % stepSize !== 0n) {
+    const field = `${linePath}.${wanted % stepSize === 0n ? 'most' : 'quantity'}`;
     return refusal('NOT_WHOLE_STEPS', { code, step: { value: step, unit }, field });
   }
-  if (accepted < wanted) return refusal('MOST_BELOW_QUANTITY', { code, field: `${at}.most` });
+  if (accepted < wanted) return refusal('MOST_BELOW_QUANTITY', { code, field: `${linePath}.most` });
   return (
-    largeQuantityRefusal({ value: most, unit }, `${at}.quantity`) ??
-    (priceAlone && partRefusal(minorAt(priceAlone, most), `${at}.quantity`))
+    largeQuantityRefusal({ value: most, unit }, `${linePath}.quantity`) ??
+    (priceAlone && partRefusal(minorAt(priceAlone, most), `${linePath}.quantity`))
   );
 }
 
@@ -62,7 +66,7 @@ export const basketRefusal = (round: Round, articles: Articles, lines: readonly 
 
 const hasValidLines: BasketRule = (round, { data }, known) => basketRefusal(round, articlesOf(known), data.lines);
 
-/** A form that is not filled in asks for nothing. */
+/** Leaves out the lines that ask for nothing, as the empty rows of a form do. */
 const wantedLines = (lines: readonly BasketLine[]): BasketLine[] =>
   lines.filter(({ quantity, most = quantity }) => most !== '0');
 
@@ -103,6 +107,7 @@ export const DropBasket = leavingCommand({
   type: 'DropBasket',
   description: 'The system empties the basket of a member that left the association before the deadline.',
   ends: (round, { enterpriseId, leftAt }) => {
+    // A basket binds from the deadline on, so it stays if the member left later.
     const isUnbound = round.status === 'OPEN' || (round.status === 'CLOSED' && leftAt < round.closesAt);
     if (!isUnbound || !isInOrder(round.baskets.get(enterpriseId))) return [];
     return [{ type: 'BasketDropped', data: { roundId: round.roundId, enterpriseId } }];

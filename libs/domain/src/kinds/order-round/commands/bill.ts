@@ -19,17 +19,19 @@ const hasChanged: RoundRule = ({ isUnbilled }) => (isUnbilled ? undefined : refu
 /** The receipt may have been corrected after the invoice was compared with it. */
 const isInvoicedAsAgreed: RoundRule = (round, _command, known) => {
   const [articles, { invoices }] = [articlesOf(known), round];
-  const last = invoices.at(-1);
-  if (!last) return agreedInvoice(round, articles).lines.length > 0 ? refusal('INVOICE_MISSING') : undefined;
+  const lastInvoice = invoices.at(-1);
+  if (!lastInvoice) return agreedInvoice(round, articles).lines.length > 0 ? refusal('INVOICE_MISSING') : undefined;
+  // If a second person approved the invoice, it may ask for more than was agreed.
   if (invoices[0]!.approval === 'GIVEN') return undefined;
   const { invoiceTolerance } = getRules(known.association);
-  return exceedsAgreed(round, articles, last, invoiceTolerance) ? refusal('INVOICE_ABOVE_RECEIPT') : undefined;
+  return exceedsAgreed(round, articles, lastInvoice, invoiceTolerance) ? refusal('INVOICE_ABOVE_RECEIPT') : undefined;
 };
 
+/** The person who bills must not have recorded any of the hand-outs that are billed now. */
 const recordedNoHandOut: RoundRule = ({ handOuts }, { actor }) =>
   handOuts.some((lines) => lines.some(({ by }) => by === actor)) ? refusal('SAME_PERSON') : undefined;
 
-/** Weighed goods may exceed the receipt by 5 %, since scales differ. */
+/** The refusal if members take more than arrived. Weighed goods may exceed it by 5 %, since scales differ. */
 const takenRefusal = (round: Round, articles: Articles): Refusal | undefined =>
   firstRefusalIn([...takenInAll(round)], ([code, taken]) => {
     const [{ unit, unitDecimals }, received] = [articles.get(code)!, receivedOf(round, code)];
@@ -62,6 +64,7 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups>({
     const billed = { ...billingOf(round, articlesOf(known), reserve), billingId: newBillingId(id), dueAt };
     return accept<RoundEvent>(
       { type: 'RoundBilled', data: billed },
+      // The last argument is the room that `RoundBilled` takes in the append, counted in lines of an invoice.
       ...memberBillEvents({ ...round, billing: { ...billed, done: 0 } }, articlesOf(known), round.baskets.size / 3),
     );
   },

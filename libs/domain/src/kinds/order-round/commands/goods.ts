@@ -42,7 +42,7 @@ const isOrdered: RoundRule = ({ order }) => (order ? undefined : refusal('ROUND_
 const didNotRecordInvoice: RoundRule = ({ invoices }, { actor }) =>
   invoices.some(({ recordedBy, approval }) => recordedBy === actor && !approval) ? refusal('SAME_PERSON') : undefined;
 
-const hasCountedLines: RoundRule<{ readonly lines: readonly ArticleQuantity[] }> = (
+const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity[] }> = (
   _round,
   { data: { lines } },
   known,
@@ -59,8 +59,10 @@ const hasCountedLines: RoundRule<{ readonly lines: readonly ArticleQuantity[] }>
 /** The articles of which members get another quantity than before. The first hand-out or billing fixes the plan. */
 function articlesToReplan(before: Round, after: Round): string[] {
   if (before.billing || !before.handOuts.isEmpty()) return [];
-  const shared = (round: Round, code: string) => Decimal.min(orderedOf(round, code), receivedOf(round, code));
-  return [...before.order!.lines.keys()].filter((code) => !shared(before, code).eq(shared(after, code))).sort();
+  const quantityToShare = (round: Round, code: string) => Decimal.min(orderedOf(round, code), receivedOf(round, code));
+  return [...before.order!.lines.keys()]
+    .filter((code) => !quantityToShare(before, code).eq(quantityToShare(after, code)))
+    .sort();
 }
 
 export const RecordRoundReceipt = roundCommand<RoundLookups, typeof receipt>({
@@ -70,7 +72,7 @@ export const RecordRoundReceipt = roundCommand<RoundLookups, typeof receipt>({
   fields: receipt,
   lookups: withRound,
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
-  rules: [isOrdered, isNotBusy, didNotRecordInvoice, hasCountedLines],
+  rules: [isOrdered, isNotBusy, didNotRecordInvoice, hasValidReceiptLines],
   decide: ({ data, actor: recordedBy, now: receivedAt }, round, known) => {
     const lines = data.lines.filter(({ article, quantity }) => quantity !== orderedOf(round, article));
     const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
@@ -79,12 +81,16 @@ export const RecordRoundReceipt = roundCommand<RoundLookups, typeof receipt>({
     const allotting = { of: 'RECEIPT' as const, articles: replanned, done: 0 };
     return accept<RoundEvent>(
       { type: 'RoundReceiptRecorded', data: { ...data, supplierId: round.supplierId, lines, replanned } },
+      // The last argument is the room that the receipt takes in the append, counted in lines of an invoice.
       ...allotmentEvents({ ...received, allotting }, articlesOf(known), lines.length / 2),
     );
   },
 });
 
-/** With `each`, a correction that takes back and restates every line still fits in one invoice. */
+/**
+ * The most lines in one command (`most`), and the most articles of one member (`each`). The second is low enough that a
+ * correction, which takes back and restates every line, still fits in one invoice.
+ */
 const handOutLimits = { most: 3000, each: 240 };
 
 const takingSchema = named(
@@ -115,7 +121,7 @@ const isWithinLimits: HandOutRule = (round, { data: { members } }) => {
   return isTooLong ? refusal('HAND_OUT_TOO_LONG', handOutLimits) : undefined;
 };
 
-const hasTakenLines: HandOutRule = (round, { data: { members, evidence } }, known) =>
+const hasValidHandOutLines: HandOutRule = (round, { data: { members, evidence } }, known) =>
   firstRefusalIn(members, ({ enterpriseId, lines }, index) => {
     const { lines: wanted } = round.baskets.get(enterpriseId)!;
     const accepted = Map(wanted.map(({ article, quantity, most = quantity }) => [article, most]));
@@ -146,7 +152,7 @@ export const RecordRoundHandOut = roundCommand<RoundLookups, typeof handOut>({
     isNotBusy,
     (round, { data }) => membersRefusal(round, data.members, 'members'),
     isWithinLimits,
-    hasTakenLines,
+    hasValidHandOutLines,
   ],
   decide: ({ data: { members, ...rest } }) =>
     accept(...members.map((member) => ({ type: 'RoundGoodsHandedOut' as const, data: { ...rest, ...member } }))),

@@ -61,7 +61,7 @@ const invoice = {
 type Input = Static<TObject<typeof invoice>>;
 type InvoiceRule = RoundRule<Input, AccountLookups>;
 
-const invoicedBy = (round: Round, { lines, freight }: Input, known: RoundLookups) =>
+const invoiceAfterInput = (round: Round, { lines, freight }: Input, known: RoundLookups) =>
   restated(round, articlesOf(known), lines, freight?.minor);
 
 export const noInvoiceWaits: RoundRule = ({ invoices }) =>
@@ -70,6 +70,7 @@ export const noInvoiceWaits: RoundRule = ({ invoices }) =>
 /** A round has one invoice. All later documents are credit notes for it. */
 const isFirstOrCredit: InvoiceRule = ({ invoices }, { data: { number, credits } }, known) => {
   const recorded = invoices.map(({ owed }) => owed);
+  // Both are undefined for the first invoice. A credit note names that invoice.
   if (credits === recorded[0]?.invoiceId) return usedNumberRefusal(number, recorded, known);
   return credits === undefined ? refusal('ROUND_INVOICED') : noSuch('invoice', 'credits');
 };
@@ -85,15 +86,21 @@ const hasValidFigures: InvoiceRule = (round, { data, now }, known) =>
     ({ quantity = '0', unitPrice }, article, field) =>
       decimalsRefusal(quantity, article, field) ?? moneyRefusal(round, unitPrice, `${field}.unitPrice`),
   ) ??
-  amountRefusal(new Decimal(netAmountOf(invoicedBy(round, data, known))), 'lines');
+  amountRefusal(new Decimal(netAmountOf(invoiceAfterInput(round, data, known))), 'lines');
 
+/**
+ * The printed total must be the sum of the lines, apart from rounding. For a credit note, it must be the amount by
+ * which the invoice falls.
+ */
 const totalMatchesLines: InvoiceRule = (round, { data }, known) => {
-  const [after, before] = [invoicedBy(round, data, known), round.invoices.at(-1)];
+  const [after, before] = [invoiceAfterInput(round, data, known), round.invoices.at(-1)];
   const sum = before ? grossAmountOf(round, before) - grossAmountOf(round, after) : grossAmountOf(round, after);
   if (before && (sum <= 0 || data.total.minor === 0)) return refusal('CREDIT_NOT_LOWER');
   // A credit note has only the lines that it changes, and the freight.
-  const rounding = before ? Math.min(taxedLinesIn(round, before), data.lines.length + 1) : taxedLinesIn(round, after);
-  if (Math.abs(data.total.minor - sum) <= rounding) return undefined;
+  const roundingTolerance = before
+    ? Math.min(taxedLinesIn(round, before), data.lines.length + 1)
+    : taxedLinesIn(round, after);
+  if (Math.abs(data.total.minor - sum) <= roundingTolerance) return undefined;
   return refusal('WRONG_TOTAL', { sum: money(sum, round.currency) });
 };
 
@@ -110,7 +117,8 @@ export const RecordRoundInvoice = roundCommand<RoundLookups & AccountLookups, ty
   rules: [isReceived, isNotBusy, noInvoiceWaits, isFirstOrCredit, hasValidFigures, totalMatchesLines],
   decide: ({ id, now, actor: recorder, data }, round, known) => {
     const { supplierId, currency, terms, receipt, salesTax } = round;
-    const [articles, after, before] = [articlesOf(known), invoicedBy(round, data, known), round.invoices.at(-1)];
+    const [articles, after, before] = [articlesOf(known), invoiceAfterInput(round, data, known), round.invoices.at(-1)];
+    // If there is an earlier document, this one is a credit note, and its amounts are negative.
     const total = before ? -data.total.minor : data.total.minor;
     const tax = total - (netAmountOf(after) - (before ? netAmountOf(before) : 0));
     const tolerance = getRules(known.association).invoiceTolerance;
@@ -132,10 +140,10 @@ const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.'
 type OnInvoice = RoundRule<{ readonly invoiceId: string }>;
 
 const noInvoice = noSuch('invoice', 'invoiceId');
-const invoiceIn = ({ invoices }: Round, id: string) => invoices.find(({ owed }) => owed.invoiceId === id);
+const findInvoice = ({ invoices }: Round, id: string) => invoices.find(({ owed }) => owed.invoiceId === id);
 
 const isProposedByAnother: OnInvoice = (round, { actor, data }) => {
-  const found = invoiceIn(round, data.invoiceId);
+  const found = findInvoice(round, data.invoiceId);
   if (!found) return noInvoice;
   return found.approval === 'AWAITED'
     ? secondPersonRefusal(actor, { by: found.recordedBy })
@@ -157,8 +165,9 @@ export const ApproveRoundInvoice = roundCommand<RoundLookups, typeof approval>({
     accept({ type: 'RoundInvoiceApproved', data: { ...invoices.at(-1)!.owed, ...data } }),
 });
 
-const isTheLast: OnInvoice = (round, { data }) => {
-  const found = invoiceIn(round, data.invoiceId);
+/** Only the latest document can be voided, since a credit note builds on the one before it. */
+const isTheLastInvoice: OnInvoice = (round, { data }) => {
+  const found = findInvoice(round, data.invoiceId);
   if (!found) return noInvoice;
   return found === round.invoices.at(-1) ? undefined : refusal('CREDITED');
 };
@@ -172,7 +181,7 @@ export const VoidRoundInvoice = roundCommand<RoundLookups, typeof voiding>({
   fields: voiding,
   lookups: withRound,
   allowed: [requiresRole('TREASURER'), isNotClusterAgent],
-  rules: [isTheLast, isNotBusy],
+  rules: [isTheLastInvoice, isNotBusy],
   decide: ({ data }, { invoices }) => {
     const { owed, approval } = invoices.at(-1)!;
     return accept({ type: 'RoundInvoiceVoided', data: { ...owed, ...data, wasOwed: approval !== 'AWAITED' } });

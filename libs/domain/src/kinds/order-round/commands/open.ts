@@ -47,7 +47,7 @@ const hasAgreedPrices: Rule = ({ data, now }, _state, { agreement: { state } }) 
   return state.approved ? deadlineRefusal(state.approved.terms, data.closesAt, now) : refusal('NO_AGREED_PRICES');
 };
 
-const isTheNext: Rule = ({ data }, { status }, { previous }) =>
+const hasTheNextNumber: Rule = ({ data }, { status }, { previous }) =>
   status === 'ABSENT' && (data.number === 1 || previous.state.status !== 'ABSENT')
     ? undefined
     : refusal('NOT_THE_NEXT_ROUND');
@@ -62,7 +62,7 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
     previous: orderRoundStream(association, roundIdOf(data.agreementId, data.number - 1)),
   }),
   input: opening,
-  policies: [requiresRole('COORDINATOR'), clusterExists, hasAgreedPrices, isTheNext],
+  policies: [requiresRole('COORDINATOR'), clusterExists, hasAgreedPrices, hasTheNextNumber],
   decide: ({ data }, _state, known) => {
     const { currency, rules } = requireExisting(known.association.state);
     const { disclosure, purchaseFee: fee = '0', salesTax = '0' } = rules;

@@ -66,10 +66,11 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
   lookupsOf: ({ agreementId }, association) => ({ agreement: supplyAgreementStream(association, agreementId) }),
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
   rules: [isNotOrdered, basketsAreBinding, (round, { data }) => membersRefusal(round, data.leftOut ?? [], 'leftOut')],
-  // The figures are no rule, since leaving baskets out changes them, and so a form can't know them in advance.
-  decide: ({ data: { roundId, leftOut = [] }, now }, all, known) => {
+  // The order's figures are checked here and not in `rules`. They depend on which baskets are left out, so a form can't
+  // check them in advance.
+  decide: ({ data: { roundId, leftOut = [] }, now }, withAllBaskets, known) => {
     const round = withLeftOut(
-      all,
+      withAllBaskets,
       leftOut.map(({ enterpriseId }) => enterpriseId),
     );
     const order = orderOf(round, articlesOf(known));
@@ -81,6 +82,7 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
     return accept<RoundEvent>(
       ...leftOut.map((basket) => ({ type: 'BasketLeftOut' as const, data: { roundId, ...basket } })),
       { type: 'RoundOrderPlaced', data: { roundId, agreementId: round.agreementId, ...order } },
+      // The last argument is the room that the events above take in the append, counted in lines of an invoice.
       ...allotmentEvents(ordered, articlesOf(known), lines.size / 2 + leftOut.length * 4),
     );
   },

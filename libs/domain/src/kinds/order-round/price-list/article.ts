@@ -51,13 +51,14 @@ export function minorAt({ amount, currency }: UnitPrice, quantity: Decimal | str
   const minorInUnit = 10 ** currencyDigits(currency);
   if (!fitsMillionths(amount) || !fitsMillionths(quantity))
     return new Decimal(amount).times(quantity).times(minorInUnit).round().toNumber();
+  // Both factors are in millionths, so their product is in trillionths. Adding half of the divisor rounds it.
   const product = millionths(amount) * millionths(quantity) * BigInt(minorInUnit);
   return Number((product + trillion / 2n) / trillion);
 }
 
 const trillion = 10n ** 12n;
 
-/** An amount of which thousands are added up has to be this much smaller than the largest amount. */
+/** The refusal for an amount above a hundredth of the largest one. Many such amounts are added up later. */
 export const partRefusal = (minor: number, field: string): Refusal | undefined =>
   amountRefusal(new Decimal(minor * 100), field);
 

@@ -13,23 +13,30 @@ interface Claim {
   readonly more: Decimal;
 }
 
-/** Shares whole steps. Ties follow from the round's number and the baskets' numbers, never from generated ids. */
-function shared(round: Round, article: string, claims: readonly Claim[], by: 'wanted' | 'more', steps: Decimal) {
-  if (steps.gte(Decimal.sum(0, ...claims.map((claim) => claim[by])))) return claims.map((claim) => claim[by]);
+/**
+ * Shares whole steps in proportion to one field of the claims. No claim gets more than that field says. Ties are
+ * decided by the round's number and the baskets' numbers, never by generated ids.
+ */
+function shareSteps(round: Round, article: string, claims: readonly Claim[], field: 'wanted' | 'more', steps: Decimal) {
+  if (steps.gte(Decimal.sum(0, ...claims.map((claim) => claim[field])))) return claims.map((claim) => claim[field]);
+  // Nothing is left, so every claim gets zero.
   if (steps.isZero()) return claims.map(() => steps);
-  const shares = claims.map((claim) => ({ id: String(claim.basket.number), weight: claim[by] }));
+  const shares = claims.map((claim) => ({ id: String(claim.basket.number), weight: claim[field] }));
   return [...allocateQuantity(steps, shares, 0, { action: String(round.number), line: article }).values()];
 }
 
-/** Up to what members want, by their quantities. Above that, by how much more each of them accepts. */
+/**
+ * Shares the quantity in proportion to what members want. What is left then is shared in proportion to how much more
+ * each of them accepts.
+ */
 function allot(round: Round, { code, step }: Article, claims: readonly Claim[], quantity: Decimal) {
   const steps = quantity.divToInt(step);
-  const first = shared(round, code, claims, 'wanted', steps);
-  const extra = shared(round, code, claims, 'more', steps.minus(Decimal.sum(0, ...first)));
+  const wantedSteps = shareSteps(round, code, claims, 'wanted', steps);
+  const extraSteps = shareSteps(round, code, claims, 'more', steps.minus(Decimal.sum(0, ...wantedSteps)));
   return claims
-    .map(({ basket }, at) => ({
+    .map(({ basket }, index) => ({
       enterpriseId: basket.enterpriseId,
-      quantity: first[at]!.plus(extra[at]!).times(step).toFixed(),
+      quantity: wantedSteps[index]!.plus(extraSteps[index]!).times(step).toFixed(),
     }))
     .filter((share) => share.quantity !== '0');
 }
@@ -51,14 +58,14 @@ export const deliveredArticles = ({ order, receipt }: WithGoods, articles: Artic
  */
 export function allotmentEvents(round: Round, articles: Articles, taken = 0): RoundEvent[] {
   if (!round.allotting) return [];
-  const { of, articles: all, done } = round.allotting;
-  const claimants = new Map(all.slice(done).map((code) => [code, [] as [Basket, string, string][]]));
+  const { of, articles: articleCodes, done } = round.allotting;
+  const claimants = new Map(articleCodes.slice(done).map((code) => [code, [] as [Basket, string, string][]]));
   for (const basket of basketsIn(round))
     for (const { article, quantity, most = quantity } of basket.lines)
       claimants.get(article)?.push([basket, quantity, most]);
   // Four shares are as large as one line of an invoice.
-  const next = firstThatFit([...claimants], ([, lines]) => lines.length / 4, taken);
-  return next.map(([code, lines], index) => {
+  const articlesThatFit = firstThatFit([...claimants], ([, lines]) => lines.length / 4, taken);
+  return articlesThatFit.map(([code, lines], index) => {
     const article = articles.get(code)!;
     const claims = lines.map(([basket, quantity, most]) => ({
       basket,
@@ -66,7 +73,8 @@ export function allotmentEvents(round: Round, articles: Articles, taken = 0): Ro
       more: new Decimal(most).minus(quantity).divToInt(article.step),
     }));
     const shares = allot(round, article, claims, Decimal.min(orderedOf(round, code), receivedOf(round, code)));
-    const goesOn = index === next.length - 1 && next.length < claimants.size && { goesOn: true as const };
+    const goesOn = index === articlesThatFit.length - 1 &&
+      articlesThatFit.length < claimants.size && { goesOn: true as const };
     return { type: 'ArticleAllotted', data: { roundId: round.roundId, article: code, of, shares, ...goesOn } };
   });
 }

@@ -9,47 +9,51 @@ import type { Articles } from '../price-list/price-list';
 import { basketsIn, type Round } from '../state';
 import { correctingLines, correctingTaxes } from './correction';
 import { grossAmountOf, netAmountOf, standingInvoice, type Invoiced } from './invoice';
-import { billOf, goodsIn, minorIn, noSums } from './member-bill';
+import { billOf, basketPricer, sumOfLines, noSums } from './member-bill';
 
 type Billed = RoundData<'RoundBilled'>;
 type Goods = ReadonlyMap<EnterpriseId, BilledLine[]>;
 
-/** Later billings keep the first weights, so that one corrected line does not change every member's invoice. */
+/**
+ * What each member's part of the freight is proportional to: the value or the weight of its goods. Later billings keep
+ * the first weights, so that one corrected line does not change every member's invoice.
+ */
 function freightWeights({ billing, terms }: Round, articles: Articles, goods: Goods): Billed['weights'] {
   if (billing && billing.weights.length > 0) return billing.weights;
-  const weightOf = ({ code, quantity }: BilledLine) => new Decimal(quantity!).times(articles.get(code!)!.weight ?? 0);
+  const lineWeight = ({ code, quantity }: BilledLine) => new Decimal(quantity!).times(articles.get(code!)!.weight ?? 0);
   const measure = (lines: BilledLine[]): string =>
-    terms.freightBy === 'VALUE' ? String(minorIn(lines)) : Decimal.sum(0, ...lines.map(weightOf)).toFixed();
+    terms.freightBy === 'VALUE' ? String(sumOfLines(lines)) : Decimal.sum(0, ...lines.map(lineWeight)).toFixed();
   return [...goods].flatMap(([enterpriseId, lines]) =>
     lines.length > 0 ? { enterpriseId, weight: measure(lines) } : [],
   );
 }
 
+/** Each member's part of the freight, in minor units. Members share at most the agreed freight. */
 function freightShares(round: Round, weights: Billed['weights'], invoiced: number): Map<EnterpriseId, number> {
   if (weights.every(({ weight }) => weight === '0')) return new Map();
   const shares = weights.map(({ enterpriseId, weight }) => ({
     id: String(round.baskets.get(enterpriseId)!.number),
     weight: new Decimal(weight),
   }));
-  const shared = money(Math.min(invoiced, round.terms.freight.minor), round.currency);
-  const parts = allocate(shared, shares, { action: String(round.number), line: 'freight' });
+  const sharedFreight = money(Math.min(invoiced, round.terms.freight.minor), round.currency);
+  const parts = allocate(sharedFreight, shares, { action: String(round.number), line: 'freight' });
   return new Map(weights.map(({ enterpriseId }, index) => [enterpriseId, parts.get(shares[index]!.id)!.minor]));
 }
 
-const added = (one: Sums, other: Sums): Sums =>
+const addSums = (one: Sums, other: Sums): Sums =>
   mapValues(one, (minor, name) => minor + other[name as keyof Sums]) as Sums;
 
 /** Every member's whole bill as things stand. Until the invoice is recorded, it is taken to be as agreed. */
 export function billsIn(round: Round, articles: Articles) {
-  const goodsOf = goodsIn(round, articles);
-  const goods = new Map(basketsIn(round).map((basket) => [basket.enterpriseId, goodsOf(basket)]));
+  const priceBasket = basketPricer(round, articles);
+  const goods = new Map(basketsIn(round).map((basket) => [basket.enterpriseId, priceBasket(basket)]));
   const weights = freightWeights(round, articles, goods);
   const freight = freightShares(round, weights, standingInvoice(round, articles).freight);
   const bills = [...goods].map(([enterpriseId, lines]) => ({
     enterpriseId,
     ...billOf(round, articles, lines, freight.get(enterpriseId) ?? 0),
   }));
-  return { weights, bills, sums: bills.reduce((sum, { sums }) => added(sum, sums), noSums) };
+  return { weights, bills, sums: bills.reduce((sum, { sums }) => addSums(sum, sums), noSums) };
 }
 
 /**
@@ -69,54 +73,62 @@ export function borneIn(round: Round, { goods, freight, tax }: Sums, expected: I
  * @param reserve the association's free reserve in minor units, without what this round added to it
  */
 export function billingOf(round: Round, articles: Articles, reserve: number): Omit<Billed, 'billingId' | 'dueAt'> {
-  const { roundId, currency, billing: last, salesTax } = round;
+  const { roundId, currency, billing: lastBilling, salesTax } = round;
   const { weights, bills, sums } = billsIn(round, articles);
   const members = bills
     .filter(({ enterpriseId, lines }) => correctingLines(round.bills.get(enterpriseId)?.lines ?? [], lines).length > 0)
     .map(({ enterpriseId, sums: { freight } }) => ({ enterpriseId, freight }));
   const { supplierTotal, borne } = borneIn(round, sums);
-  const paidBefore = Math.max(0, last?.fromReserve.minor ?? 0);
+  const paidBefore = Math.max(0, lastBilling?.fromReserve.minor ?? 0);
   // A gain goes to the reserve. What the reserve can't pay is a loss.
   const fromReserve = Math.min(borne, Math.max(0, reserve) + paidBefore);
   const amount = (minor: number, before = 0) => money(minor - before, currency);
   const change = {
-    borne: amount(borne, last?.borne.minor),
-    fromReserve: amount(fromReserve, last?.fromReserve.minor),
-    tax: salesTax === undefined ? amount(0) : amount(sums.tax, last?.sums.tax),
-    fee: amount(sums.fee, last?.sums.fee),
+    borne: amount(borne, lastBilling?.borne.minor),
+    fromReserve: amount(fromReserve, lastBilling?.fromReserve.minor),
+    tax: salesTax === undefined ? amount(0) : amount(sums.tax, lastBilling?.sums.tax),
+    fee: amount(sums.fee, lastBilling?.sums.fee),
   };
-  const own = { supplierTotal: amount(supplierTotal), borne: amount(borne), fromReserve: amount(fromReserve) };
-  return { roundId, weights, members, sums, ...own, change };
+  const totals = { supplierTotal: amount(supplierTotal), borne: amount(borne), fromReserve: amount(fromReserve) };
+  return { roundId, weights, members, sums, ...totals, change };
 }
 
 /**
- * The documents of the next members that wait for one. Nothing that they follow from can change meanwhile.
+ * The invoices or credit notes of as many waiting members as fit in one append. The round can't change until all of
+ * them are recorded.
  * @param taken the part of the append that other events take, in lines
  */
 export function memberBillEvents(round: Round, articles: Articles, taken = 0): RoundEvent[] {
   const { roundId, currency } = round;
   const { billingId, dueAt, members, done } = round.billing!;
-  const goodsOf = goodsIn(round, articles);
+  const priceBasket = basketPricer(round, articles);
   const mostLines = ({ enterpriseId: id }: Billed['members'][number]): number =>
     round.baskets.get(id)!.lines.length +
     (round.handOuts.get(id)?.size ?? 0) +
     (round.bills.get(id)?.lines.length ?? 0);
-  const next = firstThatFit(members.slice(done), mostLines, taken);
-  const isFinished = done + next.length === members.length;
-  const events = next.map(({ enterpriseId, freight }, index): RoundEvent => {
+  const membersThatFit = firstThatFit(members.slice(done), mostLines, taken);
+  const isFinished = done + membersThatFit.length === members.length;
+  const events = membersThatFit.map(({ enterpriseId, freight }, index): RoundEvent => {
     const earlier = round.bills.get(enterpriseId);
-    const right = billOf(round, articles, goodsOf(round.baskets.get(enterpriseId)!), freight);
-    const lines = [...correctingLines(earlier?.lines ?? [], right.lines)];
-    const taxes = correctingTaxes(earlier?.lines ?? [], right.lines);
-    const isLast = index === next.length - 1;
+    const correctBill = billOf(round, articles, priceBasket(round.baskets.get(enterpriseId)!), freight);
+    const lines = [...correctingLines(earlier?.lines ?? [], correctBill.lines)];
+    const taxes = correctingTaxes(earlier?.lines ?? [], correctBill.lines);
+    const isLast = index === membersThatFit.length - 1;
     const memberInvoice = {
-      ...{ billingId, deliveredAt: round.receipt!.receivedAt, dueAt, lines, taxes },
+      billingId,
+      deliveredAt: round.receipt!.receivedAt,
+      dueAt,
+      lines,
+      taxes,
       total: invoiceTotal(lines, taxes, currency),
       ...ifSet({ corrects: earlier?.billingId }),
       ...(isLast && isFinished && { lastOf: members.length }),
     };
     const goesOn = isLast && !isFinished && { goesOn: true as const };
-    return { type: 'RoundMemberBilled', data: { roundId, enterpriseId, memberInvoice, sums: right.sums, ...goesOn } };
+    return {
+      type: 'RoundMemberBilled',
+      data: { roundId, enterpriseId, memberInvoice, sums: correctBill.sums, ...goesOn },
+    };
   });
   return isFinished ? [...events, { type: 'RoundBillingFinished', data: { roundId } }] : events;
 }

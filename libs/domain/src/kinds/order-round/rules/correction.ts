@@ -14,6 +14,7 @@ const isSame = (one: BilledLine, other: BilledLine | undefined): boolean =>
 
 const byKey = (lines: readonly BilledLine[]) => new Map(lines.map((line) => [keyOf(line), line]));
 
+/** The line with the opposite sign. `0 - minor` avoids the negative zero that `-minor` would give. */
 const takenBack = (line: BilledLine): BilledLine => ({
   ...line,
   minor: 0 - line.minor,
@@ -27,8 +28,10 @@ export function correctingLines(billed: readonly BilledLine[], right: readonly B
   if (billed.length === 0) return right;
   const [before, after] = [byKey(billed), byKey(right)];
   return uniq([...before.keys(), ...after.keys()]).flatMap((key) => {
-    const [was, is] = [before.get(key), after.get(key)];
-    return was && isSame(was, is) ? [] : [...(was ? [takenBack(was)] : []), ...(is ? [is] : [])];
+    const [billedLine, rightLine] = [before.get(key), after.get(key)];
+    return billedLine && isSame(billedLine, rightLine)
+      ? []
+      : [...(billedLine ? [takenBack(billedLine)] : []), ...(rightLine ? [rightLine] : [])];
   });
 }
 
@@ -36,8 +39,8 @@ export function correctingLines(billed: readonly BilledLine[], right: readonly B
 export function correctingTaxes(billed: readonly BilledLine[], right: readonly BilledLine[]): BilledTax[] {
   const changes = indexBy(computeTaxes(right), 'rate');
   for (const { rate, net, tax } of computeTaxes(billed)) {
-    const now = changes.get(rate) ?? { net: 0, tax: 0 };
-    changes.set(rate, { rate, net: now.net - net, tax: now.tax - tax });
+    const change = changes.get(rate) ?? { net: 0, tax: 0 };
+    changes.set(rate, { rate, net: change.net - net, tax: change.tax - tax });
   }
   return [...changes.values()].filter(({ net, tax }) => net !== 0 || tax !== 0);
 }

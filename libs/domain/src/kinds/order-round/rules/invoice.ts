@@ -49,7 +49,7 @@ export function restated(round: Round, articles: Articles, stated: readonly Rest
   return { lines: [...lines.values()].filter(isInvoiced), freight: freight ?? before.freight };
 }
 
-const amountsOf = ({ terms }: Round, { lines, freight }: Invoiced) => [
+const taxableAmounts = ({ terms }: Round, { lines, freight }: Invoiced) => [
   ...lines.map(({ unitPrice, quantity, taxRate }) => ({ minor: minorAt(unitPrice, quantity), taxRate })),
   { minor: freight, taxRate: terms.freightTaxRate },
 ];
@@ -58,11 +58,11 @@ export const netAmountOf = ({ lines, freight }: Invoiced): number =>
   sumBy(lines, ({ unitPrice, quantity }) => minorAt(unitPrice, quantity)) + freight;
 
 export const grossAmountOf = (round: Round, invoice: Invoiced): number =>
-  netAmountOf(invoice) + taxOnAll(amountsOf(round, invoice));
+  netAmountOf(invoice) + taxOnAll(taxableAmounts(round, invoice));
 
 /** The printed total may differ by a minor unit for each taxed line, since suppliers round in different ways. */
 export const taxedLinesIn = (round: Round, invoice: Invoiced): number =>
-  amountsOf(round, invoice).filter(({ minor, taxRate }) => minor > 0 && Number(taxRate) > 0).length;
+  taxableAmounts(round, invoice).filter(({ minor, taxRate }) => minor > 0 && Number(taxRate) > 0).length;
 
 export const exceedsAgreed = (round: Round, articles: Articles, invoice: Invoiced, tolerance: string): boolean =>
   new Decimal(tolerance)
@@ -81,13 +81,13 @@ export function approvalGrounds(
 ): ApprovalGround[] {
   const credited = round.invoices.at(-1);
   const earlier = new Map(credited?.lines.map((line) => [line.article, line]));
-  const before = ({ article }: InvoicedLine) => earlier.get(article) ?? agreedLine(round, articles.get(article)!);
+  const lineBefore = ({ article }: InvoicedLine) => earlier.get(article) ?? agreedLine(round, articles.get(article)!);
   const grounds: Record<ApprovalGround, boolean> = {
     SAME_RECORDER: round.receipt!.recordedBy === recorder,
-    OTHER_TAX_RATE: invoice.lines.some((line) => !new Decimal(line.taxRate).eq(before(line).taxRate)),
+    OTHER_TAX_RATE: invoice.lines.some((line) => !new Decimal(line.taxRate).eq(lineBefore(line).taxRate)),
     ABOVE_AGREED: credited
       ? invoice.freight > credited.freight ||
-        invoice.lines.some((line) => isHigher(line.unitPrice, before(line).unitPrice))
+        invoice.lines.some((line) => isHigher(line.unitPrice, lineBefore(line).unitPrice))
       : exceedsAgreed(round, articles, invoice, tolerance),
   };
   return (Object.keys(grounds) as ApprovalGround[]).filter((ground) => grounds[ground]);

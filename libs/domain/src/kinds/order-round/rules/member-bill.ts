@@ -12,10 +12,10 @@ import { membersPrices } from './invoice';
 
 export const noSums: Sums = { goods: 0, freight: 0, fee: 0, tax: 0, total: 0, covered: 0, alone: 0, saving: 0 };
 
-export const minorIn = (lines: readonly BilledLine[]): number => sumBy(lines, ({ minor }) => minor);
+export const sumOfLines = (lines: readonly BilledLine[]): number => sumBy(lines, ({ minor }) => minor);
 
 /** Makes the function that prices what a member takes. */
-export function goodsIn(round: Round, articles: Articles): (basket: Basket) => BilledLine[] {
+export function basketPricer(round: Round, articles: Articles): (basket: Basket) => BilledLine[] {
   const priceOf = membersPrices(round, articles);
   return (basket) =>
     [...takenBy(round, basket)].flatMap(([code, quantity]) => {
@@ -36,7 +36,7 @@ export function billOf(
 ): Omit<MemberBill, 'billingId'> {
   if (goodsLines.length === 0) return { lines: [], sums: noSums };
   const { terms, salesTax } = round;
-  const goods = minorIn(goodsLines);
+  const goods = sumOfLines(goodsLines);
   const fee = roundedPart(goods + freight, round.fee).toNumber();
   const charges: BilledLine[] = [
     { kind: 'FREIGHT', minor: freight, taxRate: terms.freightTaxRate },
@@ -50,7 +50,7 @@ export function billOf(
     fee,
     tax,
     total: goods + freight + fee + tax,
-    ...savingOn(goodsLines, articles, freight + fee),
+    ...computeSaving(goodsLines, articles, freight + fee),
   };
   return { lines: salesTax === undefined ? withTaxAsCost(lines, tax) : lines, sums };
 }
@@ -61,13 +61,16 @@ const withTaxAsCost = (lines: readonly BilledLine[], tax: number): BilledLine[] 
   ...(tax > 0 ? [{ kind: 'SUPPLIER_TAX' as const, minor: tax }] : []),
 ];
 
-/** Only goods with a price alone count. They bear their part of the charges. */
-function savingOn(lines: readonly BilledLine[], articles: Articles, charges: number) {
+/**
+ * The saving against the prices alone. Only goods that have such a price count (`covered`), together with their
+ * proportional part of freight and fee.
+ */
+function computeSaving(lines: readonly BilledLine[], articles: Articles, charges: number) {
   const priceAloneOf = ({ code }: BilledLine) => articles.get(code!)!.priceAlone;
   const compared = lines.filter(priceAloneOf);
-  const covered = minorIn(compared);
+  const covered = sumOfLines(compared);
   if (covered === 0) return { covered, alone: 0, saving: 0 };
   const alone = sumBy(compared, (line) => minorAt(priceAloneOf(line)!, line.quantity!));
-  const theirCharges = new Decimal(charges).times(covered).div(minorIn(lines)).round().toNumber();
+  const theirCharges = new Decimal(charges).times(covered).div(sumOfLines(lines)).round().toNumber();
   return { covered, alone, saving: alone - covered - theirCharges };
 }

@@ -27,11 +27,15 @@ export function demandsIn(round: Pick<Round, 'baskets'>): Map<string, ArticleDem
   return demands;
 }
 
-/** The full cases that members want, and one more if they want some of it and accept enough of it. */
+/**
+ * The full cases that members want. One more is ordered if they want a part of it, and accept at least the share
+ * `fillFrom` of it.
+ */
 function orderedQuantity({ caseSize }: Article, { wanted, accepted }: ArticleDemand, fillFrom: string): Decimal {
-  const full = wanted.divToInt(caseSize).times(caseSize);
-  const isFilled = wanted.gt(full) && accepted.minus(full).gte(new Decimal(caseSize).times(fillFrom));
-  return isFilled ? full.plus(caseSize) : full;
+  const fullCases = wanted.divToInt(caseSize).times(caseSize);
+  const ordersOneMoreCase =
+    wanted.gt(fullCases) && accepted.minus(fullCases).gte(new Decimal(caseSize).times(fillFrom));
+  return ordersOneMoreCase ? fullCases.plus(caseSize) : fullCases;
 }
 
 export const freightFor = ({ freight, freeFrom }: SupplyTerms, goods: number): number =>
@@ -75,10 +79,14 @@ export function orderOf(round: Round, articles: Articles, demands = demandsIn(ro
 
 /** A basket's quantities at list prices, and the most that it can cost with all the freight and the fee. */
 export function basketValue({ terms, fee }: Round, articles: Articles, lines: readonly BasketLine[]) {
-  const at = (quantityOf: (line: BasketLine) => string): number =>
+  const valueAtListPrices = (quantityOf: (line: BasketLine) => string): number =>
     sumBy(lines, (line) => minorAt(listPriceOf(articles.get(line.article)!), quantityOf(line)));
-  const highest = lines.length === 0 ? 0 : at(({ quantity, most = quantity }) => most) + terms.freight.minor;
-  return { goods: at(({ quantity }) => quantity), limit: highest + roundedPart(highest, fee).toNumber() };
+  const highest =
+    lines.length === 0 ? 0 : valueAtListPrices(({ quantity, most = quantity }) => most) + terms.freight.minor;
+  return {
+    goods: valueAtListPrices(({ quantity }) => quantity),
+    limit: highest + roundedPart(highest, fee).toNumber(),
+  };
 }
 
 /** The most that a basket can cost, with tax. */
@@ -96,5 +104,5 @@ export function limitWithTax(round: Round, articles: Articles, lines: readonly B
   return money(limit + taxOnAll([...amounts, freight, fee]), round.currency);
 }
 
-/** Whether members pay ahead, and their allowances count as paid. */
+/** Whether members pay ahead, except for the amount that their good record of payments allows them to owe. */
 export const isWaivedByRecord = ({ terms }: Round): boolean => terms.paidAhead && terms.waivedForGoodRecord === true;

@@ -12,6 +12,7 @@ export const EndBookingsOfLeaver = leaverAssetCommand({
   type: 'EndBookingsOfLeaver',
   description: 'The system ends a former member’s bookings that have not begun, and its places in queues and runs.',
   ends: (asset, { enterpriseId, now }) => {
+    // The owner of the asset keeps its bookings.
     if (asset.owner.enterpriseId === enterpriseId) return [];
     const ended = [
       ...endedBookings(asset, enterpriseId),
@@ -19,10 +20,14 @@ export const EndBookingsOfLeaver = leaverAssetCommand({
     ];
     return ended.length > 0 ? withPromotions(asset, ended, now) : [];
   },
+  // Its bookings on paper that wait for confirmation are rejected, unless non-members may book.
   rejects: ({ command }, { rules }) => !rules.nonMembers && commandsThatBook.has(command),
 });
 
-/** Only those on members' terms. Where others may book too, a former member can book again at their price. */
+/**
+ * Ends the bookings that the enterprise made as a member. If non-members may book too, it can book again at their
+ * price.
+ */
 const endedBookings = (asset: Asset, enterprise: EnterpriseId): SharedAssetEvent[] =>
   [...asset.bookings.values()]
     .filter(({ enterpriseId, member }) => enterpriseId === enterprise && member)
@@ -32,7 +37,9 @@ const endedBookings = (asset: Asset, enterprise: EnterpriseId): SharedAssetEvent
       return isUpcoming(booking) ? [{ type: 'BookingLapsed', data: { ...ids, cause: 'MAY_NOT_BOOK' } }] : [];
     });
 
-/** Once joining has ended, the others rely on the member's part of the cost. */
+/**
+ * Takes the enterprise out of runs that can still be joined. In later ones, the others rely on its part of the cost.
+ */
 const endedRuns = ({ assetId, runs }: Asset, enterpriseId: EnterpriseId): SharedAssetEvent[] =>
   [...runs.values()]
     .filter(({ joiningClosed, participants }) => !joiningClosed && participants.has(enterpriseId))

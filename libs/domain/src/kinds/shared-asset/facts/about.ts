@@ -40,7 +40,7 @@ export interface Commitment {
   readonly value: Money | null;
 }
 
-const factIdOf = (event: EventId): string => `${event}/committed`;
+const commitmentFactId = (event: EventId): string => `${event}/committed`;
 
 /**
  * States a commitment, and the most that the enterprise may come to owe by it.
@@ -54,9 +54,12 @@ export function commitmentFacts(
   earlier?: EventId,
   part?: string,
 ): NewFact[] {
-  const factIds = { id: factIdOf(event), ...(earlier !== undefined && { supersedes: factIdOf(earlier) }) };
+  const factIds = {
+    id: commitmentFactId(event),
+    ...(earlier !== undefined && { supersedes: commitmentFactId(earlier) }),
+  };
   const fact = assetFact(asset, { fact: 'committed', ...commitment, binding: true, ...factIds }, part);
-  return [fact, ...exposure(asset, commitment, commitment.value, part)];
+  return [fact, ...exposureFacts(asset, commitment, commitment.value, part)];
 }
 
 /**
@@ -71,13 +74,20 @@ export function commitmentEndedFacts(
   committedIn: EventId,
   part?: string,
 ): NewFact[] {
-  const nothing = commitment.value && money(0, commitment.value.currency);
+  const zeroValue = commitment.value && money(0, commitment.value.currency);
   // One event may end the commitments of many enterprises, so the id of the fact contains the enterprise.
-  const factIds = { id: `${factIdOf(event)}/${commitment.enterprise}`, supersedes: factIdOf(committedIn) };
-  const fact = assetFact(asset, { fact: 'committed', ...commitment, value: nothing, binding: false, ...factIds }, part);
-  return [fact, ...exposure(asset, commitment, nothing, part)];
+  const factIds = {
+    id: `${commitmentFactId(event)}/${commitment.enterprise}`,
+    supersedes: commitmentFactId(committedIn),
+  };
+  const fact = assetFact(
+    asset,
+    { fact: 'committed', ...commitment, value: zeroValue, binding: false, ...factIds },
+    part,
+  );
+  return [fact, ...exposureFacts(asset, commitment, zeroValue, part)];
 }
 
 /** The most that the enterprise may come to owe. No deposit secures it. */
-const exposure = (asset: Asset, { enterprise }: Commitment, value: Money | null, part?: string): NewFact[] =>
+const exposureFacts = (asset: Asset, { enterprise }: Commitment, value: Money | null, part?: string): NewFact[] =>
   value ? [assetFact(asset, { fact: 'exposure', enterprise, value, secured: money(0, value.currency) }, part)] : [];

@@ -39,7 +39,7 @@ export function confirmed(before: SharedAssetState, event: RecordedSharedAssetEv
   return [
     // `undefined`, since this commitment replaces no earlier one.
     ...commitmentFacts(asset, commitmentOf(booking), event.eventId, undefined, booking.bookingId),
-    ...obligationOf(asset, booking, 'BOOKING', event.association),
+    ...obligationDueFacts(asset, booking, 'BOOKING', event.association),
   ];
 }
 
@@ -53,8 +53,8 @@ export function released(before: SharedAssetState, event: RecordedSharedAssetEve
   const booking = bookingIn(asset, event);
   const missed = new Decimal(1).minus(booking.lateReleaseOutcome).times(partReleased(booking, event.data.kept));
   return event.data.late && !missed.isZero()
-    ? endedWithoutUse(asset, booking, event, { outcome: '0', share: missed.toDecimalPlaces(6).toFixed() })
-    : endedWithoutUse(asset, booking, event, { outcome: neutral });
+    ? unusedBookingFacts(asset, booking, event, { outcome: '0', share: missed.toDecimalPlaces(6).toFixed() })
+    : unusedBookingFacts(asset, booking, event, { outcome: neutral });
 }
 
 /** A booking that is displaced, or lapses with the membership, never counts against the enterprise. */
@@ -62,7 +62,7 @@ export const displaced = (
   before: SharedAssetState,
   event: RecordedSharedAssetEvent<'BookingDisplaced' | 'BookingLapsed'>,
 ): NewFact[] =>
-  endedWithoutUse(requireExisting(before), bookingIn(requireExisting(before), event), event, { outcome: neutral });
+  unusedBookingFacts(requireExisting(before), bookingIn(requireExisting(before), event), event, { outcome: neutral });
 
 export function missed(before: SharedAssetState, event: RecordedSharedAssetEvent<'BookingMissed'>): NewFact[] {
   const booking = bookingIn(requireExisting(before), event);
@@ -85,17 +85,17 @@ export const bookingResult = (
   observation: Observation,
 ): NewFact[] => {
   const factIds = {
-    id: judgementBy(eventId),
-    ...(booking.blamedBy !== undefined && { supersedes: judgementBy(booking.blamedBy) }),
+    id: resultFactId(eventId),
+    ...(booking.blamedBy !== undefined && { supersedes: resultFactId(booking.blamedBy) }),
   };
   return discharged(asset, booking, 'BOOKING', { ...observation, ...factIds });
 };
 
 /** The id of the fact by which an event counts for or against the enterprise. */
-const judgementBy = (event: EventId): string => `${event}/booking`;
+const resultFactId = (event: EventId): string => `${event}/booking`;
 
-/** Only a confirmed booking was a commitment. */
-const endedWithoutUse = (
+/** Ends the commitment and states its result. There are no facts for a booking that was never confirmed. */
+const unusedBookingFacts = (
   asset: Asset,
   booking: Booking,
   event: RecordedSharedAssetEvent<'BookingReleased' | 'BookingDisplaced' | 'BookingLapsed'>,
@@ -123,7 +123,7 @@ const hoursOf = ({ start, end }: Slot): Quantity =>
 /** The two obligations of a booking: to use it, and to return the asset when it ends. */
 type Duty = 'BOOKING' | 'RETURN';
 
-const dutyOf = ({ bookingId, start, end, noShowAt, returnGraceHours }: Booking, duty: Duty) =>
+const obligationTerms = ({ bookingId, start, end, noShowAt, returnGraceHours }: Booking, duty: Duty) =>
   duty === 'BOOKING'
     ? { obligation: bookingId, dueAt: start, grace: Date.parse(noShowAt) - Date.parse(start) }
     : { obligation: `${bookingId}_return`, dueAt: end, grace: returnGraceHours * 3_600_000 };
@@ -136,11 +136,12 @@ function counterpartyOf({ owner }: Asset, enterprise: EnterpriseId, association:
     : { counterparty: owner.enterpriseId, betweenMembers: true as const };
 }
 
-export function obligationOf(asset: Asset, booking: Booking, duty: Duty, association: AssociationId): NewFact[] {
+/** States that the enterprise has this duty from now on. */
+export function obligationDueFacts(asset: Asset, booking: Booking, duty: Duty, association: AssociationId): NewFact[] {
   const { enterpriseId: enterprise, expectedCharge: value, bookingId } = booking;
   const counterparty = counterpartyOf(asset, enterprise, association);
   if (!counterparty) return [];
-  const { obligation, dueAt } = dutyOf(booking, duty);
+  const { obligation, dueAt } = obligationTerms(booking, duty);
   // The grace period is not in whole days. `discharged` takes it into account.
   const due = { obligation, of: duty, enterprise, ...counterparty, dueAt, graceDays: 0, value };
   return [assetFact(asset, { fact: 'obligationDue', ...due }, bookingId)];
@@ -157,10 +158,11 @@ interface Observation {
   readonly supersedes?: string;
 }
 
+/** States how well the enterprise kept this duty. The owner of the asset has no duties to itself. */
 export function discharged(asset: Asset, booking: Booking, duty: Duty, { at, ...result }: Observation): NewFact[] {
   const { enterpriseId: enterprise, bookingId } = booking;
   if (asset.owner.enterpriseId === enterprise) return [];
-  const { obligation, dueAt, grace } = dutyOf(booking, duty);
+  const { obligation, dueAt, grace } = obligationTerms(booking, duty);
   const observation = { share: '1', ...result, observedAt: observedWithin(dueAt, at, grace) };
   return [assetFact(asset, { fact: 'obligationDischarged', obligation, enterprise, ...observation }, bookingId)];
 }

@@ -10,7 +10,7 @@ export function runJoined(before: SharedAssetState, event: RecordedSharedAssetEv
   const asset = requireExisting(before);
   const { runId, enterpriseId: enterprise, quantity } = event.data;
   // Joining again replaces the commitment that the earlier event made.
-  const earlierEventId = runIn(asset, runId).participants.get(enterprise)?.joinedBy;
+  const earlierEventId = getRun(asset, runId).participants.get(enterprise)?.joinedBy;
   return [
     ...joinedFacts(asset, enterprise),
     ...commitmentFacts(asset, { enterprise, quantity, value: null }, event.eventId, earlierEventId, runId),
@@ -29,7 +29,7 @@ export const joiningClosed = (
 
 export function runCancelled(before: SharedAssetState, event: RecordedSharedAssetEvent<'RunCancelled'>): NewFact[] {
   const asset = requireExisting(before);
-  return [...runIn(asset, event.data.runId).participants.keys()].flatMap((enterprise) =>
+  return [...getRun(asset, event.data.runId).participants.keys()].flatMap((enterprise) =>
     exitFacts(asset, event, enterprise),
   );
 }
@@ -37,7 +37,9 @@ export function runCancelled(before: SharedAssetState, event: RecordedSharedAsse
 /** The enterprises that were present acted together. */
 export function runCompleted(before: SharedAssetState, { data }: RecordedSharedAssetEvent<'RunCompleted'>): NewFact[] {
   const { runId, absent } = data;
-  const parties = [...runIn(requireExisting(before), runId).participants.keys()].filter((one) => !absent.includes(one));
+  const parties = [...getRun(requireExisting(before), runId).participants.keys()].filter(
+    (one) => !absent.includes(one),
+  );
   return parties.length < 2 ? [] : [assetFact(data, { fact: 'tie', parties }, runId)];
 }
 
@@ -50,6 +52,7 @@ export function attendanceCounted(
   event: RecordedSharedAssetEvent<'RunCostShared'>,
 ): NewFact[] {
   const { runId, enterpriseId: enterprise, at, amount, attended: wasThere, replaces } = event.data;
+  // Attendance was counted with the first cost, so a corrected cost adds nothing.
   if (replaces) return [];
   const obligation = `${runId}_${enterprise}`;
   const owing = { counterparty: event.association, dueAt: at, graceDays: 0, value: amount };
@@ -62,8 +65,9 @@ export function attendanceCounted(
   ];
 }
 
-const runIn = ({ runs }: Asset, runId: string): Run => getOrThrow(runs, runId);
+const getRun = ({ runs }: Asset, runId: string): Run => getOrThrow(runs, runId);
 
+/** Ends the commitment of an enterprise that is no longer in the run. */
 function exitFacts(
   asset: Asset,
   {
@@ -72,7 +76,7 @@ function exitFacts(
   }: RecordedSharedAssetEvent<'RunLeft' | 'RunPlaceLapsed' | 'RunJoiningClosed' | 'RunCancelled'>,
   enterprise: EnterpriseId,
 ): NewFact[] {
-  const { quantity, joinedBy } = getOrThrow(runIn(asset, runId).participants, enterprise);
+  const { quantity, joinedBy } = getOrThrow(getRun(asset, runId).participants, enterprise);
   const commitment: Commitment = { enterprise, quantity, value: null };
   return commitmentEndedFacts(asset, commitment, eventId, joinedBy, runId);
 }

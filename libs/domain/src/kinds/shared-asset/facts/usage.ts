@@ -8,7 +8,7 @@ import { minutesDown } from '../state/downtimes';
 import type { RecordedSharedAssetEvent } from '../events';
 import type { Asset, Booking, SharedAssetState } from '../state/asset';
 import { assetFact } from './about';
-import { bookingIn, discharged, bookingResult, obligationOf } from './bookings';
+import { bookingIn, discharged, bookingResult, obligationDueFacts } from './bookings';
 import type { HireBasis } from '../events/enums';
 
 /** A hire rate is supported by evidence of a real price. The cost of owning an asset is computed from estimates. */
@@ -23,11 +23,11 @@ export function handedOver(before: SharedAssetState, event: RecordedSharedAssetE
   const booking = bookingIn(asset, event);
   return [
     ...bookingResult(asset, booking, event, { outcome: '1', at: event.data.at }),
-    ...obligationOf(asset, booking, 'RETURN', event.association),
+    ...obligationDueFacts(asset, booking, 'RETURN', event.association),
   ];
 }
 
-/** The return counts as missed once its grace period has ended. */
+/** The return counts as missed once its grace period has ended, unless the asset broke down during the use. */
 export function overdue(before: SharedAssetState, event: RecordedSharedAssetEvent<'ReturnOverdue'>): NewFact[] {
   const asset = requireExisting(before);
   const booking = bookingIn(asset, event);
@@ -46,6 +46,7 @@ export function returned(
 ): NewFact[] {
   const asset = requireExisting(before);
   const booking = bookingIn(asset, event);
+  // A return has only its own time. A correction has the start and the end of the use.
   const use = 'at' in event.data ? { start: booking.usage!.handedOverAt, end: event.data.at } : event.data;
   return returnResult(asset, booking, event, { outcome: returnOutcome(asset, booking, use), at: use.end });
 }
@@ -57,8 +58,11 @@ const returnResult = (
   { eventId }: Pick<RecordedSharedAssetEvent, 'eventId'>,
   observation: { readonly outcome: string; readonly at: Instant },
 ): NewFact[] => {
-  const { returnJudgedBy: earlier } = booking;
-  const factIds = { id: returnFactId(eventId), ...(earlier !== undefined && { supersedes: returnFactId(earlier) }) };
+  const { returnJudgedBy: earlierEventId } = booking;
+  const factIds = {
+    id: returnFactId(eventId),
+    ...(earlierEventId !== undefined && { supersedes: returnFactId(earlierEventId) }),
+  };
   return discharged(asset, booking, 'RETURN', { ...observation, ...factIds });
 };
 
@@ -74,12 +78,12 @@ function returnOutcome(asset: Asset, booking: Booking, use: Slot): string {
 /** The saving of the use against each baseline. A corrected bill states all of it again. */
 export function saved(before: SharedAssetState, { data, eventId }: RecordedSharedAssetEvent<'UsageBilled'>): NewFact[] {
   const { enterpriseId: enterprise, bookingId, amount: jointCost } = data;
-  const earlier = requireExisting(before).bookings.get(bookingId)?.bill?.billedBy;
+  const earlierEventId = requireExisting(before).bookings.get(bookingId)?.bill?.billedBy;
   return data.baselines.map(({ baselineId: baseline, basis, quantity, cost: baselineCost }) => {
     const against = { baseline, basis, class: hireBaselineClass[basis], quantity, baselineCost };
     const factIds = {
       id: savingFactId(eventId, basis),
-      ...(earlier !== undefined && { supersedes: savingFactId(earlier, basis) }),
+      ...(earlierEventId !== undefined && { supersedes: savingFactId(earlierEventId, basis) }),
     };
     return assetFact(
       data,

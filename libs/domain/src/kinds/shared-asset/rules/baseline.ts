@@ -10,7 +10,7 @@ export function ownershipRate(cost: OwnershipCost): Decimal {
     Decimal,
   ];
   const wear = price.minus(salvage).div(cost.lifeYears);
-  // The average value during its life is the mean of both. The owner pays or loses interest on it.
+  // The asset's average value is the mean of price and salvage value. The owner pays or loses interest on it.
   const capital = price.plus(salvage).div(2).times(cost.capitalRate);
   return wear.plus(capital).plus(fixed).div(cost.annualUnits).plus(cost.variablePerUnit.amount).toDecimalPlaces(6);
 }

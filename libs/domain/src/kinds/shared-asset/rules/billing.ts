@@ -34,11 +34,15 @@ type Bill = Pick<
 
 /** The bill for a use that has ended, or the bill that replaces an earlier one. It is due some days after `at`. */
 export function billEvents(asset: Asset, booking: Booking, at: Instant): SharedAssetEvent[] {
-  const { bill: before, member: isMember } = booking;
+  const { bill: earlierBill, member: isMember } = booking;
   const current = bill(asset, booking);
   // A corrected bill needs an id of its own, so it is made from the event of the earlier bill.
-  const chargeId = partId('charge', before?.billedBy ?? booking.bookingId, 'use');
-  const replaces = before && { chargeId: before.chargeId, amount: before.amount, ownersAmount: before.ownersAmount };
+  const chargeId = partId('charge', earlierBill?.billedBy ?? booking.bookingId, 'use');
+  const replaces = earlierBill && {
+    chargeId: earlierBill.chargeId,
+    amount: earlierBill.amount,
+    ownersAmount: earlierBill.ownersAmount,
+  };
   const charge = { chargeId, dueAt: dueAt(booking, at), member: isMember, ...ifSet({ replaces }) };
   return [
     {
@@ -75,8 +79,8 @@ export function feeFor(
 ): SharedAssetEvent[] {
   const tariff = tariffAt(asset, booking.start);
   if (!tariff) return [];
-  const whole = Math.min(feesByCause(tariff)[cause], booking.feesAtMost?.[cause] ?? 0);
-  const amount = money(part.times(whole).floor().toNumber(), asset.currency);
+  const fullFee = Math.min(feesByCause(tariff)[cause], booking.feesAtMost?.[cause] ?? 0);
+  const amount = money(part.times(fullFee).floor().toNumber(), asset.currency);
   if (amount.minor === 0) return [];
   const { tariffId } = tariff;
   const chargeId = partId('charge', booking.bookingId, feeParts[cause]);
@@ -89,26 +93,26 @@ const dueAt = ({ paymentDueDays }: Booking, at: Instant): Instant => later(at, d
 /** The cost of a use that has ended, by the tariff at its hand-over and its current readings. */
 function bill(asset: Asset, booking: Booking): Bill {
   const tariff = tariffAt(asset, booking.usage!.handedOverAt);
-  const interval = intervalOf(asset, booking);
+  const interval = meterInterval(asset, booking);
   const baselines = baselineCosts(asset, booking);
   const otherFields = { ...ifSet({ interval }), baselines };
   if (!tariff) {
     const amount = { minor: 0, currency: asset.currency };
-    return { quantity: hours(timeBilled(asset, booking)), minimumApplied: false, amount, ...otherFields };
+    return { quantity: hours(billedMinutes(asset, booking)), minimumApplied: false, amount, ...otherFields };
   }
   const { tariffId, basis } = tariff;
   return {
     tariffId,
     basis,
-    ...priceQuantity(tariff, booking.member, quantityBy(basis, asset, booking)),
+    ...priceQuantity(tariff, booking.member, billedQuantity(basis, asset, booking)),
     ...otherFields,
   };
 }
 
-function quantityBy(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booking: Booking): Quantity {
+function billedQuantity(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booking: Booking): Quantity {
   switch (basis) {
     case 'HOUR':
-      return hours(timeBilled(asset, booking));
+      return hours(billedMinutes(asset, booking));
     case 'METER':
       return unitsUsed(asset, booking) ?? { value: '0', unit: asset.meterUnit! };
     case 'BOOKING':
@@ -120,7 +124,7 @@ function quantityBy(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booking: 
  * From the booked start, or the hand-over if that was earlier, until the return. Nobody else could use the asset during
  * this time. After an early return it is free for others. Nobody pays for the time in which it was out of service.
  */
-const timeBilled = (asset: Asset, booking: Booking): number =>
+const billedMinutes = (asset: Asset, booking: Booking): number =>
   minutesInService(asset, booking, earliest(booking.start, booking.usage!.handedOverAt));
 
 /** The minutes from `start` until the return in which the asset was in service. */
@@ -130,14 +134,14 @@ function minutesInService(asset: Asset, booking: Booking, start: Instant): numbe
 }
 
 /** The meter readings at the hand-over and the return, with later corrections. */
-function intervalOf({ readings }: Asset, { usage }: Booking): { from: string; to: string } | undefined {
+function meterInterval({ readings }: Asset, { usage }: Booking): { from: string; to: string } | undefined {
   const value = (id?: string): string | undefined => readings.findLast(({ readingId }) => readingId === id)?.value;
   const [from, to] = [value(usage?.outReadingId), value(usage?.inReadingId)];
   return from === undefined || to === undefined ? undefined : { from, to };
 }
 
 function unitsUsed(asset: Asset, booking: Booking): Quantity | undefined {
-  const interval = intervalOf(asset, booking);
+  const interval = meterInterval(asset, booking);
   return interval && quantityOf(new Decimal(interval.to).minus(interval.from), asset.meterUnit!);
 }
 
@@ -148,14 +152,14 @@ function unitsUsed(asset: Asset, booking: Booking): Quantity | undefined {
 function baselineCosts(asset: Asset, booking: Booking): Bill['baselines'] {
   return (['HIRE_RATE', 'OWN_OWNERSHIP'] as const).flatMap((basis) => {
     const baseline = verifiedBaseline(asset, basis, booking.usage!.handedOverAt);
-    const quantity = baseline && usedBy(baseline, asset, booking);
+    const quantity = baseline && comparedQuantity(baseline, asset, booking);
     if (!quantity || amountRefusal(exactAmount(baseline.rate, quantity), 'rate')) return [];
     return [{ baselineId: baseline.baselineId, basis, quantity, cost: amountAt(baseline.rate, quantity) }];
   });
 }
 
-/** The used time and not the booked time, since nobody would hire what they do not need. */
-const usedBy = ({ per }: HireBaseline, asset: Asset, booking: Booking): Quantity | undefined =>
+/** The quantity in the baseline's unit. Hours are those used and not those booked, since nobody would hire more. */
+const comparedQuantity = ({ per }: HireBaseline, asset: Asset, booking: Booking): Quantity | undefined =>
   per === 'HOUR' ? hours(minutesInService(asset, booking, booking.usage!.handedOverAt)) : unitsUsed(asset, booking);
 
 const verifiedBaseline = ({ baselines }: Asset, basis: HireBasis, at: Instant): HireBaseline | undefined =>

@@ -5,8 +5,8 @@ import type { Asset } from '../state/asset';
 import { priceOf } from './depreciation';
 
 /**
- * The refusal if the consortium that owns the asset may not spend this amount on it, beside what it has spent on it
- * already. The cost of earlier runs does not count, since their participants paid it. `costs` does not contain it.
+ * The refusal if the consortium that owns the asset may not spend `addition` on top of the asset's price and its
+ * approved costs. Earlier runs are not counted, since their participants paid for them.
  */
 export function costRefusal(
   { assetId: on, currency, acquisition, costs }: Asset,

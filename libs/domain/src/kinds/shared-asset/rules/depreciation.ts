@@ -36,22 +36,23 @@ function lossUntil({ acquiredAt, price, salvage, lifeYears }: Acquisition, at: I
 }
 
 /** How often the loss in value is entered in the books. */
-const enteredEvery = days(30);
+const entryInterval = days(30);
 
 /** The next entry, as long as the asset still loses value. */
 export function depreciationDue({ acquisition, status }: Asset): Deadline[] {
   const { depreciatedUntil: from } = acquisition ?? {};
   const losesValue = from && status === 'SHARED' && depreciation(acquisition!, from, farFuture).minor > 0;
-  return losesValue ? [{ name: 'depreciation', due: later(from, enteredEvery) }] : [];
+  return losesValue ? [{ name: 'depreciation', due: later(from, entryInterval) }] : [];
 }
 
+/** A time after the end of every asset's life. */
 const farFuture = '9999' as Instant;
 
 /** If several entries were due, they are combined into one. */
 export function depreciationEvents({ assetId, acquisition }: Asset, now: Instant): SharedAssetEvent[] {
   const from = acquisition!.depreciatedUntil!;
-  const times = Math.floor((Date.parse(now) - Date.parse(from)) / enteredEvery);
-  const until = later(from, times * enteredEvery);
+  const intervalsPassed = Math.floor((Date.parse(now) - Date.parse(from)) / entryInterval);
+  const until = later(from, intervalsPassed * entryInterval);
   return [{ type: 'AssetDepreciated', data: { assetId, until, amount: depreciation(acquisition!, from, until) } }];
 }
 

@@ -37,8 +37,8 @@ export function displaceBookings(
   cause: DisplacementCause,
   causeId?: string,
 ): SharedAssetEvent[] {
-  const bookings = byStart(asset.bookings.valueSeq().filter((one) => isUpcoming(one) && overlap(one, slot)));
-  const runs = byStart(
+  const bookings = sortByStart(asset.bookings.valueSeq().filter((one) => isUpcoming(one) && overlap(one, slot)));
+  const runs = sortByStart(
     asset.runs.valueSeq().filter((run) => isUnderway(run) && overlap(run, slot) && run.start >= now),
   );
   const offered = cause === 'RETIREMENT' ? bookings.map(() => []) : alternatives(asset, slot, bookings);
@@ -50,7 +50,7 @@ export function displaceBookings(
   ];
 }
 
-const byStart = <One extends Slot>(all: Iterable<One>): One[] => sortBy([...all], ['start']);
+const sortByStart = <One extends Slot>(all: Iterable<One>): One[] => sortBy([...all], ['start']);
 
 export function bookingDisplacedEvent(
   asset: Asset,
@@ -63,7 +63,10 @@ export function bookingDisplacedEvent(
   return { type: 'BookingDisplaced', data: { ...bookingIds(asset, booking), ...why } };
 }
 
-/** The first time that is offered to one enterprise is not the first that is offered to the next. */
+/**
+ * Finds up to three free times for each displaced booking. The first one of each is then treated as taken, so that no
+ * two enterprises get the same first choice.
+ */
 function alternatives(asset: Asset, slot: Slot, bookings: readonly Booking[]): Slot[][] {
   // The period that displaces the bookings is not free either.
   let calendar = withBlock(asset.calendar, { id: 'displacing', of: 'DOWNTIME', ...slot });
@@ -87,20 +90,21 @@ export function withPromotions(
   now: Instant,
 ): readonly SharedAssetEvent[] {
   const promotions: SharedAssetEvent[] = [];
-  let after = stateAfter(asset, events, now);
-  if (after.status !== 'SHARED' || unavailableRefusal(after, now)) return events;
-  for (const bookingId of after.waitlist) {
-    const entry = after.bookings.get(bookingId)!;
-    if (entry.start <= now || isTaken(after, entry) || quotaRefusal(after, entry.enterpriseId, entry)) continue;
-    const promotion = promoted(after, entry, now);
+  let assetAfter = stateAfter(asset, events, now);
+  if (assetAfter.status !== 'SHARED' || unavailableRefusal(assetAfter, now)) return events;
+  for (const bookingId of assetAfter.waitlist) {
+    const entry = assetAfter.bookings.get(bookingId)!;
+    if (entry.start <= now || isTaken(assetAfter, entry) || quotaRefusal(assetAfter, entry.enterpriseId, entry))
+      continue;
+    const promotion = promotedEvent(assetAfter, entry, now);
     promotions.push(promotion);
-    after = stateAfter(after, [promotion], now);
+    assetAfter = stateAfter(assetAfter, [promotion], now);
   }
   return [...events, ...promotions];
 }
 
 /** If bookings need approval, the time is held as long as people have to decide on any other request. */
-function promoted(asset: Asset, entry: Booking, now: Instant): SharedAssetEvent {
+function promotedEvent(asset: Asset, entry: Booking, now: Instant): SharedAssetEvent {
   const ids = bookingIds(asset, entry);
   const data =
     asset.rules.approval === 'REQUIRED'

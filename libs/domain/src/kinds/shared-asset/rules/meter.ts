@@ -15,9 +15,12 @@ export const fitsTheMeter: AssetRule<{ readonly reading?: string }> = (asset, co
   const { reading } = command.data;
   if (asset.meterUnit === undefined) return reading === undefined ? undefined : refusal('NO_METER');
   if (reading === undefined) return refusal('READING_NEEDED', { unit: asset.meterUnit });
-  const last = asset.readings.last();
-  if (!last) return undefined;
-  return isAfterLastReading(asset, command, known) ?? (isBelow(reading, last.value) ? fallingRefusal(last) : undefined);
+  const lastReading = asset.readings.last();
+  if (!lastReading) return undefined;
+  return (
+    isAfterLastReading(asset, command, known) ??
+    (isBelow(reading, lastReading.value) ? fallingRefusal(lastReading) : undefined)
+  );
 };
 
 const isAfterLastReading = isNotBefore(({ readings }: Metered) => readings.last()?.at);

@@ -36,14 +36,14 @@ export function* openings({ rules, timeZone }: OpenAt, within: Slot): Generator<
 }
 
 function* dailyOpenings(hours: readonly Opening[], timeZone: string, { start, end }: Slot): Generator<Slot> {
-  const last = localTime(end, timeZone).toPlainDate();
+  const lastDate = localTime(end, timeZone).toPlainDate();
   let date = localTime(start, timeZone).toPlainDate();
-  for (; Temporal.PlainDate.compare(date, last) <= 0; date = date.add({ days: 1 })) {
+  for (; Temporal.PlainDate.compare(date, lastDate) <= 0; date = date.add({ days: 1 })) {
     const weekday = weekdayOf(date);
     const ofWeekday = hours.filter((opening) => opening.weekday === weekday);
     const today = sortBy(ofWeekday, ['start']);
     for (const opening of today) {
-      const window = windowOn(date, opening, timeZone);
+      const window = openingOnDate(date, opening, timeZone);
       const inside = { start: latest(start, window.start), end: earliest(end, window.end) };
       if (inside.start < inside.end) yield inside;
     }
@@ -54,7 +54,7 @@ function* dailyOpenings(hours: readonly Opening[], timeZone: string, { start, en
  * A local time that does not exist when clocks go forward becomes the next existing one. If a local time exists twice
  * when clocks go back, opening is at the first and closing at the second.
  */
-function windowOn(date: Temporal.PlainDate, { start, end }: Opening, timeZone: string): Slot {
+function openingOnDate(date: Temporal.PlainDate, { start, end }: Opening, timeZone: string): Slot {
   const at = (time: string) => date.toPlainDateTime(Temporal.PlainTime.from(time));
   const closing =
     end === '24:00'

@@ -19,19 +19,22 @@ const units = { DAY: 'days', WEEK: 'weeks', MONTH: 'months' } as const;
  */
 export function occurrences(series: Series, timeZone: string, maxSlots: number): readonly Slot[] | Refusal {
   const { start, end, every, interval = 1, lastAt } = series;
-  const [first, until] = [localTime(start, timeZone), localTime(end, timeZone)];
-  const length = first.toPlainDateTime().until(until.toPlainDateTime());
+  const [firstStart, firstEnd] = [localTime(start, timeZone), localTime(end, timeZone)];
+  const length = firstStart.toPlainDateTime().until(firstEnd.toPlainDateTime());
   const slots: Slot[] = [];
-  for (let next = start; next <= lastAt;) {
+  for (let slotStart = start; slotStart <= lastAt;) {
     if (slots.length === maxSlots) return refusal('TOO_MANY_OCCURRENCES', { most: maxSlots });
     const offset = { [units[every]]: slots.length * interval };
-    const slotEnd = slots.length === 0 ? end : instantOf(endOf(first, offset, length));
+    const slotEnd = slots.length === 0 ? end : instantOf(occurrenceEnd(firstStart, offset, length));
     // If the clocks skip this time, the end is not after the start. The usual length then gives the end.
-    slots.push({ start: next, end: slotEnd > next ? slotEnd : later(next, Date.parse(end) - Date.parse(start)) });
-    next = instantOf(first.add({ [units[every]]: slots.length * interval }));
+    slots.push({
+      start: slotStart,
+      end: slotEnd > slotStart ? slotEnd : later(slotStart, Date.parse(end) - Date.parse(start)),
+    });
+    slotStart = instantOf(firstStart.add({ [units[every]]: slots.length * interval }));
   }
   return slots;
 }
 
-const endOf = (first: Temporal.ZonedDateTime, offset: Temporal.DurationLike, length: Temporal.Duration) =>
+const occurrenceEnd = (first: Temporal.ZonedDateTime, offset: Temporal.DurationLike, length: Temporal.Duration) =>
   first.toPlainDateTime().add(offset).add(length).toZonedDateTime(first.timeZoneId);

@@ -62,7 +62,7 @@ export function joiningRefusal(run: Run, enterpriseId: EnterpriseId, quantity: Q
 /** The event at the end of the time to join: the run takes place, or is cancelled because the quantity is too small. */
 export function joiningEnded({ assetId }: Asset, run: Run): SharedAssetEvent {
   const { runId, minimum, capacity } = run;
-  const { members, quantity, leftOut } = roomFor(run);
+  const { members, quantity, leftOut } = fillCapacity(run);
   if (members === 0 || quantity.lt(minimum?.value ?? 0))
     return { type: 'RunCancelled', data: { assetId, runId, cause: 'BELOW_MINIMUM' } };
   const participation = { members, quantity: quantityOf(quantity, capacity.unit), leftOut };
@@ -70,11 +70,13 @@ export function joiningEnded({ assetId }: Asset, run: Run): SharedAssetEvent {
 }
 
 /** Enterprises take part in the order in which they joined, as long as there is capacity for their quantity. */
-function roomFor({ participants, capacity }: Run) {
+function fillCapacity({ participants, capacity }: Run) {
   const leftOut: EnterpriseId[] = [];
   let quantity = new Decimal(0);
-  for (const [enterprise, { quantity: own }] of participants.sortBy(({ joinedAt }, id) => `${joinedAt} ${id}`)) {
-    const total = quantity.plus(own.value);
+  for (const [enterprise, { quantity: broughtQuantity }] of participants.sortBy(
+    ({ joinedAt }, id) => `${joinedAt} ${id}`,
+  )) {
+    const total = quantity.plus(broughtQuantity.value);
     if (total.gt(capacity.value)) leftOut.push(enterprise);
     else quantity = total;
   }
@@ -116,9 +118,9 @@ export function costSharedEvents(
   const { runId, completed, paymentDueDays, reference } = run;
   const { at, absent } = completed!;
   const members = [...run.participants.keys()].sort();
-  const shares = members.map((id) => ({ id, weight: weightIn(run, id) }));
-  const partsOf = (amount: Money) => allocate(amount, shares, { action: assetId, line: runId });
-  const [parts, replacedParts] = [partsOf(cost), run.bill && partsOf(run.bill.cost)];
+  const shares = members.map((id) => ({ id, weight: costWeight(run, id) }));
+  const splitAmongMembers = (amount: Money) => allocate(amount, shares, { action: assetId, line: runId });
+  const [parts, replacedParts] = [splitAmongMembers(cost), run.bill && splitAmongMembers(run.bill.cost)];
   return members.map((enterpriseId): SharedAssetEvent => {
     const { quantity } = getOrThrow(run.participants, enterpriseId);
     const attendance = { quantity, at, attended: !absent.includes(enterpriseId), reference };
@@ -129,5 +131,5 @@ export function costSharedEvents(
   });
 }
 
-const weightIn = ({ sharing, participants }: Run, enterpriseId: EnterpriseId): Decimal =>
+const costWeight = ({ sharing, participants }: Run, enterpriseId: EnterpriseId): Decimal =>
   sharing === 'EQUAL' ? new Decimal(1) : quantityToDecimal(getOrThrow(participants, enterpriseId).quantity);

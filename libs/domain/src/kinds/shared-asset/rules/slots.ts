@@ -29,8 +29,8 @@ export interface Within {
 
 /** The refusal if the asset's rules or its calendar don't allow this time, with free times to choose instead. */
 export function slotRefusal(asset: Asset, wanted: Slot & OfEnterprise, now: Instant): Refusal | undefined {
-  const why = basicSlotRefusal(asset, wanted, now);
-  return why?.code === slotTaken.code ? takenRefusal(asset, wanted, now) : why;
+  const refused = basicSlotRefusal(asset, wanted, now);
+  return refused?.code === slotTaken.code ? takenRefusal(asset, wanted, now) : refused;
 }
 
 interface OfEnterprise {
@@ -62,7 +62,10 @@ function spanRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefine
   return refusal('TOO_FAR_AHEAD', { days: asset.rules.horizonDays });
 }
 
-/** A day in the calendar is at most a day longer or shorter than 24 hours, so the time zone matters only near the end. */
+/**
+ * Whether the start is beyond the horizon. The first comparison only saves time: two days or more before the horizon,
+ * the time zone can't change the answer.
+ */
 const isTooFar = (asset: Asset, { start }: Slot, now: Instant): boolean =>
   start > later(now, days(asset.rules.horizonDays - 2)) && start > horizonOf(asset, now);
 
@@ -118,12 +121,12 @@ export const isTaken = ({ calendar }: { readonly calendar: Calendar }, slot: Slo
 
 /** The refusal for a time that is taken. It names free times to choose instead. */
 function takenRefusal(asset: Asset, slot: Slot & OfEnterprise, now: Instant): Refusal {
-  const isOwn = blocksWithin(asset.calendar, slot).some(
+  const isTakenBySameEnterprise = blocksWithin(asset.calendar, slot).some(
     ({ id }) => slot.enterpriseId !== undefined && asset.bookings.get(id)?.enterpriseId === slot.enterpriseId,
   );
   const freeSlots = nextFreeSlots(asset, slot.start, slot.end, now).map((next) => slotText(next, asset.timeZone));
   const next = freeSlots.length > 0 && `Free next: ${freeSlots.join(', ')} (${asset.timeZone}).`;
-  if (isOwn)
+  if (isTakenBySameEnterprise)
     return refusal('SLOT_IS_YOURS', { instead: next || 'Release that booking first, or choose another time.' });
   return next ? refusal('SLOT_TAKEN', { instead: next }) : slotTaken;
 }
@@ -153,23 +156,23 @@ export function freeSlots(schedule: Schedule, search: Search): Slot[] {
 
 /** The times when the asset is open and free, the earliest first. */
 export function* freeSpans(schedule: Schedule, within: Within): Generator<Slot> {
-  const span = searchable(schedule, within);
+  const span = searchablePeriod(schedule, within);
   if (!span) return;
   for (const window of openings(schedule, span)) yield* gaps(schedule.calendar, window);
 }
 
 const slotAt = (start: Instant, length: number): Slot => ({ start, end: later(start, length) });
 
-function searchable(schedule: Schedule, { from, until, now }: Within): Slot | undefined {
+function searchablePeriod(schedule: Schedule, { from, until, now }: Within): Slot | undefined {
   if (now !== undefined && (schedule.plan?.due || isOutOfService(schedule, now))) return undefined;
-  const start = onTheQuarter(now === undefined ? from : latest(from, now));
+  const start = roundUpToQuarterHour(now === undefined ? from : latest(from, now));
   const end = now === undefined ? until : earliest(until, horizonOf(schedule, now));
   return start < end ? { start, end } : undefined;
 }
 
 const quarterHour = 15 * 60_000;
 
-const onTheQuarter = (at: Instant): Instant => instant(Math.ceil(Date.parse(at) / quarterHour) * quarterHour);
+const roundUpToQuarterHour = (at: Instant): Instant => instant(Math.ceil(Date.parse(at) / quarterHour) * quarterHour);
 
 /**
  * The times without any block, the earliest first. The calendar is read week by week, since most searches end in the

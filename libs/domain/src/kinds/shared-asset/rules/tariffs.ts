@@ -29,18 +29,18 @@ export interface Priced {
  * Whether any price or fee of the tariff is higher than in the other one, or they have different units, so that they
  * can't be compared.
  */
-export const isDearer = (tariff: TariffTerms, than: TariffTerms): boolean =>
-  tariff.basis !== than.basis ||
-  (['member', 'nonMember'] as const).some((side) => new Decimal(tariff[side].amount).gt(than[side].amount)) ||
-  (tariff.minimumCharge?.minor ?? 0) > (than.minimumCharge?.minor ?? 0) ||
-  feesByCause(tariff).NO_SHOW > feesByCause(than).NO_SHOW ||
-  feesByCause(tariff).LATE_RELEASE > feesByCause(than).LATE_RELEASE;
+export const isDearer = (tariff: TariffTerms, other: TariffTerms): boolean =>
+  tariff.basis !== other.basis ||
+  (['member', 'nonMember'] as const).some((side) => new Decimal(tariff[side].amount).gt(other[side].amount)) ||
+  (tariff.minimumCharge?.minor ?? 0) > (other.minimumCharge?.minor ?? 0) ||
+  feesByCause(tariff).NO_SHOW > feesByCause(other).NO_SHOW ||
+  feesByCause(tariff).LATE_RELEASE > feesByCause(other).LATE_RELEASE;
 
 /**
  * How long in advance a higher tariff must be set. Bookings can be released free of charge until their cut-off, and
  * enterprises need one day to do so.
  */
-export const noticeOf = ({ rules, bookings }: Asset): number =>
+export const tariffNoticePeriod = ({ rules, bookings }: Asset): number =>
   bookings.reduce(
     (longest, booking) =>
       isUpcoming(booking) ? Math.max(longest, Date.parse(booking.start) - Date.parse(booking.cutOffAt)) : longest,

@@ -29,14 +29,14 @@ export function upkeepDeadlines(asset: Asset): Deadline[] {
   return due === undefined ? [] : [{ name: maintenanceDeadline, due }];
 }
 
-export const passMaintenanceDue = ({ assetId }: Asset): SharedAssetEvent[] => [
+export const maintenanceDueByDateEvents = ({ assetId }: Asset): SharedAssetEvent[] => [
   { type: 'MaintenanceFellDue', data: { assetId, cause: 'DATE' } },
 ];
 
 /** Records that maintenance is due by the meter or by date, unless this is recorded already. */
 export function dueMaintenance(asset: Asset, now: Instant): SharedAssetEvent[] {
   const date = dueByDate(asset);
-  if (date !== undefined && date <= now) return passMaintenanceDue(asset);
+  if (date !== undefined && date <= now) return maintenanceDueByDateEvents(asset);
   // Planned maintenance postpones this until its planned end.
   if (!isDueByMeter(asset) || asset.maintenance.some(({ end }) => end > now)) return [];
   return [{ type: 'MaintenanceFellDue', data: { assetId: asset.assetId, cause: 'METER' } }];

@@ -9,10 +9,10 @@ import { overlap } from '../state/calendar';
 import { boundsRefusal, isOutOfService, unavailableRefusal } from './slots';
 
 /** The most places on an asset's waiting list, since all of them may be promoted or removed in one append. */
-const mostWaiting = 100;
+const maxPlaces = 100;
 
 /** The most places of one enterprise, so that none fills the list. */
-const mostOfOne = 20;
+const maxPlacesPerEnterprise = 20;
 
 type WaitlistRequest = Pick<Command<Slot & { readonly enterpriseId: EnterpriseId }>, 'data' | 'now'>;
 
@@ -27,19 +27,19 @@ export const waitingRefusal = (asset: Asset, { data, now }: WaitlistRequest): Re
 
 /** An enterprise can't wait twice for the same time, or for a time that it has booked. */
 function overlapRefusal({ bookings }: Asset, data: WaitlistRequest['data']): Refusal | undefined {
-  const own = bookings.find(
+  const overlapping = bookings.find(
     (one) =>
       one.enterpriseId === data.enterpriseId && overlap(one, data) && (isUpcoming(one) || one.status === 'WAITLISTED'),
   );
-  if (!own) return undefined;
-  return own.status === 'WAITLISTED' ? refusal('ALREADY_WAITING') : refusal('ALREADY_BOOKED');
+  if (!overlapping) return undefined;
+  return overlapping.status === 'WAITLISTED' ? refusal('ALREADY_WAITING') : refusal('ALREADY_BOOKED');
 }
 
 function fullRefusal({ waitlist, bookings }: Asset, enterprise: EnterpriseId): Refusal | undefined {
-  const own = waitlist.count((waiting) => getOrThrow(bookings, waiting).enterpriseId === enterprise);
-  if (own >= mostOfOne)
-    return refusal('WAITLIST_FULL', { taken: mostOfOne, by: 'by this enterprise', field: 'enterpriseId' });
-  return waitlist.size < mostWaiting
+  const placesTaken = waitlist.count((waiting) => getOrThrow(bookings, waiting).enterpriseId === enterprise);
+  if (placesTaken >= maxPlacesPerEnterprise)
+    return refusal('WAITLIST_FULL', { taken: maxPlacesPerEnterprise, by: 'by this enterprise', field: 'enterpriseId' });
+  return waitlist.size < maxPlaces
     ? undefined
-    : refusal('WAITLIST_FULL', { taken: mostWaiting, by: 'in all', field: 'assetId' });
+    : refusal('WAITLIST_FULL', { taken: maxPlaces, by: 'in all', field: 'assetId' });
 }

@@ -41,9 +41,9 @@ export const quotaKey = (enterpriseId: string, period: string): string => `${ent
 export function withBooking(asset: Asset, booking: Booking): Asset {
   const before = asset.bookings.get(booking.bookingId);
   const { dueAt: _, ...rest } = booking;
-  const dueAt = dueOf(booking);
+  const dueAt = nextDueAt(booking);
   const after = dueAt === undefined ? rest : { ...rest, dueAt };
-  return { ...replaced(asset, before, after), bookings: asset.bookings.set(after.bookingId, after) };
+  return { ...withBookingReplaced(asset, before, after), bookings: asset.bookings.set(after.bookingId, after) };
 }
 
 /** The asset with a change to an existing booking. */
@@ -56,19 +56,19 @@ export const amendedBooking = (
 /** The asset without an old booking, or without a place on the waiting list that has ended. */
 export function withoutBooking(asset: Asset, bookingId: string): Asset {
   const before = asset.bookings.get(bookingId);
-  return { ...replaced(asset, before, undefined), bookings: asset.bookings.delete(bookingId) };
+  return { ...withBookingReplaced(asset, before, undefined), bookings: asset.bookings.delete(bookingId) };
 }
 
 /** Updates the calendar, the quotas and the deadlines for a booking that was added, changed or removed. */
-function replaced(asset: Asset, before: Booking | undefined, after: Booking | undefined): Asset {
+function withBookingReplaced(asset: Asset, before: Booking | undefined, after: Booking | undefined): Asset {
   const removed = before && blockOf(before);
   const added = after && blockOf(after);
   const cleared = removed ? withoutBlock(asset.calendar, removed) : asset.calendar;
   return {
     ...asset,
     calendar: added ? withBlock(cleared, added) : cleared,
-    quotaUse: countedIn(countedIn(asset.quotaUse, before, -1), after, 1),
-    agenda: onAgenda(offAgenda(asset.agenda, before), after),
+    quotaUse: addToQuotaUse(addToQuotaUse(asset.quotaUse, before, -1), after, 1),
+    agenda: addToAgenda(removeFromAgenda(asset.agenda, before), after),
   };
 }
 
@@ -82,7 +82,7 @@ export function blockOf(booking: Booking): Block | undefined {
 }
 
 /** Adds a booking's minutes to its enterprise's quota, or deducts them if `sign` is -1. */
-function countedIn(use: Asset['quotaUse'], booking: Booking | undefined, sign: 1 | -1): Asset['quotaUse'] {
+function addToQuotaUse(use: Asset['quotaUse'], booking: Booking | undefined, sign: 1 | -1): Asset['quotaUse'] {
   if (!booking || booking.quotaPeriod === undefined || !countsToQuota(booking)) return use;
   // Only a booking that reaches into another quota period stores its minutes for each period.
   const minutesByPeriod = booking.quotaParts ?? [{ period: booking.quotaPeriod, minutes: minutesOf(booking) }];
@@ -97,7 +97,7 @@ function countedIn(use: Asset['quotaUse'], booking: Booking | undefined, sign: 1
  * The next deadline of a booking. The booking contains its own times, so that later changes of the rules do not affect
  * it.
  */
-function dueOf(booking: Booking): Instant | undefined {
+function nextDueAt(booking: Booking): Instant | undefined {
   switch (booking.status) {
     case 'REQUESTED':
     case 'HELD':
@@ -133,6 +133,7 @@ export const graceEnd = ({ end, returnGraceHours }: Booking): Instant => later(e
 
 type Agenda = Asset['agenda'];
 
+/** A cache of `firstDay`. An agenda is immutable, so the object itself is the key. */
 const firstDays = new WeakMap<Agenda, number | undefined>();
 
 /** The first day with a deadline. It is remembered, since most bookings of a full calendar don't change it. */
@@ -141,21 +142,22 @@ export function firstDay(agenda: Agenda): number | undefined {
   return firstDays.get(agenda);
 }
 
-function onAgenda(agenda: Agenda, booking: Booking | undefined): Agenda {
+function addToAgenda(agenda: Agenda, booking: Booking | undefined): Agenda {
   if (booking?.dueAt === undefined) return agenda;
   const day = dayOf(booking.dueAt);
-  const longer = agenda.update(day, Ids<string>(), (ids) => ids.add(booking.bookingId));
-  firstDays.set(longer, Math.min(day, firstDay(agenda) ?? day));
-  return longer;
+  const newAgenda = agenda.update(day, Ids<string>(), (ids) => ids.add(booking.bookingId));
+  firstDays.set(newAgenda, Math.min(day, firstDay(agenda) ?? day));
+  return newAgenda;
 }
 
-function offAgenda(agenda: Agenda, booking: Booking | undefined): Agenda {
+function removeFromAgenda(agenda: Agenda, booking: Booking | undefined): Agenda {
   if (booking?.dueAt === undefined) return agenda;
   const day = dayOf(booking.dueAt);
   const left = agenda.get(day, Ids<string>()).delete(booking.bookingId);
-  const shorter = left.isEmpty() ? agenda.delete(day) : agenda.set(day, left);
-  if (day !== firstDay(agenda)) firstDays.set(shorter, firstDay(agenda));
-  return shorter;
+  const newAgenda = left.isEmpty() ? agenda.delete(day) : agenda.set(day, left);
+  // If the first day was touched, it may be empty now, so `firstDay` has to search for it again.
+  if (day !== firstDay(agenda)) firstDays.set(newAgenda, firstDay(agenda));
+  return newAgenda;
 }
 
 /** The booking during which the asset is in use now. */

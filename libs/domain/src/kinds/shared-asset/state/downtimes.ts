@@ -4,9 +4,15 @@ import type { Slot } from '../events/schemas';
 import type { Asset, Booking } from './asset';
 import { minutesOf } from './bookings';
 
-/** Whether all these people act for the enterprise of a booking. What they alone report frees it of no bill or fee. */
-export const actFor = ({ delegates }: Asset, { enterpriseId }: Booking, people: readonly PersonId[]): boolean =>
-  people.every((person) => delegates.get(enterpriseId)?.has(person));
+/**
+ * Whether all these people act for the enterprise of a booking. A downtime that only such people reported does not
+ * lower that enterprise's bill or fee.
+ */
+export const allActForEnterprise = (
+  { delegates }: Asset,
+  { enterpriseId }: Booking,
+  people: readonly PersonId[],
+): boolean => people.every((person) => delegates.get(enterpriseId)?.has(person));
 
 /**
  * The minutes of this time in which the asset was out of service. A downtime that began after the booking's end is not
@@ -18,7 +24,7 @@ export function minutesDown(asset: Asset, booking: Booking, { start, end }: Slot
   let minutes = 0;
   // Reports may overlap if they were recorded later.
   for (const downtime of downtimesUntil(asset, end).sortBy((one) => one.start)) {
-    if (actFor(asset, booking, downtime.reporters)) continue;
+    if (allActForEnterprise(asset, booking, downtime.reporters)) continue;
     const counted = { start: latest(downtime.start, countedUntil), end: earliest(downtime.end, end) };
     if (downtime.start >= booking.end || counted.start >= counted.end) continue;
     minutes += Math.ceil(minutesOf(counted));

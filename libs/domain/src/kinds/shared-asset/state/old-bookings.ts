@@ -21,18 +21,20 @@ const cleanUpEveryDays = 7;
 export function withoutOldBookings(asset: Asset, { recordedAt }: Pick<RecordedEvent, 'recordedAt'>): Asset {
   const day = dayOf(recordedAt);
   if (day < asset.day + cleanUpEveryDays) return asset;
-  const before = keptSince(recordedAt);
-  return withoutWhatNoBillNeeds(withoutOldBookingsAndRuns({ ...asset, day }, before), before);
+  const keepFrom = keptSince(recordedAt);
+  return withoutWhatNoBillNeeds(withoutOldBookingsAndRuns({ ...asset, day }, keepFrom), keepFrom);
 }
 
-function withoutOldBookingsAndRuns(asset: Asset, before: Instant): Asset {
-  const old = [...asset.bookings.values()].filter((booking) => isOver(booking, before));
+function withoutOldBookingsAndRuns(asset: Asset, keepFrom: Instant): Asset {
+  const old = [...asset.bookings.values()].filter((booking) => isTooOld(booking, keepFrom));
   const kept = old.reduce((state, { bookingId }) => withoutBooking(state, bookingId), asset);
-  const firstDay = dayOf(before);
+  const firstDay = dayOf(keepFrom);
   return {
     ...kept,
     calendar: { byDay: kept.calendar.byDay.filter((_, day) => day >= firstDay) },
-    runs: kept.runs.filter(({ closedAt }) => closedAt === undefined || closedAt >= later(before, -days(runsKeptDays))),
+    runs: kept.runs.filter(
+      ({ closedAt }) => closedAt === undefined || closedAt >= later(keepFrom, -days(runsKeptDays)),
+    ),
   };
 }
 
@@ -43,28 +45,28 @@ const keptSince = (now: Instant): Instant => instant(Date.parse(now) - days(kept
  * Otherwise the first event of a decision could remove what the second needs.
  */
 export const isKept = (booking: Booking | undefined, now: Instant): booking is Booking =>
-  booking !== undefined && !isOver(booking, keptSince(now));
+  booking !== undefined && !isTooOld(booking, keptSince(now));
 
-const isOver = (booking: Booking, before: Instant): boolean =>
-  booking.closedAt !== undefined && forgettableFrom(booking, booking.closedAt) < before;
+const isTooOld = (booking: Booking, keepFrom: Instant): boolean =>
+  booking.closedAt !== undefined && forgettableFrom(booking, booking.closedAt) < keepFrom;
 
 /** A booking that counts towards a quota is needed until its booked time has ended. */
 const forgettableFrom = (booking: Booking, closedAt: Instant): Instant =>
   countsToQuota(booking) ? latest(closedAt, booking.end) : closedAt;
 
 /** Keeps the readings, tariffs and downtimes that a bill or a correction may still need. */
-function withoutWhatNoBillNeeds(asset: Asset, before: Instant): Asset {
-  const neededFrom = asset.bookings.reduce((first, booking) => earliest(first, firstHandOver(booking)), before);
+function withoutWhatNoBillNeeds(asset: Asset, keepFrom: Instant): Asset {
+  const neededFrom = asset.bookings.reduce((first, booking) => earliest(first, firstHandOver(booking)), keepFrom);
   return {
     ...asset,
-    readings: fromLast(asset.readings, ({ at }) => at <= neededFrom),
-    tariffs: fromLast(asset.tariffs, ({ startsAt }) => startsAt <= neededFrom),
+    readings: keepFromLastMatch(asset.readings, ({ at }) => at <= neededFrom),
+    tariffs: keepFromLastMatch(asset.tariffs, ({ startsAt }) => startsAt <= neededFrom),
     pastDowntimes: asset.pastDowntimes.filter(({ end }) => end > neededFrom),
   };
 }
 
 /** The last item for which the condition holds, and all after it. */
-function fromLast<One>(list: List<One>, holds: (one: One) => boolean): List<One> {
-  const last = list.findLastIndex(holds);
-  return last <= 0 ? list : list.slice(last);
+function keepFromLastMatch<One>(list: List<One>, holds: (one: One) => boolean): List<One> {
+  const lastMatch = list.findLastIndex(holds);
+  return lastMatch <= 0 ? list : list.slice(lastMatch);
 }

@@ -130,8 +130,10 @@ const isApprovedByOwner: PurchaseRule<{ readonly offerId: string }, AssociationL
   spendingRefusal(known, { on: purchase.purchaseId, total: awardValue(purchase, data.offerId) });
 
 /** A reason is required if another offer costs less. */
-const isExplained: PurchaseRule<{ readonly offerId: string; readonly reason?: string }> = (purchase, { data }) =>
-  data.reason !== undefined || isBestOffer(purchase, data.offerId) ? undefined : refusal('NOT_THE_BEST_OFFER');
+const dearerOfferHasReason: PurchaseRule<{ readonly offerId: string; readonly reason?: string }> = (
+  purchase,
+  { data },
+) => (data.reason !== undefined || isBestOffer(purchase, data.offerId) ? undefined : refusal('NOT_THE_BEST_OFFER'));
 
 export const AwardDirectly = purchaseCommand({
   type: 'AwardDirectly',
@@ -151,7 +153,7 @@ export const AwardDirectly = purchaseCommand({
     bidsAreNotSealed,
     isValidOffer,
     isApprovedByOwner,
-    isExplained,
+    dearerOfferHasReason,
   ],
   decide: ({ data: { offerId, reason } }, purchase, known) =>
     accept(awardProposedEvent(purchase, offerId, known, reason)),
@@ -168,11 +170,11 @@ export function awardProposedEvent(
   const { purchaseId } = purchase;
   const { supplierId } = getOrThrow(purchase.offers, offerId);
   const estimatedValue = awardValue(purchase, offerId);
-  const isSmall = !owner && awardApprovals > 1 && estimatedValue.minor <= directAwardLimit.minor;
+  const isBelowDirectAwardLimit = !owner && awardApprovals > 1 && estimatedValue.minor <= directAwardLimit.minor;
   // If a consortium buys, it is the `owner`. Its members decided on the purchase already, so two people are enough for
   // the award: one proposes it, and another approves it.
-  const approvalsNeeded = owner || isSmall ? 1 : awardApprovals;
-  const approval = { approvalsNeeded, ...(isSmall && { limit: directAwardLimit }) };
+  const approvalsNeeded = owner || isBelowDirectAwardLimit ? 1 : awardApprovals;
+  const approval = { approvalsNeeded, ...(isBelowDirectAwardLimit && { limit: directAwardLimit }) };
   const data = { purchaseId, offerId, reason, ...approval, supplierId, estimatedValue };
   return { type: 'AwardProposed' as const, data };
 }

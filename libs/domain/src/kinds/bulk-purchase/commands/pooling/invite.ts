@@ -30,8 +30,8 @@ interface Enterprises {
 type EnterprisesLookups = AssociationLookups & Readonly<Record<`enterprise:${string}`, StreamState<EnterpriseState>>>;
 
 const areMembers: PurchaseRule<Enterprises, EnterprisesLookups> = (_purchase, { data }, known) => {
-  const nonMember = data.enterpriseIds.findIndex((id) => !isMember(known[`enterprise:${id}`]!.state));
-  return nonMember < 0 ? undefined : refusal('NOT_A_MEMBER', { field: `enterpriseIds.${nonMember}` });
+  const nonMemberIndex = data.enterpriseIds.findIndex((id) => !isMember(known[`enterprise:${id}`]!.state));
+  return nonMemberIndex < 0 ? undefined : refusal('NOT_A_MEMBER', { field: `enterpriseIds.${nonMemberIndex}` });
 };
 
 const areNotTooMany: PurchaseRule<Enterprises> = ({ invitations }, { data }) =>

@@ -36,25 +36,26 @@ const again = objectSchema({
 type Again = Static<typeof again>;
 type Lookups = AssociationLookups & { readonly previous: StreamState<BulkPurchaseState> };
 
-const between = (from: Instant, to: Instant): number => Date.parse(to) - Date.parse(from);
+const millisecondsBetween = (from: Instant, to: Instant): number => Date.parse(to) - Date.parse(from);
 
 /** The last terms of the earlier purchase, with all deadlines moved by the same time. */
-function termsAgain({ terms, openedAt }: Purchase, given: Again, now: Instant): Terms {
-  const { demandClosesAt = later(now, between(openedAt, terms.demandClosesAt)) } = given;
-  const moved = (deadline: Instant): Instant => later(demandClosesAt, between(terms.demandClosesAt, deadline));
+function repeatedTerms({ terms, openedAt }: Purchase, given: Again, now: Instant): Terms {
+  const { demandClosesAt = later(now, millisecondsBetween(openedAt, terms.demandClosesAt)) } = given;
+  const moved = (deadline: Instant): Instant =>
+    later(demandClosesAt, millisecondsBetween(terms.demandClosesAt, deadline));
   const prepayment = terms.prepayment && { prepayment: { ...terms.prepayment, dueAt: moved(terms.prepayment.dueAt) } };
   return { ...terms, demandClosesAt, commitmentsCloseAt: moved(terms.commitmentsCloseAt), ...prepayment };
 }
 
 /** The purchase belongs where the earlier one did, so roles that are limited to its cluster apply. */
-const coordinatesThere: Policy<Again, unknown, Lookups> = (command, state, known) => {
+const coordinatesItsCluster: Policy<Again, unknown, Lookups> = (command, state, known) => {
   const { clusterId } = known.previous.state as Partial<Purchase>;
   return requiresRole('COORDINATOR')({ ...command, data: { clusterId } }, state, known);
 };
 
 const hasValidTerms: Policy<Again, unknown, Lookups> = ({ data, now }, _state, { previous: { state } }) => {
   if (state.status === 'ABSENT') return noSuch('purchase', 'previousPurchaseId');
-  const terms = termsAgain(state, data, now);
+  const terms = repeatedTerms(state, data, now);
   const refused = termsRefusal(state.item, terms, now);
   if (refused) return { ...refused, field: 'demandClosesAt' };
   const isInRange = [terms.commitmentsCloseAt, terms.prepayment?.dueAt ?? now].every(isInstant);
@@ -72,7 +73,7 @@ export const OpenBulkPurchaseAgain = defineCommand<Again, BulkPurchaseState, Loo
     ...withAssociation({ association, data: { purchaseId } }),
     previous: bulkPurchaseStream(association, purchaseId),
   }),
-  policies: [coordinatesThere, bookOwnerCanAct, hasValidTerms],
+  policies: [coordinatesItsCluster, bookOwnerCanAct, hasValidTerms],
   decide: ({ id, now, data }, { status }, known) => {
     if (status !== 'ABSENT') return accept();
     const previous = requireExisting(known.previous.state);
@@ -82,7 +83,7 @@ export const OpenBulkPurchaseAgain = defineCommand<Again, BulkPurchaseState, Loo
       clusterId: previous.clusterId,
       title,
       item: previous.item,
-      terms: termsAgain(previous, data, now),
+      terms: repeatedTerms(previous, data, now),
     };
     const event = openedEvent(id, { ...opening, ...(book !== associationBook && { book }) }, known);
     const repeated = { previousPurchaseId, ...ifSet({ previousSupplierId: supplierId }) };

@@ -101,8 +101,8 @@ export const ChangeTerms = purchaseCommand({
 /** Members pay after commitments close. If some do not and the price rises, the others need time to answer. */
 function prepaymentRefusal({ prepayment, commitmentsCloseAt, confirmationDays }: Terms): Refusal | undefined {
   if (!prepayment) return undefined;
-  const last = later(commitmentsCloseAt, days(confirmationDays - daysToAnswer));
-  const isInTime = prepayment.dueAt >= commitmentsCloseAt && prepayment.dueAt < last;
+  const latestDueAt = later(commitmentsCloseAt, days(confirmationDays - daysToAnswer));
+  const isInTime = prepayment.dueAt >= commitmentsCloseAt && prepayment.dueAt < latestDueAt;
   return isInTime ? undefined : refusal('PREPAYMENT_OUT_OF_TIME', { days: daysToAnswer });
 }
 

@@ -80,7 +80,8 @@ interface InspectionInput {
   readonly rejectionReason?: string;
 }
 
-const isUninspectedByAnother: PurchaseRule<InspectionInput> = ({ deliveries, delegates }, { data, actor }) => {
+/** The delivery must not be inspected yet, and the actor must not have recorded it. */
+const mayBeInspectedByActor: PurchaseRule<InspectionInput> = ({ deliveries, delegates }, { data, actor }) => {
   const delivery = deliveries.get(data.deliveryId);
   if (!delivery) return noSuch('delivery', 'deliveryId');
   if (delivery.inspection) return refusal('ALREADY_INSPECTED');
@@ -110,7 +111,7 @@ export const InspectDelivery = purchaseCommand({
     remark: optional(reasonSchema, 'The inspector’s remark.'),
   },
   allowed: [requiresRole('INSPECTOR')],
-  rules: [isOrdered, isUninspectedByAnother, isPossibleInspection],
+  rules: [isOrdered, mayBeInspectedByActor, isPossibleInspection],
   decide: ({ data }, purchase) => {
     const { quantity, supplierId } = purchase.confirmation!;
     const deliveries = updateOrThrow(purchase.deliveries, data.deliveryId, { inspection: data });

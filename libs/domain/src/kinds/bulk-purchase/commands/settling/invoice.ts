@@ -91,7 +91,7 @@ const goodsAreFromAwardedSupplier: PurchaseRule<InvoiceInput> = (purchase, { dat
     ? undefined
     : refusal('NOT_AWARDED_GOODS');
 
-/** Together with other credit notes, it must not exceed the invoice. */
+/** A credit note must name a valid invoice of its supplier. All credit notes together must not exceed that invoice. */
 const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
   const { invoices } = purchase;
   const data = convertedInvoice(purchase, command.data);
@@ -107,18 +107,20 @@ const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
 const isNotInFuture: PurchaseRule<InvoiceInput> = (_purchase, { data: { invoicedAt }, now }) =>
   invoicedAt && invoicedAt > now ? refusal('OCCURRED_IN_THE_FUTURE', { field: 'invoicedAt' }) : undefined;
 
-const hasAmounts: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
-  const stated = { ...purchase, currency: invoiceCurrency(purchase, data) };
-  return firstRefusalIn(data.lines, ({ amount }, at) => positiveAmountRefusal(stated, amount, `lines.${at}.amount`));
+const hasPositiveAmounts: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
+  const inInvoiceCurrency = { ...purchase, currency: invoiceCurrency(purchase, data) };
+  return firstRefusalIn(data.lines, ({ amount }, at) =>
+    positiveAmountRefusal(inInvoiceCurrency, amount, `lines.${at}.amount`),
+  );
 };
 
-/** Only rounding may make the invoice’s own total another one than that of its lines. */
+/** The printed total may differ from the sum of the lines only by rounding. */
 const totalMatchesLines: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
   const { total, lines } = data;
   if (!total) return undefined;
   const sum = grossOfAll(lines, invoiceCurrency(purchase, data));
-  const isRounded = Math.abs(total.minor - sum.minor) <= allowedRounding(lines);
-  return moneyRefusal(sum, total, 'total') ?? (isRounded ? undefined : refusal('WRONG_TOTAL', { sum }));
+  const isWithinRounding = Math.abs(total.minor - sum.minor) <= allowedRounding(lines);
+  return moneyRefusal(sum, total, 'total') ?? (isWithinRounding ? undefined : refusal('WRONG_TOTAL', { sum }));
 };
 
 /** Each line is shared among all members, so a purchase with many members allows fewer lines. */
@@ -166,7 +168,7 @@ export const RecordInvoice = purchaseCommand({
     isNotRecorded,
     goodsAreFromAwardedSupplier,
     isNotInFuture,
-    hasAmounts,
+    hasPositiveAmounts,
     totalMatchesLines,
     hasNotTooManyLines,
     isWithinBounds,

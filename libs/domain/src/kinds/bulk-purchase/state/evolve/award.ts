@@ -38,7 +38,7 @@ export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents
   // Bids count as sealed until each invited supplier's bid, or the lack of one, is in the log.
   OfferRecorded: (purchase, { data }) =>
     withBidOnRecord(withOffer(purchase, data, { expired: false }), data.supplierId),
-  // An offer that is `expired` can't be chosen. A bid on paper can be once another person has confirmed it.
+  // A bid on paper is stored as `expired`, so that it can't be chosen until another person has confirmed it.
   PaperBidEntered: (purchase, { data, metadata }) =>
     withOffer(purchase, data, { expired: true, enteredBy: metadata.actor }),
   PaperBidConfirmed: (purchase, { data }) => withExpired(purchase, data, false),

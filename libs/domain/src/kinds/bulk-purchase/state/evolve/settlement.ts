@@ -120,7 +120,7 @@ export function memberCostWith(
   purchase: Purchase,
   { enterpriseId, amount, tax, relief, lines, memberInvoice }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
 ): MemberCost {
-  const before = purchase.memberCosts.get(enterpriseId) ?? nothingYet(purchase);
+  const before = purchase.memberCosts.get(enterpriseId) ?? noMemberCost(purchase);
   const quantities = memberInvoice?.lines.flatMap(({ quantity }) => quantity ?? []) ?? [];
   return {
     cost: addMoney(before.cost, addMoney(amount, relief)),
@@ -132,7 +132,7 @@ export function memberCostWith(
   };
 }
 
-const nothingYet = ({ currency }: Purchase): MemberCost => ({
+const noMemberCost = ({ currency }: Purchase): MemberCost => ({
   cost: money(0, currency),
   charged: money(0, currency),
   tax: money(0, currency),

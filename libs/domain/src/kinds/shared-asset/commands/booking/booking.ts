@@ -76,7 +76,7 @@ type Request = Command<
 >;
 
 /** The time must be allowed by the rules, free, and within the enterprise's quota. */
-const isAvailable: AssetRule<Request['data']> = (asset, command, known) => {
+const canBeBooked: AssetRule<Request['data']> = (asset, command, known) => {
   const { data, now } = command;
   return (
     (data.hold ? needsNoApproval(asset, command, known) : undefined) ??
@@ -110,7 +110,7 @@ export const RequestBooking = memberAssetCommand({
     isCommissioned,
     mayBook,
     (asset, command, known) =>
-      joinsTheWaitlist(asset, command) ? waitingRefusal(asset, command) : isAvailable(asset, command, known),
+      joinsTheWaitlist(asset, command) ? waitingRefusal(asset, command) : canBeBooked(asset, command, known),
   ],
   decide: (command, asset, known) => {
     const { data, id, now } = command;
@@ -119,6 +119,7 @@ export const RequestBooking = memberAssetCommand({
     if (joinsTheWaitlist(asset, command))
       return accept({ type: 'WaitlistJoined', data: bookingTerms(asset, data, slot, bookingId, known) });
     const [requested, ...confirmed] = newBooking(command, asset, { bookingId, slot }, known);
+    // A hold leaves out the confirmation. The enterprise sends `ConfirmBooking` later.
     if (!data.hold) return accept(requested!, ...confirmed);
     const held = { assetId, bookingId, enterpriseId, expiresAt: holdUntil(asset, data, now) };
     return accept<SharedAssetEvent>(requested!, { type: 'BookingHeld', data: held });

@@ -36,28 +36,30 @@ export const ChangeBooking = memberAssetCommand({
   rules: [isOwnBooking, isBooked, isShorterPart, mayBook],
   decide: (command, asset, known) => {
     const { data, now } = command;
-    const before = getOrThrow(asset.bookings, data.bookingId);
+    const formerBooking = getOrThrow(asset.bookings, data.bookingId);
     const kept = slotOf(data);
-    const givenBack = released(asset, before, { consent: data.consent }, now, kept);
-    return accept(...withPromotions(asset, [...givenBack, ...replacement(command, asset, before, known)], now));
+    const givenBack = released(asset, formerBooking, { consent: data.consent }, now, kept);
+    return accept(
+      ...withPromotions(asset, [...givenBack, ...replacementEvents(command, asset, formerBooking, known)], now),
+    );
   },
 });
 
 /** The new booking has the status of the former one: what was approved is not approved again. */
-function replacement(
+function replacementEvents(
   { id, data }: Command<BookingRequest & Slot>,
   asset: Asset,
-  before: Booking,
+  formerBooking: Booking,
   known: MemberLookups,
 ): SharedAssetEvent[] {
   const bookingId = newBookingId(id);
-  const { seriesId, status, expiresAt } = before;
+  const { seriesId, status, expiresAt } = formerBooking;
   const terms = {
     ...bookingTerms(asset, data, slotOf(data), bookingId, known),
     ...ifSet({ seriesId }),
-    insteadOf: before.bookingId,
+    insteadOf: formerBooking.bookingId,
   };
-  const ids = bookingIds(asset, { ...before, bookingId });
+  const ids = bookingIds(asset, { ...formerBooking, bookingId });
   const needsApproval = status === 'REQUESTED' || (status === 'HELD' && asset.rules.approval === 'REQUIRED');
   if (needsApproval) return [{ type: 'BookingRequested', data: { ...terms, decideBy: expiresAt! } }];
   const requested: SharedAssetEvent = { type: 'BookingRequested', data: terms };

@@ -10,7 +10,7 @@ import { decidesForOthers, onBooking } from '../../rules/asset';
 import { bookingIdFields } from '../../events/schemas';
 import { assetCommand } from '../asset-command';
 
-/** `blamedBy` is the event of the no-show or the late release. */
+/** Only a no-show or a late release can be excused, and only once. Both set `blamedBy`. */
 const isToBeExcused = onBooking(({ blamedBy, excused }) => {
   if (!blamedBy) return refusal('NOTHING_TO_EXCUSE');
   return excused ? refusal('ALREADY_EXCUSED') : undefined;

@@ -48,14 +48,14 @@ export const RequestRecurringBooking = memberAssetCommand({
   rules: [isCommissioned, mayBook, endsInTime],
   decide: (command, asset, known) => {
     const { lastAt = horizonOf(asset, command.now), onConflict } = command.data;
-    const slots = occurrences({ ...command.data, lastAt }, asset.timeZone, mostAtOnce(command.data));
-    // There are too many times, so this is a refusal and not a list.
+    const slots = occurrences({ ...command.data, lastAt }, asset.timeZone, maxBookingsPerAppend(command.data));
+    // `occurrences` returns a refusal, which has a `code`, if the series has too many bookings.
     if ('code' in slots) return { events: [], refusal: slots };
-    const planned = plan(command, asset, slots, known);
+    const planned = planSeries(command, asset, slots, known);
     if (onConflict === 'REFUSE' && planned.skipped.length > 0)
       return { events: [], refusal: conflictsRefusal(planned, slots.length, asset.timeZone) };
-    if (planned.booked.length === 0) return { events: [], refusal: nothingFree(planned, asset.timeZone) };
-    return accept(seriesRequested(command, asset, planned), ...planned.booked.flat());
+    if (planned.booked.length === 0) return { events: [], refusal: nothingFreeRefusal(planned, asset.timeZone) };
+    return accept(seriesRequestedEvent(command, asset, planned), ...planned.booked.flat());
   },
 });
 
@@ -63,7 +63,7 @@ export const RequestRecurringBooking = memberAssetCommand({
  * The most bookings in one append. A store accepts 900 KiB at once. The events of one booking need about 2.6 KiB, and
  * each sealed character at most four bytes.
  */
-function mostAtOnce({ purpose = '' }: SeriesCommand['data']): number {
+function maxBookingsPerAppend({ purpose = '' }: SeriesCommand['data']): number {
   return Math.min(occurrenceLimit, Math.floor(880_000 / (2_600 + 4 * purpose.length)));
 }
 
@@ -81,14 +81,14 @@ interface Series {
  * Bookings are checked one after another, since each uses a part of the quota.
  * @param known the states of the association and of the enterprise
  */
-function plan(command: SeriesCommand, asset: Asset, slots: readonly Slot[], known: MemberLookups): Series {
+function planSeries(command: SeriesCommand, asset: Asset, slots: readonly Slot[], known: MemberLookups): Series {
   const { data, id, now } = command;
   const booked: (readonly SharedAssetEvent[])[] = [];
   const skipped: Skipped[] = [];
   let assetAfter = asset;
   for (const [index, slot] of slots.entries()) {
-    const why = basicSlotRefusal(assetAfter, slot, now) ?? quotaRefusal(assetAfter, data.enterpriseId, slot);
-    if (why) skipped.push({ ...slot, code: why.code });
+    const refused = basicSlotRefusal(assetAfter, slot, now) ?? quotaRefusal(assetAfter, data.enterpriseId, slot);
+    if (refused) skipped.push({ ...slot, code: refused.code });
     else {
       const terms = { bookingId: newBookingId(id, String(index)), slot, seriesId: newSeriesId(id) };
       const events = newBooking(command, asset, terms, known);
@@ -99,7 +99,7 @@ function plan(command: SeriesCommand, asset: Asset, slots: readonly Slot[], know
   return { booked, skipped };
 }
 
-function seriesRequested(
+function seriesRequestedEvent(
   { data, id }: SeriesCommand,
   { assetId, timeZone }: Asset,
   { booked, skipped }: Series,
@@ -116,7 +116,7 @@ function seriesRequested(
 const mostListed = 10;
 
 /** Lists the times that were left out, each with its reason. */
-function listOf({ skipped }: Series, timeZone: string): string {
+function describeSkipped({ skipped }: Series, timeZone: string): string {
   const firstTen = skipped
     .slice(0, mostListed)
     .map((slot) => `${slotText(slot, timeZone)} (${slot.code.toLowerCase().replaceAll('_', ' ')})`);
@@ -124,8 +124,12 @@ function listOf({ skipped }: Series, timeZone: string): string {
   return `${firstTen.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
-const conflictsRefusal = (series: Series, all: number, timeZone: string) =>
-  refusal('SERIES_CONFLICTS', { skipped: series.skipped.length, all, which: listOf(series, timeZone) });
+const conflictsRefusal = (series: Series, slotCount: number, timeZone: string) =>
+  refusal('SERIES_CONFLICTS', {
+    skipped: series.skipped.length,
+    all: slotCount,
+    which: describeSkipped(series, timeZone),
+  });
 
-const nothingFree = (series: Series, timeZone: string) =>
-  refusal('NO_OCCURRENCE_FREE', { which: listOf(series, timeZone) });
+const nothingFreeRefusal = (series: Series, timeZone: string) =>
+  refusal('NO_OCCURRENCE_FREE', { which: describeSkipped(series, timeZone) });

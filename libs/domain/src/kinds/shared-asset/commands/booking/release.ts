@@ -6,7 +6,7 @@ import type { Consent } from '../../../../parts/evidence';
 import { reasonSchema } from '../../../../framework/schemas';
 import { feeFor } from '../../rules/billing';
 import { currentUse, isUpcoming, bookingIds, partReleased } from '../../state/bookings';
-import { actFor } from '../../state/downtimes';
+import { allActForEnterprise } from '../../state/downtimes';
 import type { SharedAssetEvent } from '../../events';
 import { withPromotions } from '../../rules/freeing';
 import { refusal } from '../../refusals';
@@ -42,7 +42,7 @@ export const ReleaseBooking = memberAssetCommand({
     if (!andFollowing || seriesId === undefined)
       return accept(...withPromotions(asset, released(asset, booking, data, now), now));
     const { bookingId: _, ...terms } = data;
-    const following = followingOf(asset, booking);
+    const following = thisAndLaterBookings(asset, booking);
     const series: SharedAssetEvent = {
       type: 'SeriesReleased',
       data: { ...terms, seriesId, released: following.length },
@@ -53,7 +53,7 @@ export const ReleaseBooking = memberAssetCommand({
 });
 
 /** The booking and the later ones of its series. */
-const followingOf = ({ bookings }: Asset, { seriesId, start }: Booking): Booking[] =>
+const thisAndLaterBookings = ({ bookings }: Asset, { seriesId, start }: Booking): Booking[] =>
   bookings
     .valueSeq()
     .filter((one) => one.seriesId === seriesId && isUpcoming(one) && one.start >= start)
@@ -79,14 +79,14 @@ export function released(
 
 /**
  * Whether the asset is not available when the booking begins: it is out of service then or without a known end, or it
- * was not returned in time.
+ * was not returned in time. A downtime that only the enterprise's own people reported does not count.
  */
 function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
   const { downtime } = asset;
   const inUse = currentUse(asset);
   const isDown =
     downtime !== undefined &&
-    !actFor(asset, booking, downtime.reporters) &&
+    !allActForEnterprise(asset, booking, downtime.reporters) &&
     (downtime.expectedEndAt <= now || downtime.expectedEndAt > booking.start);
   return isDown || (inUse !== undefined && inUse.end <= now);
 }

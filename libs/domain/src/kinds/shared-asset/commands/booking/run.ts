@@ -133,7 +133,7 @@ const absenteesHadJoined = onRun<Completion>(({ participants }, { data: { absent
   absent.every((enterprise) => participants.has(enterprise)) ? undefined : refusal('NOT_IN_RUN', { field: 'absent' }),
 );
 
-const costIdOf = newIdOf('cost');
+const newCostId = newIdOf('cost');
 
 export const CompleteRun = assetCommand({
   type: 'CompleteRun',
@@ -151,7 +151,7 @@ export const CompleteRun = assetCommand({
     const run = getOrThrow(asset.runs, runId);
     const absent = [...(data.absent ?? [])].sort();
     const runData = { assetId: asset.assetId, runId, at, members: run.participants.size, absent };
-    const bill = { costId: costIdOf(id), cost, ...supplierDebt(command, known) };
+    const bill = { costId: newCostId(id), cost, ...supplierDebt(command, known) };
     // The members’ parts of the cost also say who was absent. So they need the run as it is after this event.
     const completedRun = { ...run, completed: { at, absent } };
     return accept(
@@ -174,13 +174,13 @@ export const CorrectRunCost = assetCommand({
   decide: ({ id, now, data: { runId, cost } }, asset, known) => {
     const run = getOrThrow(asset.runs, runId);
     // The supplier and the due date stay those of the cost that was shared or that still waits for approval.
-    const bill = { ...(run.bill ?? statedBill(run)), costId: costIdOf(id), cost };
+    const bill = { ...(run.bill ?? billAwaitingApproval(run)), costId: newCostId(id), cost };
     return accept(...costStated(asset, run, { bill, known, now }));
   },
 });
 
 /** The cost that another person still has to approve. */
-const statedBill = ({ stated }: Run): RunBill => {
+const billAwaitingApproval = ({ stated }: Run): RunBill => {
   const { by: _, ...bill } = stated!;
   return bill;
 };
@@ -203,7 +203,7 @@ export const ApproveRunCost = assetCommand({
   allowedWhenClosed: true,
   decide: ({ now, data }, asset) => {
     const run = getOrThrow(asset.runs, data.runId);
-    const bill = statedBill(run);
+    const bill = billAwaitingApproval(run);
     const cost = { assetId: asset.assetId, runId: run.runId, ...bill, ...replacedCost(run) };
     return accept<SharedAssetEvent>(
       { type: 'RunCostApproved', data: cost },

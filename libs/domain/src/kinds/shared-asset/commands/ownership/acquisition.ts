@@ -135,14 +135,14 @@ const canBeRetired: AssetRule<unknown, FundingLookups> = (asset, _command, { fun
 
 const endOfTime = instant('9999-12-31T23:59:59.999Z');
 
-const waitlistEnded = (asset: Asset): SharedAssetEvent[] =>
+const waitlistEndedEvents = (asset: Asset): SharedAssetEvent[] =>
   asset.waitlist.toArray().map((waiting) => ({
     type: 'WaitlistLeft',
     data: { ...bookingIds(asset, getOrThrow(asset.bookings, waiting)), cause: 'RETIREMENT' },
   }));
 
 /** One append can't hold the events of too many displaced bookings. */
-const displacesFew: AssetRule = (asset, { now }) =>
+const displacesNotTooMany: AssetRule = (asset, { now }) =>
   displacementRefusal(
     asset,
     { start: now, end: endOfTime },
@@ -167,12 +167,12 @@ export const RetireAsset = assetCommand<AssociationLookups & FundingLookups, { r
     funding: fundingStream(association, data.assetId),
   }),
   allowed: [requiresRole('COORDINATOR')],
-  rules: [canBeRetired, displacesFew],
+  rules: [canBeRetired, displacesNotTooMany],
   decide: ({ now, data }, asset) =>
     accept<SharedAssetEvent>(
       ...writeDownEvents(asset, now),
       { type: 'AssetRetired', data },
       ...displaceBookings(asset, { start: now, end: endOfTime }, now, 'RETIREMENT'),
-      ...waitlistEnded(asset),
+      ...waitlistEndedEvents(asset),
     ),
 });

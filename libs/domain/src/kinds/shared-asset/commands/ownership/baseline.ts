@@ -54,11 +54,12 @@ const isValidAmount: AssetRule<Declared> = (asset, { data: { rate, ownership } }
   return (
     moneyRefusal(asset, rate, 'rate') ??
     firstRefusalIn(Object.entries(figures), ([name, figure]) => moneyRefusal(asset, figure, `ownership.${name}`)) ??
-    (ownership && moneyRefusal(asset, rateOf({ ownership }), 'ownership.annualUnits'))
+    (ownership && moneyRefusal(asset, costPerUnit({ ownership }), 'ownership.annualUnits'))
   );
 };
 
-const rateOf = ({ rate, ownership }: Pick<Declared, 'rate' | 'ownership'>): UnitPrice =>
+/** The hire rate as it was declared, or else the rate that follows from the costs of owning such an asset. */
+const costPerUnit = ({ rate, ownership }: Pick<Declared, 'rate' | 'ownership'>): UnitPrice =>
   rate ?? { amount: ownershipRate(ownership!).toFixed(), currency: ownership!.price.currency };
 
 export const DeclareHireBaseline = assetCommand({
@@ -79,7 +80,7 @@ export const DeclareHireBaseline = assetCommand({
   decide: ({ id, actor, data }) =>
     accept({
       type: 'HireBaselineDeclared',
-      data: { ...data, rate: rateOf(data), baselineId: newBaselineId(id), declaredBy: actor },
+      data: { ...data, rate: costPerUnit(data), baselineId: newBaselineId(id), declaredBy: actor },
     }),
 });
 

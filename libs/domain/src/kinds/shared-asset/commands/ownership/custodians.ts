@@ -8,8 +8,8 @@ interface Named {
   readonly custodians: readonly PersonId[];
 }
 
-/** Clients choose these ids. The prefix keeps them from taking the name of another lookup. */
-const lookup = (person: PersonId): string => `custodian ${person}`;
+/** The name of a person's lookup. Clients choose the ids, so the prefix keeps them from replacing another lookup. */
+const lookupName = (person: PersonId): string => `custodian ${person}`;
 
 /** The streams of all named people. */
 export const lookUpCustodians = ({
@@ -19,11 +19,11 @@ export const lookUpCustodians = ({
   readonly association: AssociationId;
   readonly data: Named;
 }): Readonly<Record<string, StreamId>> =>
-  Object.fromEntries(data.custodians.map((person) => [lookup(person), personStream(association, person)]));
+  Object.fromEntries(data.custodians.map((person) => [lookupName(person), personStream(association, person)]));
 
 /** Each of them must be registered here and not erased, so that an asset always has a custodian. */
 export const custodiansAreKnown: Policy<Named, unknown, object> = ({ data }, _state, known) => {
   const people = known as Readonly<Record<string, StreamState<PersonState>>>;
-  const unknownIndex = data.custodians.findIndex((person) => people[lookup(person)]!.state.status !== 'REGISTERED');
+  const unknownIndex = data.custodians.findIndex((person) => people[lookupName(person)]!.state.status !== 'REGISTERED');
   return unknownIndex < 0 ? undefined : noSuch('person', `custodians.${unknownIndex}`);
 };

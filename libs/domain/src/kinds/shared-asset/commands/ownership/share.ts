@@ -17,7 +17,7 @@ interface Issue {
   readonly shares: number;
 }
 
-const areAvailable: AssetRule<Issue> = (asset, { data }) => {
+const enoughSharesAreLeft: AssetRule<Issue> = (asset, { data }) => {
   const left = (asset.shareCapital?.shares ?? 0) - sharesIssued(asset);
   return data.shares <= left ? undefined : refusal('NOT_ENOUGH_SHARES', { left });
 };
@@ -35,7 +35,7 @@ export const IssueShare = assetCommand<MemberLookups & FundingLookups, typeof Sh
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent, requiresMembership],
   rules: [
     (asset, { data }) => holdingRefusal(asset, data.enterpriseId, data.shares),
-    areAvailable,
+    enoughSharesAreLeft,
     // An enterprise that has pledged gets its shares only once it has paid.
     (_asset, { data }, { funding }) => contributionRefusal(funding.state, data.enterpriseId, 'enterpriseId'),
   ],

@@ -6,7 +6,7 @@ import { instantSchema } from '../../../../framework/schemas';
 import { refusal } from '../../refusals';
 import type { AssetRule } from '../../rules/asset';
 import { tariffTermsSchema, type TariffTerms } from '../../events/schemas';
-import { isDearer, noticeOf } from '../../rules/tariffs';
+import { isDearer, tariffNoticePeriod } from '../../rules/tariffs';
 import { assetCommand } from '../asset-command';
 import { areValidAmounts } from '../../../../parts/amounts';
 import { tariffAt } from '../../state/tariffs';
@@ -29,9 +29,9 @@ const isNotInThePast: AssetRule<{ readonly startsAt?: Instant }> = (_asset, { da
 /** Enterprises with bookings must have time to release them free of charge before a higher price applies. */
 const leavesTimeToRelease: AssetRule<Proposed> = (asset, { data, now }) => {
   const startsAt = data.startsAt ?? now;
-  const before = tariffAt(asset, startsAt);
-  const earliest = later(now, noticeOf(asset));
-  if (!before || startsAt >= earliest || !isDearer({ ...data, startsAt }, before)) return undefined;
+  const replacedTariff = tariffAt(asset, startsAt);
+  const earliest = later(now, tariffNoticePeriod(asset));
+  if (!replacedTariff || startsAt >= earliest || !isDearer({ ...data, startsAt }, replacedTariff)) return undefined;
   return refusal('TARIFF_NEEDS_NOTICE', { earliest });
 };
 

@@ -7,7 +7,8 @@ import { assetCommand } from '../asset-command';
 
 export const newDamageId = newIdOf('damage');
 
-const namesAUse: AssetRule<{ readonly bookingId?: string }> = ({ bookings }, { data: { bookingId } }) =>
+/** If the report names a booking, the asset must have been handed over for it. */
+const namedBookingWasUsed: AssetRule<{ readonly bookingId?: string }> = ({ bookings }, { data: { bookingId } }) =>
   bookingId === undefined || bookings.get(bookingId)?.usage ? undefined : noSuchBooking;
 
 export const ReportDamage = assetCommand({
@@ -19,7 +20,7 @@ export const ReportDamage = assetCommand({
     summary: described(nameSchema, 'A short description of the damage, as plain text.'),
     evidence: optional(evidenceSchema, 'Evidence, such as a photograph or a mechanic’s report.'),
   },
-  rules: [isCustodianOrCoordinator, namesAUse],
+  rules: [isCustodianOrCoordinator, namedBookingWasUsed],
   decide: ({ id, actor, data }) =>
     accept({ type: 'DamageReported', data: { ...data, damageId: newDamageId(id), reportedBy: actor } }),
 });

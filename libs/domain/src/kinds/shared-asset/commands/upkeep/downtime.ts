@@ -18,7 +18,7 @@ import { refusal } from '../../refusals';
 import { isCommissioned, isCustodianOrCoordinator, type AssetRule } from '../../rules/asset';
 import type { Slot } from '../../events/schemas';
 import type { Asset } from '../../state/asset';
-import { actFor } from '../../state/downtimes';
+import { allActForEnterprise } from '../../state/downtimes';
 import { displacementRefusal } from '../../rules/upkeep';
 import { downtimeCauseSchema } from '../../events/enums';
 import { assetCommand } from '../asset-command';
@@ -54,10 +54,13 @@ const canLastThatLong: AssetRule<ExpectedEnd> = (asset, { data: { expectedEndAt:
 
 const wasInService: AssetRule<ExpectedEnd> = isNotBefore(({ commissionedAt }) => commissionedAt);
 
-/** After the cut-off, a booking stays although its own people report a downtime. Otherwise they could avoid its fee. */
-function isOwnLateBooking(asset: Asset, { type, data }: SharedAssetEvent, reporter: PersonId): boolean {
+/**
+ * Whether the event displaces a booking of the reporter's own enterprise after its cut-off. Such a booking stays, since
+ * the enterprise could otherwise avoid its fee by reporting a downtime.
+ */
+function displacesOwnLateBooking(asset: Asset, { type, data }: SharedAssetEvent, reporter: PersonId): boolean {
   const booking = type === 'BookingDisplaced' ? asset.bookings.get(data.bookingId) : undefined;
-  return booking !== undefined && booking.cutOffPassed && actFor(asset, booking, [reporter]);
+  return booking !== undefined && booking.cutOffPassed && allActForEnterprise(asset, booking, [reporter]);
 }
 
 /** The latest report counts, since the cause or the duration may turn out to be different. */
@@ -82,7 +85,7 @@ export const ReportDowntime = assetCommand({
       now,
       'DOWNTIME',
       downtimeId,
-    ).filter((one) => !isOwnLateBooking(asset, one, reportedBy));
+    ).filter((displacement) => !displacesOwnLateBooking(asset, displacement, reportedBy));
     return accept(...withPromotions(asset, [event, ...displacements], now));
   },
 });

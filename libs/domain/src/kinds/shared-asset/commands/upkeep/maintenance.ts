@@ -82,13 +82,16 @@ const overlapsNoUseOrMaintenance: AssetRule<Slot> = (asset, { data }) => {
 };
 
 /** One command can displace only a limited number of bookings. */
-const displacesFew: AssetRule<Slot> = (asset, { data }) =>
+const displacesNotTooMany: AssetRule<Slot> = (asset, { data }) =>
   displacementRefusal(asset, data, {
     field: 'end',
     instead: 'Schedule it for a shorter time, and then the rest.',
   });
 
-/** Otherwise a custodian could avoid the fee for a late release or a no-show of its own enterprise. */
+/**
+ * Custodians can't displace a booking of their own enterprise after its cut-off. Otherwise they could avoid the fee for
+ * a late release or a no-show.
+ */
 const displacesNoOwnLateBooking: AssetRule<Slot> = (asset, { actor, data }) =>
   firstRefusalIn(blocksWithin(asset.calendar, data), ({ id }) => {
     const booking = asset.bookings.get(id);
@@ -105,7 +108,7 @@ export const ScheduleMaintenance = assetCommand({
     isInTheFuture,
     overlapsNoUseOrMaintenance,
     displacesNoOwnLateBooking,
-    displacesFew,
+    displacesNotTooMany,
   ],
   decide: ({ id, now, data }, asset) => {
     const maintenanceId = newMaintenanceId(id);
@@ -151,10 +154,15 @@ export const CompleteMaintenance = assetCommand({
   decide: ({ id, now, actor, occurredAt: at, data }, asset) => {
     const { assetId } = asset;
     const reading = data.reading ?? readingAt(asset, at);
-    const read = data.reading !== undefined && { assetId, readingId: newReadingId(id), at, reading: data.reading };
+    const meterReading = data.reading !== undefined && {
+      assetId,
+      readingId: newReadingId(id),
+      at,
+      reading: data.reading,
+    };
     const done = { ...data, at, doneBy: actor, ...ifSet({ reading }) };
     const events: SharedAssetEvent[] = [
-      ...(read ? [{ type: 'MeterRead', data: read } as const] : []),
+      ...(meterReading ? [{ type: 'MeterRead', data: meterReading } as const] : []),
       { type: 'MaintenanceCompleted', data: done },
     ];
     return accept(...withPromotions(asset, withDueMaintenance(asset, events, now), now));

@@ -45,8 +45,8 @@ const canBeUsed = onBooking((booking, asset) => {
 });
 
 /**
- * The hand-over of a supposed no-show was some time ago. `missedRefusal` has checked that there was no downtime and no
- * other use then, so these rules don't check it again.
+ * A booking that is on record as a no-show gets its hand-over recorded late. `missedRefusal` has checked that there was
+ * no downtime and no other use at that time, so the other rules skip these checks.
  */
 const isNoShow = ({ status }: Booking): boolean => status === 'NO_SHOW';
 
@@ -69,7 +69,10 @@ export const handOverAndReturnFields = {
   note: optional(reasonSchema, 'Anything that was noticed.'),
 };
 
-/** Later steps, such as the bill, look up no enterprise. They learn here who acts for it beside whoever booked. */
+/**
+ * The enterprise's delegates that the asset does not know yet. The event names them, because later steps, such as the
+ * bill, do not look up the enterprise.
+ */
 function otherDelegates(
   { delegates }: Asset,
   { enterpriseId, mandates }: RegisteredEnterprise,
@@ -91,12 +94,17 @@ export const RecordHandOver = assetCommand({
   lookups: withEnterprise,
   rules: [...decidesForOthers, isNotErased, isConfirmed, canBeUsed, isTimeForIt, fitsTheMeter],
   decide: ({ id, now, occurredAt, data }, asset, { enterprise }: MemberLookups) => {
-    const others = otherDelegates(asset, requireExisting(enterprise.state), now);
+    const newDelegates = otherDelegates(asset, requireExisting(enterprise.state), now);
     const booking = getOrThrow(asset.bookings, data.bookingId);
     const readingId = data.reading !== undefined && { readingId: newReadingId(id) };
     const handedOver: SharedAssetEvent = {
       type: 'AssetHandedOver',
-      data: { ...data, ...readingId, at: occurredAt, ...(others.length > 0 && { otherDelegateIds: others }) },
+      data: {
+        ...data,
+        ...readingId,
+        at: occurredAt,
+        ...(newDelegates.length > 0 && { otherDelegateIds: newDelegates }),
+      },
     };
     const waived = feeWaivedEvents(asset, booking, 'HANDED_OVER_IN_TIME');
     return accept(...waived, ...withDueMaintenance(asset, [handedOver], now));

@@ -36,8 +36,8 @@ interface Correction {
   readonly reading: string;
 }
 
-/** The use that begins or ends with the reading. */
-const useOf = ({ bookings, readings }: Asset, id: string): Booking | undefined =>
+/** The booking at whose hand-over or return the meter was read. Undefined for a reading between uses. */
+const bookingWithReading = ({ bookings, readings }: Asset, id: string): Booking | undefined =>
   bookings.get(readings.find(({ readingId }) => readingId === id)?.bookingId ?? '');
 
 /**
@@ -52,12 +52,12 @@ const canBeCorrected: AssetRule<Correction> = (asset, { data, now }) => {
 };
 
 const isNotOwnUse: AssetRule<Correction> = (asset, { data, actor }) =>
-  ownUseRefusal(asset, useOf(asset, data.readingId), actor);
+  ownUseRefusal(asset, bookingWithReading(asset, data.readingId), actor);
 
 /** With the corrected reading, the use must not cost more than the largest possible amount. */
 const staysPlausible: AssetRule<Correction> = (asset, { data }) => {
   const corrected = readingCorrected(asset, data.readingId, data.reading);
-  const use = useOf(corrected, data.readingId);
+  const use = bookingWithReading(corrected, data.readingId);
   return use && useRefusal(corrected, use);
 };
 
@@ -82,7 +82,7 @@ export const CorrectMeterReading = assetCommand({
   decide: ({ now, actor, data }, asset) => {
     const { value: was } = asset.readings.find(({ readingId }) => readingId === data.readingId)!;
     const corrected = readingCorrected(asset, data.readingId, data.reading);
-    const use = useOf(corrected, data.readingId);
+    const use = bookingWithReading(corrected, data.readingId);
     return accept<SharedAssetEvent>(
       { type: 'MeterReadingCorrected', data: { ...data, was, correctedBy: actor } },
       ...(use?.bill ? billEvents(corrected, use, now) : []),

@@ -28,13 +28,13 @@ const wasHandedOver: AssetRule<Return> = isNotBefore(
 /** A use that is recorded late must have ended before the next one began. */
 const isBackBeforeTheNext = onBooking((booking, { bookings }, { occurredAt }) => {
   const from = booking.usage!.handedOverAt;
-  const next = bookings.find(
+  const nextUse = bookings.find(
     ({ usage }) => usage !== undefined && usage.handedOverAt > from && usage.handedOverAt < occurredAt,
   );
   return (
-    next &&
+    nextUse &&
     refusal('ASSET_IN_HAND', {
-      instead: `It was handed over to them at ${next.usage!.handedOverAt}. Correct the time.`,
+      instead: `It was handed over to them at ${nextUse.usage!.handedOverAt}. Correct the time.`,
       field: 'occurredAt',
     })
   );
@@ -47,7 +47,7 @@ export const minutesOfUse = (booking: Booking, { start, end }: Slot) => ({
 
 type Returned = { readonly type: 'AssetReturned'; readonly data: RecordedSharedAssetEvent<'AssetReturned'>['data'] };
 
-function returnOf(asset: Asset, { id, occurredAt: at, data }: Command<Return>): Returned {
+function returnedEvent(asset: Asset, { id, occurredAt: at, data }: Command<Return>): Returned {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const readingId = data.reading !== undefined && { readingId: newReadingId(id) };
   const times = {
@@ -59,7 +59,7 @@ function returnOf(asset: Asset, { id, occurredAt: at, data }: Command<Return>): 
 
 /** The use must not cost more than the largest possible amount, as a wrong meter reading can make it. */
 const isPlausible: AssetRule<Return> = (asset, command) => {
-  const after = stateAfter(asset, [returnOf(asset, command)], command.now);
+  const after = stateAfter(asset, [returnedEvent(asset, command)], command.now);
   return useRefusal(after, getOrThrow(after.bookings, command.data.bookingId));
 };
 
@@ -73,7 +73,7 @@ export const RecordReturn = assetCommand({
   rules: [...decidesForOthers, isInUse, wasHandedOver, isBackBeforeTheNext, fitsTheMeter, isPlausible],
   decide: (command, asset) => {
     const { now } = command;
-    const event = returnOf(asset, command);
+    const event = returnedEvent(asset, command);
     const after = stateAfter(asset, [event], now);
     const bill =
       asset.rules.reviewDays === 0 ? billEvents(after, getOrThrow(after.bookings, event.data.bookingId), now) : [];

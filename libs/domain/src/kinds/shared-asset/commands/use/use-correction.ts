@@ -21,23 +21,24 @@ const isReturned = onBooking(({ status }) =>
   status === 'RETURNED' || status === 'BILLED' ? undefined : refusal('NOT_RETURNED', { status }),
 );
 
-/** People enter whole minutes. A time within the recorded minute is the recorded time. */
-const orRecorded = (at: Instant, recorded: Instant): Instant =>
+/** People enter whole minutes. So the recorded time is kept if the entered one is in the same minute. */
+const keepIfSameMinute = (at: Instant, recorded: Instant): Instant =>
   at.slice(0, 16) === recorded.slice(0, 16) ? recorded : at;
 
 const correctedUse = ({ usage }: Booking, { start, end }: Slot): Slot => ({
-  start: orRecorded(start, usage!.handedOverAt),
-  end: orRecorded(end, usage!.returnedAt!),
+  start: keepIfSameMinute(start, usage!.handedOverAt),
+  end: keepIfSameMinute(end, usage!.returnedAt!),
 });
 
 /** Nobody else may have had the asset in this time. It may have broken down during the use. */
-const isPossible: AssetRule<Slot & { readonly bookingId: string }> = (asset, { data }) => {
+const timesArePossible: AssetRule<Slot & { readonly bookingId: string }> = (asset, { data }) => {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const use = correctedUse(booking, data);
   if (use.start === booking.usage!.handedOverAt && use.end === booking.usage!.returnedAt)
     return refusal('NOTHING_TO_CORRECT', { field: 'end' });
   if (use.end < use.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: use.start });
   if (use.start < firstHandOver(booking)) return refusal('TOO_EARLY', { start: booking.start, field: 'start' });
+  // The time that the booking would occupy in the calendar after the correction.
   const taken = { start: earliest(use.start, booking.start), end: earliest(use.end, booking.end) };
   const isTaken = blocksWithin(asset.calendar, taken).some(
     ({ id, of }) => id !== booking.bookingId && of !== 'DOWNTIME',
@@ -68,7 +69,7 @@ export const CorrectUse = memberAssetCommand({
   mandate: 'BOOK',
   binds: true,
   witnesses: ['COORDINATOR'],
-  rules: [notInOwnMatter, isOwnBooking, isReturned, isPast('end'), isPossible],
+  rules: [notInOwnMatter, isOwnBooking, isReturned, isPast('end'), timesArePossible],
   allowedWhenClosed: true,
   decide: ({ now, data }, asset) => accept(...correctionEvents(asset, data, now)),
 });

@@ -14,10 +14,16 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
     const { decideBy } = event.data;
     const expiry = decideBy === undefined ? {} : { expiresAt: decideBy };
     const feeLimit = remainingFees(asset, event.data);
-    return withBooking(asset, { ...termsOf(event), status: 'REQUESTED', cutOffPassed: false, ...expiry, ...feeLimit });
+    return withBooking(asset, {
+      ...storedTerms(event),
+      status: 'REQUESTED',
+      cutOffPassed: false,
+      ...expiry,
+      ...feeLimit,
+    });
   },
-  BookingHeld: held,
-  BookingPromoted: (asset, event) => held(withoutWaiting(asset, event), event),
+  BookingHeld: withHeldBooking,
+  BookingPromoted: (asset, event) => withHeldBooking(withoutWaiting(asset, event), event),
   BookingConfirmed: (asset, { data, eventId }) => {
     const { expiresAt: _, ...booking } = getOrThrow(asset.bookings, data.bookingId);
     const tariff = tariffAt(asset, booking.start);
@@ -25,21 +31,21 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
     return withBooking(asset, { ...booking, status: 'CONFIRMED', confirmedBy: eventId, ...feeLimit });
   },
   ReleaseCutOffPassed: (asset, { data }) => amendedBooking(asset, data, { cutOffPassed: true }),
-  BookingDeclined: ended('DECLINED'),
-  BookingLapsed: ended('LAPSED'),
+  BookingDeclined: endBookingAs('DECLINED'),
+  BookingLapsed: endBookingAs('LAPSED'),
   // Only a late release counts as a booking that was not kept.
-  BookingReleased: (asset, event) => ended('RELEASED', event.data.late)(asset, event),
-  BookingMissed: ended('NO_SHOW', true),
+  BookingReleased: (asset, event) => endBookingAs('RELEASED', event.data.late)(asset, event),
+  BookingMissed: endBookingAs('NO_SHOW', true),
   // `blamedBy` names the latest event that judged whether the booking was kept. A later judgement replaces it.
   BookingExcused: (asset, { data, eventId }) => amendedBooking(asset, data, { excused: true, blamedBy: eventId }),
-  BookingDisplaced: ended('DISPLACED'),
+  BookingDisplaced: endBookingAs('DISPLACED'),
   // Each booking of a series has events of its own.
   RecurringBookingRequested: unchanged,
   SeriesReleased: unchanged,
   WaitlistJoined: (asset, event) => {
     const withWaitlist = { ...asset, waitlist: asset.waitlist.push(event.data.bookingId) };
     const requestedBy = event.metadata.actor;
-    return withBooking(withWaitlist, { ...termsOf(event), status: 'WAITLISTED', cutOffPassed: false, requestedBy });
+    return withBooking(withWaitlist, { ...storedTerms(event), status: 'WAITLISTED', cutOffPassed: false, requestedBy });
   },
   WaitlistLeft: (asset, event) => withoutWaiting(withoutBooking(asset, event.data.bookingId), event),
 };
@@ -58,14 +64,14 @@ function remainingFees({ bookings }: Asset, { insteadOf = '' }: RecordedSharedAs
 type OfBooking = Pick<RecordedEvent, 'recordedAt' | 'eventId'> & { readonly data: { readonly bookingId: string } };
 
 /** Leaves out sealed fields, and fields that only the request needs. */
-function termsOf({ data }: RecordedSharedAssetEvent<'BookingRequested' | 'WaitlistJoined'>): BookingTerms {
+function storedTerms({ data }: RecordedSharedAssetEvent<'BookingRequested' | 'WaitlistJoined'>): BookingTerms {
   const { assetId: _, rulesVersion: _version, purpose: _purpose, consent: _consent, ...terms } = data;
   if (!('decideBy' in terms || 'insteadOf' in terms)) return terms;
   const { decideBy: _decideBy, insteadOf: _insteadOf, ...rest } = terms;
   return rest;
 }
 
-function held(asset: Asset, { data }: RecordedSharedAssetEvent<'BookingHeld' | 'BookingPromoted'>): Asset {
+function withHeldBooking(asset: Asset, { data }: RecordedSharedAssetEvent<'BookingHeld' | 'BookingPromoted'>): Asset {
   return amendedBooking(asset, data, { status: 'HELD', expiresAt: data.expiresAt });
 }
 
@@ -74,10 +80,10 @@ const withoutWaiting = (asset: Asset, { data }: OfBooking): Asset => ({
   waitlist: asset.waitlist.filter((waiting) => waiting !== data.bookingId),
 });
 
-/** Ends a booking with this status. `broken` is set if its enterprise did not keep it. */
-function ended(status: BookingStatus, broken = false) {
+/** Makes the fold that ends a booking with this status. `isNotKept` is set if its enterprise is to blame. */
+function endBookingAs(status: BookingStatus, isNotKept = false) {
   return (asset: Asset, { data, recordedAt, eventId }: OfBooking): Asset => {
     const { expiresAt: _, ...booking } = getOrThrow(asset.bookings, data.bookingId);
-    return withBooking(asset, { ...booking, status, closedAt: recordedAt, ...(broken && { blamedBy: eventId }) });
+    return withBooking(asset, { ...booking, status, closedAt: recordedAt, ...(isNotKept && { blamedBy: eventId }) });
   };
 }

@@ -27,10 +27,10 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     const { participants } = getOrThrow(asset.runs, data.runId);
     return withRun(asset, data, { joiningClosed: true, participants: participants.deleteAll(data.leftOut) });
   },
-  RunCancelled: closed,
+  RunCancelled: withClosedRun,
   RunCompleted: (asset, event) => {
     const { at, absent } = event.data;
-    return withRun(closed(asset, event), event.data, { completed: { at, absent } });
+    return withRun(withClosedRun(asset, event), event.data, { completed: { at, absent } });
   },
   RunCostStated: (asset, { data, metadata }) => {
     const { awaitsApproval, ...cost } = data;
@@ -57,7 +57,10 @@ function withBill(asset: Asset, cost: StatedCost): Asset {
 }
 
 /** Closes a run that took place or was cancelled. It no longer occupies the asset. */
-function closed(asset: Asset, { data, recordedAt }: RecordedSharedAssetEvent<'RunCancelled' | 'RunCompleted'>): Asset {
+function withClosedRun(
+  asset: Asset,
+  { data, recordedAt }: RecordedSharedAssetEvent<'RunCancelled' | 'RunCompleted'>,
+): Asset {
   const run = getOrThrow(asset.runs, data.runId);
   const after = withRun(asset, data, { joiningClosed: true, closedAt: recordedAt });
   return { ...after, calendar: withoutBlock(asset.calendar, blockOf(run)) };

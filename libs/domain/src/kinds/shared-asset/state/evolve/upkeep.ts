@@ -32,9 +32,9 @@ export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvent
     };
     return withPlan(scheduled, { due: null });
   },
-  MaintenanceCancelled: (asset, { data }) => unscheduled(asset, data.maintenanceId),
+  MaintenanceCancelled: (asset, { data }) => withoutMaintenance(asset, data.maintenanceId),
   MaintenanceCompleted: (asset, { data: { maintenanceId, at, reading } }) => {
-    const assetAfter = maintenanceId === undefined ? asset : unscheduled(asset, maintenanceId);
+    const assetAfter = maintenanceId === undefined ? asset : withoutMaintenance(asset, maintenanceId);
     return withPlan(assetAfter, { lastDoneAt: at, due: null, ...ifSet({ lastReading: reading }) });
   },
 };
@@ -63,7 +63,7 @@ const maintenanceBlock = ({ maintenanceId: id, start, end }: Maintenance): Block
   end,
 });
 
-const unscheduled = (asset: Asset, id: string): Asset => ({
+const withoutMaintenance = (asset: Asset, id: string): Asset => ({
   ...asset,
   maintenance: asset.maintenance.delete(id),
   calendar: withoutBlock(asset.calendar, maintenanceBlock(getOrThrow(asset.maintenance, id))),

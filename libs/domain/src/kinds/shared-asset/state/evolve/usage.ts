@@ -34,7 +34,7 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     };
     return amendedBooking(withReadingIn(asset, data), data, { status: 'RETURNED', usage, returnJudgedBy: eventId });
   },
-  // The meter was read when it was read, so its readings keep their times.
+  // The meter readings keep their times. Only the times of the use change.
   UseCorrected: (asset, { data, eventId }) => {
     const { start: handedOverAt, end: returnedAt, usedMinutes } = data;
     const usage = { ...getOrThrow(asset.bookings, data.bookingId).usage!, handedOverAt, returnedAt, usedMinutes };
