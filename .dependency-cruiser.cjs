@@ -234,9 +234,10 @@ module.exports = {
     },
     {
       name: 'product-without-development-packages',
-      comment: 'The build puts the packages of the verifier into its one file, so they need not be installed.',
+      comment:
+        'The build puts the packages of the verifier into its one file, so they need not be installed. Generators run only in development.',
       severity: 'error',
-      from: { path: '^(apps|libs)/', pathNot: [...tests, '^apps/verifier/src/without-node/'] },
+      from: { path: '^(apps|libs)/', pathNot: [...tests, '^apps/verifier/src/without-node/', '^apps/console/write-'] },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
     },
     {

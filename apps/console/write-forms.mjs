@@ -33,7 +33,7 @@ function findNamed(node) {
 }
 
 function findInSource() {
-  return readdirSync(folder, { recursive: true })
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => /(?<!\.spec|\.fixture|\.generated|\.d)\.tsx?$/.test(file))
     .map((file) => ts.createSourceFile(file, readFileSync(`${folder}/${file}`, 'utf8'), ts.ScriptTarget.Latest, true))
     .flatMap(findNamed);

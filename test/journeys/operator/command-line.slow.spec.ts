@@ -175,7 +175,7 @@ test('An operator at the command line', async () => {
     [['audit', 'verify', 'log', '--evidence', 'nowhere'], 'There is no folder nowhere.'],
     [['audit', 'export', 'platform', '--to', 'nowhere/export'], 'no such file or directory'],
   ] as const)
-    await step(`gets a one-sentence error for a missing folder: jointly ${args}`, async () => {
+    await step(`gets a one-sentence error for a missing folder: jointly ${args.join(' ')}`, async () => {
       const { code, err } = await jointly(...args.map((arg) => (arg === 'log' ? join(directory, 'log') : arg)));
       expect([code, err]).toEqual([1, expect.stringMatching(new RegExp(`^jointly: .*${says}.*\n$`))]);
     });

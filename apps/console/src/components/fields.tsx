@@ -105,7 +105,7 @@ function Control({ name, type, options, value, placeholder, ...attributes }: Con
       </textarea>
     );
   const kind: object = type === 'decimal' ? { inputMode: 'decimal', size: 8, autocomplete: 'off' } : { type };
-  return <input {...kind} name={name} value={value} placeholder={placeholder} {...(attributes as object)} />;
+  return <input {...kind} name={name} value={value} placeholder={placeholder} {...attributes} />;
 }
 
 function Radios({ name, options = {}, value, required }: ControlProps) {

@@ -1,14 +1,13 @@
 // Finds the events and commands among the exports of modules, so that nobody has to list them.
 import type { AnyCommandDefinition, EventDefinitionsIn } from '@jointly/kernel';
 
-const hasField = (value: unknown, field: string): boolean =>
-  typeof value === 'object' && value !== null && field in value;
+const withField = <Found>(values: unknown[], field: string): Found[] =>
+  values.filter((value): value is Found => typeof value === 'object' && value !== null && field in value);
 
 /** The events that these modules export, or that these lists contain. */
 export const collectEvents = <Modules extends readonly object[]>(
   ...modules: Modules
-): EventDefinitionsIn<Modules[number]>[] =>
-  modules.flatMap(Object.values).filter((value) => hasField(value, 'upcasters'));
+): EventDefinitionsIn<Modules[number]>[] => withField(modules.flatMap(Object.values), 'upcasters');
 
 /**
  * The commands that a module exports, each once.
@@ -19,7 +18,7 @@ export function collectCommands<Module extends object>(
   module: Module,
   first: readonly (keyof Module)[] = [],
 ): AnyCommandDefinition[] {
+  const exported: unknown[] = [...first.map((name) => module[name]), ...(Object.values(module) as unknown[])];
   // oxlint-disable-next-line jointly/no-hand-written-idiom -- this runs at every start, and es-toolkit is loaded on first use
-  const exported = [...new Set([...first.map((name) => module[name]), ...Object.values(module)])];
-  return exported.filter((value) => hasField(value, 'policies'));
+  return withField([...new Set(exported)], 'policies');
 }

@@ -40,8 +40,7 @@ function freightShares(round: Round, weights: Billed['weights'], invoiced: numbe
   return new Map(weights.map(({ enterpriseId }, index) => [enterpriseId, parts.get(shares[index]!.id)!.minor]));
 }
 
-const addSums = (one: Sums, other: Sums): Sums =>
-  mapValues(one, (minor, name) => minor + other[name as keyof Sums]) as Sums;
+const addSums = (one: Sums, other: Sums): Sums => mapValues(one, (minor, name) => minor + other[name]) as Sums;
 
 /** Every member's whole bill as things stand. Until the invoice is recorded, it is taken to be as agreed. */
 export function billsIn(round: Round, articles: Articles) {
