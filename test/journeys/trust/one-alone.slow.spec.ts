@@ -100,6 +100,22 @@ test('a coordinator who acts alone, with made-up people, firms and papers', asyn
     expect(now).toEqual({ phone: '+251911000002', newPhone: null });
   });
 
+  const recordsCommitment = () => {
+    const { enterpriseId } = village.members[0]!;
+    const terms = { quantity: kg(500), maximumLandedUnitPrice: birr(99), termsVersion: 1 };
+    return village.by.coordinator.does('makeCommitment', { purchaseId, enterpriseId, ...terms, evidence: made });
+  };
+
+  const committed = async (by: Client) => {
+    const query = `query ($id: ID!) {
+      bulkPurchase(id: $id) {
+        participants(first: 9) { nodes { commitment { quantity { value } given givenBy { name } confirmedBy { name } } } }
+      }
+    }`;
+    const { bulkPurchase } = await by.ask(query, { id: purchaseId }, village.by.treasurer.token);
+    return bulkPurchase.participants.nodes[0]?.commitment ?? null;
+  };
+
   await step('can’t commit a member to a purchase', async () => {
     const { coordinator, approver, verifier } = village.by;
     const [member, ...others] = village.members;
@@ -126,22 +142,6 @@ test('a coordinator who acts alone, with made-up people, firms and papers', asyn
     await recordsCommitment();
     expect(await committed(member!.by)).toBeNull();
   });
-
-  const recordsCommitment = () => {
-    const { enterpriseId } = village.members[0]!;
-    const terms = { quantity: kg(500), maximumLandedUnitPrice: birr(99), termsVersion: 1 };
-    return village.by.coordinator.does('makeCommitment', { purchaseId, enterpriseId, ...terms, evidence: made });
-  };
-
-  const committed = async (by: Client) => {
-    const query = `query ($id: ID!) {
-      bulkPurchase(id: $id) {
-        participants(first: 9) { nodes { commitment { quantity { value } given givenBy { name } confirmedBy { name } } } }
-      }
-    }`;
-    const { bulkPurchase } = await by.ask(query, { id: purchaseId }, village.by.treasurer.token);
-    return bulkPurchase.participants.nodes[0]?.commitment ?? null;
-  };
 
   await step('sees why a paper was rejected, as does its member, but no other member', async () => {
     const { coordinator, treasurer } = village.by;
