@@ -1,5 +1,6 @@
 // An article of a price list, and which articles are valid.
 import { Type, type Static } from '@sinclair/typebox';
+import { compact } from 'es-toolkit';
 import {
   currencyDigits,
   Decimal,
@@ -39,6 +40,8 @@ export const articleSchema = named(
       'Its prices, which fall as the order grows. The first applies from zero, and is the list price.',
     ),
     priceAlone: optional(unitPriceSchema, 'What a member would pay alone. Savings are measured against it.'),
+    deposit: optional(unitPriceSchema, 'The deposit on one unit, such as a bottle. Members get it back for empties.'),
+    depositTaxRate: optional(shareSchema, 'The rate of tax on the deposit. Absent for none.'),
   }),
 );
 export type Article = Static<typeof articleSchema>;
@@ -69,10 +72,10 @@ export function articleRefusal(
   row: number | string,
   field: string,
 ): Refusal | undefined {
-  const { code, tiers, priceAlone, caseSize, unit } = article;
+  const { code, tiers, priceAlone, deposit, caseSize, unit } = article;
   if (!hasWholeSteps(article)) return refusal('ARTICLE_SIZES_WRONG', { code, row, field: `${field}.caseSize` });
   if (!hasFallingTiers(article)) return refusal('ARTICLE_TIERS_WRONG', { code, row, field: `${field}.tiers` });
-  const prices = [...tiers.map(({ unitPrice }) => unitPrice), ...(priceAlone ? [priceAlone] : [])];
+  const prices = [...tiers.map(({ unitPrice }) => unitPrice), ...compact([priceAlone, deposit])];
   return (
     largeQuantityRefusal({ value: caseSize, unit }, `${field}.caseSize`) ??
     firstRefusalIn(prices, (price) =>
