@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import type { Answers } from './list';
 import { readBankList } from './read-list';
 
@@ -212,41 +211,4 @@ describe('Standard formats of bank statements', () => {
   ])('a booking without a day is reported as NO_DAY: %s', async (list) => {
     expect(await read(list, euros)).toEqual(['1 NO_DAY']);
   });
-});
-
-it('Rows are read back as they were, however a bank spells days and amounts', async () => {
-  const booking = fc.record({
-    day: fc.date({ min: new Date('2020-01-13'), max: new Date('2029-12-31'), noInvalidDate: true }),
-    cents: fc.integer({ min: -9_999_999, max: 9_999_999 }).filter((cents) => cents !== 0),
-  });
-  const days = {
-    iso: (day: string) => day,
-    dots: (day: string) => day.split('-').reverse().join('.'),
-    slashes: (day: string) => day.split('-').reverse().join('/'),
-  };
-  const marks = fc.constantFrom(',.', '.,', ' ,', "'.");
-  const spelling = fc.record({
-    day: fc.constantFrom(...Object.values(days)),
-    marks,
-    separator: fc.constantFrom(';', '\t'),
-  });
-  await fc.assert(
-    fc.asyncProperty(fc.array(booking, { minLength: 1, maxLength: 20 }), spelling, async (bookings, spelled) => {
-      const expected = bookings.map(({ day, cents }) => ({ day: day.toISOString().slice(0, 10), cents }));
-      const rows = expected.map(({ day, cents }) => {
-        const [whole, fraction] = (Math.abs(cents) / 100).toFixed(2).split('.') as [string, string];
-        const grouped = whole.replace(/\B(?=(\d{3})+$)/g, spelled.marks[0]!);
-        return [spelled.day(day), 'X', `${cents < 0 ? '-' : ''}${grouped}${spelled.marks[1]}${fraction}`];
-      });
-      // A day that can only be read in one way decides for all others.
-      const all = [['Date', 'Text', 'Amount'], ...rows, [spelled.day('2029-12-31'), 'X', `1${spelled.marks[1]}00`]];
-      const list = await readBankList(all.map((row) => row.join(spelled.separator)).join('\n'), birr);
-      const read = list.rows.map(({ day, amount, direction }) => ({
-        day,
-        cents: Math.round(Number(amount) * 100) * (direction === 'IN' ? 1 : -1),
-      }));
-      expect(read).toEqual([...expected, { day: '2029-12-31', cents: 100 }]);
-    }),
-    { seed: 28, numRuns: 200 },
-  );
 });

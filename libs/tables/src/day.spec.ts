@@ -1,4 +1,4 @@
-import { writtenDay } from './day';
+import { withDayForNumber, writtenDay } from './day';
 
 describe('writtenDay: a typed date', () => {
   it.each([
@@ -6,6 +6,10 @@ describe('writtenDay: a typed date', () => {
     '2027/3/9',
     '20270309',
     '9.3.27',
+    '2027. 03. 09.',
+    '2027. 3. 9. 14:05',
+    '9. 3. 2027',
+    '09.\u00a003.\u00a02027.',
     '9 March 2027',
     'Mar 9th, 2027',
     'Tue 9 Mar 2027 14:05',
@@ -36,4 +40,11 @@ describe('writtenDay: a typed date', () => {
     '45127788',
     '',
   ])('is refused: %j', (text) => expect(writtenDay(text)).toBeUndefined());
+});
+
+it('withDayForNumber gives the day for a spreadsheet’s number, and leaves other cells as they are', () => {
+  expect([46090, '46090', '46090,75', 460, '9.3.27'].map(withDayForNumber)).toEqual([
+    ...['2026-03-09', '2026-03-09', '2026-03-09'],
+    ...[460, '9.3.27'],
+  ]);
 });

@@ -1,4 +1,4 @@
-import { withPlainDigits } from './cell';
+import { withPlainDigits, type Cell } from './cell';
 import type { Language } from './marks';
 
 export type DayOrder = 'DAY_FIRST' | 'MONTH_FIRST' | 'YEAR_FIRST';
@@ -64,6 +64,8 @@ export function writtenDay(text: string, language?: Language): WrittenDay | unde
   if (text.length > 60) return undefined;
   const plain = withPlainDigits(text)
     .trim()
+    // Hungarians and Czechs write a blank after each dot: "2026. 03. 09.".
+    .replace(/^(\d+\.)\s*(\d\d?\.)\s*(?=\d)/, '$1$2')
     .replace(/^\d{1,2}:\d{2}(:\d{2})?\s+/, '')
     .replace(time, '')
     .replace(/^(\d{8})[ T]\d{4}(\d\d)?$/, '$1')
@@ -74,6 +76,15 @@ export function writtenDay(text: string, language?: Language): WrittenDay | unde
   if (year) return clearDay(toIsoDay(year, month!, day!));
   const numbers = /^(\d{1,2})\s?([-/. ])\s?(\d{1,2})\s?\2\s?(\d{4}|\d{2})$/.exec(plain);
   return numbers ? inEitherOrder(numbers) : withMonthName(plain, monthNames(language));
+}
+
+/**
+ * A spreadsheet that lost the format of a day shows the days since 30 December 1899, such as 46090, and the time as
+ * decimals. Only a column that is known to have days can be read so, since any amount looks the same.
+ */
+export function withDayForNumber(cell: Cell): Cell {
+  const [, days] = /^([345]\d{4})([.,]\d+)?$/.exec(String(cell)) ?? [];
+  return days ? new Date(Date.UTC(1899, 11, 30 + Number(days))).toISOString().slice(0, 10) : cell;
 }
 
 const clearDay = (day: string | undefined): WrittenDay | undefined => (day === undefined ? undefined : { day });

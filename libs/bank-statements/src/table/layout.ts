@@ -3,6 +3,7 @@ import {
   chosenTable,
   columnIndex,
   describeColumns,
+  withDayForNumber,
   writtenDay,
   type Cell,
   type ColumnChoice,
@@ -33,7 +34,9 @@ export function findTable(rows: Rows, choices: readonly ColumnChoice[] = []) {
   const days = [headed.bookingDay ?? [], headed.day ?? []].flat();
   const lines = given.map(({ row, cells }) => ({
     row,
-    cells: withoutExtraCell(cells, width).map((cell, column) => (days.includes(column) ? asDay(cell) : cell)),
+    cells: withoutExtraCell(cells, width).map((cell, column) =>
+      days.includes(column) ? withDayForNumber(cell) : cell,
+    ),
   }));
   return { heading, headed, lines };
 }
@@ -45,12 +48,6 @@ function withoutExtraCell(cells: readonly Cell[], width: number): readonly Cell[
   const at = cells.findIndex((cell, index) => isText(cell) && isText(cells[index + 1]));
   return at < 0 ? cells : cells.toSpliced(at, 2, `${cells[at]} ${cells[at + 1]}`);
 }
-
-/** A spreadsheet that lost the format of a day shows the days since 30 December 1899, such as 45764. */
-const asDay = (cell: Cell): Cell =>
-  /^[45]\d{4}([.,]\d+)?$/.test(String(cell))
-    ? new Date(Date.UTC(1899, 11, 30 + parseInt(String(cell)))).toISOString().slice(0, 10)
-    : cell;
 
 /** The columns with what each is taken for. Where that is not clear, they have what their headings say. */
 export function describeBankColumns(rows: Rows, currency: string, choices: readonly ColumnChoice[] = []): ListColumn[] {
