@@ -1,7 +1,11 @@
 /** The characters of windows-1252 from 0x80 to 0x9F. Node 20 decodes them as control characters. */
 const windows1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
-/** The text of a file in UTF-8 or UTF-16, with or without a byte-order mark, or else in a Windows code page. */
+/** The characters of code page 850 from 0x80 on, which DOS and the price lists of BNN use. Frames are blanks. */
+const codePage850 =
+  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»     ÁÂÀ©    ¢¥       ãÃ       ¤ðÐÊËÈıÍÎÏ    ¦Ì ÓßÔÒõÕµþÞÚÛÙýÝ¯´-±‗¾¶§÷¸°¨·¹³²  ';
+
+/** The text of a file in UTF-8 or UTF-16, with or without a byte-order mark, or else in a code page of Windows or DOS. */
 export function decodeText(bytes: Uint8Array): string {
   const utf16Encoding = detectUtf16(bytes);
   if (utf16Encoding) return new TextDecoder(utf16Encoding).decode(bytes);
@@ -19,6 +23,9 @@ export function decodeText(bytes: Uint8Array): string {
 function decodeWindows(bytes: Uint8Array): string {
   const latin = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');
   const letters = count(latin, /[À-ÿ]/g);
+  // These codes are accented letters in DOS. In Windows they are signs that stand in no word. "á" is "ß" in DOS.
+  if (count(latin, /(?<=[a-z])[\x81-\x84\x87-\x89\x94\xa1\xa2\xa4](?=[a-z])/gi) > count(latin, /[À-àâ-ÿ]/g))
+    return latin.replace(/[\x80-\xff]/g, (sign) => codePage850[sign.charCodeAt(0) - 0x80]!);
   if (count(latin, /[À-ÿ](?=[À-ÿ])/g) > letters / 2) return new TextDecoder('windows-1251').decode(bytes);
   if (/[ÐÝÞðýþ]/.test(latin)) return new TextDecoder('windows-1254').decode(bytes);
   return latin.replace(/[\x80-\x9f]/g, (sign) => windows1252[sign.charCodeAt(0) - 0x80]!);

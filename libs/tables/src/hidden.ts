@@ -1,7 +1,20 @@
 // Finds the sheets and rows that a workbook hides. Whoever brings it does not see them, so they are not read.
+import { range } from 'es-toolkit';
 
 /** The XML files of a workbook, by their paths. */
 export type Parts = ReadonlyMap<string, string>;
+
+interface Hiding {
+  readonly isHidden: boolean;
+  /** Their numbers, from 1. */
+  readonly hiddenRows: readonly number[];
+}
+
+/** A sheet as a library has read it. A sheet that is a chart has no `data`. */
+export interface SheetValues extends Partial<Hiding> {
+  readonly sheet: string;
+  readonly data: readonly (readonly unknown[])[] | undefined;
+}
 
 const tagsIn = (xml: string | undefined, name: string): string[] =>
   xml?.match(new RegExp(`<(?:[\\w.-]+:)?${name}(?=[\\s/>])[^<>]*`, 'g')) ?? [];
@@ -18,8 +31,8 @@ function hiddenRowsIn(xml: string | undefined): number[] {
   });
 }
 
-/** For each sheet, in their order: whether it is hidden, and the numbers of its hidden rows. */
-export function hiddenIn(parts: Parts): { readonly isHidden: boolean; readonly rows: readonly number[] }[] {
+/** What each sheet of an .xlsx workbook hides, in their order. */
+export function hiddenIn(parts: Parts): Hiding[] {
   const relations = tagsIn(parts.get('xl/_rels/workbook.xml.rels'), 'Relationship');
   const targets = new Map(relations.map((tag) => [attribute(tag, 'Id'), attribute(tag, 'Target')]));
   // Several sheets can point to the same file, which is searched once.
@@ -27,6 +40,24 @@ export function hiddenIn(parts: Parts): { readonly isHidden: boolean; readonly r
   return tagsIn(parts.get('xl/workbook.xml'), 'sheet').map((tag) => {
     const path = `xl/${targets.get(attribute(tag, 'id'))?.replace(/^\/?xl\//, '')}`;
     if (!rows.has(path)) rows.set(path, hiddenRowsIn(parts.get(path)));
-    return { isHidden: /hidden/i.test(attribute(tag, 'state')), rows: rows.get(path)! };
+    return { isHidden: /hidden/i.test(attribute(tag, 'state')), hiddenRows: rows.get(path)! };
+  });
+}
+
+/** The same for the content of an .ods workbook. */
+export function hiddenInOds(xml: string): Hiding[] {
+  const styles = xml.split('<style:style ').filter((style) => /^[^>]*>\s*<[^>]*table:display="false"/.test(style));
+  const hidingStyles = new Set(styles.map((style) => attribute(` ${style}`, 'name')));
+  const [, ...sheets] = xml.split(/(?=<table:table\s)/);
+  return sheets.map((sheet) => {
+    let next = 1;
+    const hiddenRows = tagsIn(sheet, 'table-row').flatMap((tag) => {
+      const [first, count] = [next, Number(attribute(tag, 'number-rows-repeated')) || 1];
+      next += count;
+      // No list is read beyond this row.
+      const isHidden = /collapse|filter/.test(attribute(tag, 'visibility')) && first < 100_000;
+      return isHidden ? range(first, Math.min(next, 100_000)) : [];
+    });
+    return { isHidden: hidingStyles.has(attribute(tagsIn(sheet, 'table')[0]!, 'style-name')), hiddenRows };
   });
 }

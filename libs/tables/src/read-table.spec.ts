@@ -30,6 +30,7 @@ describe('readTable: an uploaded text table', () => {
 
   it.each([
     ['Cyrillic', [0xcf, 0xe5, 0xea, 0xe0, 0xf0, 0xed, 0xff], 'Пекарня'],
+    ['German, saved under DOS', [0x4d, 0x94, 0x68, 0x72, 0x65, 0x20, 0x73, 0x81, 0xe1], 'Möhre süß'],
     ['Turkish', [0xc7, 0xfd, 0x6e, 0x61, 0x72], 'Çınar'],
     ['UTF-8 with a damaged character', [0xc3, 0x87, 0xc4, 0xb1, 0x6e, 0xff], 'Çın\uFFFD'],
   ])('may be %s', async (_, word, text) => {
@@ -149,13 +150,13 @@ describe('A workbook', () => {
     expect(await rowsIn(workbook([sheet]))).toEqual([['###']]);
   });
 
-  it('is refused where it is damaged, or no .xlsx', async () => {
+  it('is refused where it is damaged, or no workbook', async () => {
     const whole = workbook(['<row r="1"/>']);
     await expect(readTable(whole.subarray(0, -30))).rejects.toMatchObject({ reason: 'DAMAGED' });
-    const ods = zipSync({ mimetype: strToU8('application/vnd.oasis.opendocument.spreadsheet') });
-    await expect(readTable(ods)).rejects.toMatchObject({ reason: 'OTHER_FORMAT' });
+    const letter = zipSync({ 'content.xml': strToU8('<office:text/>') });
+    await expect(readTable(letter)).rejects.toMatchObject({ reason: 'OTHER_FORMAT' });
     await expect(readTable(Uint8Array.from([0xd0, 0xcf, 0x11, 0xe0, 0, 0, 0]))).rejects.toMatchObject({
-      reason: 'OTHER_FORMAT',
+      reason: 'DAMAGED',
     });
   });
 });

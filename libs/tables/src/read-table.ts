@@ -2,7 +2,7 @@ import type { Cell } from './cell';
 import { decodeText } from './decoded';
 import { rowsOfText } from './text';
 import { UnreadableTable } from './unreadable';
-import { sheetsOf, type Hidden, type Sheet } from './workbook';
+import { isWorkbook, sheetsOf, type Hidden, type Sheet } from './workbook';
 
 export interface Rows {
   /** Empty rows are kept, so the index of a row plus 1 is its number in a spreadsheet. */
@@ -14,10 +14,10 @@ export interface Rows {
 
 export const limits = { bytes: 20 * 2 ** 20, rows: 50_000 } as const;
 
-/** The rows of an .xlsx file, or of text with any separator and ordinary encoding. @throws UnreadableTable */
+/** The rows of a workbook, or of text with any separator and ordinary encoding. @throws UnreadableTable */
 export async function readTable(content: Uint8Array | string): Promise<Rows> {
   requireSize(content);
-  const { rows, ...notRead } = isPacked(content) ? await firstSheet(content) : readTextRows(content);
+  const { rows, ...notRead } = isWorkbook(content) ? await firstSheet(content) : readTextRows(content);
   while (rows.at(-1)?.every((cell) => cell === '')) rows.pop();
   if (rows.length > limits.rows) throw new UnreadableTable('TOO_MANY_ROWS');
   return { rows, ...notRead };
@@ -26,10 +26,6 @@ export async function readTable(content: Uint8Array | string): Promise<Rows> {
 export function requireSize({ length }: Uint8Array | string): void {
   if (length > limits.bytes) throw new UnreadableTable('TOO_LARGE');
 }
-
-/** Whether it is a ZIP file, as every .xlsx workbook is. It begins with "PK" and a byte that no text contains. */
-export const isPacked = (content: Uint8Array | string): content is Uint8Array =>
-  typeof content !== 'string' && content[0] === 0x50 && content[1] === 0x4b && content[2]! <= 8;
 
 /** The first sheet with a table. A sheet before it may only contain a title. */
 async function firstSheet(bytes: Uint8Array): Promise<Rows> {

@@ -37,3 +37,14 @@ function placeOf(text: string | undefined): { readonly row: number; readonly col
   for (const letter of letters) column = column * 26 + letter.charCodeAt(0) - 64;
   return { row, column };
 }
+
+/** The cells with content in an .ods workbook, where one tag can stand for a million equal rows or cells. */
+export function cellsInOds(xml: string): number {
+  let [cells, rows] = [0, 1];
+  for (const [tag, kind] of xml.matchAll(/table-(row|cell)[\s>][^<]*/g)) {
+    const repeats = Math.max(1, Number(/-repeated\s*=\s*["']([^"']*)/.exec(tag)?.[1]) || 1);
+    if (kind === 'row') rows = repeats;
+    else if (tag.includes('value-type')) cells += rows * repeats;
+  }
+  return cells;
+}

@@ -1,8 +1,8 @@
 import { unparse } from 'papaparse';
 import type { Cell } from './cell';
 import { decodeText } from './decoded';
-import { isPacked, requireSize } from './read-table';
-import { sheetsOf, type Hidden } from './workbook';
+import { requireSize } from './read-table';
+import { isWorkbook, sheetsOf, type Hidden } from './workbook';
 
 export interface FileText {
   readonly text: string;
@@ -16,7 +16,7 @@ export interface FileText {
  */
 export async function textOf(bytes: Uint8Array): Promise<FileText> {
   requireSize(bytes);
-  if (!isPacked(bytes)) return { text: decodeText(bytes), hidden: [] };
+  if (!isWorkbook(bytes)) return { text: decodeText(bytes), hidden: [] };
   const { sheets, hidden } = await sheetsOf(bytes);
   return { text: tabbed(sheets.flatMap((sheet) => sheet.rows)), hidden };
 }

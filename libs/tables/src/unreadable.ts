@@ -5,9 +5,9 @@ export type UnreadableReason =
   | 'TOO_MANY_ROWS'
   /** Mostly a forgotten cell far below or to the right of the list. */
   | 'TOO_MANY_CELLS'
-  /** The file is neither text nor an .xlsx workbook, for example an .xls or .ods file, a picture or a PDF. */
+  /** The file is neither text nor a workbook, for example a picture or a PDF. */
   | 'OTHER_FORMAT'
-  /** The .xlsx workbook can't be opened: it is incomplete or protected by a password. */
+  /** The workbook can't be opened: it is incomplete or protected by a password. */
   | 'DAMAGED'
   /** The end of the file is missing. */
   | 'INCOMPLETE';

@@ -1,8 +1,9 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import readWorkbook from 'read-excel-file/universal';
 import { visibleText, type Cell } from './cell';
-import { hiddenIn, type Parts } from './hidden';
-import { cellsIn, maxCells } from './sheet-size';
+import { hiddenIn, hiddenInOds, type Parts, type SheetValues } from './hidden';
+import { isXls, readOtherWorkbook } from './other-workbooks';
+import { cellsIn, cellsInOds, maxCells } from './sheet-size';
 import { UnreadableTable } from './unreadable';
 
 /** Larger workbooks are refused. 50,000 rows of ten cells unpack to about 30 MB. */
@@ -16,31 +17,49 @@ export interface Sheet {
 /** What a workbook hides, and what was therefore left out: a whole sheet, or these rows of it. */
 export type Hidden = readonly { readonly sheet: string; readonly rows: readonly number[] }[];
 
-/** The visible sheets of an .xlsx workbook that have content. Hidden rows are empty. @throws UnreadableTable */
+/** Whether it is a ZIP file, as .xlsx and .ods workbooks are. It begins with "PK" and a byte that no text contains. */
+const isPacked = (bytes: Uint8Array): boolean => bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2]! <= 8;
+
+export const isWorkbook = (content: Uint8Array | string): content is Uint8Array =>
+  typeof content !== 'string' && (isPacked(content) || isXls(content));
+
+/** The visible sheets of a workbook that have content. Hidden rows are empty. @throws UnreadableTable */
 export async function sheetsOf(bytes: Uint8Array): Promise<{ sheets: Sheet[]; hidden: Hidden }> {
-  const names = checkedNames(bytes);
-  if (!names.includes('xl/workbook.xml')) throw new UnreadableTable('OTHER_FORMAT');
-  const parts = partsOf(bytes);
-  requireFewCells(parts);
-  // The copy has a buffer of its own. The buffer of `bytes` may contain other data too.
-  const read = await readWorkbook(new Uint8Array(withKnownEpoch(parts) ?? bytes).buffer).catch(() => {
-    throw new UnreadableTable('DAMAGED');
-  });
-  // A sheet that is a chart has no `data`. Several names can point to the same sheet, which is read once.
-  const seen = new Set<unknown>([undefined]);
-  const hiddenBySheet = hiddenIn(parts);
+  const read = isXls(bytes) ? readOtherWorkbook(bytes) : await readPacked(bytes);
+  // Several names can point to the same sheet, which is read once.
+  const seen = new Set<unknown>();
   const [sheets, hidden]: [Sheet[], Hidden[number][]] = [[], []];
-  for (const [index, { sheet, data }] of read.entries()) {
+  for (const { sheet, data = [], isHidden = false, hiddenRows = [] } of read) {
     if (seen.has(data) || data.length === 0) continue;
     seen.add(data);
-    const { isHidden = false, rows: numbers = [] } = hiddenBySheet[index] ?? {};
     const rows = isHidden ? [] : data.map((row) => row.map(cellOf));
-    const leftOut = numbers.filter((number) => rows[number - 1]?.some((cell) => cell !== ''));
+    const leftOut = hiddenRows.filter((number) => rows[number - 1]?.some((cell) => cell !== ''));
     for (const number of leftOut) rows[number - 1]!.fill('');
     if (isHidden || leftOut.length > 0) hidden.push({ sheet, rows: leftOut });
     if (!isHidden) sheets.push({ name: sheet, rows });
   }
   return { sheets, hidden };
+}
+
+async function readPacked(bytes: Uint8Array): Promise<SheetValues[]> {
+  requireSmallContent(bytes);
+  const parts = partsOf(bytes);
+  if (parts.has('xl/workbook.xml')) return readXlsx(bytes, parts);
+  const content = parts.get('content.xml');
+  if (!content?.includes('<office:spreadsheet')) throw new UnreadableTable('OTHER_FORMAT');
+  if (cellsInOds(content) > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
+  const hiddenBySheet = hiddenInOds(content);
+  return readOtherWorkbook(bytes).map((sheet, index) => ({ ...sheet, ...hiddenBySheet[index] }));
+}
+
+async function readXlsx(bytes: Uint8Array, parts: Parts): Promise<SheetValues[]> {
+  requireFewCells(parts);
+  // The copy has a buffer of its own. The buffer of `bytes` may contain other data too.
+  const read = await readWorkbook(new Uint8Array(withKnownEpoch(parts) ?? bytes).buffer).catch(() => {
+    throw new UnreadableTable('DAMAGED');
+  });
+  const hiddenBySheet = hiddenIn(parts);
+  return read.map((sheet, index) => ({ ...sheet, ...hiddenBySheet[index] }));
 }
 
 /** The reader knows that days count from 1904 only by `date1904="1"`, but the standard allows "true" too. */
@@ -70,14 +89,12 @@ function partsOf(bytes: Uint8Array): Parts {
   }
 }
 
-/** The names of the packed files. Their sizes are added up before anything is unpacked. */
-function checkedNames(bytes: Uint8Array): string[] {
-  const names: string[] = [];
+/** Adds up the sizes of the packed files before anything is unpacked. */
+function requireSmallContent(bytes: Uint8Array): void {
   let size = 0;
   try {
     unzipSync(bytes, {
-      filter: ({ name, originalSize }) => {
-        names.push(name);
+      filter: ({ originalSize }) => {
         size += originalSize;
         return false;
       },
@@ -86,7 +103,6 @@ function checkedNames(bytes: Uint8Array): string[] {
     throw new UnreadableTable('DAMAGED');
   }
   if (size > maxUnpackedBytes) throw new UnreadableTable('TOO_LARGE');
-  return names;
 }
 
 function cellOf(value: unknown): Cell {

@@ -4,10 +4,10 @@ import type { Cell, Line } from '../cell';
 import { corrected, describeColumns, type ListChoices, type ListColumn } from '../choices';
 import { writtenFigure } from '../figure';
 import { chosenTable, findTable, type Table } from '../headings';
-import { isPacked, limits, readTable, requireSize } from '../read-table';
+import { limits, readTable, requireSize } from '../read-table';
 import { namesMeasure } from '../units';
 import { UnreadableTable } from '../unreadable';
-import { sheetsOf, type Hidden } from '../workbook';
+import { isWorkbook, sheetsOf, type Hidden } from '../workbook';
 import { headings, layoutOf, type Column, type Layout } from './columns';
 import { Row, textIn, WrongCell, type CellReason, type ListedArticle, type PriceListOptions } from './row';
 
@@ -32,7 +32,7 @@ export interface ReadPriceList {
 /** The tables of all sheets that have prices. The person's choices apply to the first of them, or else the first sheet. */
 async function tablesIn(content: Uint8Array | string, choices: ListChoices) {
   requireSize(content);
-  const { sheets, hidden } = isPacked(content)
+  const { sheets, hidden } = isWorkbook(content)
     ? await sheetsOf(content)
     : { sheets: [{ name: '', rows: (await readTable(content)).rows }], hidden: [] };
   if (sheets.flatMap(({ rows }) => rows).length > limits.rows) throw new UnreadableTable('TOO_MANY_ROWS');

@@ -1,0 +1,48 @@
+// Reads the workbooks of Excel 97-2003 (.xls) and of LibreOffice (.ods).
+import { read, SSF, utils, type CellObject, type WorkSheet } from '@e965/xlsx';
+import type { SheetValues } from './hidden';
+import { maxCells } from './sheet-size';
+import { UnreadableTable } from './unreadable';
+
+export const isXls = (bytes: Uint8Array): boolean => [0xd0, 0xcf, 0x11, 0xe0].every((byte, at) => bytes[at] === byte);
+
+/** @throws UnreadableTable */
+export function readOtherWorkbook(bytes: Uint8Array): SheetValues[] {
+  const { SheetNames, Sheets, Workbook } = open(bytes);
+  const date1904 = Workbook?.WBProps?.date1904 ?? false;
+  return SheetNames.map((sheet, index) => ({
+    sheet,
+    data: valuesIn(Sheets[sheet] ?? {}, date1904),
+    isHidden: Boolean(Workbook?.Sheets?.[index]?.Hidden),
+    hiddenRows: Sheets[sheet]?.['!rows']?.flatMap(({ hidden }, row) => (hidden ? [row + 1] : [])) ?? [],
+  }));
+}
+
+function open(bytes: Uint8Array) {
+  try {
+    // Formats tell days from numbers. Styles tell which rows are hidden, but only in an .xls file.
+    return read(bytes, { cellNF: true, cellStyles: isXls(bytes), cellFormula: false });
+  } catch {
+    throw new UnreadableTable('DAMAGED');
+  }
+}
+
+/** The rectangle from A1 to the farthest cell with content. */
+function valuesIn(sheet: WorkSheet, date1904: boolean): unknown[][] {
+  const cells = Object.entries(sheet as Record<string, CellObject>)
+    .filter(([address, cell]) => !address.startsWith('!') && cell.v !== undefined && cell.v !== '')
+    .map(([address, cell]) => ({ ...utils.decode_cell(address), cell }));
+  const height = cells.reduce((most, { r }) => Math.max(most, r + 1), 0);
+  const width = cells.reduce((most, { c }) => Math.max(most, c + 1), 0);
+  if (height * width > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
+  const rows = Array.from({ length: height }, () => Array<unknown>(width).fill(null));
+  for (const { r, c, cell } of cells) rows[r]![c] = valueOf(cell, date1904);
+  return rows;
+}
+
+function valueOf({ t: type, v: value, z: format, w: shown }: CellObject, date1904: boolean): unknown {
+  if (type === 'e') return shown ?? '#ERROR';
+  if (typeof value !== 'number' || !(SSF as { is_date(format: unknown): boolean }).is_date(format ?? '')) return value;
+  const firstDay = date1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30);
+  return new Date(firstDay + Math.round(value * 86_400) * 1_000);
+}
