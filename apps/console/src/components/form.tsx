@@ -5,6 +5,7 @@ import type { Mutation } from '../api/mutations';
 import { leavesOutcomeOpen } from '../api/unavailable';
 import { readText } from '../forms/form-text';
 import { VisitContext, useVisit, type Visit } from '../visit';
+import { FiguresConfirmed } from './expected';
 import { MutationContext, ReasonField } from './input';
 import { LinkButton, Row } from './layout';
 
@@ -40,6 +41,7 @@ export function MutationForm({ mutation, values = {}, then, done, children, ...p
         values={{ do: mutation, idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, ...values }}
       />
       <VisitContext.Provider value={visitOfThisForm}>
+        <FiguresConfirmed />
         <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
       </VisitContext.Provider>
     </form>

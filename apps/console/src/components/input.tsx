@@ -4,21 +4,22 @@ import { useContext } from 'preact/hooks';
 import type { InputField } from '../api/input-field';
 import { findField, type Mutation } from '../api/mutations';
 import { pathInRequest } from '../forms/requests';
-import type { Formatter, Money, Quantity } from '../texts/formatter';
+import type { Formatter } from '../texts/formatter';
 import { lastMomentBefore } from '../texts/moments';
 import { useVisit, type Visit } from '../visit';
+import { Expected, toDecimal, type ExpectedFigure, type GivenFigure } from './expected';
 import { Field, type FieldProps } from './fields';
 
 /** The mutation whose fields the `Input`s in it are. Each `MutationForm` provides it. */
 export const MutationContext = createContext<Mutation | undefined>(undefined);
 
-type Value = string | number | Pick<Money, 'amount'> | Pick<Quantity, 'value'> | null | undefined;
-
 export interface InputProps extends Omit<FieldProps, 'label' | 'value'> {
   /** Without it, the field has the usual label of its name. That of money names the currency. */
   readonly label?: FieldProps['label'];
   /** The value to begin with, as the API gives it. */
-  readonly value?: Value;
+  readonly value?: GivenFigure;
+  /** A quantity or amount far from this is asked about. By default it is `value`, and null expects nothing. */
+  readonly expected?: ExpectedFigure;
   /** In place of `value`: the text to begin with, as a person would type it. */
   readonly text?: string | undefined;
   /** For money and prices. */
@@ -41,6 +42,7 @@ export function Input({
   label,
   required,
   value,
+  expected = value,
   text,
   currency,
   unit,
@@ -59,7 +61,18 @@ export function Input({
   };
   const given = value ?? undefined;
   const figure = (path: string) => (
-    <Field type="decimal" {...field} name={path} value={text ?? writeFigure(format, given)} />
+    <>
+      <Field type="decimal" {...field} name={path} value={text ?? writeFigure(format, given)} />
+      {declared.type !== 'Int' && (
+        <Expected
+          name={path}
+          label={typeof field.label === 'string' ? field.label : t('common.quantity')}
+          unit={currency ?? unit}
+          figure={expected}
+          form={rest.form}
+        />
+      )}
+    </>
   );
   const plain = given as string | undefined;
   if (rest.options) return <Field {...field} value={plain} />;
@@ -104,9 +117,9 @@ function useDeclaredField(name: string): InputField {
 export const findLabel = (t: Visit['t'], name: string): string | undefined =>
   t.optional(`field.${name}`) ?? t.optional(`change.field.${name}`) ?? t.optional(`code.${name}`);
 
-function writeFigure(format: Formatter, value: Exclude<Value, null>): string | undefined {
+function writeFigure(format: Formatter, value: GivenFigure): string | undefined {
   if (typeof value === 'number') return String(value);
-  const decimal = typeof value === 'object' ? ('amount' in value ? value.amount : value.value) : value;
+  const decimal = toDecimal(value);
   return decimal && format.typed(decimal);
 }
 

@@ -3,6 +3,7 @@ import type { Refusal, Sent, Server } from '@jointly/console-contract';
 import { hasForm, type Mutation } from '../api/mutations';
 import { takesPart, type MemberVisit } from '../visit';
 import { runChecks } from './checks';
+import { questionsAboutFigures } from './far-off';
 import { readText } from './form-text';
 import { readerFor } from './reader';
 import { splitIntoRequests } from './requests';
@@ -28,6 +29,8 @@ export async function sendForm(
 ): Promise<Outcome> {
   const checked = await runChecks(mutation, form, member);
   if (!(checked instanceof FormData)) return { reasons: [checked] };
+  const questions = questionsAboutFigures(form, member.format);
+  if (questions.length > 0) return { reasons: questions };
   const reasons: Refusal[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
   for (const request of splitIntoRequests(checked)) {

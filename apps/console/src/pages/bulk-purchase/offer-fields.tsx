@@ -1,18 +1,20 @@
-import { FieldGroup, Hidden, Input } from '../../components';
+import { FieldGroup, Hidden, Input, type GivenFigure } from '../../components';
 import { useVisit } from '../../visit';
 import { Prices } from './prices';
 
 interface OfferFieldsProps {
   readonly currency: string;
   readonly unit: string;
+  /** Suppliers are never told this. */
+  readonly expectedPrice?: GivenFigure;
 }
 
 /** What an offer says, as its supplier or an officer enters it. Its prices can depend on the quantity: `tiers`. */
-export function OfferFields({ currency, unit }: OfferFieldsProps) {
+export function OfferFields({ currency, unit, expectedPrice }: OfferFieldsProps) {
   const { t } = useVisit();
   return (
     <>
-      <Prices name="tiers" rows={4} currency={currency} unit={unit} />
+      <Prices name="tiers" rows={4} currency={currency} unit={unit} expected={expectedPrice} />
       <FieldGroup label={t('purchase.fields.charges')}>
         <Hidden values={{ 'charges.0.kind': 'FREIGHT', 'charges.1.kind': 'OTHER' }} />
         <Input name="charges.0.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />

@@ -1,11 +1,19 @@
-import { FieldGroup, Input, showsNextRow } from '../../components';
+import { FieldGroup, Input, showsNextRow, type GivenFigure } from '../../components';
 import { useVisit } from '../../visit';
+
+interface PricesProps {
+  readonly name: string;
+  readonly rows: number;
+  readonly currency: string;
+  readonly unit: string;
+  readonly expected?: GivenFigure;
+}
 
 /**
  * The rows of a price list: each price applies from a quantity on. Empty rows are ignored, and each appears once the one
  * before it is filled in.
  */
-export function Prices({ name, rows, currency, unit }: { name: string; rows: number; currency: string; unit: string }) {
+export function Prices({ name, rows, currency, unit, expected }: PricesProps) {
   const { t } = useVisit();
   return Array.from({ length: rows }, (_, row) => (
     <FieldGroup label={t(row === 0 ? 'common.price' : 'purchase.fields.furtherTier')}>
@@ -20,6 +28,7 @@ export function Prices({ name, rows, currency, unit }: { name: string; rows: num
         name={`${name}.${row}.unitPrice`}
         label={t('common.currencyPerUnit', { currency, unit })}
         currency={currency}
+        expected={expected}
         required={row === 0}
         placeholder={showsNextRow}
       />

@@ -64,7 +64,11 @@ function CostFields({ data }: { readonly data: CampaignData }) {
   return (
     <>
       <Input name="line" label={t('campaign.line')} options={lines} value={unspent?.id} />
-      <Input name="amount" currency={currency} />
+      <Input
+        name="amount"
+        currency={currency}
+        expected={{ by: 'line', of: Object.fromEntries(budget!.lines.map(({ name, amount }) => [name, amount])) }}
+      />
       <CreditorField suppliers={data.suppliers?.nodes} />
       <Input name="evidence" label={t('funding.invoice')} />
     </>

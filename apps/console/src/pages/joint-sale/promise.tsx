@@ -8,7 +8,7 @@ interface PromiseProps {
 }
 
 /** The member's promise for each grade. A new promise replaces the earlier one. */
-export function MyPromise({ firm, sale: { id, item, terms, currency, part } }: PromiseProps) {
+export function MyPromise({ firm, sale: { id, item, terms, currency, part, gatePrices } }: PromiseProps) {
   const { t } = useVisit();
   const hasPromised = (part?.promised.length ?? 0) > 0;
   return (
@@ -37,6 +37,7 @@ export function MyPromise({ firm, sale: { id, item, terms, currency, part } }: P
                 })}
                 currency={currency}
                 value={leastPrice}
+                expected={leastPrice ?? gatePrices.at(-1)?.prices.find((one) => one.grade === grade)?.unitPrice}
               />
             </FieldGroup>
           );

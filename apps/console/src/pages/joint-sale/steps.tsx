@@ -1,5 +1,7 @@
+import { sumBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Checkbox, FieldGroup, Hidden, Input, ReasonField } from '../../components';
+import type { Quantity } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
 import { Exchange, Rate } from '../../parts/money/exchange';
 import { NextSteps } from '../../parts/tasks/next-steps';
@@ -26,9 +28,15 @@ const nextLot = (sale: StaffSale): Delivery[] =>
 const deliveryInWords = ({ format }: Visit, { enterprise, quantity, weighedAt }: Delivery): string =>
   [format.name(enterprise), format.quantity(quantity), format.day(weighedAt)].join(', ');
 
+/** Expects the sum of the quantities that belong to the choice in the field `by`. */
+const expectTotal = (by: string, choices: readonly (readonly [id: string, readonly { quantity: Quantity }[]])[]) => ({
+  by,
+  of: Object.fromEntries(choices.map(([id, all]) => [id, sumBy(all, ({ quantity }) => Number(quantity.value))])),
+});
+
 /** A price for each grade. */
 function Prices({
-  sale: { terms, currency: ownCurrency, item },
+  sale: { terms, currency: ownCurrency, item, gatePrices },
   currency = ownCurrency,
 }: StepProps & { readonly currency?: string }) {
   const { t } = useVisit();
@@ -41,6 +49,9 @@ function Prices({
             name={`prices.${place}.unitPrice`}
             label={`${grade} (${t('common.currencyPerUnit', { currency, unit: item.unit })})`}
             currency={currency}
+            expected={
+              currency === ownCurrency ? gatePrices.at(-1)?.prices.find((one) => one.grade === grade)?.unitPrice : null
+            }
           />
         </>
       ))}
@@ -92,7 +103,15 @@ const fields = {
       <>
         <Input name="enterpriseId" options={data.members} />
         <Input name="grade" options={terms.grades.map((grade) => ({ id: grade, name: grade }))} />
-        <Input name="quantity" label={t('sale.fields.weight', { unit: item.unit })} unit={item.unit} />
+        <Input
+          name="quantity"
+          label={t('sale.fields.weight', { unit: item.unit })}
+          unit={item.unit}
+          expected={expectTotal(
+            'enterpriseId',
+            sale.parts.map(({ enterprise, promised }) => [enterprise?.id ?? '', promised]),
+          )}
+        />
         <Input name="weighedAt" day="start" value={format.now} />
         <Input name="evidence" label={t('sale.fields.weighingSlip')} required />
         {earlier.length > 0 && (
@@ -135,7 +154,16 @@ const fields = {
           label={t('sale.fields.lot')}
           options={offeredLots.map(({ id, reference, grade }) => ({ id, name: `${reference}, ${grade}` }))}
         />
-        <Input name="accepted" label={t('purchase.fields.accepted', { unit: item.unit })} unit={item.unit} required />
+        <Input
+          name="accepted"
+          label={t('purchase.fields.accepted', { unit: item.unit })}
+          unit={item.unit}
+          expected={expectTotal(
+            'lotId',
+            offeredLots.map(({ id, deliveries }) => [id, deliveries]),
+          )}
+          required
+        />
         <Input name="deduction" label={t('sale.fields.deduction', { currency })} currency={currency} />
         {currency !== ownCurrency && <Rate of={ownCurrency} named={currency} />}
         <Input name="evidence" />

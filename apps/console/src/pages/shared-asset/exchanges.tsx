@@ -23,7 +23,7 @@ export const exchangeFields = graphql(`
 `);
 
 interface InputsProps {
-  readonly asset: { readonly meterUnit: string | null; readonly timeZone: string };
+  readonly asset: { readonly meterUnit: string | null; readonly meter?: string | null; readonly timeZone: string };
   /** Whether the time has to be given. */
   readonly isLate?: boolean;
 }
@@ -54,7 +54,12 @@ export function ExchangeInputs(props: InputsProps) {
   return (
     <>
       {asset.meterUnit && (
-        <Input name="reading" label={t('equipment.meterReading', { unit: asset.meterUnit })} required />
+        <Input
+          name="reading"
+          label={t('equipment.meterReading', { unit: asset.meterUnit })}
+          expected={asset.meter}
+          required
+        />
       )}
       <WhenField {...props} />
       <Input

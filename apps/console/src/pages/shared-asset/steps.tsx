@@ -80,7 +80,7 @@ export const stepsBeforeService = (asset: Asset): Step[] =>
 
 function PurchaseFields({ asset: { currency, fundings }, suppliers }: PurchaseProps) {
   const { t } = useVisit();
-  const granted = fundings.findLast(({ outcome }) => outcome === 'REACHED')?.granted;
+  const { granted, target } = fundings.findLast(({ outcome }) => outcome === 'REACHED') ?? {};
   const hasGrants = isAboveZero(granted);
   return (
     <>
@@ -88,6 +88,7 @@ function PurchaseFields({ asset: { currency, fundings }, suppliers }: PurchasePr
         name="price"
         label={t('equipment.purchasePrice', { currency })}
         hint={t(hasGrants ? 'equipment.priceWithoutGrants' : 'equipment.priceHelp')}
+        expected={hasGrants ? null : target}
         currency={currency}
       />
       {hasGrants && (

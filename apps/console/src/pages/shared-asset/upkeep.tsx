@@ -96,7 +96,7 @@ function Meter({ asset }: AssetProps) {
       <Figure value={format.number(asset.meter!)} unit={unit} />
       {maySend(asset, 'recordMeterReading') && (
         <Form mutation="recordMeterReading" values={{ assetId: asset.id }} submit={t('equipment.recordReading')}>
-          <Input name="reading" label={t('equipment.meterReading', { unit })} />
+          <Input name="reading" label={t('equipment.meterReading', { unit })} expected={asset.meter} />
           <WhenField asset={asset} />
         </Form>
       )}

@@ -1,4 +1,4 @@
-import { Card, Facts, Form, Hidden, Input } from '../../../components';
+import { Card, Expected, Facts, Form, Hidden, Input } from '../../../components';
 import { useVisit, type Visit } from '../../../visit';
 import { mutationForYes, type PaperAnswer } from './answers';
 import type { StaffPurchase } from '../staff/data';
@@ -34,7 +34,15 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
           // Each row is a request of its own, see `splitIntoRequests`.
           const fields = Object.entries(toFields(visit, answer, item.unit));
           return (
-            <Hidden values={Object.fromEntries(fields.map(([name, value]) => [`each..${place}.${name}`, value]))} />
+            <>
+              <Hidden values={Object.fromEntries(fields.map(([name, value]) => [`each..${place}.${name}`, value]))} />
+              <Expected
+                name={`each..${place}.quantity.value`}
+                label={getMemberName(visit, answer)}
+                unit={item.unit}
+                figure={answer.member.demand?.quantity}
+              />
+            </>
           );
         })}
         <Input name="evidence" label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} required />

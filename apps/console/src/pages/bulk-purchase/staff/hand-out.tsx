@@ -1,5 +1,5 @@
 import { maySend } from '../../../api/mutations';
-import { Field, Form, Hidden, Input, LinkButton, Notice, rowsPerForm, Table } from '../../../components';
+import { Expected, Field, Form, Hidden, Input, LinkButton, Notice, rowsPerForm, Table } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
@@ -76,7 +76,14 @@ function Taken({ purchase }: OfPurchase) {
   return (
     <>
       {pages.length > 1 && <TurnPage pages={pages} shown={pages.indexOf(shown)} />}
-      {rows.map((row) => row.typed && !shown.includes(row) && <Hidden values={carried(row)} />)}
+      {rows
+        .filter((row) => row.typed && !shown.includes(row))
+        .map((row) => (
+          <>
+            <Hidden values={carried(row)} />
+            <Expected name={`${row.field}.quantity.value`} label={row.name} unit={unit} figure={row.share} />
+          </>
+        ))}
       <Table
         name={t('purchase.handOut.title')}
         rows={shown}
@@ -87,7 +94,7 @@ function Taken({ purchase }: OfPurchase) {
           taken: {
             label: t('purchase.handOut.taken', { unit }),
             place: 'full',
-            cell: ({ field, name, id, typed }) => (
+            cell: ({ field, name, id, typed, share }) => (
               <>
                 <Hidden values={{ [`${field}.enterpriseId`]: id }} />
                 <Input
@@ -96,6 +103,7 @@ function Taken({ purchase }: OfPurchase) {
                   isLabelHidden
                   unit={unit}
                   text={typed}
+                  expected={share}
                 />
               </>
             ),

@@ -9,7 +9,7 @@ interface FieldsProps {
 
 /** The fields of the supplier's invoice, or of a credit note for an earlier one. */
 export function NewInvoice({ data }: FieldsProps) {
-  const { currency: ownCurrency, award, offers } = data.purchase;
+  const { currency: ownCurrency, award, offers, confirmation } = data.purchase;
   const { t, address } = useVisit();
   // An invoice is usually in the currency of the offer.
   const quoted = offers?.find(({ id }) => id === award?.offerId)?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
@@ -36,6 +36,7 @@ export function NewInvoice({ data }: FieldsProps) {
           label={t('purchase.fields.goods', { currency })}
           currency={currency}
           required={earlier.length === 0}
+          expected={earlier.length === 0 && currency === ownCurrency ? confirmation?.landedCost : null}
         />
         <Input name="lines.1.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
         <Input name="lines.2.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />

@@ -66,13 +66,17 @@ export const fields = {
   },
   recordOffer: ({ data }: StepProps) => {
     const { address } = useVisit();
-    const { currency: ownCurrency, item, previous } = data.purchase;
+    const { currency: ownCurrency, item, previous, baselines } = data.purchase;
     const currency = address.searchParams.get('currency') ?? ownCurrency;
     return (
       <>
         <Input name="supplierId" options={data.suppliers} value={previous?.supplier?.id} />
         <Exchange of={ownCurrency} named={currency} />
-        <OfferFields currency={currency} unit={item.unit} />
+        <OfferFields
+          currency={currency}
+          unit={item.unit}
+          expectedPrice={currency === ownCurrency ? baselines?.at(-1)?.schedule?.[0]?.unitPrice : null}
+        />
         <Input name="evidence" />
       </>
     );

@@ -61,6 +61,7 @@ export function Steps({ dispute }: { readonly dispute: Dispute }) {
                 name="amount"
                 label={t('dispute.newAmount', { currency: amount.currency })}
                 currency={amount.currency}
+                expected={amount}
               />
             )}
 

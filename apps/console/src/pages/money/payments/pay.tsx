@@ -1,4 +1,5 @@
 // The fields that all forms for a payment have.
+import { mapValues } from 'es-toolkit';
 import { Checkbox, Hidden, Input } from '../../../components';
 import { useVisit } from '../../../visit';
 import { agreedDate, dateWithoutEvidence, questionAboutDate } from './late-entry';
@@ -35,6 +36,8 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
   const { t, format, refused } = useVisit();
   // An answer stays in the form while the other question is asked.
   const asks = (question: string) => refused?.reasons.some(({ code }) => code === question);
+  const isAskedAboutAmount = asks(moreThanOwed) || refused?.form.has('agreed');
+  const expected = amount ?? (owed && { by: 'payments.0.party.id', of: mapValues(owed, ([, open]) => open) });
   return (
     <>
       <Input
@@ -43,10 +46,12 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
         hint={amount && t('money.partPaymentHelp')}
         currency={currency}
         value={amount}
+        // One question about an amount is enough.
+        expected={isAskedAboutAmount ? null : expected}
         size={14}
         required
       />
-      {refused && (asks(moreThanOwed) || refused.form.has('agreed')) && (
+      {refused && isAskedAboutAmount && (
         <Checkbox name="agreed" value={agreedPayment(refused.form)}>
           {t('money.cash.confirmAmount')}
         </Checkbox>

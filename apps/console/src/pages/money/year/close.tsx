@@ -125,7 +125,13 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
         cancel={statement}
         done={t('year.close.proposed')}
       >
-        <Input name="cashCounted" label={t('year.close.counted', { currency })} currency={currency} size={14} />
+        <Input
+          name="cashCounted"
+          label={t('year.close.counted', { currency })}
+          currency={currency}
+          expected={cash}
+          size={14}
+        />
         <Input name="countedAt" day="start" value={lastDay} required />
         <Input name="evidence" label={t('year.close.sheet')} />
         <Input name="note" label={t('year.close.note')} />

@@ -1,0 +1,63 @@
+// Asks about a figure that is far from the expected one, such as 1,372 kg where 1.4 kg were ordered.
+import type { Refusal } from '@jointly/console-contract';
+import { ifSet } from '@jointly/kernel';
+import type { Formatter } from '../texts/formatter';
+import { unclear } from '../texts/typed';
+import { parsedField, readText } from './form-text';
+
+/** What a page expects in one field. It travels in the form's field `expected`. */
+export interface Expectation {
+  readonly name: string;
+  readonly label: string;
+  /** The unit or the currency. */
+  readonly unit?: string | undefined;
+  /** The field whose choice says which of the `figures` is expected. Without it, there is one figure, under `''`. */
+  readonly by?: string | undefined;
+  readonly figures: Readonly<Record<string, string | undefined>>;
+  /** No question is asked if neither figure is above this. */
+  readonly usualUpTo?: number | undefined;
+}
+
+/** A misplaced decimal mark changes a figure tenfold, and the true figure may differ from the expected one as well. */
+const farFactor = 5;
+
+const code = 'FIGURE_FAR_OFF';
+
+/** Zero is never far: people write it on purpose, and it gives no scale. */
+function isFar(figure: number, expected: number, usualUpTo = 0): boolean {
+  const [low, high] = [Math.min(figure, expected), Math.max(figure, expected)];
+  return low > 0 && high > low * farFactor && high > usualUpTo;
+}
+
+/** The question about one field, and the answer that confirms this very figure. */
+function askAbout({ name, label, unit, by, figures, usualUpTo }: Expectation, form: FormData, format: Formatter) {
+  const choice = by ? readText(form, by) : '';
+  const beside = (field: string) => readText(form, name.replace(/\w+$/, field));
+  const [currency, measure] = [beside('currency'), beside('unit')];
+  const figure = format.read(
+    readText(form, name),
+    currency ? { currency, isPrice: true } : ifSet({ unit: measure || undefined }),
+  );
+  const expected = figures[choice];
+  // The API says what is wrong with an unclear figure.
+  if (typeof figure !== 'string' || !isFar(Number(figure), Number(expected), usualUpTo)) return [];
+  const write = (value: string) => (unit ? format.quantity({ value, unit }) : format.number(value));
+  const question = unclear(code, { label, figure: write(figure), expected: write(expected!) });
+  return { ...question, path: name, answer: `${name}=${choice}:${figure}` };
+}
+
+/** The questions about all far-off figures of a form. There are none if the person has confirmed each of them. */
+export function questionsAboutFigures(form: FormData, format: Formatter): readonly Refusal[] {
+  const questions = form.getAll('expected').flatMap((one) => askAbout(parsedField(one) as Expectation, form, format));
+  const confirmed = new Set(readText(form, 'figuresConfirmed').split(' '));
+  // The page writes the expectations anew, and the API has no use for them.
+  form.delete('expected');
+  if (questions.every(({ answer }) => confirmed.has(answer))) return [];
+  form.delete('figuresConfirmed');
+  form.set('figuresAsked', questions.map(({ answer }) => answer).join(' '));
+  return questions;
+}
+
+/** What a tick in the field `figuresConfirmed` sends. Empty if the form was never asked about its figures. */
+export const answerAboutFigures = (form: FormData): string =>
+  readText(form, 'figuresAsked') || readText(form, 'figuresConfirmed');
