@@ -51,6 +51,20 @@ test('A bank’s list', async () => {
     expect((await evidenceFor(verifier, id)).path).toBeNull();
   });
 
+  await step('is no evidence of a corrected row, and the approver sees what was corrected or left out', async () => {
+    const { treasurer, cashier } = village.by;
+    const list = { bankList: '09.02.2026;Presser 2;70.00\n09.02.2026;Rent;-9.00', leftOutRows: '2' };
+    const id = await entered(treasurer, list, { correctedFrom: '09.02.2026 Presser 2 70.00' });
+    expect(await evidenceFor(cashier, id)).toBeNull();
+    const query = 'query ($id: ID!) { node(id: $id) { ... on Proposal { changes { field after { text } } } } }';
+    expect((await cashier.ask(query, { id })).node.changes).toEqual(
+      expect.arrayContaining([
+        { field: 'correctedFrom', after: [{ text: '09.02.2026 Presser 2 70.00' }] },
+        { field: 'leftOutRows', after: [{ text: '2' }] },
+      ]),
+    );
+  });
+
   await step('of a consortium opens for its second officer, and not for the member who paid', async () => {
     const [chair, treasurer, payer] = village.members.map(({ by }) => by);
     const id = await entered(chair!, { bankList: '02.02.2026;Shoes;70.00' }, { book });

@@ -67,6 +67,7 @@ const enterRow: MutationHandler = (work, { incomeCategory, expenseCategory, ...d
 interface PaymentInput {
   readonly party: { readonly id: string };
   readonly evidence?: Evidence | null;
+  readonly correctedFrom?: string | null;
 }
 
 interface Input {
@@ -74,6 +75,7 @@ interface Input {
   readonly payments: readonly PaymentInput[];
   readonly evidence?: Evidence | null;
   readonly bankList?: string | null;
+  readonly leftOutRows?: string | null;
 }
 
 const description =
@@ -87,8 +89,9 @@ const input = Type.Object({
   ),
   bankList: optional(
     Type.String({ minLength: 1 }),
-    'The text of the bank’s list that the payments are from, as `bankRows` read it. Without `evidence`, it is stored and takes its place.',
+    'The text of the bank’s list that the payments are from, as `bankRows` read it. Without `evidence`, it is stored and takes its place, except for a payment with `correctedFrom`.',
   ),
+  leftOutRows: EnterPayment.input.properties['leftOutRows']!,
 });
 
 export const enterPayments = defineMutation(
@@ -96,9 +99,17 @@ export const enterPayments = defineMutation(
   {
     cost: 2_000,
     inject: [EvidenceFiles],
-    async resolve({ idempotencyKey, payments, ...ofAll }: Input, request, papers): Promise<Answer> {
+    async resolve({ idempotencyKey, payments, leftOutRows, ...ofAll }: Input, request, papers): Promise<Answer> {
       const evidence = await storeCommonEvidence(ofAll, request, papers);
-      const items = payments.map((one) => (evidence && !one.evidence ? { ...one, evidence } : one));
+      // The bank's list does not prove a row that somebody corrected.
+      const isProved = (one: PaymentInput) => !one.evidence && Boolean(ofAll.evidence ?? !one.correctedFrom);
+      // The rows that were left out are named once, beside the link to the list.
+      const first = payments.find(isProved) ?? payments[0];
+      const items = payments.map((one) => ({
+        ...one,
+        ...(evidence && isProved(one) && { evidence }),
+        ...(leftOutRows && one === first && { leftOutRows }),
+      }));
       // Payments of one party are entered in their order, the others at the same time.
       const list = {
         field: 'payments',

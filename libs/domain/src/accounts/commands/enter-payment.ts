@@ -10,7 +10,7 @@ import { fieldsFromNotices } from '../notices/taking-up';
 import { findItem, type Item } from '../state/account';
 import { accountCommand, paidPartySchema, partyAndBook, type AccountRule } from './account-command';
 import { isCovered } from './cover';
-import { isValidAmount, isPaidAlready, newItemId, type PaymentInput } from './entries';
+import { isValidAmount, isPaidAlready, newItemId, statementFields, type PaymentInput } from './entries';
 import { fitsForeignBill, foreignFields, settledForeignAmount } from './foreign-payment';
 import { hasTermsOfLoan, loanFields } from './loan';
 
@@ -103,6 +103,7 @@ export const EnterPayment = accountCommand({
       'The joint action that this is a deposit or an advance for. It pays nothing else until the party’s part of that joint action is settled. A consortium, if it lends this amount to the party.',
     ),
     ...loanFields,
+    ...statementFields,
   },
   rules: [
     isValidAmount,

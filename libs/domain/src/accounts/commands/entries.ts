@@ -1,13 +1,20 @@
 // What all entries of people have in common.
-import { newIdOf, type Money, type Refusal, type Policy, type Instant } from '@jointly/kernel';
+import { newIdOf, optional, type Money, type Refusal, type Policy, type Instant } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
+import { reasonSchema } from '../../framework/schemas';
 import type { AssociationState } from '../../parties/association/state';
 import type { Action, Party } from '../events/schemas';
 
 /** The id of the item that this command enters. */
 export const newItemId = newIdOf('item');
+
+/** What a person changed in the bank statement that an entry is from. The second person sees it. */
+export const statementFields = {
+  correctedFrom: optional(reasonSchema, 'For a row of a bank statement that somebody corrected: what the row says.'),
+  leftOutRows: optional(reasonSchema, 'The rows of the bank statement that somebody left out, such as "7, 12".'),
+};
 
 /** In minor units. It keeps the sums of an account exact. */
 const largestAmount = 1e14;

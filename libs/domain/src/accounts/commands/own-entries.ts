@@ -23,7 +23,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { expenseAccount, expenseCategorySchema, incomeAccount, incomeCategorySchema } from '../chart';
 import type { AccountEvent } from '../events';
 import type { AccountState } from '../state/account';
-import { newItemId, isValidAmount, isPaidAlready } from './entries';
+import { newItemId, isValidAmount, isPaidAlready, statementFields } from './entries';
 
 const moneyPlaceSchema = enumSchema('MoneyPlace', 'Where a book keeps money.', {
   BANK: 'In the bank.',
@@ -42,6 +42,7 @@ const entrySchema = objectSchema({
   ),
   reference: optional(nameSchema, 'The number of the voucher, or the text on the bank statement.'),
   ...bookField,
+  ...statementFields,
 });
 type Entry = Static<typeof entrySchema>;
 

@@ -94,6 +94,14 @@ export const ItemEntered = defineEvent(
     ),
     reason: optional(personal(reasonSchema, 'partyId')),
     evidence: optional(evidenceAbout('partyId')),
+    correctedFrom: optional(
+      personal(reasonSchema, 'partyId'),
+      'What its row of the bank statement says, if somebody corrected it.',
+    ),
+    leftOutRows: optional(
+      personal(reasonSchema, 'partyId'),
+      'The numbers of the rows of the bank statement that somebody left out.',
+    ),
   },
 );
 

@@ -18,10 +18,13 @@ import {
 } from './account';
 import { getAccountingDate } from './dates';
 
+/** They are for people to read, and no decision needs them. */
+const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows'] as const;
+
 export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemEntered: {
     creates: ({ data, metadata, occurredAt }, state) => {
-      const { takesUp = [], evidence, ...item } = omit(data, ['party', 'book', 'partyId', 'reference', 'reason']);
+      const { takesUp = [], evidence, ...item } = omit(data, ['party', 'book', 'partyId', ...textsOfEntry]);
       const account = withChangedNotices(openAccount(state, data), takesUp, { takenUpBy: data.itemId });
       // An entry keeps its date, however late it is confirmed.
       const dated = !item.paidAt && { datedAt: getAccountingDate({ data, occurredAt }) };
