@@ -14,7 +14,7 @@ const mayImport = {
   audit: ['kernel', 'merkle', 'domain', 'indicators', 'privacy'],
   terminal: ['event-store'],
   contacts: [],
-  tables: [],
+  tables: ['languages'],
   languages: [],
   'bank-statements': ['kernel', 'domain', 'tables'],
   messages: ['kernel', 'domain'],

@@ -16,6 +16,12 @@ export const withPlainDigits = (text: string): string =>
     .replaceAll('\u066b', '.')
     .replaceAll('\u066c', ' ');
 
+/** The content of a cell in one line, without blanks around it. */
+export const textIn = (cell: Cell | undefined): string =>
+  String(cell ?? '')
+    .replace(/\s+/g, ' ')
+    .trim();
+
 export interface Line {
   /** The row number that a spreadsheet shows, from 1. */
   readonly row: number;

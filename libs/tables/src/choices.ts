@@ -12,10 +12,13 @@ export interface ColumnChoice {
 }
 
 export interface ListChoices {
-  /** They apply to the first table of a list. */
+  /** They apply to the first table of a list, and to others with its headings. */
   readonly columns?: readonly ColumnChoice[] | undefined;
-  /** New contents of cells, such as "C6". */
+  /** New contents of cells, such as "C6", or "Seed!C6" in another sheet. */
   readonly cells?: readonly { readonly cell: string; readonly text: string }[] | undefined;
+  /** The places of rows that are not imported, such as "6" or "Seed!6". */
+  readonly leftOut?: readonly string[] | undefined;
+  readonly answers?: readonly { readonly question: string; readonly answer: string }[] | undefined;
 }
 
 /** A column with what it was taken for. */
@@ -31,15 +34,15 @@ export const columnName = (index: number): string =>
 export const columnIndex = (letters: string): number =>
   [...letters].reduce((index, letter) => index * 26 + letter.charCodeAt(0) - 64, 0) - 1;
 
-export const cellPattern = '^([A-Z]{1,2})([1-9][0-9]{0,4})$';
+export const cellPattern = '^(.{1,60}!)?([A-Z]{1,2})([1-9][0-9]{0,4})$';
 
-/** The rows with the person's corrections. */
-export function corrected(rows: Rows, { cells = [] }: ListChoices): Rows {
+/** The rows of a sheet with the person's corrections. @param prefix what stands before its cells' names */
+export function corrected(rows: Rows, { cells = [] }: ListChoices, prefix = ''): Rows {
   const result = [...rows];
   for (const { cell, text } of cells) {
-    const [, letters = '', number] = new RegExp(cellPattern).exec(cell) ?? [];
+    const [, sheet = '', letters = '', number] = new RegExp(cellPattern).exec(cell) ?? [];
     const [row, column] = [result[Number(number) - 1], columnIndex(letters)];
-    if (!row) continue;
+    if (!row || sheet !== prefix) continue;
     const length = Math.max(row.length, column + 1);
     result[Number(number) - 1] = Array.from({ length }, (_, at) => (at === column ? text.trim() : (row[at] ?? '')));
   }

@@ -6,6 +6,9 @@ import { writtenDay } from './day';
 /** The names of each column in lists, in every language. Letter case, accents, blanks and punctuation are ignored. */
 export type Headings<Column extends string> = Readonly<Record<Column, readonly string[]>>;
 
+/** The indexes of the columns that have each meaning. */
+export type Columns<Meaning extends string> = Readonly<Partial<Record<Meaning, readonly number[] | undefined>>>;
+
 export interface Table<Column extends string> {
   /** The row with the headings. */
   readonly heading: Line;
@@ -24,10 +27,13 @@ const totalWords = /^(?:(?:grand|sub|sous|gran) ?)?(?:total|totals|totaux|totale
 interface Name<Column> {
   readonly column: Column;
   readonly words: string;
+  readonly joined: string;
 }
 
 const listNames = (headings: Headings<string>): Name<string>[] =>
-  Object.entries(headings).flatMap(([column, names]) => names.map((name) => ({ column, words: wordsOf(name) })));
+  Object.entries(headings).flatMap(([column, names]) =>
+    names.map((name) => ({ column, words: ` ${wordsOf(name)} `, joined: wordsOf(name).replaceAll(' ', '') })),
+  );
 
 /** A cache of `listNames`, since many rows are compared with the same headings. */
 const knownNames = new WeakMap<object, readonly Name<string>[]>();
@@ -81,9 +87,12 @@ export function chosenTable<Column extends string>(
 }
 
 function unknownTable<Column extends string>(rows: readonly (readonly Cell[])[], headings: Headings<Column>) {
-  const first = rows.findIndex((cells) => cells.filter((cell) => cell !== '').length > 1);
+  // A letterhead has fewer cells in a row than the table below it.
+  const widths = rows.slice(0, 200).map((cells) => cells.filter((cell) => cell !== '').length);
+  const wide = widths.filter((width) => width > 1).sort((one, other) => one - other);
+  const first = widths.findIndex((width) => width >= Math.max(2, wide[wide.length >> 1]! * 0.7));
   const cells = rows[first] ?? [];
-  const hasFigures = hasNumber(cells) || cells.some((cell) => /^[\d.,\s-]+$/.test(`${cell}`) || writtenDay(`${cell}`));
+  const hasFigures = hasNumber(cells) || cells.some((cell) => /^[\d.,\s-]+$/.test(`${cell}`));
   const found = hasFigures ? [] : cells.map((cell) => matchColumn(cell, cachedNames(headings)));
   return tableBelow(rows, hasFigures ? -1 : first, found);
 }
@@ -116,26 +125,25 @@ export function sectionsOf(rows: readonly (readonly Cell[])[], headings: Heading
   let lastHeadings = '';
   const starts = [...rows.keys()].filter((index) => {
     const rowText = rows[index]!.join('|');
-    if (rowText === lastHeadings || /\d/.test(rowText) || !findTable([rows[index]!], headings)) return false;
-    // Below the first headings, it takes two whole ones to begin another table.
-    if (lastHeadings && countExactColumns(rows[index]!.map((cell) => matchColumn(cell, cachedNames(headings)))) < 2)
-      return false;
+    if (rowText === lastHeadings || /(^|\|)[\d+-]|\d{3}/.test(rowText)) return false;
+    const found = rows[index]!.map((cell) => matchColumn(cell, cachedNames(headings)));
+    // Below the first headings, and in a row with digits, it takes two whole ones to begin a table.
+    if ((lastHeadings || /\d/.test(rowText) ? countExactColumns : countColumns)(found) < 2) return false;
     lastHeadings = rowText;
     return true;
   });
   if (starts.length < 2) return [{ rows, start: 0 }];
-  return starts.map((start, index) => {
-    const next = starts[index + 1];
-    const sectionRows = rows.slice(start, next);
-    // What stands alone above the next headings is their title.
-    while (next !== undefined && sectionRows.at(-1)!.filter((cell) => cell !== '').length < 2) sectionRows.pop();
-    return { start, rows: sectionRows };
+  // What stands alone above headings is their title.
+  const titled = starts.map((start, index) => {
+    while (start > 0 && (index === 0 || rows[start - 1]!.filter((cell) => cell !== '').length < 2)) start--;
+    return start;
   });
+  return titled.map((start, index) => ({ start, rows: rows.slice(start, titled[index + 1]) }));
 }
 
 /** Whether a row has a telephone number, a day or another long number, and so is not one with headings. */
 const hasNumber = (cells: readonly Cell[]): boolean =>
-  cells.some((cell) => typeof cell === 'number' || /\d(?:\D?\d){6}/.test(cell));
+  cells.some((cell) => typeof cell === 'number' || /\d(?:\D?\d){6}/.test(cell) || writtenDay(cell));
 
 interface Match<Column> {
   readonly column: Column;
@@ -148,11 +156,11 @@ interface Match<Column> {
  */
 function matchColumn<Column>(cell: Cell, known: readonly Name<Column>[]): Match<Column> | undefined {
   if (typeof cell === 'number' || cell === '' || cell.length > 60) return undefined;
-  const heading = wordsOf(cell);
+  const heading = ` ${wordsOf(cell)} `;
   const joined = heading.replaceAll(' ', '');
-  const exact = known.find(({ words }) => words.replaceAll(' ', '') === joined);
+  const exact = known.find((name) => name.joined === joined);
   if (exact) return { column: exact.column, isExact: true };
-  const contained = known.filter(({ words }) => ` ${heading} `.includes(` ${words} `));
+  const contained = known.filter(({ words }) => heading.includes(words));
   const [longest] = orderBy(contained, [(one) => one.words.length], ['desc']);
   return longest && { column: longest.column, isExact: false };
 }

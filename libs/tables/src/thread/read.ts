@@ -1,10 +1,14 @@
 // Reads files, tables and price lists without blocking the main thread. Each function may throw `UnreadableTable`.
 import { join } from 'node:path';
 import type { ListChoices } from '../choices';
+import type { ListKind } from '../list/kind';
+import { readList, type ListToRead } from '../list/read-list';
 import type { PriceListColumns, PriceListOptions, ReadPriceList } from '../price-list/read';
 import { readTable, type Rows } from '../read-table';
 import type { FileText } from '../text-of';
 import { runInThread, shortText } from './run-in-thread';
+
+export type AnyKind = ListKind<string, unknown, unknown, unknown>;
 
 interface Prices {
   readonly prices: Uint8Array | string;
@@ -13,9 +17,19 @@ interface Prices {
   readonly options?: PriceListOptions;
 }
 
-export type Task = Prices | { readonly file: Uint8Array } | { readonly table: Uint8Array | string };
+export type Task =
+  | { readonly kind: Pick<AnyKind, 'name' | 'file'>; readonly list: ListToRead<unknown> }
+  | Prices
+  | { readonly file: Uint8Array }
+  | { readonly table: Uint8Array | string };
 
 const read = <Result>(task: Task): Promise<Result> => runInThread(join(__dirname, 'read.worker.js'), task);
+
+/** A list of any kind. A file is never read in the main thread, since a small one can unpack to a long list. */
+export const readListInThread: typeof readList = (kind, list) =>
+  typeof list.content === 'string' && list.content.length < shortText
+    ? readList(kind, list)
+    : read({ kind: { name: kind.name, file: kind.file }, list });
 
 /** The text of a file, which may be a workbook. */
 export const readTextInThread = (file: Uint8Array): Promise<FileText> => read({ file });

@@ -31,9 +31,18 @@ const cellCorrection = named(
   Type.Object({
     cell: described(
       Type.String({ pattern: cellPattern, must: 'name a cell, such as "C6"' }),
-      'Its name in a spreadsheet, such as "C6".',
+      'Its name in a spreadsheet, such as "C6". In another sheet than that of the first table: "Seed!C6".',
     ),
     text: described(Type.String({ maxLength: 500 }), 'What it should contain.'),
+  }),
+);
+
+const listAnswer = named(
+  'ListAnswer',
+  'The answer to a question about a list that can be read in several ways.',
+  Type.Object({
+    question: described(Type.String({ maxLength: 30 }), 'Its code, such as "EXTRA_CELL".'),
+    answer: described(Type.String({ maxLength: 30 }), 'One of its options, such as "IGNORE".'),
   }),
 );
 
@@ -46,6 +55,11 @@ export const listChoicesSchema = named(
       'Columns that contain something else than they were taken for.',
     ),
     cells: optional(Type.Array(cellCorrection, { maxItems: 500 }), 'Corrected cells, 500 at most.'),
+    leftOut: optional(
+      Type.Array(Type.String({ maxLength: 70 }), { maxItems: 10_000 }),
+      'The rows that are not imported, such as "6" or "Seed!6".',
+    ),
+    answers: optional(Type.Array(listAnswer, { maxItems: 20 }), 'Answers to questions about the list.'),
   }),
 );
 

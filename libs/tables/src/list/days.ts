@@ -1,0 +1,50 @@
+// Reads the days of a list. The whole column is examined first, since one cell alone can be ambiguous.
+import type { Cell } from '../cell';
+import { withDayForNumber, writtenDay } from '../day';
+import type { Report } from './report';
+
+/**
+ * Finds out whether the day or the month comes first, and returns a function that reads a cell.
+ * @param title the text above the table, whose dates help to decide
+ */
+export function dayReader(cells: readonly Cell[], title: string, report: Report) {
+  const datesInText = [...cells.map(String), ...(title.match(/\b\d{1,2}[-/]\d{1,2}[-/]\d{2,4}\b/g) ?? [])];
+  const orders = new Set(datesInText.map((text) => writtenDay(text)?.order).filter(Boolean));
+  const answered = report.answerTo('DAY_ORDER');
+  const order = answered ?? (orders.size === 1 ? [...orders][0] : undefined);
+  const year = answered ? (answered === 'YEAR_FIRST' ? 'FIRST' : 'LAST') : placeOfYear(cells.map(String));
+  return (cell: Cell): string | undefined => {
+    const text = String(withDayForNumber(cell));
+    // The possible readings of the text. `day` has the day first, or is the only one.
+    const { day, monthFirst, yearFirst } = writtenDay(year === 'FIRST' ? withCentury(text) : text) ?? {};
+    const readings = { DAY_FIRST: day, MONTH_FIRST: monthFirst, YEAR_FIRST: yearFirst };
+    const options = (Object.keys(readings) as (keyof typeof readings)[]).filter((one) => readings[one]);
+    if ((yearFirst && year === 'UNCLEAR') || (day && monthFirst && !order))
+      return readings[report.require('DAY_ORDER', options, { text })];
+    return order === 'MONTH_FIRST' ? (monthFirst ?? day) : (day ?? monthFirst);
+  };
+}
+
+const withCentury = (text: string): string => `20${text.trim()}`;
+
+/**
+ * Finds out where a year of two digits is, since it can be first or last in "26-01-18". The right reading is the one by
+ * which the list covers fewer months. If they do not decide it, it is unclear.
+ */
+function placeOfYear(cells: readonly string[]): 'FIRST' | 'LAST' | 'UNCLEAR' {
+  const days = cells.filter((text) => writtenDay(text));
+  const shortDates = days.flatMap((text) => {
+    const [, first, mark, month, last] = /^\s*(\d\d)([-/.])(\d\d)\2(\d\d)(?!\d)/.exec(text) ?? [];
+    const isPossible = mark && writtenDay(withCentury(text));
+    return isPossible ? [{ first: Number(first), month: Number(month), last: Number(last) }] : [];
+  });
+  if (shortDates.length === 0 || shortDates.length < days.length) return 'LAST';
+  const monthsWith = (year: 'first' | 'last'): number => {
+    const months = new Set(shortDates.map((day) => day[year] * 12 + day.month));
+    return Math.max(...months) - Math.min(...months);
+  };
+  const extraMonthsIfLast = monthsWith('last') - monthsWith('first');
+  if (extraMonthsIfLast > 0) return 'FIRST';
+  // The year counts as last only if the list then covers at least a year less.
+  return extraMonthsIfLast > -12 ? 'UNCLEAR' : 'LAST';
+}

@@ -1,0 +1,85 @@
+import type { ListChoices } from '../choices';
+import { figureReader } from './figures';
+import type { ListKind, Remembered } from './kind';
+import { readList } from './read-list';
+
+const debts: ListKind<'name' | 'amount', string, null> = {
+  name: 'opening',
+  file: '',
+  meanings: ['name', 'amount'],
+  needs: [['name'], ['amount']],
+  rowReader(table) {
+    const figure = figureReader(table.cells('amount'), 2, undefined, table.report);
+    return (line) => {
+      if (line.isTotal) throw line.skip('TOTAL');
+      const amount = figure(line.cell('amount'));
+      if (!amount) throw line.refuse('NO_AMOUNT', 'amount');
+      return `${line.text('name')} ${amount.value}`;
+    };
+  },
+};
+
+const reading = (content: string, choices: ListChoices = {}, remembered: Remembered[] = []) =>
+  readList(debts, { content, known: null, choices, remembered });
+
+const read = async (...list: Parameters<typeof reading>) =>
+  (await reading(...list)).rows.map(({ place, status, value, remarks }) =>
+    [place, value ?? status, ...remarks.map(({ code, values }) => `${code} ${values['column']}`.trim())].join(' '),
+  );
+
+describe('A list of any kind', () => {
+  it('accounts for each row, and names its title', async () => {
+    const list = 'Debts in dollars\nName;Amount\nAda;5\nBo;many\n\nTotal;5';
+    expect(await read(list)).toEqual(['3 Ada 5', '4 WRONG NO_AMOUNT B', '6 SKIPPED TOTAL']);
+    expect((await reading(list)).notes).toEqual([{ code: 'TITLE', values: { text: 'Debts in dollars' } }]);
+  });
+
+  it.each(['#DIV/0!', '#N/A', '#NAME?', '#WERT!', '#¡VALOR!', '#NV', 'Err:502'])(
+    'refuses a row with %s',
+    async (cell) => expect(await read(`Name;Amount\n${cell};5`)).toEqual(['2 WRONG FAILED_FORMULA A']),
+  );
+
+  it.each([
+    ['as it was written', 'Name,Amount\nAda,1,280.06\nBo,2.00\nCy,3.00'],
+    ['after a spreadsheet saved it', 'Name,Amount,\nAda,1,280.06\nBo,2.00,\nCy,3.00,'],
+  ])('asks about a cell too many, %s', async (_, list) => {
+    expect(await read(list)).toEqual(['2 WRONG EXTRA_CELL C', '3 Bo 2', '4 Cy 3']);
+    const answers = [{ question: 'EXTRA_CELL', answer: 'IGNORE' }];
+    expect(await read(list, { answers })).toContain('2 Ada 1 UNUSED_CELL C');
+  });
+
+  it('is read with the columns, corrections and omissions of a person', async () => {
+    const list = 'Name;Amount;Agreed\nAda;5;3\nBo;6;?\nCy;7;?';
+    const choices = {
+      columns: [{ column: 'C', meaning: 'amount' }],
+      cells: [{ cell: 'C3', text: '4' }],
+      leftOut: ['4'],
+    };
+    expect(await read(list, choices)).toEqual(['2 Ada 3', '3 Bo 4', '4 LEFT_OUT']);
+    const { rows, columns } = await reading(list, choices);
+    expect(rows.map(({ original }) => original)).toEqual([undefined, ['Bo', '6', '?'], undefined]);
+    expect(columns.map(({ meaning }) => meaning)).toEqual(['name', 'none', 'amount']);
+  });
+
+  it('names a missing column, below a letterhead too', async () => {
+    const { faults, columns } = await reading('Mill Ltd;Main Street;\nWho;What;Much\nAda;Oil;5\nBo;Oil;6');
+    expect(faults).toEqual([{ code: 'NO_COLUMN', values: { meaning: 'name' } }]);
+    expect(columns.map(({ heading }) => heading)).toEqual(['Who', 'What', 'Much']);
+  });
+
+  it('reads each of its tables, and names one that it cannot use', async () => {
+    const list = 'Name;Amount 1;Due\nAda;5;\nSuppliers\nAmount;Name\n6;Bo\nName;Invoice\nCy;A';
+    expect(await read(list)).toEqual(['2 Ada 5', '5 Bo 6']);
+    expect((await reading(list)).notes).toMatchObject([{ code: 'OTHER_TABLE', values: { row: 6 } }]);
+  });
+
+  it('takes the choices for an earlier list with its headings, unless the cells decide', async () => {
+    const { layout, questions } = await reading('Name;Amount;Agreed\nAda;1.250;1.250');
+    expect(questions).toMatchObject([{ code: 'DECIMAL_MARK', answer: undefined }]);
+    const [columns, answers] = [[{ column: 'C', meaning: 'amount' }], [{ question: 'DECIMAL_MARK', answer: 'COMMA' }]];
+    const earlier = [{ layout: layout!, columns, answers }];
+    expect(await read('Name;Amount;Agreed\nAda;1;2.500', {}, earlier)).toEqual(['2 Ada 2500']);
+    expect(await read('Name;Amount;Agreed\nAda;1;2.500\nBo;1;2.75', {}, earlier)).toEqual(['2 Ada 2.5', '3 Bo 2.75']);
+    expect(await read('Name;Amount;Other\nAda;1;2', {}, earlier)).toEqual(['2 Ada 1']);
+  });
+});

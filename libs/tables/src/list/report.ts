@@ -1,0 +1,63 @@
+import type { ListChoices } from '../choices';
+import type { Question, Remark } from './kind';
+
+type Answers = NonNullable<ListChoices['answers']>;
+
+/** Ends the reading of a row, or of a list, that needs an answer. */
+export class Unanswered extends Error {
+  constructor(readonly remark: Remark) {
+    super(remark.code);
+  }
+}
+
+/** Undefined if the reading needs an answer first. */
+export function unlessUnanswered<Result>(read: () => Result): Result | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof Unanswered) return undefined;
+    throw error;
+  }
+}
+
+/** Collects what the person is told and asked about a list as a whole. */
+export class Report {
+  readonly faults: Remark[] = [];
+  readonly notes: Remark[] = [];
+  readonly questions: Question[] = [];
+
+  /** @param usual the answers for an earlier list */
+  constructor(
+    private readonly answers: Answers = [],
+    private readonly usual: Answers = [],
+  ) {}
+
+  note(code: string, values: Remark['values'] = {}): void {
+    this.notes.push({ code, values });
+  }
+
+  /** Says why the list can't be imported. */
+  fail(code: string, values: Remark['values'] = {}): void {
+    this.faults.push({ code, values });
+  }
+
+  /** What the person said about this very list. It counts before what the cells suggest. */
+  answerTo(code: string): string | undefined {
+    return this.answers.find(({ question }) => question === code)?.answer;
+  }
+
+  /** The answer, now or for an earlier list. While there is none, the list can't be imported. A question is asked once. */
+  ask<Option extends string>(code: string, options: readonly Option[], values: Remark['values'] = {}) {
+    const given = this.answerTo(code) ?? this.usual.find(({ question }) => question === code)?.answer;
+    const answer = options.length > 0 ? options.find((one) => one === given) : (given as Option | undefined);
+    if (!this.questions.some((one) => one.code === code)) this.questions.push({ code, options, values, answer });
+    return answer;
+  }
+
+  /** As `ask`, but without an answer the row is refused. Outside a row's reader, the table is not read. */
+  require<Option extends string>(code: string, options: readonly Option[], values: Remark['values'] = {}): Option {
+    const answer = this.ask(code, options, values);
+    if (answer === undefined) throw new Unanswered({ code, values });
+    return answer;
+  }
+}
