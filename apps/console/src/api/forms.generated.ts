@@ -236,6 +236,10 @@ const AuditScopeInput: Fields = [
   { name: 'purpose', type: 'String', isRequired: true },
   { name: 'start', type: 'DateTime' },
 ];
+const ListAnswerInput: Fields = [
+  { name: 'answer', type: 'String', isRequired: true },
+  { name: 'question', type: 'String', isRequired: true },
+];
 const CellCorrectionInput: Fields = [
   { name: 'cell', type: 'String', isRequired: true },
   { name: 'text', type: 'String', isRequired: true },
@@ -245,8 +249,10 @@ const ColumnChoiceInput: Fields = [
   { name: 'meaning', type: 'String', isRequired: true },
 ];
 const ListChoicesInput: Fields = [
+  { name: 'answers', type: 'ListAnswerInput', isList: true, fields: ListAnswerInput },
   { name: 'cells', type: 'CellCorrectionInput', isList: true, fields: CellCorrectionInput },
   { name: 'columns', type: 'ColumnChoiceInput', isList: true, fields: ColumnChoiceInput },
+  { name: 'leftOut', type: 'String', isList: true },
 ];
 const PriceListMark = ['COMMA', 'DOT'];
 const PricePer = ['CASE', 'UNIT'];
