@@ -335,6 +335,7 @@ const SupplyTermsInput: Fields = [
   { name: 'minimumOrder', type: 'MoneyInput', fields: MoneyInput },
   { name: 'paidAhead', type: 'Boolean', defaultValue: 'false' },
   { name: 'payment', type: 'PaymentTime', defaultValue: 'IN_30_DAYS', codes: PaymentTime },
+  { name: 'slipFrom', type: 'MoneyInput', fields: MoneyInput },
   { name: 'waivedForGoodRecord', type: 'Boolean' },
 ];
 const AssetCostCategory = ['ENERGY', 'INSURANCE', 'MAINTENANCE', 'OPERATOR', 'OTHER', 'RENT'];
@@ -1072,6 +1073,7 @@ export const forms = {
   placeRoundOrder: [
     { name: 'leftOut', type: 'LeftOutBasketInput', isList: true, fields: LeftOutBasketInput },
     { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'roundUp', type: 'String', isList: true },
   ] as Fields,
   pledge: [
     { name: 'actionId', type: 'ID', isRequired: true },
@@ -1295,6 +1297,7 @@ export const forms = {
   ] as Fields,
   recordRoundHandOut: [
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'isAdded', type: 'Boolean' },
     { name: 'members', type: 'HandOutInput', isRequired: true, isList: true, fields: HandOutInput },
     { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,

@@ -1,6 +1,7 @@
 // Checks order rounds against their price lists and baskets.
 import { sumBy } from 'es-toolkit';
 import {
+  heaviestFor,
   listPriceOf,
   minorAt,
   takenBy,
@@ -13,14 +14,25 @@ import {
 import { Decimal, parseStreamId, type RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
 
-/** Nobody is allotted more than it accepted, and no more is allotted than was ordered. */
-function allotmentFaults({ baskets, order }: Round, { article, shares }: RoundData<'ArticleAllotted'>): string[] {
+/**
+ * Nobody is allotted more than it accepted, and no more is allotted than was ordered. Weighed goods may arrive 10 %
+ * heavier, and a member's share of them may be rounded up.
+ */
+function allotmentFaults(
+  { baskets, order }: Round,
+  articles: Articles | undefined,
+  { article, of, shares }: RoundData<'ArticleAllotted'>,
+): string[] {
+  // If an export hides the list, any article may be weighed.
+  const unitDecimals = of === 'ORDER' ? 0 : (articles?.get(article)?.unitDecimals ?? 1);
+  const mostFor = (quantity = '0') =>
+    heaviestFor({ unitDecimals }, quantity).toDecimalPlaces(unitDecimals, Decimal.ROUND_UP);
   const above = shares.filter(({ enterpriseId, quantity }) => {
     const line = baskets.get(enterpriseId)?.lines.find((one) => one.article === article);
-    return new Decimal(quantity).gt(line?.most ?? line?.quantity ?? 0);
+    return mostFor(line?.most ?? line?.quantity).lt(quantity);
   });
-  const isAboveOrder = Decimal.sum(0, ...shares.map(({ quantity }) => quantity)).gt(
-    order?.lines.get(article)?.quantity ?? 0,
+  const isAboveOrder = mostFor(order?.lines.get(article)?.quantity).lt(
+    Decimal.sum(0, ...shares.map(({ quantity }) => quantity)),
   );
   return [
     ...above.map(({ enterpriseId }) => `${enterpriseId} is allotted more of ${article} than it accepted`),
@@ -65,7 +77,8 @@ export function billedAsOrdered(): Invariant {
     const { stream, association } = event;
     if (recorded.type === 'ArticlesListed')
       lists.set(`${association} ${parseStreamId(stream).id}`, (after as SupplierPriceList).articles);
-    if (event.type === 'ArticleAllotted') return allotmentFaults(round, event.data);
+    if (event.type === 'ArticleAllotted')
+      return allotmentFaults(round, lists.get(`${association} ${round.priceListId}`), event.data);
     if (event.type === 'RoundBillingFinished') return balanceFaults(round, billed.get(stream) ?? 0);
     if (event.type !== 'RoundMemberBilled') return [];
     billed.set(stream, (billed.get(stream) ?? 0) + event.data.memberInvoice.total.minor);

@@ -34,6 +34,10 @@ const lineShape = defineDocument('BasketArticle', 'One article of a member in a 
     quantityValueSchema,
     'The planned quantity, unless a hand-out states another. Null before the order.',
   ),
+  unsigned: nullable(
+    quantityValueSchema,
+    'The part of `taken` that the member neither accepted in its basket nor signed for. Null before the order.',
+  ),
   unitPrice: described(unitPriceSchema, 'The list price. After the order, the price of what the member takes.'),
   amount: described(moneySchema, 'The quantity at that price, without tax. After the order, what it takes.'),
 });

@@ -1,6 +1,7 @@
 // Computes what is shown of a basket from the state of its round.
 import { sumBy } from 'es-toolkit';
 import {
+  agreedBy,
   allottedTo,
   basketValue,
   isInOrder,
@@ -33,7 +34,7 @@ export function basketStatus(basket: Basket | undefined): BasketStatus {
   return basket.leftOut ? 'LEFT_OUT' : basket.lines.length > 0 ? 'FILLED' : 'EMPTY';
 }
 
-const beforeOrder = { allotted: null, planned: null, taken: null };
+const beforeOrder = { allotted: null, planned: null, taken: null, unsigned: null };
 
 function wantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]) {
   return lines.map(({ article: code, quantity, most = quantity }) => {
@@ -43,14 +44,15 @@ function wantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]) {
 }
 
 function orderedLines({ round, articles }: LoadedRound, basket: Basket, priceOf: ReturnType<typeof membersPrices>) {
-  const wanted = indexBy(basket.lines, 'article');
+  const [wanted, agreed] = [indexBy(basket.lines, 'article'), agreedBy(round, basket.enterpriseId)];
   return [...takenBy(round, basket)].map(([code, taken]) => {
     const { quantity, most = quantity } = wanted.get(code) ?? { quantity: '0' };
     const [article, member] = [articles.get(code)!, basket.enterpriseId];
     // The tier that others reached is shown only to a member that pays it.
     const unitPrice = taken === '0' ? listPriceOf(article) : priceOf(article).unitPrice;
     const [allotted, planned] = [allottedTo(round, member, code), plannedFor(round, member, code)];
-    return { article, quantity, most, allotted, planned, taken, unitPrice };
+    const unsigned = Decimal.max(0, new Decimal(taken).minus(agreed(code))).toFixed();
+    return { article, quantity, most, allotted, planned, taken, unsigned, unitPrice };
   });
 }
 
@@ -92,7 +94,7 @@ export const draftBasket = (loaded: LoadedRound, lines: readonly BasketLine[]) =
 export function basketContents(loaded: LoadedRound) {
   const priceOf = membersPrices(loaded.round, loaded.articles);
   return (basket: Basket | undefined) =>
-    loaded.round.order && isInOrder(basket)
+    basket && loaded.round.order && (loaded.round.handOuts.has(basket.enterpriseId) || isInOrder(basket))
       ? contentWith(loaded, basket.lines, orderedLines(loaded, basket, priceOf))
       : draftBasket(loaded, basket?.lines ?? []);
 }

@@ -48,6 +48,16 @@ const invoicedShape = defineDocument('InvoicedArticle', 'A line of the supplier�
   taxRate: described(quantityValueSchema, 'The tax as a fraction of the net price: "0.15" is 15 %.'),
 });
 
+const restFields = {
+  rest: described(quantityValueSchema, 'The part of the order that no member accepts.'),
+  restCost: described(moneySchema, 'What that rest costs the association without tax, unless members take it later.'),
+};
+
+const fullCaseShape = defineDocument('FullCase', 'The order of an article if it is rounded up to a full case.', {
+  quantity: described(quantityValueSchema, 'What is then ordered, in the article’s unit.'),
+  ...restFields,
+});
+
 const lineShape = defineDocument('OrderedArticle', 'One article of a round, from the baskets to the invoice.', {
   article: described(articleSchema, 'The article, as the supplier’s price list has it.'),
   wanted: described(quantityValueSchema, 'What the baskets want.'),
@@ -58,11 +68,16 @@ const lineShape = defineDocument('OrderedArticle', 'One article of a round, from
     quantityValueSchema,
     'How much more members have to accept for one more case. Zero if all is ordered.',
   ),
-  rest: described(quantityValueSchema, 'The part of the order that no member accepts.'),
+  ...restFields,
+  fullCase: nullable(
+    fullCaseShape,
+    'What `roundUp` would order. Null if all that is wanted is ordered, and after the order.',
+  ),
   unitPrice: described(unitPriceSchema, 'The agreed price: the tier that the order reaches.'),
   amount: described(moneySchema, 'The ordered quantity at that price.'),
   received: nullable(quantityValueSchema, 'What arrived. Null before the receipt.'),
   taken: nullable(quantityValueSchema, 'What members take. Null before the receipt.'),
+  left: nullable(quantityValueSchema, 'What arrived and no member takes. Null before the receipt.'),
   invoiced: nullable(invoicedShape, 'What is invoiced. Null before the invoice, and if it has no such line.'),
 });
 
@@ -82,6 +97,12 @@ const orderShape = defineDocument('RoundOrder', 'The order of a round. Until it 
 
 const noDemand: ArticleDemand = { wanted: new Decimal(0), accepted: new Decimal(0) };
 
+const withRestCost = ({ quantity, rest, unitPrice }: Omit<OrderFigures['lines'][number], 'article'>) => ({
+  quantity,
+  rest,
+  restCost: money(minorAt(unitPrice, rest), unitPrice.currency),
+});
+
 function listOrderLines(
   { round, articles }: LoadedRound,
   demands: ReadonlyMap<string, ArticleDemand>,
@@ -89,6 +110,7 @@ function listOrderLines(
 ) {
   const ordered = indexBy(order.lines, 'article');
   const invoiced = indexBy(round.invoices.at(-1)?.lines ?? [], 'article');
+  const fullCases = indexBy(round.order ? [] : orderOf(round, articles, demands, [...demands.keys()]).lines, 'article');
   const taken = round.receipt && takenInAll(round);
   const isShown = (code: string) =>
     demands.has(code) || invoiced.has(code) || taken?.has(code) || round.receipt?.differences.has(code);
@@ -102,22 +124,24 @@ function listOrderLines(
         rest: '0',
         unitPrice: listPriceOf(article),
       };
+      const [fullCase, received] = [fullCases.get(code), receivedOf(round, code)];
       // A further case is ordered once members accept the share `fillFrom` of it.
       const missing = wanted.gt(quantity)
         ? new Decimal(caseSize).times(round.terms.fillFrom).plus(quantity).minus(accepted)
         : 0;
       return {
         article,
-        quantity,
-        rest,
+        ...withRestCost({ quantity, rest, unitPrice }),
+        fullCase: fullCase && wanted.gt(quantity) ? withRestCost(fullCase) : null,
         unitPrice,
         wanted: wanted.toFixed(),
         accepted: accepted.toFixed(),
         cases: new Decimal(quantity).div(caseSize).toFixed(),
         toFillCase: Decimal.max(0, missing).toNearest(article.step, Decimal.ROUND_UP).toFixed(),
         amount: money(minorAt(unitPrice, quantity), round.currency),
-        received: taken ? receivedOf(round, code) : null,
+        received: taken ? received : null,
         taken: taken ? (taken.get(code)?.toFixed() ?? '0') : null,
+        left: taken ? Decimal.max(0, new Decimal(received).minus(taken.get(code) ?? 0)).toFixed() : null,
         invoiced: invoiced.get(code) ?? null,
       };
     });
@@ -130,7 +154,7 @@ export const order = defineField(orderRoundShape, 'order', {
   args: OrderArgs,
   cost: 3_000,
   waitsFor: [],
-  async answer(viewer, { id, without }, models) {
+  async answer(viewer, { id, without, roundUp }, models) {
     const { round: withAllBaskets, articles } = await loadRound(id, models);
     if (!seesOrder(viewer, withAllBaskets)) return null;
     // Leaving out one basket would show its lines to a viewer who may see only totals.
@@ -141,7 +165,7 @@ export const order = defineField(orderRoundShape, 'order', {
     const demands = demandsIn(round);
     const figures = round.order
       ? { ...round.order, lines: [...round.order.lines.values()] }
-      : orderOf(round, articles, demands);
+      : orderOf(round, articles, demands, roundUp ?? []);
     const { state } = await models.load<AgreementState>(supplyAgreementStream(viewer.association, round.agreementId));
     const refusal = round.order ? undefined : orderRefusal(round, figures, requireExisting(state), models.clock.now());
     const [lines, { goods, freight, total }] = [listOrderLines({ round, articles }, demands, figures), figures];

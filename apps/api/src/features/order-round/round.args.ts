@@ -83,4 +83,8 @@ export class OrderArgs {
   @AtMost(300)
   @AreIds()
   without?: string[] | null;
+
+  @OptionalArg([String], 'Before the order: as if the articles with these codes were rounded up to a full case.')
+  @AtMost(200)
+  roundUp?: string[] | null;
 }

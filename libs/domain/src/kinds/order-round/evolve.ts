@@ -1,6 +1,6 @@
 // How each event changes the state of a round.
 import { Map } from 'immutable';
-import type { EnterpriseId, EventId } from '@jointly/kernel';
+import { ifSet, type EnterpriseId, type EventId, type PersonId } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { withWaiver } from '../../accounts/rules/waiver';
 import { evolveByType, unchanged } from '../../framework/fold-table';
@@ -33,6 +33,25 @@ function withAllotment(round: Round, { article, of, shares }: RoundData<'Article
   const { articles, done } = round.allotting!;
   const allotting = done + 1 < articles.length ? { of, articles, done: done + 1 } : undefined;
   return { ...round, [field]: round[field].set(article, quantities), allotting };
+}
+
+/** A member that takes goods without having ordered gets an empty basket with the next number. */
+function withTaker(round: Round, enterpriseId: EnterpriseId): Round {
+  if (round.baskets.get(enterpriseId)?.number) return round;
+  const number = round.numbered + 1;
+  const baskets = round.baskets.set(enterpriseId, { enterpriseId, number, lines: [], goods: 0, limit: 0 });
+  return { ...round, baskets, numbered: number };
+}
+
+function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>, by: PersonId): Round {
+  const unsigned = byArticle(data.unsigned ?? []);
+  const stated = byArticle(data.lines).map(({ article, quantity }): HandedOut => ({
+    quantity,
+    by,
+    ...ifSet({ unsigned: unsigned.get(article)?.quantity }),
+  }));
+  const handOuts = round.handOuts.update(data.enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
+  return { ...round, handOuts, isUnbilled: true };
 }
 
 function withBill(round: Round, { enterpriseId, memberInvoice, sums }: RoundData<'RoundMemberBilled'>): Round {
@@ -99,11 +118,8 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     allotting: pendingAllotment('RECEIPT', replanned),
     isUnbilled: true,
   }),
-  RoundGoodsHandedOut: (round, { data: { enterpriseId, lines }, metadata: { actor: by } }) => {
-    const stated = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
-    const handOuts = round.handOuts.update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
-    return { ...round, handOuts, isUnbilled: true };
-  },
+  RoundGoodsHandedOut: (round, { data, metadata }) =>
+    withHandOut(withTaker(round, data.enterpriseId), data, metadata.actor),
   RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy } }) => {
     const { lines, freight, grounds, agreed: _agreed, evidence: _evidence, ...owed } = data;
     const approval = grounds.length > 0 && { approval: 'AWAITED' as const };
@@ -120,7 +136,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     ...round,
     status: 'BILLED',
     billing: { ...data, done: 0 },
-    handOuts: round.handOuts.map((lines) => lines.map(({ quantity }) => ({ quantity }))),
+    handOuts: round.handOuts.map((lines) => lines.map(({ by: _by, ...line }) => line)),
     isUnbilled: false,
   }),
   RoundMemberBilled: (round, { data }) => withBill(round, data),

@@ -14,7 +14,7 @@ export type RoundPhase = 'OPEN' | 'CLOSED' | 'ORDERED' | 'RECEIVED' | 'BILLED' |
 
 export interface Basket {
   readonly enterpriseId: EnterpriseId;
-  /** From 1, in the order in which baskets first had lines. Zero until then. It decides ties. */
+  /** From 1, in the order in which baskets first had lines or a hand-out. Zero until then. It decides ties. */
   readonly number: number;
   readonly lines: readonly BasketLine[];
   readonly goods: number;
@@ -46,6 +46,8 @@ type Allotments = Map<string, Map<EnterpriseId, string>>;
 export interface HandedOut {
   readonly quantity: string;
   readonly by?: PersonId;
+  /** The part of it that the member neither accepted in its basket nor signed for. */
+  readonly unsigned?: string;
 }
 
 /** The supplier's invoice or a credit note, with all lines and the freight as they stand after it. */
@@ -99,6 +101,13 @@ export type RoundState = Round | { readonly status: 'ABSENT' };
 /** The baskets that count, in the order of their numbers. */
 export const basketsIn = ({ baskets }: Pick<Round, 'baskets'>): Basket[] =>
   sortBy([...baskets.values()].filter(isInOrder), ['number']);
+
+/** The baskets that count, and those of the members that take only leftovers, in the order of their numbers. */
+export const takersIn = ({ baskets, handOuts }: Round): Basket[] =>
+  sortBy(
+    [...baskets.values()].filter((basket) => handOuts.has(basket.enterpriseId) || isInOrder(basket)),
+    ['number'],
+  );
 
 export const isInOrder = (basket: Basket | undefined): basket is Basket =>
   basket !== undefined && basket.lines.length > 0 && !basket.leftOut;

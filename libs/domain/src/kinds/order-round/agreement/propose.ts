@@ -77,7 +77,7 @@ const hasValidTerms: Rule = ({ data: { terms, pricesAlone }, now }, _state, { as
   if (terms.ceiling.minor === 0) return refusal('AMOUNT_NOT_POSITIVE', { field: 'terms.ceiling' });
   if (pricesAlone && pricesAlone.quotedAt > now)
     return refusal('OCCURRED_IN_THE_FUTURE', { field: 'pricesAlone.quotedAt' });
-  return firstRefusalIn(['freight', 'freeFrom', 'minimumOrder', 'ceiling'] as const, (name) =>
+  return firstRefusalIn(['freight', 'freeFrom', 'minimumOrder', 'ceiling', 'slipFrom'] as const, (name) =>
     moneyRefusal(requireExisting(association.state), terms[name], `terms.${name}`),
   );
 };

@@ -14,12 +14,11 @@ import {
   leavingCommand,
   linesRefusal,
   memberRoundCommand,
+  roomRefusal,
   withRoundMember,
   type RoundLookups,
   type RoundRule,
 } from './round-command';
-
-const mostBaskets = 2000;
 
 const basket = {
   lines: described(
@@ -36,10 +35,7 @@ type BasketRule = RoundRule<
 const basketsAreOpen: BasketRule = ({ status }, { data }) =>
   status === 'OPEN' || (status === 'CLOSED' && data.confirmed) ? undefined : refusal('BASKETS_CLOSED');
 
-const hasRoom: BasketRule = ({ baskets }, { data }) =>
-  baskets.size < mostBaskets || baskets.has(data.enterpriseId)
-    ? undefined
-    : refusal('ROUND_FULL', { most: mostBaskets });
+const hasRoom: BasketRule = (round, { data }) => roomRefusal(round, [data]);
 
 function lineRefusal(
   { quantity, most = quantity }: BasketLine,

@@ -1,5 +1,5 @@
 // A treasurer bills the members, and bills them again after a correction.
-import { accept, days, Decimal, later, newIdOf, type Refusal } from '@jointly/kernel';
+import { accept, days, later, newIdOf, type Refusal } from '@jointly/kernel';
 import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, getRules, type AccountLookups } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
@@ -7,12 +7,20 @@ import { ownAccountStream } from '../../../framework/streams';
 import type { RoundEvent } from '../events';
 import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { receivedOf, takenInAll } from '../rules/allotment';
+import { takenInAll } from '../rules/allotment';
 import { billingOf, memberBillEvents } from '../rules/billing';
 import { agreedInvoice, exceedsAgreed } from '../rules/invoice';
 import type { Round } from '../state';
 import { noInvoiceWaits } from './invoice';
-import { isNotBusy, isReceived, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
+import {
+  isNotBusy,
+  isReceived,
+  overdrawnRefusal,
+  roundCommand,
+  withRound,
+  type RoundLookups,
+  type RoundRule,
+} from './round-command';
 
 const hasChanged: RoundRule = ({ isUnbilled }) => (isUnbilled ? undefined : refusal('NOTHING_TO_BILL'));
 
@@ -31,14 +39,8 @@ const isInvoicedAsAgreed: RoundRule = (round, _command, known) => {
 const recordedNoHandOut: RoundRule = ({ handOuts }, { actor }) =>
   handOuts.some((lines) => lines.some(({ by }) => by === actor)) ? refusal('SAME_PERSON') : undefined;
 
-/** The refusal if members take more than arrived. Weighed goods may exceed it by 5 %, since scales differ. */
 const takenRefusal = (round: Round, articles: Articles): Refusal | undefined =>
-  firstRefusalIn([...takenInAll(round)], ([code, taken]) => {
-    const [{ unit, unitDecimals }, received] = [articles.get(code)!, receivedOf(round, code)];
-    if (taken.lte(new Decimal(received).times(unitDecimals > 0 ? '1.05' : 1))) return undefined;
-    const figures = { taken: { value: taken.toFixed(), unit }, received: { value: received, unit } };
-    return refusal('MORE_THAN_RECEIVED', { code, ...figures });
-  });
+  firstRefusalIn([...takenInAll(round)], ([code, taken]) => overdrawnRefusal(round, articles.get(code)!, taken));
 
 const newBillingId = newIdOf('billing');
 

@@ -1,20 +1,22 @@
 // A coordinator turns the baskets into one order.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static, type TObject } from '@sinclair/typebox';
 import { Map } from 'immutable';
 import { accept, described, money, named, optional, refuse, type Instant, type Refusal } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
+import { firstRefusalIn } from '../../../framework/first-refusal';
 import { enterpriseIdSchema, nameSchema, objectSchema } from '../../../framework/schemas';
 import { supplyAgreementStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
 import { orderedInLastYear, type Agreement, type AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';
+import { articleCodeSchema } from '../price-list/article';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { allotmentEvents } from '../rules/allotment';
 import { memberBillEvents } from '../rules/billing';
-import { orderOf, type OrderFigures } from '../rules/order';
-import { isBusy, withLeftOut, type Round } from '../state';
+import { demandsIn, orderOf, type OrderFigures } from '../rules/order';
+import { isBusy, isInOrder, withLeftOut, type Round } from '../state';
 import {
   isNotOrdered,
   membersRefusal,
@@ -34,12 +36,24 @@ const leftOutSchema = named(
 );
 const ordering = {
   leftOut: optional(Type.Array(leftOutSchema, { maxItems: 300 }), 'Baskets to leave out, 300 at most.'),
+  roundUp: optional(
+    Type.Array(articleCodeSchema, { maxItems: 200 }),
+    'Articles that are rounded up to a full case, although members accept too little of it. The association bears the rest.',
+  ),
 };
 
 const basketsAreBinding: RoundRule = ({ status, words: unconfirmed }) => {
   if (status === 'OPEN') return refusal('BASKETS_STILL_OPEN');
   return unconfirmed.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
 };
+
+const namesBasketsAndArticles: RoundRule<Static<TObject<typeof ordering>>> = ({ baskets }, { data }, known) =>
+  membersRefusal(data.leftOut ?? [], 'leftOut', (member, field) =>
+    isInOrder(baskets.get(member)) ? undefined : refusal('NO_BASKET', { field }),
+  ) ??
+  firstRefusalIn(data.roundUp ?? [], (code, index) =>
+    articlesOf(known).has(code) ? undefined : refusal('ARTICLE_NOT_LISTED', { code, field: `roundUp.${index}` }),
+  );
 
 /** The refusal for an order that the supplier would not take, or that nobody has approved. */
 export function orderRefusal(
@@ -65,15 +79,15 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
   lookups: withRound,
   lookupsOf: ({ agreementId }, association) => ({ agreement: supplyAgreementStream(association, agreementId) }),
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
-  rules: [isNotOrdered, basketsAreBinding, (round, { data }) => membersRefusal(round, data.leftOut ?? [], 'leftOut')],
+  rules: [isNotOrdered, basketsAreBinding, namesBasketsAndArticles],
   // The order's figures are checked here and not in `rules`. They depend on which baskets are left out, so a form can't
   // check them in advance.
-  decide: ({ data: { roundId, leftOut = [] }, now }, withAllBaskets, known) => {
+  decide: ({ data: { roundId, leftOut = [], roundUp }, now }, withAllBaskets, known) => {
     const round = withLeftOut(
       withAllBaskets,
       leftOut.map(({ enterpriseId }) => enterpriseId),
     );
-    const order = orderOf(round, articlesOf(known));
+    const order = orderOf(round, articlesOf(known), demandsIn(round), roundUp);
     const refused = orderRefusal(round, order, requireExisting(known.agreement.state), now);
     if (refused) return refuse(refused);
     const lines = Map(order.lines.map((line) => [line.article, line]));

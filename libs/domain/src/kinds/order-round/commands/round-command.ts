@@ -1,5 +1,5 @@
 // Defines commands on a round, with the rules that several of them share.
-import { Decimal, type Refusal, type StreamId } from '@jointly/kernel';
+import { Decimal, type EnterpriseId, type Refusal, type StreamId } from '@jointly/kernel';
 import type { AssociationLookups, MemberLookups } from '../../../authority';
 import { commandsOn, type ActionRule } from '../../../joint-action/commands-on';
 import { firstRefusalIn } from '../../../framework/first-refusal';
@@ -10,8 +10,11 @@ import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
 import type { Articles, PriceListLookups } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { isBusy, isCalledOff, isInOrder, type Basket, type Round } from '../state';
+import { receivedOf } from '../rules/allotment';
+import { isWeighed } from '../rules/weighing';
+import { isBusy, isCalledOff, type Basket, type Round } from '../state';
 
+type OfMember = Pick<Basket, 'enterpriseId'>;
 export type RoundLookups = AssociationLookups & PriceListLookups;
 export type RoundRule<Data = unknown, More = unknown> = ActionRule<Round, Data, RoundLookups & More>;
 
@@ -74,17 +77,33 @@ export const decimalsRefusal = (quantity: string, { unitDecimals: decimals }: Ar
     ? refusal('QUANTITY_TOO_FINE', { decimals, field: `${field}.quantity` })
     : undefined;
 
-/** Checks that each entry names another member that has a basket. */
+/** Checks that each entry names another member, and then the member itself. */
 export function membersRefusal(
-  { baskets }: Round,
-  entries: readonly Pick<Basket, 'enterpriseId'>[],
+  entries: readonly OfMember[],
   list: string,
+  memberRefusal: (member: EnterpriseId, field: string) => Refusal | undefined,
 ): Refusal | undefined {
   const seen = new Set<string>();
   return firstRefusalIn(entries, ({ enterpriseId }, index) => {
     const field = `${list}.${index}.enterpriseId`;
     if (seen.has(enterpriseId)) return refusal('MEMBER_REPEATED', { field });
     seen.add(enterpriseId);
-    return isInOrder(baskets.get(enterpriseId)) ? undefined : refusal('NO_BASKET', { field });
+    return memberRefusal(enterpriseId, field);
   });
+}
+
+const mostBaskets = 2000;
+
+/** The refusal if the round can't take those of these members that are new to it. */
+export const roomRefusal = ({ baskets }: Round, entries: readonly OfMember[]): Refusal | undefined =>
+  baskets.size + entries.filter(({ enterpriseId }) => !baskets.has(enterpriseId)).length > mostBaskets
+    ? refusal('ROUND_FULL', { most: mostBaskets })
+    : undefined;
+
+/** The refusal if members take more than arrived. Weighed goods may exceed it by 5 %, since scales differ. */
+export function overdrawnRefusal(round: Round, article: Article, taken: Decimal): Refusal | undefined {
+  const [{ code, unit }, received] = [article, receivedOf(round, article.code)];
+  if (taken.lte(new Decimal(received).times(isWeighed(article) ? '1.05' : 1))) return undefined;
+  const figures = { taken: { value: taken.toFixed(), unit }, received: { value: received, unit } };
+  return refusal('MORE_THAN_RECEIVED', { code, ...figures });
 }

@@ -50,6 +50,8 @@ export const RoundReceiptRecorded = defineEvent(
 export const RoundGoodsHandedOut = defineEvent('RoundGoodsHandedOut', 'A member took other quantities than planned.', {
   ...ofMember,
   lines: Type.Array(articleQuantitySchema),
+  /** The parts of the lines that the member neither accepted in its basket nor signed for. */
+  unsigned: optional(Type.Array(articleQuantitySchema)),
   evidence: optional(evidenceAbout('enterpriseId')),
 });
 

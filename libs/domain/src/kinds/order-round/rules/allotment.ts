@@ -4,7 +4,8 @@ import { firstThatFit } from '../../../parts/appends';
 import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import { basketsIn, type Basket, type Round } from '../state';
+import { basketsIn, takersIn, type Basket, type Round } from '../state';
+import { heaviestFor, stepsIn } from './weighing';
 
 /** One basket's line for an article, in steps. */
 interface Claim {
@@ -26,17 +27,36 @@ function shareSteps(round: Round, article: string, claims: readonly Claim[], fie
 }
 
 /**
- * Shares the quantity in proportion to what members want. What is left then is shared in proportion to how much more
- * each of them accepts.
+ * Shares steps in proportion to what members want. What is left then is shared in proportion to how much more each of
+ * them accepts.
  */
-function allot(round: Round, { code, step }: Article, claims: readonly Claim[], quantity: Decimal) {
-  const steps = quantity.divToInt(step);
+function allotSteps(round: Round, code: string, claims: readonly Claim[], steps: Decimal) {
   const wantedSteps = shareSteps(round, code, claims, 'wanted', steps);
   const extraSteps = shareSteps(round, code, claims, 'more', steps.minus(Decimal.sum(0, ...wantedSteps)));
   return claims
-    .map(({ basket }, index) => ({
-      enterpriseId: basket.enterpriseId,
-      quantity: wantedSteps[index]!.plus(extraSteps[index]!).times(step).toFixed(),
+    .map(({ basket }, index) => ({ basket, steps: wantedSteps[index]!.plus(extraSteps[index]!) }))
+    .filter((share) => !share.steps.isZero());
+}
+
+/** Shares what arrived, or the order until then. Each step of weighed goods gets its part of the weight. */
+function allot(round: Round, article: Article, claims: readonly Claim[]) {
+  const { code, step, unitDecimals } = article;
+  const [ordered, received] = [orderedOf(round, code), receivedOf(round, code)];
+  const steps = stepsIn(article, ordered, received);
+  const allotted = allotSteps(round, code, claims, steps);
+  if (allotted.length === 0) return [];
+  const allottedSteps = Decimal.sum(...allotted.map((share) => share.steps));
+  const total = Decimal.min(allottedSteps.times(received).div(steps), heaviestFor(article, allottedSteps.times(step)));
+  const quantities = allocateQuantity(
+    total.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN),
+    allotted.map((share) => ({ id: String(share.basket.number), weight: share.steps })),
+    unitDecimals,
+    { action: String(round.number), line: code },
+  );
+  return allotted
+    .map(({ basket: { enterpriseId, number } }) => ({
+      enterpriseId,
+      quantity: quantities.get(String(number))!.toFixed(),
     }))
     .filter((share) => share.quantity !== '0');
 }
@@ -72,7 +92,7 @@ export function allotmentEvents(round: Round, articles: Articles, taken = 0): Ro
       wanted: new Decimal(quantity).divToInt(article.step),
       more: new Decimal(most).minus(quantity).divToInt(article.step),
     }));
-    const shares = allot(round, article, claims, Decimal.min(orderedOf(round, code), receivedOf(round, code)));
+    const shares = allot(round, article, claims);
     const goesOn = index === articlesThatFit.length - 1 &&
       articlesThatFit.length < claimants.size && { goesOn: true as const };
     return { type: 'ArticleAllotted', data: { roundId: round.roundId, article: code, of, shares, ...goesOn } };
@@ -85,6 +105,9 @@ export const allottedTo = ({ allotted }: Round, member: EnterpriseId, article: s
 export const plannedFor = ({ allotted, replanned }: Round, member: EnterpriseId, article: string): string =>
   (replanned.get(article) ?? allotted.get(article))?.get(member) ?? '0';
 
+export const takenOf = (round: Round, member: EnterpriseId, article: string): string =>
+  round.handOuts.get(member)?.get(article)?.quantity ?? plannedFor(round, member, article);
+
 /** What a member takes of each article: its plan, except where a hand-out states another quantity. */
 export function takenBy(round: Round, { enterpriseId, lines }: Basket): Map<string, string> {
   const taken = new Map(lines.map(({ article }) => [article, plannedFor(round, enterpriseId, article)]));
@@ -96,7 +119,7 @@ export function takenBy(round: Round, { enterpriseId, lines }: Basket): Map<stri
 /** What all members take of each article. */
 export function takenInAll(round: Round): Map<string, Decimal> {
   const sums = new Map<string, Decimal>();
-  for (const basket of basketsIn(round))
+  for (const basket of takersIn(round))
     for (const [article, quantity] of takenBy(round, basket))
       sums.set(article, sums.get(article)?.plus(quantity) ?? new Decimal(quantity));
   return sums;

@@ -6,7 +6,7 @@ import { firstThatFit } from '../../../parts/appends';
 import type { RoundData, RoundEvent } from '../events';
 import type { Sums } from '../events/billing';
 import type { Articles } from '../price-list/price-list';
-import { basketsIn, type Round } from '../state';
+import { takersIn, type Round } from '../state';
 import { correctingLines, correctingTaxes } from './correction';
 import { grossAmountOf, netAmountOf, standingInvoice, type Invoiced } from './invoice';
 import { billOf, basketPricer, sumOfLines, noSums } from './member-bill';
@@ -45,7 +45,7 @@ const addSums = (one: Sums, other: Sums): Sums => mapValues(one, (minor, name) =
 /** Every member's whole bill as things stand. Until the invoice is recorded, it is taken to be as agreed. */
 export function billsIn(round: Round, articles: Articles) {
   const priceBasket = basketPricer(round, articles);
-  const goods = new Map(basketsIn(round).map((basket) => [basket.enterpriseId, priceBasket(basket)]));
+  const goods = new Map(takersIn(round).map((basket) => [basket.enterpriseId, priceBasket(basket)]));
   const weights = freightWeights(round, articles, goods);
   const freight = freightShares(round, weights, standingInvoice(round, articles).freight);
   const bills = [...goods].map(([enterpriseId, lines]) => ({

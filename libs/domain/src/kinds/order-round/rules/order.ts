@@ -52,12 +52,20 @@ export interface OrderFigures {
   readonly total: Money;
 }
 
-/** The order that the baskets lead to, in the order of the price list. */
-export function orderOf(round: Round, articles: Articles, demands = demandsIn(round)): OrderFigures {
+/**
+ * The order that the baskets lead to, in the order of the price list.
+ * @param roundUp the articles of which a case is ordered however little of it members accept
+ */
+export function orderOf(
+  round: Round,
+  articles: Articles,
+  demands: ReadonlyMap<string, ArticleDemand>,
+  roundUp: readonly string[] = [],
+): OrderFigures {
   const { terms, currency } = round;
   const lines = [...articles.values()].flatMap((article) => {
     const demand = demands.get(article.code);
-    const quantity = demand && orderedQuantity(article, demand, terms.fillFrom);
+    const quantity = demand && orderedQuantity(article, demand, roundUp.includes(article.code) ? '0' : terms.fillFrom);
     if (!quantity || quantity.isZero()) return [];
     const rest = Decimal.max(0, quantity.minus(demand.accepted)).toFixed();
     return {

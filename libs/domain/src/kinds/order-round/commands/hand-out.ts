@@ -1,0 +1,154 @@
+// What members took, where it differs from the plan: weighed goods, leftovers and replacements.
+import { Type, type Static } from '@sinclair/typebox';
+import { uniq } from 'es-toolkit';
+import { accept, Decimal, described, named, optional, type Refusal, type StreamState } from '@jointly/kernel';
+import { requiresRole } from '../../../authority';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { enterpriseIdSchema, objectSchema } from '../../../framework/schemas';
+import { enterpriseStream } from '../../../framework/streams';
+import { isMember, type EnterpriseState } from '../../../parties/enterprise/state';
+import { evidenceSchema } from '../../../parts/evidence';
+import { largeQuantityRefusal } from '../../../parts/item';
+import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
+import { listPriceOf, minorAt, partRefusal, type Article } from '../price-list/article';
+import { articlesOf } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { takenBy, takenInAll, takenOf } from '../rules/allotment';
+import { findLineToSign, unsignedParts } from '../rules/slips';
+import { isInOrder, type Round } from '../state';
+import {
+  decimalsRefusal,
+  isNotBusy,
+  isReceived,
+  linesRefusal,
+  membersRefusal,
+  overdrawnRefusal,
+  roomRefusal,
+  roundCommand,
+  withRound,
+  type RoundLookups,
+  type RoundRule,
+} from './round-command';
+
+/**
+ * The most lines in one command (`most`), and the most articles of one member (`each`). The second is low enough that a
+ * correction, which takes back and restates every line, still fits in one invoice.
+ */
+const handOutLimits = { most: 3000, each: 240 };
+
+const takingSchema = named(
+  'HandOut',
+  'What a member took.',
+  objectSchema({
+    enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it. It needs no basket.'),
+    lines: described(
+      Type.Array(articleQuantitySchema, { minItems: 1, maxItems: handOutLimits.each }),
+      'Its quantities. Articles that are left out stay as they were.',
+    ),
+  }),
+);
+type Taking = Static<typeof takingSchema>;
+
+const handOut = objectSchema({
+  members: described(Type.Array(takingSchema, { minItems: 1, maxItems: 150 }), 'The members, 150 at most at once.'),
+  isAdded: optional(Type.Boolean(), 'True for leftovers: the quantities are added to what the members have taken.'),
+  evidence: optional(
+    evidenceSchema,
+    'The signed slips. Required if a member takes more than its basket accepts, except for 10 % of weighed goods and an excess below `slipFrom`. Of several members, it counts for those that need a slip.',
+  ),
+});
+type HandOut = Static<typeof handOut>;
+type Enterprises = Readonly<Record<`enterprise:${string}`, StreamState<EnterpriseState>>>;
+type HandOutRule = RoundRule<HandOut, Enterprises>;
+
+/** The members with the whole quantities that they take of the stated articles. */
+const wholeTakings = (round: Round, { members, isAdded }: HandOut): Taking[] =>
+  members.map(({ enterpriseId, lines }) => ({
+    enterpriseId,
+    lines: lines.map(({ article, quantity }) => ({
+      article,
+      quantity: isAdded ? Decimal.sum(quantity, takenOf(round, enterpriseId, article)).toFixed() : quantity,
+    })),
+  }));
+
+/** A former member still gets what it ordered, and what it took can be corrected. */
+const areMembers: HandOutRule = (round, { data: { members } }, known) =>
+  membersRefusal(members, 'members', (id, field) =>
+    isInOrder(round.baskets.get(id)) || round.handOuts.has(id) || isMember(known[`enterprise:${id}`]!.state)
+      ? undefined
+      : refusal('NOT_A_MEMBER', { field }),
+  ) ?? roomRefusal(round, members);
+
+const isWithinLimits: HandOutRule = (round, { data: { members } }) => {
+  const countArticles = ({ enterpriseId, lines }: Taking): number => {
+    const basket = round.baskets.get(enterpriseId);
+    return uniq([...(basket ? takenBy(round, basket).keys() : []), ...lines.map(({ article }) => article)]).length;
+  };
+  const isTooLong =
+    members.flatMap(({ lines }) => lines).length > handOutLimits.most ||
+    members.some((member) => countArticles(member) > handOutLimits.each);
+  return isTooLong ? refusal('HAND_OUT_TOO_LONG', handOutLimits) : undefined;
+};
+
+function quantityRefusal({ quantity }: ArticleQuantity, article: Article, field: string): Refusal | undefined {
+  const { unit, priceAlone = listPriceOf(article) } = article;
+  return (
+    decimalsRefusal(quantity, article, field) ??
+    largeQuantityRefusal({ value: quantity, unit }, `${field}.quantity`) ??
+    partRefusal(Math.max(minorAt(priceAlone, quantity), minorAt(listPriceOf(article), quantity)), `${field}.quantity`)
+  );
+}
+
+const hasValidLines: HandOutRule = (round, { data }, known) =>
+  firstRefusalIn(wholeTakings(round, data), ({ lines }, index) =>
+    linesRefusal(articlesOf(known), lines, `members.${index}.lines`, quantityRefusal),
+  );
+
+/** Other hand-outs are checked at the billing, since goods can pass from one member to another in two entries. */
+const addsOnlyWhatIsLeft: HandOutRule = (round, { data: { members, isAdded } }, known) => {
+  if (!isAdded) return undefined;
+  const taken = takenInAll(round);
+  const added = members.flatMap(({ lines }) => lines);
+  for (const { article, quantity } of added) taken.set(article, Decimal.sum(quantity, taken.get(article) ?? 0));
+  return firstRefusalIn(added, ({ article }) =>
+    overdrawnRefusal(round, articlesOf(known).get(article)!, taken.get(article)!),
+  );
+};
+
+/** Among several members, the refusal points to the line, so that the officer sees who has to sign. */
+const hasSlips: HandOutRule = (round, { data }, known) =>
+  firstRefusalIn(data.evidence ? [] : wholeTakings(round, data), ({ enterpriseId, lines }, index) => {
+    const line = findLineToSign(round, articlesOf(known), enterpriseId, lines);
+    if (!line) return undefined;
+    const field = data.members.length > 1 ? `members.${index}.lines.${lines.indexOf(line)}.quantity` : 'evidence';
+    return refusal('SLIP_NEEDED', { code: line.article, field });
+  });
+
+export const RecordRoundHandOut = roundCommand<RoundLookups & Enterprises, typeof handOut.properties>({
+  type: 'RecordRoundHandOut',
+  description:
+    'A coordinator or an inspector records what members took, where it differs from the plan: weighed goods, leftovers and replacements, also after the billing. Another person bills it.',
+  fields: handOut.properties,
+  lookups: ({ association, data }) => ({
+    ...withRound({ association, data }),
+    ...Object.fromEntries(
+      data.members.map(({ enterpriseId: id }) => [`enterprise:${id}`, enterpriseStream(association, id)]),
+    ),
+  }),
+  allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
+  rules: [isReceived, isNotBusy, areMembers, isWithinLimits, hasValidLines, addsOnlyWhatIsLeft, hasSlips],
+  decide: ({ data }, round, known) => {
+    const { members, isAdded: _isAdded, ...shared } = data;
+    const events = wholeTakings(round, data).map(({ enterpriseId, lines }) => {
+      const isSigned =
+        shared.evidence && (members.length === 1 || findLineToSign(round, articlesOf(known), enterpriseId, lines));
+      const unsigned = isSigned ? [] : unsignedParts(round, enterpriseId, lines);
+      return {
+        type: 'RoundGoodsHandedOut' as const,
+        data: { ...shared, enterpriseId, lines, ...(unsigned.length > 0 && { unsigned }) },
+        reliesOn: ['association', 'priceList', `enterprise:${enterpriseId}`],
+      };
+    });
+    return accept(...events);
+  },
+});

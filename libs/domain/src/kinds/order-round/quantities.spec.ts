@@ -1,0 +1,141 @@
+// Weighed goods, slips, leftovers and full cases.
+import fc from 'fast-check';
+import { Decimal, type EnterpriseId } from '@jointly/kernel';
+import * as rounds from '.';
+import { article, etb, memberId, RoundStory, type Quantities } from '../../testing';
+
+const [ama, bekele, chaltu] = [memberId(1), memberId(2), memberId(3)];
+const weighed = (code: string, step = '1', unitDecimals = 3) =>
+  article(code, '10', { unit: 'kg', unitDecimals, step, caseSize: step });
+const list = [weighed('LEEK'), article('SALT', '5'), article('OIL', '4', { caseSize: '6' })];
+
+/** The quantities of the members when this much arrives of what they ordered. */
+function planOf(goods: rounds.Article, wanted: readonly number[], arrived: number): number[] {
+  const story = new RoundStory({ members: wanted.length }).agreed([goods]).opened();
+  story.closedWith(...wanted.map((quantity) => ({ [goods.code]: quantity }))).ordered();
+  const { round } = story.received({ [goods.code]: arrived });
+  return story.members.map((member) => Number(rounds.plannedFor(round, member, goods.code)));
+}
+
+describe('the plan for weighed goods', () => {
+  it.each([
+    ['1', [1], 0.98, [0.98]],
+    ['1', [6, 3], 8.94, [5.96, 2.98]],
+    ['0.7', [0.7, 0.7], 1.372, [0.686, 0.686]],
+    ['0.5', [3, 2], 4.2, [2.625, 1.575]],
+    ['1', [1, 1], 1.4, [0.7, 0.7]],
+    ['1', [1], 1.2, [1.1]],
+    ['1', [1], 0.2, [0.2]],
+    ['1', [1], 0, [0]],
+  ])('in steps of %s, with %j ordered and %d received, is %j', (step, wanted, arrived, plan) => {
+    expect(planOf(weighed('HAM', step), wanted, arrived)).toEqual(plan);
+  });
+
+  it('shares all that arrived, up to 110 % of the order, and gives nobody more than 110 %, rounded up', () => {
+    const orders = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 3 });
+    const holds = (steps: number[], percent: number): void => {
+      const wanted = steps.map((count) => count / 4);
+      const partOf = (share: number) =>
+        Decimal.sum(...wanted)
+          .times(share)
+          .floor()
+          .div(100)
+          .toNumber();
+      const plan = planOf(weighed('HAM', '0.25', 2), wanted, partOf(percent));
+      expect(Decimal.sum(...plan).toNumber()).toBe(partOf(Math.min(percent, 110)));
+      plan.forEach((quantity, at) => expect(quantity).toBeLessThan(wanted[at]! * 1.1 + 0.01));
+    };
+    fc.assert(fc.property(orders, fc.nat(130), holds), { seed: 65, numRuns: 30 });
+  });
+
+  it('stays as it was once the round is billed', () => {
+    const story = delivered().billed().received({ LEEK: 1.9 });
+    expect(rounds.plannedFor(story.round, ama, 'LEEK')).toBe('1');
+  });
+});
+
+/** Ama and Bekele each get 1 kg of leeks and two of salt. Six more of salt have arrived. Chaltu has no basket. */
+const delivered = (terms: Partial<rounds.SupplyTerms> = {}) =>
+  new RoundStory({ members: 3 })
+    .agreed(list, terms)
+    .opened()
+    .closedWith({ LEEK: 1, SALT: 2 }, { LEEK: 1, SALT: 2 })
+    .ordered()
+    .received({ SALT: 10 });
+
+const takes = (enterpriseId: EnterpriseId, taken: Quantities) => ({
+  enterpriseId,
+  lines: Object.entries(taken).map(([code, quantity]) => ({ article: code, quantity: String(quantity) })),
+});
+
+/** The code of the refusal for a hand-out without a slip. */
+const unsigned = (story: RoundStory, member: EnterpriseId, taken: Quantities, more = {}) =>
+  story.tries(rounds.RecordRoundHandOut, { members: [takes(member, taken)], ...more }).refusal?.code;
+
+describe('a slip', () => {
+  it('is not needed for 10 % more of weighed goods, however many entries it takes', () => {
+    const story = delivered();
+    const answers = [{ LEEK: 1.1 }, { LEEK: 1.101 }, { SALT: 3 }].map((taken) => unsigned(story, ama, taken));
+    expect(answers).toEqual([undefined, 'SLIP_NEEDED', 'SLIP_NEEDED']);
+  });
+
+  it('is needed once a member’s excess in the round reaches the limit, over all articles and billings', () => {
+    const story = delivered({ slipFrom: etb(6) });
+    expect([unsigned(story, ama, { SALT: 3 }), unsigned(story, bekele, { SALT: 3 })]).toEqual([undefined, undefined]);
+    story.billed();
+    expect([1.2, 1.19].map((LEEK) => unsigned(story, ama, { LEEK }))).toEqual(['SLIP_NEEDED', undefined]);
+    expect(unsigned(story.handedOut(ama, { SALT: 3 }), ama, { LEEK: 1.5 })).toBeUndefined();
+  });
+
+  it('is not needed to lower or repeat a line that was signed for', () => {
+    const story = delivered().handedOut(ama, { SALT: 6 });
+    expect([6, 4, 5].map((SALT) => unsigned(story, ama, { SALT }))).toEqual([undefined, undefined, 'SLIP_NEEDED']);
+  });
+
+  it('among several members is asked for at the line that needs it, and counts only for that member', () => {
+    const [story, members] = [delivered(), [takes(ama, { LEEK: 1.05 }), takes(bekele, { LEEK: 1, SALT: 3 })]];
+    expect(story.tries(rounds.RecordRoundHandOut, { members }).refusal?.field).toBe('members.1.lines.1.quantity');
+    const { events } = story.does(rounds.RecordRoundHandOut, { members, evidence: story.paper });
+    expect(events.map(({ data }) => data['unsigned'])).toEqual([[{ article: 'LEEK', quantity: '0.05' }], undefined]);
+  });
+});
+
+describe('leftovers', () => {
+  it('go to a member without a basket after the billing, and change nobody else’s bill', () => {
+    const story = delivered({ freight: etb(10) }).billed();
+    expect([unsigned(story, chaltu, { SALT: 2 }), story.round.billing!.borne]).toEqual(['SLIP_NEEDED', etb(30)]);
+    story.handedOut(chaltu, { SALT: 2 }).billed();
+    expect(story.members.map((member) => story.owes(member))).toEqual([25_00, 25_00, 10_00]);
+    expect([story.round.billing!.borne, story.world.startOver()]).toEqual([etb(20), []]);
+  });
+
+  it('are added to what a member takes, as far as they are left', () => {
+    const story = delivered({ slipFrom: etb(100) });
+    const answers = [4, 3, 2].map((SALT) => unsigned(story, ama, { SALT }, { isAdded: true }));
+    expect(answers).toEqual([undefined, 'MORE_THAN_RECEIVED', undefined]);
+    expect(rounds.takenOf(story.round, ama, 'SALT')).toBe('8');
+  });
+
+  it('go only to members, and need a slip from one whose basket was left out', () => {
+    const story = new RoundStory().agreed(list).opened().closedWith({ SALT: 2 }, { SALT: 2 });
+    story.does(rounds.PlaceRoundOrder, { leftOut: [{ enterpriseId: ama, reason: 'Not paid.' }] });
+    story.received({ SALT: 3 });
+    const answers = [memberId(99), ama].map((member) => unsigned(story, member, { SALT: 1 }));
+    expect(answers).toEqual(['NOT_A_MEMBER', 'SLIP_NEEDED']);
+    expect(story.handedOut(ama, { SALT: 1 }).billed().owes(ama)).toBe(5_00);
+  });
+});
+
+it('rounds an article up to a full case, and gives no member more than it accepts', () => {
+  const story = new RoundStory()
+    .agreed(list)
+    .opened()
+    .closedWith({ OIL: [7, 8] }, { OIL: 2, SALT: 1 });
+  expect(story.tries(rounds.PlaceRoundOrder, { roundUp: ['RICE'] }).refusal?.code).toBe('ARTICLE_NOT_LISTED');
+  story.does(rounds.PlaceRoundOrder, { roundUp: ['OIL', 'SALT', 'LEEK'] });
+  expect(story.round.order!.lines.toJS()).toEqual({
+    OIL: expect.objectContaining({ quantity: '12', rest: '2' }),
+    SALT: expect.objectContaining({ quantity: '1', rest: '0' }),
+  });
+  expect([story.received().billed().owes(ama), story.round.billing!.borne]).toEqual([32_00, etb(8)]);
+});

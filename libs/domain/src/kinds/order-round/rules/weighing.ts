@@ -1,0 +1,24 @@
+// Goods with decimals are weighed. Their steps become lighter or heavier, since nobody can deliver an exact weight.
+import { Decimal } from '@jointly/kernel';
+import type { Article } from '../price-list/article';
+
+type Weighable = Pick<Article, 'unitDecimals'>;
+
+export const isWeighed = ({ unitDecimals }: Weighable): boolean => unitDecimals > 0;
+
+/** The most that still counts as this quantity: 10 % more of weighed goods. */
+export const heaviestFor = (article: Weighable, quantity: Decimal | string): Decimal =>
+  new Decimal(quantity).times(isWeighed(article) ? '1.1' : 1);
+
+/** The least that still counts as this quantity: 10 % less of weighed goods. */
+export const lightestFor = (article: Weighable, quantity: Decimal | string): Decimal =>
+  new Decimal(quantity).times(isWeighed(article) ? '0.9' : 1);
+
+/** The number of steps that a delivery is divided into. It is never more than were ordered. */
+export function stepsIn(article: Article, ordered: string, received: string): Decimal {
+  const { step } = article;
+  if (lightestFor(article, ordered).lte(received)) return new Decimal(ordered).divToInt(step);
+  if (!isWeighed(article) || received === '0') return new Decimal(received).divToInt(step);
+  const nearest = Decimal.max(1, new Decimal(received).div(step).round());
+  return heaviestFor(article, step).times(nearest).lt(received) ? nearest.plus(1) : nearest;
+}
