@@ -5,7 +5,7 @@ import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
 import { findListChanges } from './list-changes.fields';
 
-/** A list can have 5,000 articles. `PriceList.changedArticles` has all that changed. */
+/** A list can have 10,000 articles. `PriceList.changedArticles` has all that changed. */
 const mostArticles = 20;
 
 const toRow = (article: Article | null) =>

@@ -14,7 +14,7 @@ import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/types/connection';
 import type { PageArgs } from '../../core/fields/general.args';
 import { connectionOf } from '../../core/lists/paging';
-import { matchesSearch } from '../../core/lists/search';
+import { plain } from '../../core/lists/search';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
 import type { ArticlesArgs } from './round.args';
@@ -48,12 +48,19 @@ export function pageOfAll<Entry>(all: readonly Entry[], args: PageArgs): Connect
   return connectionOf({ ...pageAmong(numbered, args), total: all.length }, ({ entry }) => entry);
 }
 
+/** A cache, since a list has up to 10,000 articles and is searched again with each letter that is typed. */
+const searchedTexts = new WeakMap<Article, string>();
+
+function searchedTextOf(article: Article): string {
+  if (!searchedTexts.has(article)) searchedTexts.set(article, plain(article.code + article.name + (article.section ?? '')));
+  return searchedTexts.get(article)!;
+}
+
 /** Each word of the search has to occur in the article's code, name or section, in any order. */
 export function articlePage(articles: Articles, { search, section, ...page }: ArticlesArgs): Connection<Article> {
-  const words = search?.split(/\s+/).slice(0, 5) ?? [];
+  const words = search?.split(/\s+/).slice(0, 5).map(plain) ?? [];
   const fits = (article: Article): boolean =>
-    (!section || article.section === section) &&
-    words.every((word) => matchesSearch(word, `${article.code} ${article.name} ${article.section ?? ''}`));
+    (!section || article.section === section) && words.every((word) => searchedTextOf(article).includes(word));
   return pageOfAll([...articles.values()].filter(fits), page);
 }
 

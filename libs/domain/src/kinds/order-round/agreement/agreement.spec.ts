@@ -36,15 +36,20 @@ describe('a price list', () => {
     expect(imported(story, [article('TEA', '2')], { priceListId }).refusal?.code).toBe('PRICE_LIST_COMPLETE');
   });
 
-  it('takes 5,000 articles, and names that limit when more follow', () => {
+  it('takes 10,000 articles, and names that limit when more follow', () => {
     const story = new RoundStory();
     const part = (number: number) => Array.from({ length: 500 }, (_, index) => article(`A${number}-${index}`, '1'));
     const priceListId = idIn(imported(story, part(0), { isLast: false }), 'priceListId');
-    for (let number = 1; number < 10; number++) imported(story, part(number), { priceListId, isLast: false });
+    for (let number = 1; number < 20; number++) imported(story, part(number), { priceListId, isLast: false });
     expect(imported(story, [salt], { priceListId }).refusal).toMatchObject({
       code: 'PRICE_LIST_TOO_LONG',
-      values: { most: 5000 },
+      values: { most: 10_000 },
     });
+  });
+
+  it('stores names, units and sections without the blanks around them', () => {
+    const { events } = imported(new RoundStory(), [{ ...salt, name: '\uFEFFSalt ', unit: ' bag', section: 'Dry\t' }]);
+    expect(events[0]!.data['articles']).toMatchObject([{ name: 'Salt', unit: 'bag', section: 'Dry' }]);
   });
 
   const tier = (from: string, amount: string) => ({ from, unitPrice: price(amount) });

@@ -46,6 +46,14 @@ export const articleSchema = named(
 );
 export type Article = Static<typeof articleSchema>;
 
+/** The article without blanks around its texts. The code stays as it is, since programs name the article by it. */
+export const trimArticle = (article: Article): Article => ({
+  ...article,
+  name: article.name.trim(),
+  unit: article.unit.trim(),
+  ...(article.section && { section: article.section.trim() }),
+});
+
 /** No member pays more than this for one unit. */
 export const listPriceOf = ({ tiers }: Article): UnitPrice => tiers[0]!.unitPrice;
 

@@ -22,15 +22,15 @@ import { noSuch } from '../../../framework/refusals';
 import { idSchema, objectSchema, supplierIdSchema } from '../../../framework/schemas';
 import { priceListStream } from '../../../framework/streams';
 import { refusal } from '../refusals';
-import { articleRefusal, articleSchema, type Article } from './article';
+import { articleRefusal, articleSchema, trimArticle, type Article } from './article';
 
-export const articleLimits = { inList: 5000, inRequest: 500 } as const;
+export const articleLimits = { inList: 10_000, inRequest: 500 } as const;
 
 const partFields = {
   supplierId: supplierIdSchema,
   articles: described(
     Type.Array(articleSchema, { minItems: 1, maxItems: articleLimits.inRequest }),
-    'The next articles, 500 at most. A list can have 5,000.',
+    'The next articles, 500 at most. A list can have 10,000.',
   ),
   isLast: described(Type.Boolean({ default: true }), 'Whether the list is complete with them.'),
 };
@@ -92,7 +92,11 @@ export const ImportPriceList = defineCommand<Static<typeof part>, PriceListState
   lookups: withSupplier,
   input: part,
   policies: [requiresRole('COORDINATOR', 'CDA'), supplierIsActive, canBeContinued, hasValidArticles],
-  decide: ({ id, data }) => accept({ type: 'ArticlesListed', data: { priceListId: newPriceListId(id), ...data } }),
+  decide: ({ id, data }) =>
+    accept({
+      type: 'ArticlesListed',
+      data: { priceListId: newPriceListId(id), ...data, articles: data.articles.map(trimArticle) },
+    }),
 });
 
 export const priceList: Aggregate<PriceListState, PriceListEvent> = {
