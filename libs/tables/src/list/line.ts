@@ -56,8 +56,8 @@ export class ListLine<Meaning extends string, Value = unknown> {
   }
 
   /** The answer to a question about the whole list, with this cell as the example. Without one, the row is refused. */
-  ask<Option extends string>(code: string, options: readonly Option[], at?: At<Meaning>): Option {
-    return this.table.report.require(code, options, { row: this.place, ...this.describe(at) });
+  ask<Option extends string>(code: string, options: readonly Option[], at?: At<Meaning>, proposed?: Option): Option {
+    return this.table.report.require(code, options, { row: this.place, ...this.describe(at) }, proposed);
   }
 
   private indexOf(at: At<Meaning>): number | undefined {

@@ -46,17 +46,31 @@ export class Report {
     return this.answers.find(({ question }) => question === code)?.answer;
   }
 
-  /** The answer, now or for an earlier list. While there is none, the list can't be imported. A question is asked once. */
-  ask<Option extends string>(code: string, options: readonly Option[], values: Remark['values'] = {}) {
-    const given = this.answerTo(code) ?? this.usual.find(({ question }) => question === code)?.answer;
+  /**
+   * The answer, now or for an earlier list. While there is none, the list can't be imported. A question is asked once.
+   * @param code for several questions of one kind, followed by their subject: "TAX_KEY:2"
+   * @param proposed is shown as the answer, and counts until the person gives another
+   */
+  ask<Option extends string>(
+    code: string,
+    options: readonly Option[],
+    values: Remark['values'] = {},
+    proposed?: Option,
+  ) {
+    const given = this.answerTo(code) ?? this.usual.find(({ question }) => question === code)?.answer ?? proposed;
     const answer = options.length > 0 ? options.find((one) => one === given) : (given as Option | undefined);
     if (!this.questions.some((one) => one.code === code)) this.questions.push({ code, options, values, answer });
     return answer;
   }
 
   /** As `ask`, but without an answer the row is refused. Outside a row's reader, the table is not read. */
-  require<Option extends string>(code: string, options: readonly Option[], values: Remark['values'] = {}): Option {
-    const answer = this.ask(code, options, values);
+  require<Option extends string>(
+    code: string,
+    options: readonly Option[],
+    values: Remark['values'] = {},
+    proposed?: Option,
+  ): Option {
+    const answer = this.ask(code, options, values, proposed);
     if (answer === undefined) throw new Unanswered({ code, values });
     return answer;
   }

@@ -52,7 +52,8 @@ export function pageOfAll<Entry>(all: readonly Entry[], args: PageArgs): Connect
 const searchedTexts = new WeakMap<Article, string>();
 
 function searchedTextOf(article: Article): string {
-  if (!searchedTexts.has(article)) searchedTexts.set(article, plain(article.code + article.name + (article.section ?? '')));
+  if (!searchedTexts.has(article))
+    searchedTexts.set(article, plain(article.code + article.name + (article.section ?? '')));
   return searchedTexts.get(article)!;
 }
 
