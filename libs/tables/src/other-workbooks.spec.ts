@@ -1,6 +1,7 @@
 import { utils, write } from '@e965/xlsx';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { sheetsOf } from './workbook';
+import { workbook } from './workbook.fixture';
 
 function saved(bookType: 'xls' | 'ods'): Uint8Array {
   const book = utils.book_new();
@@ -27,6 +28,11 @@ describe('sheetsOf', () => {
       ['007', '', ''],
     ];
     expect(await sheetsOf(saved(type))).toEqual({ sheets: [{ name: 'New', rows }], hidden: [] });
+  });
+
+  it('gives the text of a failed formula in an .xlsx file', async () => {
+    const file = workbook(['<row r="1"><c r="A1" t="e"><f>1/0</f><v>#DIV/0!</v></c></row>']);
+    expect((await sheetsOf(file)).sheets).toMatchObject([{ rows: [['#DIV/0!']] }]);
   });
 
   it('leaves out and names what an .ods file hides', async () => {

@@ -55,20 +55,22 @@ async function readPacked(bytes: Uint8Array): Promise<SheetValues[]> {
 async function readXlsx(bytes: Uint8Array, parts: Parts): Promise<SheetValues[]> {
   requireFewCells(parts);
   // The copy has a buffer of its own. The buffer of `bytes` may contain other data too.
-  const read = await readWorkbook(new Uint8Array(withKnownEpoch(parts) ?? bytes).buffer).catch(() => {
+  const read = await readWorkbook(new Uint8Array(adaptToReader(parts) ?? bytes).buffer).catch(() => {
     throw new UnreadableTable('DAMAGED');
   });
   const hiddenBySheet = hiddenIn(parts);
   return read.map((sheet, index) => ({ ...sheet, ...hiddenBySheet[index] }));
 }
 
-/** The reader knows that days count from 1904 only by `date1904="1"`, but the standard allows "true" too. */
-function withKnownEpoch(parts: Parts): Uint8Array | undefined {
-  const given = parts.get('xl/workbook.xml')!;
-  const known = given.replace(/\bdate1904\s*=\s*["']true["']/, 'date1904="1"');
-  if (known === given) return undefined;
-  const files = [...new Map(parts).set('xl/workbook.xml', known)].map(([name, xml]) => [name, strToU8(xml)] as const);
-  return zipSync(Object.fromEntries(files), { level: 0 });
+/**
+ * The workbook without what the reader gets wrong; undefined if it has none of that. The reader knows that days count
+ * from 1904 only by `date1904="1"`, and takes a cell with a failed formula for an empty one.
+ */
+function adaptToReader(parts: Parts): Uint8Array | undefined {
+  const adapt = (xml: string): string =>
+    xml.replace(/\bdate1904\s*=\s*["']true["']/, 'date1904="1"').replace(/\st=["']e["'](?=[\s>])/g, ' t="str"');
+  if ([...parts.values()].every((xml) => adapt(xml) === xml)) return undefined;
+  return zipSync(Object.fromEntries([...parts].map(([name, xml]) => [name, strToU8(adapt(xml))])), { level: 0 });
 }
 
 /** @throws UnreadableTable */
