@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
+import { connect } from 'node:net';
 import fastify from 'fastify';
 import { manageConnections } from './connections';
 
@@ -30,4 +32,14 @@ describe('HTTP keep-alive connections', () => {
   it('are closed if the client sends "Connection: close"', async () => {
     expect((await headersFor('close')).connection).toBe('close');
   });
+});
+
+test('A server stops although a browser has opened a connection and sent nothing on it', async () => {
+  const http = fastify({ forceCloseConnections: 'idle' });
+  manageConnections(http);
+  const { port } = new URL(await http.listen({ host: '127.0.0.1', port: 0 }));
+  const unused = connect(Number(port), '127.0.0.1');
+  await once(http.server, 'connection');
+  await Promise.all([http.close(), once(unused, 'close')]);
+  expect(http.server.listening).toBe(false);
 });

@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 
 /** In seconds. */
@@ -12,6 +13,7 @@ const actualKeepAlive = 72;
  */
 export function manageConnections(http: FastifyInstance): void {
   http.server.keepAliveTimeout = actualKeepAlive * 1_000;
+  closeUnusedAtStop(http);
   let stopping = false;
   http.addHook('preClose', (done) => {
     stopping = true;
@@ -23,5 +25,15 @@ export function manageConnections(http: FastifyInstance): void {
     else if (request.headers.connection === 'keep-alive' && !reply.hasHeader('connection'))
       reply.headers({ connection: 'keep-alive', 'keep-alive': `timeout=${announcedKeepAlive}` });
     done(null, payload);
+  });
+}
+
+/** Browsers open connections before they need them. Node takes these for busy ones, and would wait for them at a stop. */
+function closeUnusedAtStop(http: FastifyInstance): void {
+  const open = new Set<Socket>();
+  http.server.on('connection', (socket) => open.add(socket.once('close', () => open.delete(socket))));
+  http.addHook('preClose', (done) => {
+    for (const socket of open) if (socket.bytesRead === 0) socket.destroy();
+    done();
   });
 }
