@@ -11,7 +11,7 @@ export interface Element {
   readonly parentElement: Element | null;
   readonly previousSibling: Element | null;
   readonly nextElementSibling: Element | null;
-  readonly ownerDocument: { getElementById(id: string): Element | null };
+  readonly ownerDocument: { readonly documentElement: Element; getElementById(id: string): Element | null };
   querySelectorAll(selector: string): Iterable<Element>;
   closest(selector: string): Element | null;
   matches(selector: string): boolean;
@@ -24,8 +24,7 @@ export interface Element {
   readonly type: string;
   readonly name: string;
   readonly form: Element | null;
-  readonly elements: Iterable<Element>;
-  readonly labels?: Iterable<Element> | null;
+
   readonly control: Element | null;
   readonly options: Iterable<Element>;
   readonly willValidate: boolean;
@@ -59,5 +58,30 @@ const jsdom = createRequire(__filename)('jsdom') as Jsdom;
 const parser = new new jsdom.JSDOM().window.DOMParser();
 
 export const parse = (html: string): Element => parser.parseFromString(html, 'text/html').documentElement;
+
+/** The fields and buttons of a form. jsdom's own list searches the whole page again for each of them. */
+export const fieldsIn = (form: Element): Element[] =>
+  [...form.ownerDocument.documentElement.querySelectorAll('input, select, textarea, button')].filter(
+    (field) => field.form === form,
+  );
+
+const labelsByPage = new WeakMap<Element, Map<Element | null, Element[]>>();
+
+function indexLabels(page: Element): Map<Element | null, Element[]> {
+  const byField = new Map<Element | null, Element[]>();
+  for (const label of page.querySelectorAll('label')) {
+    const id = label.getAttribute('for');
+    const field = id ? page.ownerDocument.getElementById(id) : label.control;
+    byField.set(field, [...(byField.get(field) ?? []), label]);
+  }
+  labelsByPage.set(page, byField);
+  return byField;
+}
+
+/** The labels of a field. jsdom's own list searches the whole page again for each field and each label. */
+export function labelsFor(field: Element): Element[] {
+  const page = field.ownerDocument.documentElement;
+  return (labelsByPage.get(page) ?? indexLabels(page)).get(field) ?? [];
+}
 
 export const newCookieJar = (): CookieJar => new jsdom.CookieJar();

@@ -1,5 +1,5 @@
 // What a browser sends when a form is submitted.
-import type { Element } from './dom';
+import { fieldsIn, type Element } from './dom';
 import type { Upload } from './page';
 
 export const chosenFiles = new WeakMap<Element, Upload[]>();
@@ -9,7 +9,7 @@ export const isSubmitButton = ({ type }: Element): boolean => type === 'submit';
 const isValid = (field: Element): boolean => !field.willValidate || chosenFiles.has(field) || field.validity.valid;
 
 function valuesOf(field: Element, pressed: Element | undefined): (string | File)[] {
-  if (!field.name || field.matches(':disabled, fieldset, output')) return [];
+  if (!field.name || field.matches(':disabled')) return [];
   if (field.localName === 'button' || isSubmitButton(field)) return field === pressed ? [field.value] : [];
   if (field.type === 'checkbox' || field.type === 'radio') return field.checked ? [field.value] : [];
   if (field.localName === 'select') return [...field.options].filter((one) => one.selected).map((one) => one.value);
@@ -21,7 +21,7 @@ function valuesOf(field: Element, pressed: Element | undefined): (string | File)
 /** @throws if a browser would not send the form, since a field is missing or invalid */
 export function submission(form: Element, pressed: Element | undefined, pageUrl: string) {
   const setting = (name: string) => pressed?.getAttribute(`form${name}`) ?? form.getAttribute(name);
-  const fields = [...form.elements];
+  const fields = fieldsIn(form);
   const invalid = setting('novalidate') === null && fields.find((field) => !isValid(field));
   if (invalid) throw new Error(`A browser would not send this form, because of ${invalid.outerHTML}`);
 

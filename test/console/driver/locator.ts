@@ -1,4 +1,4 @@
-import type { Element } from './dom';
+import { fieldsIn, type Element } from './dom';
 import { chosenFiles, isSubmitButton } from './form';
 import type { Filter, Locator, Role, Text, Upload } from './page';
 import { isVisible, labelsOf, matches, nameOf, ofRole, oneLine, shownText, withText } from './reading';
@@ -92,7 +92,7 @@ export class HttpLocator implements Locator {
   /** Enter in a field presses the first button of its form. */
   async press(_key: 'Enter') {
     const form = this.usable.form!;
-    await this.tab.submit(form, [...form.elements].find(isSubmitButton));
+    await this.tab.submit(form, fieldsIn(form).find(isSubmitButton));
   }
 
   async fill(value: string) {

@@ -1,5 +1,5 @@
 // How a person, or a screen reader, reads the HTML. Style sheets play no part.
-import type { Element } from './dom';
+import { labelsFor, type Element } from './dom';
 import type { Role, Text } from './page';
 
 const [elementNode, textNode] = [1, 3];
@@ -79,7 +79,7 @@ export function labelsOf(element: Element): string[] {
         .join(' '),
     ];
   const label = element.getAttribute('aria-label');
-  return label ? [label] : [...(element.labels ?? [])].map(spokenText);
+  return label ? [label] : labelsFor(element).map(spokenText);
 }
 
 export function nameOf(element: Element): string {

@@ -1,17 +1,7 @@
 // Follows the console's links, and collects one page and one form of each kind.
-import { createRequire } from 'node:module';
+
 import type { Browsing } from '../../harness/sign-in';
-
-interface Element {
-  readonly type: string;
-  readonly name: string;
-  readonly value: string;
-  readonly elements: Iterable<Element>;
-  getAttribute(name: string): string | null;
-  querySelectorAll(selector: string): Iterable<Element>;
-}
-
-const { JSDOM } = createRequire(__filename)('jsdom') as { JSDOM: { fragment(html: string): Element } };
+import { fieldsIn, parse, type Element } from '../driver/dom';
 
 export interface Form {
   /** The same for forms that differ only in their values and in their number of rows. */
@@ -29,7 +19,7 @@ const typed: Readonly<Record<string, string | File>> = {
 };
 
 function formAt(path: string, form: Element): Form {
-  const fields = [...form.elements]
+  const fields = fieldsIn(form)
     .filter(({ name }) => name)
     .map(({ name, type, value }) => [name, type === 'hidden' ? value : value || (typed[type] ?? '1')] as const);
   const names = new Set(fields.map(([name, value]) => (name === 'do' ? (value as string) : withoutNumbers(name))));
@@ -57,7 +47,7 @@ export async function crawl(open: Browsing, start: readonly string[], counts = n
     const answer = await open(path);
     const html = await answer.text();
     pages.set(path, { status: answer.status, html });
-    const page = JSDOM.fragment(html.slice(html.indexOf('<body>')));
+    const page = parse(html);
     forms.push(...[...page.querySelectorAll('form[method=post]')].map((form) => formAt(path, form)));
     for (const link of page.querySelectorAll(`a[href^="/${start[0]!.split('/')[1]}/"]`)) {
       const next = link.getAttribute('href')!.split('#')[0]!;
