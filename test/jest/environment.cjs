@@ -1,3 +1,4 @@
+const { AsyncLocalStorage } = require('node:async_hooks');
 const vm = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
 const { countCoverage, resetCoverage } = require('./coverage.cjs');
@@ -10,6 +11,17 @@ const nodeContext = vm.createContext({});
 const { compileFunction } = vm;
 vm.compileFunction = (code, parameters, { parsingContext, ...options }) =>
   compileFunction(code, parameters, parsingContext === nodeContext ? options : { ...options, parsingContext });
+
+/**
+ * Jest makes an `AsyncLocalStorage` for each test file and never disables it. Node 20 visits them all for every promise,
+ * so after 100 files an `await` would take 15 times as long.
+ */
+const storagesInUse = new Set();
+const { run } = AsyncLocalStorage.prototype;
+AsyncLocalStorage.prototype.run = function (...parameters) {
+  storagesInUse.add(this);
+  return run.apply(this, parameters);
+};
 
 /**
  * Runs test files in the context of Node itself, where loaded code is shared (see load-once.cjs). In Jest's own contexts
@@ -43,6 +55,8 @@ module.exports = class extends TestEnvironment {
 
   async teardown() {
     await super.teardown();
+    for (const storage of storagesInUse) storage.disable();
+    storagesInUse.clear();
     // Otherwise, Jest would tell each test's steps to the handlers of all earlier test files, too.
     delete globalThis[Symbol.for('EVENT_HANDLERS')];
     // Jest leaves references to all tests of the file, and to everything that they used. Memory would grow by 10 MB a file.
