@@ -17,6 +17,7 @@ import { AccountsModule } from './features/accounts/accounts.module';
 import { InvoicesModule } from './features/invoices/invoices.module';
 import { DisputeModule } from './features/dispute/dispute.module';
 import { FinancialYearsModule } from './features/financial-years/financial-years.module';
+import { ListsModule } from './features/lists/lists.module';
 import { FindingsModule } from './features/findings/findings.module';
 import { FundingModule } from './features/funding/funding.module';
 import { SharingOutModule } from './features/sharing-out/sharing-out.module';
@@ -88,6 +89,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     LenderRecordModule,
     AuditModule,
     FindingsModule,
+    ListsModule,
     LogExportModule,
     PapersModule,
 

@@ -6,7 +6,7 @@ import { QueryFailed, type MemberVisit, type Visit } from './visit';
 
 /** Loads the person who asks for a page, with their roles and firms in an association. */
 export async function loadMember(
-  server: Asker & Pick<Server, 'textOf' | 'tableOf'> & Partial<Pick<Server, 'keptColumns'>>,
+  server: Asker & Pick<Server, 'readList' | 'textOf' | 'tableOf'> & Partial<Pick<Server, 'keptColumns'>>,
   visit: Visit,
   association: string,
 ): Promise<MemberVisit> {
@@ -27,6 +27,7 @@ export async function loadMember(
     // Links name the firm only if the address of this page does. Otherwise a person with a role would leave its pages.
     linkTo: (...path) => linkAs(chosenId === null ? undefined : firm?.id, ...path),
     linkAs,
+    readList: server.readList,
     textOf: (file) => server.textOf(file),
     tableOf: (list) => server.tableOf(list),
     keptColumns: server.keptColumns,

@@ -60,6 +60,7 @@ export interface MemberVisit extends Visit {
   linkTo(...path: string[]): string;
   /** The path of a page for this firm, or for the person's role if it is undefined. */
   linkAs(firm: string | undefined, ...path: string[]): string;
+  readList: Server['readList'];
   textOf: Server['textOf'];
   tableOf: Server['tableOf'];
   readonly keptColumns?: Server['keptColumns'] | undefined;

@@ -1,6 +1,6 @@
 // What the console can use of the API's server.
 import type { Refusal as Sentence } from '@jointly/languages';
-import type { FileText, Rows } from '@jointly/tables';
+import type { FileText, ListKind, ListToRead, Reading, Rows } from '@jointly/tables';
 import type { BidLink, Invitation, Receipt } from './bids';
 
 /** A refusal as the API returns it. */
@@ -75,6 +75,12 @@ export interface Server {
   ask(document: string, variables?: object): Promise<Answer>;
   /** Sends a form as the input of a mutation. `reading` converts the figures and days that people typed. */
   act(mutation: string, form: FormData, reading: FieldReader): Promise<Sent>;
+  /** Reads a list, or says why it can't be read. The work counts against the budget of the person. */
+  readList<Meaning extends string, Value, Known, Summary>(
+    this: void,
+    kind: ListKind<Meaning, Value, Known, Summary>,
+    list: ListToRead<Known>,
+  ): Promise<Reading<Value, Summary> | { readonly reason: string }>;
   /** The text of a file with a list, or why it can't be read. */
   textOf(file: File): Promise<FileText | { readonly reason: string }>;
   /** The rows of a list that was uploaded or pasted, or why it can't be read. */

@@ -15,6 +15,8 @@ export * from './parties/association/rule-history';
 export * from './parties/association/rules';
 export * from './parties/audit-permit/commands';
 export * from './parties/audit-permit/state';
+export * from './lists/edited-rows';
+export * from './lists/remembered';
 export * from './parties/finding/notes';
 export * from './authority';
 export * from './book-owner/schemas';

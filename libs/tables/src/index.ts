@@ -5,6 +5,7 @@ export * from './day';
 export * from './figure';
 export * from './headings';
 export { dayReader } from './list/days';
+export * from './list/edited-rows';
 export * from './list/figures';
 export type * from './list/kind';
 export type { At, ListLine } from './list/line';

@@ -11,6 +11,7 @@ import { paperEvents } from '../authority/unconfirmed-commands';
 import { association } from '../parties/association/commands';
 import { auditPermit } from '../parties/audit-permit/commands';
 import { auditPermitEvents } from '../parties/audit-permit/state';
+import { ListChoicesRemembered, rememberedLists } from '../lists/remembered';
 import { finding, FindingAnswered } from '../parties/finding/notes';
 import { cluster } from '../programme';
 import { clusterEvents } from '../programme/state';
@@ -68,7 +69,7 @@ export const allEvents: readonly EventDefinition[] = collectEvents(
   // Members' commands that were recorded from signed papers.
   paperEvents,
   auditPermitEvents,
-  [TitleCorrected, FindingAnswered, PoolProgressTold],
+  [TitleCorrected, FindingAnswered, ListChoicesRemembered, PoolProgressTold],
   ...kinds.map(({ events }) => events),
 );
 
@@ -87,6 +88,7 @@ export const allAggregates: readonly AnyAggregate[] = [
   supplier,
   auditPermit,
   finding,
+  rememberedLists,
   ...kinds.flatMap(({ aggregates }) => aggregates),
 ];
 

@@ -19,6 +19,7 @@ export const eventSentences: Readonly<Record<string, string>> = {
   EntriesSeparated: '{duplicateId} was separated from {originalId} again',
   LogInspected: '{personId} looked at {at} of {about}',
   FindingAnswered: '{personId} answered a finding with a note',
+  ListChoicesRemembered: 'the choices for a kind of imported list were remembered',
   ProgramKeyProposed: 'a key for the program “{name}” was proposed',
   ProgramKeyResumptionProposed: 'it was proposed to resume the key for “{name}”',
   SupplierRegistered: '{supplierId} was entered as a supplier',

@@ -156,6 +156,7 @@ export const factTable: Readonly<Record<string, Translate>> = {
   ...auditPermitFacts,
   ...(Object.assign({}, ...kinds.map(({ facts }) => facts)) as Kind['facts']),
   FindingAnswered: noFacts,
+  ListChoicesRemembered: noFacts,
   LogRestored: noFacts,
 };
 

@@ -32,6 +32,8 @@ export const fundingStream = named('funding');
 export const auditPermitStream = named('auditPermit');
 /** The notes on one finding of an audit. */
 export const findingStream = named('finding');
+/** What was chosen for the imported lists of one book. */
+export const listChoicesStream = named('listChoices');
 
 /** The disputes about one line of a member's account, or about one obligation. */
 export const disputeStream = named('dispute');

@@ -62,6 +62,8 @@ export interface ListRow<Value> {
   readonly cells: readonly Cell[];
   /** The headings of its table. Absent if the list is no table, and its rows can't be corrected. */
   readonly headings?: readonly Cell[];
+  /** The indexes of the columns that are read. */
+  readonly used?: readonly number[];
   /** Its cells in the file, if the person corrected one. */
   readonly original?: readonly Cell[] | undefined;
 }

@@ -1,7 +1,7 @@
 // Reads a list of any kind: headings propose, cells decide, and nothing is dropped without a word.
 import { createHash } from 'node:crypto';
 import { sortBy } from 'es-toolkit';
-import type { Cell } from '../cell';
+import { textIn, type Cell } from '../cell';
 import { corrected, describeColumns, type ListChoices } from '../choices';
 import { tableFinder } from './find-tables';
 import type { ListKind, ListRow, Reading, Remembered, TakenLine } from './kind';
@@ -129,14 +129,24 @@ class TablesReader<Meaning extends string, Value, Known, Summary> {
     });
   }
 
-  private rowsOf({ lines, leftOut, heading }: ListTable<Meaning>, inFile: readonly (readonly Cell[])[]) {
+  private rowsOf({ lines, leftOut, heading, columns }: ListTable<Meaning>, inFile: readonly (readonly Cell[])[]) {
     const places = new Set(this.list.choices?.cells?.map(({ cell }) => cell.replace(/[A-Z]+(?=\d+$)/, '')));
+    const ofTable = { headings: heading.cells, used: this.kind.meanings.flatMap((one) => columns[one] ?? []) };
     for (const line of leftOut) Object.assign(line, asLeftOut);
     return sortBy([...lines, ...leftOut] as ListLine<Meaning, Value>[], ['row']).flatMap(
-      ({ place, row, status, value, remarks, cells }): ListRow<Value>[] => {
-        const original = places.has(place) ? inFile[row - 1] : undefined;
+      ({ place, row, status, value, remarks, cells }): ListRow<Value> | [] => {
+        const isCorrected =
+          places.has(place) && cells.some((cell, at) => textIn(cell) !== textIn(inFile[row - 1]![at]));
         if (status === 'TAKEN' && value === undefined) return [];
-        return [{ place, status, value, remarks, cells, headings: heading.cells, original }];
+        return {
+          place,
+          status,
+          value,
+          remarks,
+          cells,
+          ...ofTable,
+          original: isCorrected ? inFile[row - 1] : undefined,
+        };
       },
     );
   }

@@ -1,29 +1,13 @@
 // What a person says about a list that was not understood, and the columns that they decide by.
 import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
+import { columnChoiceSchema, listAnswerSchema } from '@jointly/domain';
 import { described, named, optional } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { cellPattern, type ListChoices } from '@jointly/tables';
 import { badInput } from '../http/fault';
 import { OptionalArg } from './arg-decorators';
 import { domainData, nestedInputType } from '../graphql/types/input';
-
-const column = described(
-  Type.String({ pattern: '^[A-Z]{1,2}$', must: 'be the letters of a column, such as "C"' }),
-  'Its letters in a spreadsheet, such as "C".',
-);
-
-const columnChoice = named(
-  'ColumnChoice',
-  'What a column of a list contains.',
-  Type.Object({
-    column,
-    meaning: described(
-      Type.String({ maxLength: 30 }),
-      'One of the words for this kind of list, or "none" to leave it out.',
-    ),
-  }),
-);
 
 const cellCorrection = named(
   'CellCorrection',
@@ -37,21 +21,12 @@ const cellCorrection = named(
   }),
 );
 
-const listAnswer = named(
-  'ListAnswer',
-  'The answer to a question about a list that can be read in several ways.',
-  Type.Object({
-    question: described(Type.String({ maxLength: 30 }), 'Its code, such as "EXTRA_CELL".'),
-    answer: described(Type.String({ maxLength: 30 }), 'One of its options, such as "IGNORE".'),
-  }),
-);
-
 export const listChoicesSchema = named(
   'ListChoices',
   'What a person says about a list that was not understood. It applies to the first table of the list.',
   Type.Object({
     columns: optional(
-      Type.Array(columnChoice, { maxItems: 60 }),
+      Type.Array(columnChoiceSchema, { maxItems: 60 }),
       'Columns that contain something else than they were taken for.',
     ),
     cells: optional(Type.Array(cellCorrection, { maxItems: 500 }), 'Corrected cells, 500 at most.'),
@@ -59,7 +34,7 @@ export const listChoicesSchema = named(
       Type.Array(Type.String({ maxLength: 70 }), { maxItems: 10_000 }),
       'The rows that are not imported, such as "6" or "Seed!6".',
     ),
-    answers: optional(Type.Array(listAnswer, { maxItems: 20 }), 'Answers to questions about the list.'),
+    answers: optional(Type.Array(listAnswerSchema, { maxItems: 20 }), 'Answers to questions about the list.'),
   }),
 );
 
@@ -80,7 +55,7 @@ export function checkedChoices(given: object | null | undefined, meanings: reado
 }
 
 export const listColumnShape = defineDocument('ListColumn', 'A column of a list, with what it is taken for.', {
-  column,
+  column: columnChoiceSchema.properties.column,
   heading: described(Type.String(), 'Its heading. Empty if it has none.'),
   examples: described(Type.Array(Type.String()), 'Its first three different values.'),
   meaning: described(Type.String(), 'What it is taken for, or "none" if it is left out.'),

@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { holderOfSession } from '@jointly/installation';
 import { ifSet, type Clock } from '@jointly/kernel';
 import type { SessionGrant } from '@jointly/privacy';
-import { UnreadableTable, readTableInThread, readTextInThread } from '@jointly/tables';
+import { UnreadableTable, readListInThread, readTableInThread, readTextInThread } from '@jointly/tables';
 import type { Answer, Server } from '@jointly/console-contract';
 import { type EvidenceFiles } from '../papers/evidence-files.service';
 import { costOfList } from '../../core/graphql/limits/cost';
@@ -84,7 +84,10 @@ export async function serverFor(
 }
 
 /** Reads lists. The work counts against the budget of the person who sent them. */
-function readingLists(budget: WorkBudget, grant: SessionGrant | undefined): Pick<Server, 'textOf' | 'tableOf'> {
+function readingLists(
+  budget: WorkBudget,
+  grant: SessionGrant | undefined,
+): Pick<Server, 'readList' | 'textOf' | 'tableOf'> {
   const reading = async <Read>(size: number, read: () => Promise<Read>) => {
     budget.spend(holderOfSession(grant!), costOfList(size));
     return read().catch((error: unknown) => {
@@ -93,6 +96,7 @@ function readingLists(budget: WorkBudget, grant: SessionGrant | undefined): Pick
     });
   };
   return {
+    readList: (kind, list) => reading(list.content.length, () => readListInThread(kind, list)),
     textOf: (file) => reading(file.size, async () => readTextInThread(await readBytes(file))),
     tableOf: (list) =>
       typeof list === 'string'

@@ -1,0 +1,36 @@
+// The fields and buttons of a preview. See said.ts.
+import type { ComponentChildren } from 'preact';
+import type { Translate } from '@jointly/languages';
+import type { Remark } from '@jointly/tables';
+import { Checkbox, Field, Hidden, type FieldProps } from '../../components';
+import { useVisit, VisitContext } from '../../visit';
+import type { Said } from './said';
+
+/** A field whose change needs a new preview. It shows the value by which the list was read, also after a refusal. */
+export function ListField({ value = '', isTick, ...field }: FieldProps & { readonly isTick?: boolean }) {
+  return (
+    <VisitContext.Provider value={{ ...useVisit(), refused: undefined }}>
+      <Hidden values={{ [`was.${field.name}`]: value }} />
+      {isTick ? (
+        <Checkbox name={field.name} checked={value !== ''}>
+          {field.label}
+        </Checkbox>
+      ) : (
+        <Field {...field} value={value} />
+      )}
+    </VisitContext.Provider>
+  );
+}
+
+/** Shows the preview again, and imports nothing. */
+export function UpdateButton({ says = {}, children }: { readonly says?: Said; readonly children?: ComponentChildren }) {
+  const { t } = useVisit();
+  return (
+    <button name="ask" value={JSON.stringify(says)} formNoValidate>
+      {children ?? t('list.update')}
+    </button>
+  );
+}
+
+export const remarkText = (t: Translate, { code, values }: Remark): string =>
+  t.optional(`list.remarks.${code}`, values) ?? code;

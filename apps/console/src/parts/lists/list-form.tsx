@@ -1,0 +1,36 @@
+import type { ComponentChildren } from 'preact';
+import { Alert, Card, Field, Row } from '../../components';
+import { useVisit } from '../../visit';
+
+interface Props {
+  readonly title?: ComponentChildren;
+  /** The label of the file field, and its hint. */
+  readonly label: string;
+  readonly hint?: string;
+  /** The label of the field for pasted text, if more than cells can be pasted. */
+  readonly paste?: string;
+  /** The endings of the kind's own formats. */
+  readonly accept?: string;
+  /** Why the last list could not be read. */
+  readonly fault?: string | undefined;
+  /** Fields that stand before the list. */
+  readonly children?: ComponentChildren;
+}
+
+/** Asks for a list, as a file or pasted, and leads to its preview. */
+export function ListForm({ title, label, hint, paste, accept = '', fault, children }: Props) {
+  const { t } = useVisit();
+  return (
+    <Card title={title}>
+      {fault && <Alert>{t.optional(`list.unreadable.${fault}`)}</Alert>}
+      <form method="post" encType="multipart/form-data" class="stack">
+        {children}
+        <Field type="file" name="file" label={label} hint={hint} accept={`.xlsx,.xls,.ods,.csv,.tsv,.txt${accept}`} />
+        <Field name="text" type="textarea" label={paste ?? t('list.paste')} />
+        <Row>
+          <button class="primary">{t('common.preview')}</button>
+        </Row>
+      </form>
+    </Card>
+  );
+}

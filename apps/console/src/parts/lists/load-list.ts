@@ -1,0 +1,127 @@
+// Reads the list in a form, with what the person says about it now and said about earlier lists.
+import { uniqBy } from 'es-toolkit';
+import type { ListChoices, ListKind, Question, Reading } from '@jointly/tables';
+import { graphql } from '../../api/graphql';
+import { checkBefore } from '../../forms/checks';
+import { parsedField, readText } from '../../forms/form-text';
+import { unclear } from '../../texts/typed';
+import type { MemberVisit } from '../../visit';
+import { changesIn, readSaid, toChoices, type Said } from './said';
+
+const rememberedDocument = graphql(`
+  query RememberedListChoices($list: String!, $book: ID) {
+    rememberedListChoices(list: $list, book: $book) {
+      layout
+      columns {
+        column
+        meaning
+      }
+      answers {
+        question
+        answer
+      }
+    }
+  }
+`);
+
+const rememberDocument = graphql(`
+  mutation RememberListChoices($input: RememberListChoicesInput!) {
+    rememberListChoices(input: $input) {
+      consistencyToken
+    }
+  }
+`);
+
+export interface LoadedList<Value, Summary = unknown> extends Reading<Value, Summary> {
+  readonly kind: { readonly name: string; readonly meanings: readonly string[] };
+  /** As the API takes it: a file as Base64, or pasted text. */
+  readonly content: { readonly file: string } | { readonly text: string };
+  /** With these, the API reads the list as it is shown. */
+  readonly choices: ListChoices;
+  readonly said: Said;
+  /** The hidden fields that show this preview again. A browser forgets the file that it sent. */
+  readonly carried: Said;
+}
+
+interface Options {
+  /** Choices are remembered for each owner, such as a supplier, and for each book. */
+  readonly owner?: string;
+  readonly book?: string | null | undefined;
+  readonly mostRows?: number;
+  /** Whether a form without a list gives a list without rows. */
+  readonly isOptional?: boolean;
+}
+
+async function readContent(form: FormData) {
+  const sent = form.get('file') ?? form.get('list') ?? '';
+  const file = typeof sent === 'string' ? sent : Buffer.from(await sent.arrayBuffer()).toString('base64');
+  // The pages that were opened before an update have other names for the text.
+  const text = readText(form, 'text') || readText(form, 'cells') || readText(form, 'rows');
+  return file ? { file } : { text: text.trim() && text };
+}
+
+/** Undefined if no list was sent. For a file that can't be read, the reason. */
+export async function loadList<Meaning extends string, Value, Known, Summary>(
+  { form, query, readList }: MemberVisit,
+  kind: ListKind<Meaning, Value, Known, Summary>,
+  known: Known,
+  { owner = '', book = null, mostRows = Infinity, isOptional }: Options = {},
+): Promise<LoadedList<Value, Summary> | string | undefined> {
+  const content = form && (await readContent(form));
+  if (!content || (content.text === '' && !isOptional)) return undefined;
+  const [given, key] = [readSaid(form, kind.several), { list: `${kind.name} ${owner}`.trim(), book }];
+  const reading = await readList(kind, {
+    content: content.text ?? Buffer.from(content.file, 'base64'),
+    known,
+    choices: toChoices(given, kind.meanings),
+    remembered: (await query(rememberedDocument, key)).rememberedListChoices ?? [],
+  });
+  if ('reason' in reading) return reading.reason;
+  if (reading.rows.length > mostRows) return 'TOO_MANY_ROWS';
+  const said = { ...saidEarlier(reading), ...given };
+  const choices = toChoices(said, kind.meanings);
+  // A question stays once it is answered, so that the answer can be changed.
+  const answered = Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
+  const questions = uniqBy(
+    [...reading.questions, ...answered.filter(({ code }) => said[`answer.${code}`])],
+    ({ code }) => code,
+  );
+  const carried = {
+    ...content,
+    said: JSON.stringify(said),
+    questions: JSON.stringify(questions),
+    remember: toRemember(reading, choices, key),
+  };
+  return { ...reading, kind, content, choices, said, questions, carried };
+}
+
+/** What was taken from an earlier list counts as said about this one. */
+const saidEarlier = ({ remembered, questions }: Reading<unknown, unknown>): Said =>
+  Object.fromEntries([
+    ...(remembered?.columns ?? []).map(({ column, meaning }) => [`column.${column}`, meaning] as const),
+    ...questions.flatMap(({ code, answer }) => (answer ? [[`answer.${code}`, answer] as const] : [])),
+  ]);
+
+/** Empty if nothing new was chosen. A cell too many is looked at in each list. */
+function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: ListChoices, key: object): string {
+  const write = ({ columns = [], answers = [] }: ListChoices = {}) =>
+    JSON.stringify({ ...key, layout, columns, answers: answers.filter(({ question }) => question !== 'EXTRA_CELL') });
+  return layout && write(choices) !== write(remembered) ? write(choices) : '';
+}
+
+/** Only what the preview showed is imported. After a change, the new preview is shown first. */
+async function requireShown(form: FormData, { query }: MemberVisit) {
+  if (Object.keys(changesIn(form)).length > 0) return unclear('LIST_CHANGED', {});
+  const [choices, idempotencyKey] = [readText(form, 'remember'), `${readText(form, 'idempotencyKey')}-choices`];
+  if (choices) await query(rememberDocument, { input: { ...parsedField(choices), idempotencyKey } as never });
+  return form;
+}
+
+for (const name of ['registerEnterprises', 'proposeOpeningList', 'importPriceListFile', 'enterPayments'] as const)
+  checkBefore(name, requireShown);
+
+/** The choices as hidden fields, for a mutation that reads the list again. */
+export const choicesAsInput = ({ choices: { leftOut = [], ...lists } }: LoadedList<unknown>): Said => ({
+  ...Object.fromEntries(Object.entries(lists).map(([name, rows]) => [`packed.choices.${name}`, JSON.stringify(rows)])),
+  ...Object.fromEntries(leftOut.map((place, index) => [`choices.leftOut.${index}`, place])),
+});

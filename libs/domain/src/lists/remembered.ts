@@ -1,0 +1,73 @@
+// What people chose for the columns of imported lists, so that the next list with the same headings needs no choices.
+import { Type, type Static } from '@sinclair/typebox';
+import { accept, defineCommand, defineEvent, described, named, type Aggregate, type EventOf } from '@jointly/kernel';
+import { mayKeepBooks, type AssociationLookups } from '../authority';
+import { evolveByType } from '../framework/fold-table';
+import { bookField, bookOfCommand, withAssociation } from '../framework/lookups';
+import { objectSchema, textSchema } from '../framework/schemas';
+import { listChoicesStream } from '../framework/streams';
+
+const word = (description: string) => described(Type.String({ maxLength: 30 }), description);
+
+export const columnChoiceSchema = named(
+  'ColumnChoice',
+  'What a column of a list contains.',
+  objectSchema({
+    column: described(
+      Type.String({ pattern: '^[A-Z]{1,2}$', must: 'be the letters of a column, such as "C"' }),
+      'Its letters in a spreadsheet, such as "C".',
+    ),
+    meaning: word('One of the words for this kind of list, or "none" to leave it out.'),
+  }),
+);
+
+export const listAnswerSchema = named(
+  'ListAnswer',
+  'The answer to a question about a list that can be read in several ways.',
+  objectSchema({
+    question: word('Its code, such as "EXTRA_CELL".'),
+    answer: word('One of its options, such as "IGNORE".'),
+  }),
+);
+
+export const rememberedFields = {
+  list: described(textSchema(200), 'The kind of list and whose it is, such as "prices" and the supplier’s id.'),
+  layout: word('Identifies the headings of the list.'),
+  columns: described(Type.Array(columnChoiceSchema, { maxItems: 60 }), 'The columns that were chosen.'),
+  answers: described(Type.Array(listAnswerSchema, { maxItems: 20 }), 'The answers that were given.'),
+};
+const fields = { ...rememberedFields, ...bookField };
+const input = objectSchema(fields);
+type Choices = Static<typeof input>;
+
+export const ListChoicesRemembered = defineEvent(
+  'ListChoicesRemembered',
+  'Somebody said how lists with certain headings are read.',
+  fields,
+);
+type ChoicesEvent = EventOf<typeof ListChoicesRemembered>;
+
+/** The latest choices for each list and its headings, 500 at most. */
+export type RememberedLists = { readonly lists: readonly Choices[] };
+
+export const RememberListChoices = defineCommand<Choices, RememberedLists, AssociationLookups, ChoicesEvent>({
+  type: 'RememberListChoices',
+  description:
+    'A person who keeps the books says how lists with certain headings are read. Previews propose this for the next such list, until it is replaced.',
+  stream: ({ association, data }) => listChoicesStream(association, bookOfCommand(data)),
+  lookups: withAssociation,
+  input,
+  policies: mayKeepBooks,
+  decide: ({ data }) => accept({ type: 'ListChoicesRemembered', data }),
+});
+
+export const rememberedLists: Aggregate<RememberedLists, ChoicesEvent> = {
+  category: 'listChoices',
+  initial: { lists: [] },
+  evolve: evolveByType<RememberedLists, ChoicesEvent>({
+    ListChoicesRemembered: ({ lists }, { data }) => ({
+      lists: [data, ...lists.filter(({ list, layout }) => list !== data.list || layout !== data.layout)].slice(0, 500),
+    }),
+  }),
+  commands: [RememberListChoices],
+};
