@@ -227,6 +227,14 @@ test('Members get messages about a purchase and an order round', async () => {
       await overnight('04-17', bill, 'is ready. Please pay it by', [mail, phone]);
       await receivers.told(frenchPhone, 'mai');
     });
+
+    await step('what they took, also weeks after the delivery', async () => {
+      const members = [{ enterpriseId: village.members[0]!.enterpriseId, lines: [{ article: 'S1', quantity: '9' }] }];
+      const handOut = () => village.by.inspector.does('recordRoundHandOut', { roundId, members });
+      await overnight('04-28', handOut, 'Salt: 9 pieces (ordered: 10 pieces). You are billed for what you took.', [
+        mail,
+      ]);
+    });
   });
 
   await step('Every text message fits into two segments, also in French, and no member got an officer’s task', () => {

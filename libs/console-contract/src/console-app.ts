@@ -60,11 +60,12 @@ export interface News {
   readonly title: string;
   readonly became:
     | ('GOES_AHEAD' | 'FAILED' | 'CANCELLED' | 'LEFT_OUT' | 'PASSED' | 'REJECTED' | 'COUNTED')
-    | ('ARRIVED' | 'CUT' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
+    | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
   /** When goods arrived, or when a payment was made. */
   readonly at?: string;
   /** Where and when members collect their goods. */
   readonly place?: string | null;
+  /** The goods that were cut, weighed or handed out, beside what was ordered. */
   readonly cuts?: readonly { readonly name: string; readonly ordered: Quantity; readonly gets: Quantity }[];
   readonly amount?: Readonly<Record<'amount' | 'currency', string>>;
   /** The number of an invoice, and when it is due unless it is paid. */

@@ -1,7 +1,7 @@
 import { agreed, millPrices, opened } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { birr, evidence, found } from '../../scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
 
 let server: SpawnedServer;
@@ -69,7 +69,19 @@ test('Corrections in the pages of an order round', async () => {
   });
 
   await step('every role gets 200, 403 or 404 at every address, and never a server error', async () => {
-    const parts = ['', '/baskets', '/no-answer', '/order', '/slips', '/receipt', '/invoice', '/billing', '/members/x'];
+    const parts = [
+      '',
+      '/baskets',
+      '/no-answer',
+      '/order',
+      '/slips',
+      '/receipt',
+      '/invoice',
+      '/billing',
+      '/members/x',
+      '/sheet',
+      '/leftovers',
+    ];
     const lists = [
       'rounds',
       'rounds/prices',
@@ -90,5 +102,69 @@ test('Corrections in the pages of an order round', async () => {
       for (const url of urls)
         if (![200, 403, 404].includes((await page.goto(url))!.status())) faults.push(`${name} ${url}`);
     expect(faults).toEqual([]);
+  });
+});
+
+test('Weighed goods, a full case and leftovers in the pages of an order round', async () => {
+  const village = await found(server, 'farm', 3);
+  const { by, members } = village;
+  const prices = [
+    'Code\tName\tUnit\tCase\tStep\tPrice\tVAT',
+    'C\tCarrots\tkg\t0.5\t0.5\t2.00\t0%',
+    'O\tOil\tbottle\t6\t1\t4.00\t0%',
+  ];
+  const { agreementId, priceListId } = await agreed(village, prices.join('\n'), {
+    freight: birr(0),
+    slipFrom: birr(5),
+  });
+  const roundId = await opened(village, agreementId, 1);
+  const url = `${server.url}/farm/rounds/${roundId}`;
+  const lines = [
+    { article: 'C', quantity: '3' },
+    { article: 'O', quantity: '2' },
+  ];
+  for (const { by, enterpriseId } of members.slice(0, 2)) await by.does('setBasket', { roundId, enterpriseId, lines });
+  await by.coordinator.does('changeRoundDeadline', { roundId });
+  const [orderer, weigher, biller, guest] = await signIn(server, village, [
+    by.coordinator,
+    by.inspector,
+    by.treasurer,
+    members[2]!.by,
+  ]);
+
+  await step('a coordinator sees what the rest of a case costs, and rounds the oil up', async () => {
+    await orderer.goto(`${server.url}/farm/rounds/${priceListId}/propose`);
+    expect(await orderer.getByLabel('Extra goods need a signed slip from').inputValue()).toMatch(/^5/);
+    expect(await textAt(orderer, url)).toContain('would leave 2 bottles over. The association would pay 8.00 ETB');
+    await orderer.getByRole('link', { name: 'Round up Oil' }).click();
+    await send(orderer, 'Place order for 36.00 ETB');
+  });
+
+  await step('an inspector enters all weights on one sheet, which members don’t get', async () => {
+    await weigher.goto(url);
+    await send(weigher, 'Confirm delivery', { 'Received: Carrots': '5.88' });
+    expect(await textAt(weigher, `${url}/sheet?paper=1`)).toMatch(
+      /Carrots\s+5.88 kg\s+Presser 0: 2.94 kg\s+Presser 1: 2.94 kg/,
+    );
+    expect((await guest.goto(`${url}/sheet`))!.status()).toBe(404);
+    await weigher.goto(`${url}/sheet`);
+    await weigher.getByLabel('Presser 1: Oil').fill('4');
+    await weigher.getByLabel('Presser 0: Carrots').fill('3.18');
+    await weigher.getByRole('button', { name: 'Record hand-out' }).click();
+    expect(await weigher.getByLabel('Presser 1: Oil').getAttribute('aria-invalid')).toBe('true');
+    await send(weigher, 'Record hand-out', { 'Presser 1: Oil': '', 'Presser 1: Carrots': '2.7' });
+    expect(await weigher.getByRole('main').innerText()).toMatch(/Presser 0: 3.18 kg[^]*Presser 1: 2.7 kg/);
+  });
+
+  await step('a member without a basket takes a leftover after the billing, and is billed for it', async () => {
+    await by.treasurer.does('recordRoundInvoice', { roundId, number: 'F-1', total: birr(35.76), evidence });
+    await by.treasurer.does('billRound', { roundId });
+    expect(await textAt(weigher, `${url}/leftovers`)).toMatch(/Oil\s+4.00\s+2 bottles/);
+    await weigher.getByLabel('Member', { exact: true }).selectOption({ label: 'Presser 2' });
+    await send(weigher, 'Record hand-out', { 'Handed out: Oil': '1' });
+    expect(await weigher.getByRole('main').innerText()).toMatch(/Oil\s+4.00\s+1 bottle/);
+    await biller.goto(url);
+    await send(biller, 'Bill the differences');
+    expect(await textAt(guest, url)).toMatch(/Your bill\s+4.00/);
   });
 });

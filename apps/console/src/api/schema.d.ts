@@ -2666,6 +2666,7 @@ export type introspection_types = {
       'fullCase': { name: 'fullCase'; type: { kind: 'OBJECT'; name: 'FullCase'; ofType: null; } };
       'invoiced': { name: 'invoiced'; type: { kind: 'OBJECT'; name: 'InvoicedArticle'; ofType: null; } };
       'left': { name: 'left'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'membersPrice': { name: 'membersPrice'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'received': { name: 'received'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'rest': { name: 'rest'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };

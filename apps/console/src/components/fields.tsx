@@ -35,6 +35,8 @@ export interface FieldProps {
   readonly class?: string;
   readonly placeholder?: typeof showsNextRow | undefined;
   readonly inputMode?: 'numeric';
+  /** With the script, the Enter key then goes to the next field and does not send the form. */
+  readonly enterKeyHint?: 'next';
   readonly accept?: string;
   readonly pattern?: string;
   readonly multiple?: boolean;

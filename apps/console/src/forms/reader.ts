@@ -15,6 +15,7 @@ const blankRows: Readonly<Record<string, (row: Row) => boolean>> = {
   InvoiceLineInput: isFree,
   // A member's row without any quantity is skipped. If it were sent without lines, it would empty the member's basket.
   ListedBasketInput: ({ lines }) => lines?.length === 0,
+  HandOutInput: ({ lines }) => lines?.length === 0,
 };
 
 /** Turns what people typed into values for the API, or says why it is unclear. */

@@ -39,6 +39,8 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .form { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-inline-size: 36rem }
 :where(form:not([class], .card *, .sheet *)) > :where(* + :not([type=hidden])) { margin-block-start: .5rem }
 .form > button { justify-self: start }
+.weights { display: grid; grid-template-columns: repeat(auto-fill, minmax(8rem, 1fr)); gap: .75rem; align-items: end }
+.weights .field > input { inline-size: 100% }
 .group { padding: .75rem; border: 1px solid var(--line); border-radius: .625rem }
 .group > legend { padding-inline: .25rem }
 /* In a form with many rows, the next row is hidden until this one is filled in. */

@@ -56,16 +56,24 @@ function newsInWords({ t, format, linkAs }: MemberVisit, news: News): Paragraph 
 function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean): Partial<Paragraph> {
   const { became, amount, place, dueAt, cuts = [] } = news;
   const sum = withAmounts && amount && t('message.amount', { amount: format.money(amount) });
+  const describeLines = (key: 'message.cut' | 'message.took'): string[] =>
+    (withAmounts ? cuts : []).map(({ name, ordered, gets }) =>
+      t(key, { name, ordered: format.quantity(ordered), gets: format.quantity(gets) }),
+    );
   switch (became) {
     case 'ARRIVED':
-      return { sentences: [place ? withFullStop(t('message.collectAt', { place })) : t('message.collectUnknown')] };
+      return {
+        sentences: [place ? withFullStop(t('message.collectAt', { place })) : t('message.collectUnknown')],
+        details: describeLines('message.cut'),
+      };
+    case 'TOOK': {
+      const [first, ...others] = describeLines('message.took');
+      return { sentences: [first], details: [...others, t('message.disputeTaken')] };
+    }
     case 'CUT': {
-      const lines = cuts.map(({ name, ordered, gets }) =>
-        t('message.cut', { name, ordered: format.quantity(ordered), gets: format.quantity(gets) }),
-      );
-      const first = withAmounts ? lines.slice(0, 1) : [];
+      const lines = describeLines('message.cut');
       const others = lines.length > 1 && t('message.otherCuts', { count: lines.length - 1 });
-      return { sentences: withAmounts ? [...first, others] : [], details: [t('message.payForLess')] };
+      return { sentences: [lines[0], others], details: [t('message.payForLess')] };
     }
     case 'INVOICE':
       return {

@@ -21,6 +21,7 @@ import {
   nullable,
   optional,
   type EnterpriseId,
+  type Instant,
   type SealedAt,
 } from '@jointly/kernel';
 import { defineDocument, evidence, id, sealedText, type DocumentOf } from '../document';
@@ -155,4 +156,11 @@ export type AnswerDocument = Stored<{
   readonly enterpriseId: EnterpriseId;
   readonly status: 'FILLED' | 'EMPTY' | 'LEFT_OUT';
   readonly leftOutReason?: SealedAt;
+}>;
+
+/** The last hand-out to a member in a round. `since` is the number of its event. */
+export type HandOutDocument = Stored<{
+  readonly roundId: string;
+  readonly enterpriseId: EnterpriseId;
+  readonly at: Instant;
 }>;

@@ -1,6 +1,12 @@
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import type { AnswerDocument, OrderRoundDocument, PriceListDocument, SupplyAgreementDocument } from './documents';
+import type {
+  AnswerDocument,
+  HandOutDocument,
+  OrderRoundDocument,
+  PriceListDocument,
+  SupplyAgreementDocument,
+} from './documents';
 import type { orderRounds } from './projection';
 
 type Only<Column extends string> = { readonly [Name in Column]?: string | readonly string[] | undefined };
@@ -44,6 +50,10 @@ export class OrderRoundQueries {
     only: Only<'agreement' | 'status'> = {},
   ): Promise<Page<AnswerDocument>> {
     return this.reader.newestFirst('answers', page, { enterprise, ...only });
+  }
+
+  memberHandOuts(enterprise: string, page: PageRequest): Promise<Page<HandOutDocument>> {
+    return this.reader.newestFirst('handOuts', page, { enterprise });
   }
 
   roundAnswers(roundId: string, enterprises: readonly string[]): Promise<AnswerDocument[]> {

@@ -103,7 +103,10 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     receivedAt: receivedAt ?? event.occurredAt,
     deliveryNote: withSealPlaces(event.data.evidence, event) ?? deliveryNote,
   })),
-  RoundGoodsHandedOut: roundFold(() => ({ work: 'WAITS' })),
+  RoundGoodsHandedOut: ({ data: { roundId, enterpriseId }, sequence, occurredAt }, { rounds, handOuts }) => {
+    rounds.update(roundId, { work: 'WAITS' });
+    handOuts.put([roundId, enterpriseId], { roundId, enterpriseId, since: sequence, at: occurredAt });
+  },
   RoundInvoiceRecorded: roundFold((event) => ({ invoices }) => ({
     invoices: [...invoices, newInvoice(event)],
     work: 'WAITS',

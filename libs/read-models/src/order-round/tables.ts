@@ -1,6 +1,12 @@
 // The database tables of the read model of order rounds.
 import { documents, type Writers } from '@jointly/projections';
-import type { AnswerDocument, OrderRoundDocument, PriceListDocument, SupplyAgreementDocument } from './documents';
+import type {
+  AnswerDocument,
+  HandOutDocument,
+  OrderRoundDocument,
+  PriceListDocument,
+  SupplyAgreementDocument,
+} from './documents';
 
 export const tables = {
   priceLists: documents<PriceListDocument, 'since' | 'supplier'>({
@@ -22,6 +28,10 @@ export const tables = {
   }),
   answers: documents<AnswerDocument, 'since' | 'enterprise' | 'agreement' | 'status'>({
     columns: { since: 'since', enterprise: 'enterpriseId', agreement: 'agreementId', status: 'status' },
+    indexes: [['association', 'enterprise', 'since']],
+  }),
+  handOuts: documents<HandOutDocument, 'since' | 'enterprise'>({
+    columns: { since: 'since', enterprise: 'enterpriseId' },
     indexes: [['association', 'enterprise', 'since']],
   }),
 };

@@ -15,7 +15,7 @@ import { isReminderHeldBack } from './held-back';
 import { newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from './news/news';
 import { newsOfPurchases } from './news/purchases';
-import { newsOfRounds } from './news/rounds';
+import { newsOfHandOuts, newsOfRounds } from './news/rounds';
 
 /** One thing that a message can tell. Its key begins with the id of what it is about. */
 export interface Topic extends Task {
@@ -47,7 +47,7 @@ const joinKey = (...parts: readonly (string | false | null | undefined)[]): stri
 
 async function newsFor(own: readonly EnterpriseId[], models: ReadModels): Promise<FoundNews[]> {
   if (own.length === 0) return [];
-  const finders = [newsOfPurchases, newsOfRounds, newsOfPayments, newsOfInvoices];
+  const finders = [newsOfPurchases, newsOfRounds, newsOfHandOuts, newsOfPayments, newsOfInvoices];
   const found = await Promise.all([
     ...kinds().map(({ outcomes }) => outcomes(own, models)),
     ...own.flatMap((member) => finders.map((find) => find(member, models))),

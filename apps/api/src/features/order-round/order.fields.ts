@@ -9,6 +9,7 @@ import {
   borneIn,
   demandsIn,
   listPriceOf,
+  membersPrices,
   minorAt,
   netAmountOf,
   orderOf,
@@ -78,6 +79,10 @@ const lineShape = defineDocument('OrderedArticle', 'One article of a round, from
   received: nullable(quantityValueSchema, 'What arrived. Null before the receipt.'),
   taken: nullable(quantityValueSchema, 'What members take. Null before the receipt.'),
   left: nullable(quantityValueSchema, 'What arrived and no member takes. Null before the receipt.'),
+  membersPrice: nullable(
+    unitPriceSchema,
+    'What members pay for one unit: at most the list price. Null before the receipt.',
+  ),
   invoiced: nullable(invoicedShape, 'What is invoiced. Null before the invoice, and if it has no such line.'),
 });
 
@@ -111,6 +116,7 @@ function listOrderLines(
   const ordered = indexBy(order.lines, 'article');
   const invoiced = indexBy(round.invoices.at(-1)?.lines ?? [], 'article');
   const fullCases = indexBy(round.order ? [] : orderOf(round, articles, demands, [...demands.keys()]).lines, 'article');
+  const priceOf = round.receipt && membersPrices(round, articles);
   const taken = round.receipt && takenInAll(round);
   const isShown = (code: string) =>
     demands.has(code) || invoiced.has(code) || taken?.has(code) || round.receipt?.differences.has(code);
@@ -142,6 +148,7 @@ function listOrderLines(
         received: taken ? received : null,
         taken: taken ? (taken.get(code)?.toFixed() ?? '0') : null,
         left: taken ? Decimal.max(0, new Decimal(received).minus(taken.get(code) ?? 0)).toFixed() : null,
+        membersPrice: priceOf?.(article).unitPrice ?? null,
         invoiced: invoiced.get(code) ?? null,
       };
     });

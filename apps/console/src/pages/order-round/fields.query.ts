@@ -62,6 +62,7 @@ export const basketFields = graphql(`
       most
       planned
       taken
+      unsigned
       article {
         code
         name
@@ -128,6 +129,10 @@ export const termsFields = graphql(`
       currency
     }
     freight {
+      amount
+      currency
+    }
+    slipFrom {
       amount
       currency
     }

@@ -8,10 +8,12 @@ import { comparisonPage } from './prices/compare';
 import { importPage } from './prices/import';
 import { pricesPage } from './prices/list';
 import { priceListPage } from './prices/price-list';
+import { sheetPage } from './sheet';
 import { staffPage } from './staff';
 
 /** The beginning of an id says what it is the id of. */
 const byId: Page = (visit, id, ...rest) => {
+  if (id.startsWith('round_') && rest[0] === 'sheet') return sheetPage(visit, id);
   if (id.startsWith('round_')) return (isStaff(visit) ? staffPage : memberPage)(visit, id, ...rest);
   if (id.startsWith('agreement_')) return agreementPage(visit, id, ...rest);
   return id.startsWith('priceList_') ? priceListPage(visit, id, ...rest) : undefined;

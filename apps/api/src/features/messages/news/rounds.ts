@@ -1,11 +1,12 @@
-// Tells the members in an order round that their goods have arrived, and of which articles they get less.
-import { flatMapAsync } from 'es-toolkit';
-import { orderRoundStream, plannedFor, requireExisting, type RoundState } from '@jointly/domain';
+// Tells the members in an order round that their goods have arrived, of which articles they get less, and
+// what they took.
+import { flatMapAsync, mapAsync, sortBy } from 'es-toolkit';
+import { allottedTo, isWeighed, lightestFor, plannedFor } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, type EnterpriseId } from '@jointly/kernel';
+import { Decimal, indexBy, type EnterpriseId } from '@jointly/kernel';
 import type { OrderRoundDocument } from '@jointly/read-models';
 import { isRecent } from '../../joint-actions/outcomes';
-import { loadArticles } from '../../order-round/reading';
+import { loadRound } from '../../order-round/reading';
 import type { FindNews, FoundNews } from './news';
 
 /** The member's newest baskets that are looked at. */
@@ -23,19 +24,20 @@ async function newsFor(
   { id: subjectId, title, receivedAt: at, pickUp }: OrderRoundDocument,
   models: ReadModels,
 ): Promise<FoundNews[]> {
-  const round = requireExisting((await models.load<RoundState>(orderRoundStream(models.association, subjectId))).state);
+  const { round, articles } = await loadRound(subjectId, models);
   // The members' parts are still being recorded.
   if (round.allotting) return [];
-  const articles = await loadArticles(round.priceListId, models);
-  const lines = (round.baskets.get(enterpriseId)?.lines ?? []).map(({ article, quantity }) => {
-    const { name, unit } = articles.get(article)!;
-    return {
-      name,
-      ordered: { value: quantity, unit },
-      gets: { value: plannedFor(round, enterpriseId, article), unit },
-    };
+  const lines = (round.baskets.get(enterpriseId)?.lines ?? []).map(({ article: code, quantity }) => {
+    const article = articles.get(code)!;
+    const [{ name, unit }, planned] = [article, plannedFor(round, enterpriseId, code)];
+    // Weighed goods that arrive a little lighter are not cut.
+    const isCut = new Decimal(planned).lt(
+      new Decimal(allottedTo(round, enterpriseId, code)).lt(quantity) ? quantity : lightestFor(article, quantity),
+    );
+    const isReweighed = !isCut && planned !== allottedTo(round, enterpriseId, code) && isWeighed(article);
+    return { name, ordered: { value: quantity, unit }, gets: { value: planned, unit }, isCut, isReweighed };
   });
-  const cuts = lines.filter(({ ordered, gets }) => new Decimal(gets.value).lt(ordered.value));
+  const cuts = lines.filter(({ isCut }) => isCut);
   // The total shortfall. If it changes, the cut is news again.
   const version = Decimal.sum(
     0,
@@ -44,7 +46,30 @@ async function newsFor(
   const about = { subjectId, enterpriseId, title };
   const found: FoundNews[] = [];
   if (at && lines.some(({ gets }) => gets.value !== '0'))
-    found.push({ ...about, became: 'ARRIVED', at, place: pickUp ?? null });
+    found.push({
+      ...about,
+      became: 'ARRIVED',
+      at,
+      place: pickUp ?? null,
+      cuts: lines.filter((one) => one.isReweighed),
+    });
   if (cuts.length > 0) found.push({ ...about, became: 'CUT', version, cuts });
   return found;
 }
+
+/** Each hand-out is news, also to a member without a basket and long after the delivery. */
+export const newsOfHandOuts: FindNews = async (enterpriseId, models) => {
+  const { entries } = await models.orderRounds.memberHandOuts(enterpriseId, newest);
+  const recent = entries.filter(({ at }) => isRecent(at, models));
+  return await mapAsync(recent, async ({ roundId: subjectId, since }): Promise<FoundNews> => {
+    const { round, articles } = await loadRound(subjectId, models);
+    const wanted = indexBy(round.baskets.get(enterpriseId)!.lines, 'article');
+    const lines = [...round.handOuts.get(enterpriseId)!].map(([code, { quantity }]) => {
+      const { name, unit } = articles.get(code)!;
+      return { name, ordered: { value: wanted.get(code)?.quantity ?? '0', unit }, gets: { value: quantity, unit } };
+    });
+    // A text message has room for the first line only, so what is more than was ordered comes first.
+    const cuts = sortBy(lines, [({ ordered, gets }) => new Decimal(ordered.value).cmp(gets.value)]);
+    return { subjectId, enterpriseId, title: round.title, became: 'TOOK', version: String(since), cuts };
+  });
+};

@@ -1,4 +1,7 @@
 // The terms of an agreement: to read, and to propose with a price list.
+import { Decimal } from 'decimal.js';
+import { median } from 'es-toolkit';
+import { graphql } from '../../../api/graphql';
 import { Checkbox, Facts, FieldGroup, Form, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
@@ -19,6 +22,7 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
         [t('round.terms.freightTaxRate'), format.percent(terms.freightTaxRate)],
         [t('round.terms.freightBy'), t(`round.terms.by.${terms.freightBy}`)],
         [t('round.terms.fillFrom'), format.percent(terms.fillFrom)],
+        [t('change.field.slipFrom'), terms.slipFrom && format.money(terms.slipFrom)],
         [t('common.paymentTerms'), t(`round.terms.pay.${terms.payment}`)],
         terms.paidAhead && [t('round.terms.paidAhead'), t('round.terms.yes')],
         terms.paidAhead && terms.waivedForGoodRecord && [t('change.field.waivedForGoodRecord'), t('round.terms.yes')],
@@ -32,9 +36,32 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
  */
 const usualValidity = 363 * 86_400_000;
 
-function TermsFields({ terms }: { readonly terms: Terms | undefined }) {
+const pricesDocument = graphql(`
+  query UsualPrices($id: ID!) {
+    priceList(id: $id) {
+      articles(first: 100) {
+        nodes {
+          tiers {
+            unitPrice {
+              amount
+            }
+          }
+        }
+      }
+    }
+  }
+`);
+
+/** The suggested limit for slips: about the price of two usual articles, which fits any currency. */
+async function suggestSlipFrom({ query }: MemberVisit, id: string): Promise<string> {
+  const articles = (await query(pricesDocument, { id })).priceList!.articles.nodes;
+  const usual = median(articles.map(({ tiers }) => Number(tiers[0]!.unitPrice.amount)));
+  return new Decimal(usual * 2).toSignificantDigits(1).ceil().toFixed();
+}
+
+function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; readonly slipFrom: string }) {
   const { t, format, who } = useMemberVisit();
-  const money = (name: 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom') => ({
+  const money = (name: 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom' | 'slipFrom') => ({
     name: `terms.${name}`,
     currency: who.association!.currency,
     value: terms?.[name],
@@ -70,6 +97,13 @@ function TermsFields({ terms }: { readonly terms: Terms | undefined }) {
         value={terms?.fillFrom ?? '1'}
         isShare
       />
+      <Input
+        {...money('slipFrom')}
+        value={terms?.slipFrom ?? slipFrom}
+        expected={null}
+        label={t('change.field.slipFrom')}
+        hint={t('round.terms.slipFromHint')}
+      />
       <Checkbox name="terms.paidAhead" checked={terms?.paidAhead ?? false}>
         {t('round.terms.paidAhead')}
       </Checkbox>
@@ -84,12 +118,12 @@ function TermsFields({ terms }: { readonly terms: Terms | undefined }) {
 const codeFor = (name: string): string | undefined =>
   /[A-Z][A-Z0-9]{1,11}/.exec(name.normalize('NFKD').replace(/\p{M}/gu, '').toUpperCase())?.[0];
 
-export function proposePage(
+export async function proposePage(
   visit: MemberVisit,
   priceListId: string,
   supplier: { readonly id: string; readonly name: string | null },
   agreement: Agreement | undefined,
-): PageContent {
+): Promise<PageContent> {
   const { t, format, linkTo, who } = visit;
   const [title, back] = [t('round.propose.title'), linkTo('rounds', priceListId)];
   const version = agreement && (versionWith(agreement, 'CURRENT') ?? agreement.versions[0]);
@@ -117,7 +151,7 @@ export function proposePage(
           autocapitalize="characters"
         />
       )}
-      <TermsFields terms={version?.terms} />
+      <TermsFields terms={version?.terms} slipFrom={await suggestSlipFrom(visit, priceListId)} />
       <Input name="evidence" label={t('round.propose.offer')} />
       <Input name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
       <FieldGroup label={t('round.propose.shopPrices')}>

@@ -53,6 +53,7 @@ function Actions({ round }: StaffProps) {
   const isOrdered = orderedAt && !isCalledOff(round);
   const more = present([
     isOrdered && order && phase !== 'ORDERED' && link('order', t('round.purchaseOrder.title')),
+    isOrdered && phase !== 'RECEIVED' && link('sheet', t('round.sheet.title')),
     isOrdered && phase !== 'RECEIVED' && link('slips', t('round.slips.title')),
     receivedAt && maySend(round, 'recordRoundReceipt') && link('receipt', t('round.receipt.correct')),
     deliveryNote?.path && <a href={deliveryNote.path}>{t('round.receipt.note')}</a>,
@@ -71,6 +72,7 @@ function Actions({ round }: StaffProps) {
           {t('round.purchaseOrder.title')}
         </LinkButton>
       )}
+      {phase === 'RECEIVED' && <LinkButton href={linkTo('rounds', id, 'sheet')}>{t('round.sheet.title')}</LinkButton>}
       {phase === 'RECEIVED' && (
         <LinkButton href={linkTo('rounds', id, 'slips')} icon="print">
           {t('round.slips.title')}
@@ -80,16 +82,20 @@ function Actions({ round }: StaffProps) {
   );
 }
 
+export const leftoversOf = ({ order }: StaffRound) => order?.lines.filter(({ left }) => isPositive(left)) ?? [];
+
 export function tabPage(
   { t, format, linkTo }: MemberVisit,
   round: StaffRound,
   content: ComponentChildren,
 ): PageContent {
   const { id, title, reference, phase, order, billing } = round;
+  const leftovers = leftoversOf(round).length;
   const tabs = [
     { href: linkTo('rounds', id), label: t('common.overview') },
     { href: linkTo('rounds', id, 'baskets'), label: t('round.baskets'), count: order?.basketCount },
     phase === 'OPEN' && { href: linkTo('rounds', id, 'no-answer'), label: t('round.answer.NO_ANSWER') },
+    leftovers > 0 && { href: linkTo('rounds', id, 'leftovers'), label: t('round.leftovers.title'), count: leftovers },
     billing && { href: linkTo('rounds', id, 'billing'), label: t('round.billing') },
   ];
   return withHeader(
@@ -111,7 +117,7 @@ export function tabPage(
 /** A page below the round, with the way back to it. A printed sheet has a heading of its own. */
 export function subpage(
   visit: MemberVisit,
-  round: StaffRound,
+  round: Pick<StaffRound, 'id' | 'title'>,
   header: Omit<Parameters<typeof PageHeader>[0], 'title'> & { title: string },
   content: ComponentChildren,
 ): PageContent {

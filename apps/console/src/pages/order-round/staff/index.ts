@@ -4,6 +4,7 @@ import type { Page } from '../../../page';
 import { basketsPage, silentPage } from './baskets';
 import { billingPage } from './billing';
 import { invoicePage } from './invoice';
+import { leftoversPage } from './leftovers';
 import { meetingPage } from './meeting';
 import { memberPage } from './member';
 import { overviewPage } from './overview';
@@ -22,6 +23,7 @@ const parts = new Map<string, (visit: MemberVisit, round: StaffRound, id?: strin
   ['order', purchaseOrderPage],
   ['receipt', receiptPage],
   ['slips', slipsPage],
+  ['leftovers', leftoversPage],
   ['invoice', invoicePage],
   ['billing', billingPage],
 ]);

@@ -30,7 +30,13 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
         {lines.map(({ article: { code, name, unit }, taken }, row) => (
           <>
             <Hidden values={{ [`members.0.lines.${row}.article`]: code }} />
-            <Input name={`members.0.lines.${row}.quantity`} label={`${name} (${unit})`} value={taken ?? '0'} required />
+            <Input
+              name={`members.0.lines.${row}.quantity`}
+              label={`${name} (${unit})`}
+              value={taken ?? '0'}
+              unit={unit}
+              required
+            />
           </>
         ))}
         <OtherArticles title={t('round.handOut.other')} list="members.0.lines" start={lines.length} articles={others} />
@@ -60,9 +66,7 @@ export async function memberPage(
       ) : (
         <EmptyState icon="basket" title={t(`round.answer.${basket.status}`)} />
       )}
-      {basket.status === 'FILLED' && maySend(round, 'recordRoundHandOut') && (
-        <HandOutForm round={round} basket={basket} />
-      )}
+      {maySend(round, 'recordRoundHandOut') && <HandOutForm round={round} basket={basket} />}
     </>
   );
   const back = [linkTo('rounds', round.id, 'baskets'), round.title] as const;

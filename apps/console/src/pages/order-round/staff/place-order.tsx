@@ -1,6 +1,6 @@
-import { Card, Facts, Field, Form, Hidden, Notice } from '../../../components';
-import { useVisit, useMemberVisit } from '../../../visit';
-import type { StaffProps } from './query';
+import { Card, Facts, Field, Form, Hidden, LinkButton, Notice, Row } from '../../../components';
+import { useVisit, useMemberVisit, withParameter } from '../../../visit';
+import { readRoundUp, type OrderLine, type StaffProps } from './query';
 
 export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['round']['order']> }) {
   const { t, format } = useVisit();
@@ -10,20 +10,56 @@ export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['r
   return <Facts of={parts} total={[t('round.sum.total'), format.money(order.total)]} />;
 }
 
+/** An article that fills no case, with what the rest of a full one costs. The choice is kept in the address. */
+function FullCase({ line, mayChange }: { readonly line: OrderLine; readonly mayChange: boolean }) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const [{ code, name, unit }, { quantity, rest, restCost }] = [line.article, line.fullCase ?? line];
+  const others = readRoundUp(visit).filter((one) => one && one !== code);
+  const link = withParameter(visit, 'roundUp', [...others, ...(line.fullCase ? [code] : [])].join('\n'));
+  const values = {
+    name,
+    quantity: format.quantity({ value: quantity, unit }),
+    rest: format.quantity({ value: rest, unit }),
+    cost: format.money(restCost),
+  };
+  return (
+    <Row>
+      <p>{t(line.fullCase ? 'round.place.fullCase' : 'round.place.roundedUp', values)}</p>
+      {mayChange && (
+        <LinkButton href={link}>
+          {t(line.fullCase ? 'round.place.roundUp' : 'round.place.notRoundUp', { name })}
+        </LinkButton>
+      )}
+    </Row>
+  );
+}
+
 /** The members whose baskets the order leaves out. `round.order` has to be without them. */
 type LeftOut = readonly { readonly id: string; readonly name: string }[];
 
 export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffProps & { readonly leftOut?: LeftOut }) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format, linkTo, address } = visit;
   if (!order) return null;
+  const isRoundedUp = ({ article }: OrderLine) => readRoundUp(visit).includes(article.code);
   const names = format.list(leftOut.map(({ name }) => name));
   return (
     <Card
       title={t('step.placeRoundOrder.title')}
       note={t(terms.paidAhead ? 'round.place.paidAhead' : 'round.place.about')}
-      action={<a href={linkTo('rounds', id, 'baskets')}>{t(names ? 'common.cancel' : 'round.place.leaveOut')}</a>}
+      action={
+        <a href={linkTo('rounds', id, 'baskets') + address.search}>
+          {t(names ? 'common.cancel' : 'round.place.leaveOut')}
+        </a>
+      }
     >
       {names && <Notice>{t('round.place.without', { names })}</Notice>}
+      {order.lines
+        .filter((line) => isRoundedUp(line) || (line.fullCase && !names))
+        .map((line) => (
+          <FullCase line={line} mayChange={!names} />
+        ))}
       <OrderSums order={order} />
       {order.refusal ? (
         <Notice tone="bad">{format.withMoments(t.refusal(order.refusal))}</Notice>
@@ -38,6 +74,9 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
             <Hidden
               values={{ without, [`leftOut.${row}.enterpriseId`]: without, [`same.leftOut.${row}.reason`]: 'reason' }}
             />
+          ))}
+          {order.lines.filter(isRoundedUp).map(({ article }) => (
+            <Hidden values={{ roundUp: article.code }} />
           ))}
           {names && <Field name="reason" label={t('common.reason')} size={32} required />}
         </Form>

@@ -7,7 +7,7 @@ import { basketFields, roundFields } from '../fields.query';
 
 const document = graphql(
   `
-    query RoundOfStaff($id: ID!, $without: [ID!]) {
+    query RoundOfStaff($id: ID!, $without: [ID!], $roundUp: [String!]) {
       orderRound(id: $id) {
         ...RoundFields
         supplier {
@@ -52,7 +52,7 @@ const document = graphql(
             name
           }
         }
-        order(without: $without) {
+        order(without: $without, roundUp: $roundUp) {
           basketCount
           refusal {
             code
@@ -89,8 +89,25 @@ const document = graphql(
             cases
             toFillCase
             rest
+            restCost {
+              amount
+              currency
+            }
+            fullCase {
+              quantity
+              rest
+              restCost {
+                amount
+                currency
+              }
+            }
             received
             taken
+            left
+            membersPrice {
+              amount
+              currency
+            }
             article {
               code
               name
@@ -181,12 +198,16 @@ type Answer = ResultField<typeof document, 'orderRound'>;
 export type OrderLine = NonNullable<Answer['order']>['lines'][number];
 export type StaffRound = NonNullable<Awaited<ReturnType<typeof loadRound>>>;
 
+/** The codes of the articles that the order is to round up. They share one parameter, as a table's search needs. */
+export const readRoundUp = ({ address }: MemberVisit): string[] =>
+  address.searchParams.get('roundUp')?.split(/\r?\n/, 200) ?? [];
+
 /**
  * Loads a round for officers. Fields that the viewer may not see become null instead of throwing `Withheld`. `without`
  * are members whose baskets the order leaves out.
  */
-export async function loadRound({ query }: MemberVisit, id: string, without: string[] | null = null) {
-  const round = (await query(document, { id, without })).orderRound;
+export async function loadRound(visit: MemberVisit, id: string, without: string[] | null = null) {
+  const round = (await visit.query(document, { id, without, roundUp: readRoundUp(visit) })).orderRound;
   if (!round) return undefined;
   return Object.fromEntries(
     Object.keys(round).map((name) => [name, unlessWithheld(() => round[name as keyof Answer]) ?? null]),

@@ -20,6 +20,8 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
         name={`${at}.quantity`}
         label={`${t('round.received')}: ${line.article.name}`}
         value={line.received ?? line.quantity}
+        expected={isPositive(line.quantity) ? line.quantity : line.received}
+        unit={line.article.unit}
         isLabelHidden
         size={5}
         required

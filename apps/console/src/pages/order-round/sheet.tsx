@@ -1,0 +1,182 @@
+// Who gets how much of each article: to print, and to enter what the scales show.
+import { groupBy } from '@jointly/kernel';
+import { loadAll } from '../../api/all';
+import { graphql, type ResultField } from '../../api/graphql';
+import { maySend } from '../../api/mutations';
+import { Hidden, Input, LinkButton, PrintSheet, Table, type Column } from '../../components';
+import type { Page } from '../../page';
+import { isStaff, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
+import { sumValues, writeValue } from '../../components/table/columns';
+import { isCalledOff } from './progress';
+import { subpage } from './staff/head';
+import { roundFields } from './fields.query';
+import { isPositive } from './words';
+
+const roundDocument = graphql(
+  `
+    query RoundOfSheet($id: ID!) {
+      orderRound(id: $id) {
+        ...RoundFields
+        disclosure
+        viewerActions {
+          command
+          refusal {
+            code
+          }
+        }
+      }
+    }
+  `,
+  [roundFields],
+);
+
+const basketsDocument = graphql(`
+  query BasketsOfSheet($id: ID!, $after: String) {
+    orderRound(id: $id) {
+      baskets(first: 100, after: $after) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          enterprise {
+            id
+            name
+          }
+          lines {
+            planned
+            taken
+            article {
+              code
+              name
+              unit
+            }
+          }
+        }
+      }
+    }
+  }
+`);
+
+/** The articles by their names, each with its members by their names. `at` is a share's place in the hand-out. */
+async function loadArticles({ query, format }: MemberVisit, id: string) {
+  const baskets = await loadAll(async (after) => (await query(basketsDocument, { id, after })).orderRound?.baskets);
+  const shares = baskets.flatMap(({ enterprise, lines }, row) =>
+    lines.flatMap(({ article, planned, taken }, place) => {
+      if (!isPositive(planned) && !isPositive(taken)) return [];
+      const at = { member: `members.${row}`, line: `members.${row}.lines.${place}` };
+      const quantity = { value: taken!, unit: article.unit };
+      return { article, at, quantity, enterpriseId: enterprise!.id, name: format.name(enterprise) };
+    }),
+  );
+  const { compare } = new Intl.Collator(format.language, { numeric: true });
+  shares.sort((one, other) => compare(one.article.name, other.article.name) || compare(one.name, other.name));
+  return [...groupBy(shares, ({ article }) => article.code).values()];
+}
+
+/** The shares of one article. */
+type Shares = Awaited<ReturnType<typeof loadArticles>>[number];
+
+interface SheetProps {
+  readonly round: ResultField<typeof roundDocument, 'orderRound'>;
+  readonly articles: readonly Shares[];
+}
+
+const articleColumn = ({ t, format }: MemberVisit): Column<Shares> => ({
+  label: t('round.article'),
+  value: (shares) => shares[0]!.article.name,
+  note: (shares) => writeValue(sumValues(shares.map(({ quantity }) => quantity)), format),
+});
+
+function Printed({ round, articles }: SheetProps) {
+  const visit = useMemberVisit();
+  const { t, format, who } = visit;
+  const list = (shares: Shares) => (
+    <ul class="goods">
+      {shares.map(({ name, quantity }) => (
+        <li>
+          {name}: <b>{format.quantity(quantity)}</b>
+        </li>
+      ))}
+    </ul>
+  );
+  return (
+    <PrintSheet from={who.association?.name} title={round.title} details={round.pickUp}>
+      <Table
+        name={t('round.sheet.title')}
+        rows={articles}
+        pageSize={Infinity}
+        isBare
+        columns={{ article: articleColumn(visit), members: { label: t('round.toCollect'), cell: list, place: 'full' } }}
+      />
+    </PrintSheet>
+  );
+}
+
+/** About the most fields on one page. */
+const mostFields = 1500;
+
+/** The fields begin empty. So only what is typed is recorded, and two officers can weigh at the same time. */
+function Weights({ round, articles }: SheetProps) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const count = articles.flat().length;
+  const fields = (shares: Shares) => (
+    <div class="weights">
+      {shares.map(({ article, at, name, quantity }) => (
+        <div>
+          <Hidden values={{ [`${at.line}.article`]: article.code }} />
+          <Input
+            name={`${at.line}.quantity`}
+            label={`${name}: ${article.name}`}
+            hint={`${name}: ${format.quantity(quantity)}`}
+            isLabelHidden
+            expected={quantity}
+            unit={article.unit}
+            required={false}
+            enterKeyHint="next"
+          />
+        </div>
+      ))}
+    </div>
+  );
+  const members = articles.flat().map(({ at, enterpriseId }) => [`${at.member}.enterpriseId`, enterpriseId] as const);
+  return (
+    <Table
+      name={t('round.sheet.title')}
+      rows={articles}
+      pageSize={Math.ceil((articles.length * mostFields) / count)}
+      {...(count > mostFields && { hasSearch: true, title: t('round.articles'), note: t('table.saveEachPage') })}
+      form={{ mutation: 'recordRoundHandOut', values: { roundId: round.id } }}
+      columns={{
+        article: articleColumn(visit),
+        members: { label: t('round.slips.taken'), cell: fields, place: 'full' },
+      }}
+      buttons={
+        <>
+          <Hidden values={Object.fromEntries(members)} />
+          <button class="primary">{t('round.handOut.submit')}</button>
+          <Input name="evidence" label={t('round.handOut.slip')} hint={t('round.handOut.slipHint')} />
+        </>
+      }
+    />
+  );
+}
+
+/** Members get it only where they see all baskets. */
+export const sheetPage: Page = async (visit, id = '') => {
+  const { t, query, address } = visit;
+  const round = (await query(roundDocument, { id })).orderRound;
+  if (!round?.orderedAt || isCalledOff(round) || !(isStaff(visit) || round.disclosure === 'OPEN')) return undefined;
+  const [sheet, title] = [{ round, articles: await loadArticles(visit, id) }, t('round.sheet.title')];
+  const isForm =
+    maySend(round, 'recordRoundHandOut') && sheet.articles.length > 0 && !address.searchParams.has('paper');
+  if (!isForm)
+    return subpage(visit, round, { title, note: !round.receivedAt && t('round.slips.early') }, <Printed {...sheet} />);
+  const actions = (
+    <LinkButton href={withParameter(visit, 'paper', '1')} icon="print">
+      {t('round.sheet.paper')}
+    </LinkButton>
+  );
+  return subpage(visit, round, { title, note: t('round.sheet.about'), actions }, <Weights {...sheet} />);
+};
