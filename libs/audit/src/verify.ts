@@ -17,7 +17,7 @@ export type AuditInput =
   | { readonly is: 'event'; readonly entry: Entry; readonly fault?: string }
   /** A checkpoint without a note comes from the log itself and is not signed. */
   | { readonly is: 'checkpoint'; readonly checkpoint: Omit<Checkpoint, 'logId' | 'epoch'>; readonly note?: string }
-  /** The name that is sealed in the previous event, with the key that proves it. */
+  /** A name that is encrypted in the event before it, in plain text and with the key that decrypts it. */
   | OpenedName
   | ShownFigure
   /** Something unreadable in the place of an event. */
@@ -29,7 +29,7 @@ export type { Finding };
 export interface Verified {
   readonly association: AssociationId;
   readonly events: number;
-  /** The number of events of which only the place is shown. */
+  /** The number of events whose content an export hides. Only their place in the log is shown. */
   readonly hidden: number;
   readonly first: Instant;
   readonly last: Instant;
@@ -44,21 +44,21 @@ export interface Verdict {
   /** The first faults; empty if there are none. */
   readonly faults: readonly Finding[];
   readonly faultsInAll: number;
-  /** Remarks that report no fault. */
+  /** What is worth knowing, but is no fault. */
   readonly remarks: readonly Finding[];
-  /** Kept checkpoints that do not match. */
+  /** Why checkpoints that somebody kept from an earlier day do not match this log. */
   readonly unmet: readonly string[];
   /** The number of a server's figures that were compared. */
   readonly figures: number;
   /**
-   * The ids under which the key signed, where the key or a kept checkpoint names another one, as after a move of the
-   * log. Absent if there are none.
+   * The log's ids in signed checkpoints that differ from the id in the key or in a kept checkpoint. A log gets a new id
+   * when it is moved. Absent if there are none.
    */
   readonly otherLogIds?: readonly string[];
 }
 
 /** The most faults, remarks and other ids that a verdict lists. All faults are counted. */
-const mostNamed = 20;
+const maxListed = 20;
 
 type Seen = Omit<Verified, 'association' | 'root' | 'confirmed'>;
 
@@ -83,13 +83,13 @@ export class Verification {
     this.roots = new Roots(kept);
   }
 
-  async take(evidence: AuditInput): Promise<void> {
-    if (evidence.is === 'checkpoint') return this.compareCheckpoint(evidence);
-    if (evidence.is === 'unreadable') return this.addFault(evidence);
+  async take(input: AuditInput): Promise<void> {
+    if (input.is === 'checkpoint') return this.compareCheckpoint(input);
+    if (input.is === 'unreadable') return this.addFault(input);
     // The key of a name was checked when the name was read.
-    if (evidence.is === 'opened') return;
-    if (evidence.is === 'shown') return this.compareFigure(evidence);
-    const { entry, fault } = evidence;
+    if (input.is === 'opened') return;
+    if (input.is === 'shown') return this.compareFigure(input);
+    const { entry, fault } = input;
     this.roots.add(entry);
     this.count(entry);
     const { association, stream } = entry.place;
@@ -99,7 +99,7 @@ export class Verification {
       this.changed.set(association, Math.min(entry.sequence, this.changed.get(association) ?? Infinity));
       for (const check of this.checks) check.changed?.(entry.place);
     }
-    // Of an event that was changed, only the place can be checked.
+    // The content of a changed event can't be trusted, so only the checks of its place in the log run.
     for (const check of fault === undefined ? this.checks : this.checks.filter(({ ofPlace }) => ofPlace))
       for (const remark of await check(entry)) this.addRemark(at, remark);
   }
@@ -151,7 +151,7 @@ export class Verification {
   /** @throws UntrustedNote */
   private checkSignature(note: string, key: NoteKey): void {
     const { logId } = readCheckpoint(note, key);
-    if (hasOtherId(logId, key, this.kept) && this.otherLogIds.size < mostNamed) this.otherLogIds.add(logId);
+    if (hasOtherId(logId, key, this.kept) && this.otherLogIds.size < maxListed) this.otherLogIds.add(logId);
   }
 
   private count({ event, place: { association, recordedAt } }: Entry): void {
@@ -163,11 +163,11 @@ export class Verification {
   private addRemark(at: Omit<Finding, 'says'>, { says, harmless }: Remark): void {
     const finding = { ...at, says };
     if (!harmless) this.addFault(finding);
-    else if (this.remarks.length < mostNamed) this.remarks.push(finding);
+    else if (this.remarks.length < maxListed) this.remarks.push(finding);
   }
 
   private addFault({ association, sequence, stream, says }: Finding): void {
     this.faultsInAll++;
-    if (this.faults.length < mostNamed) this.faults.push({ association, sequence, ...(stream && { stream }), says });
+    if (this.faults.length < maxListed) this.faults.push({ association, sequence, ...(stream && { stream }), says });
   }
 }

@@ -7,7 +7,7 @@ import { completeObjectTypes } from '../core/graphql/types/output';
 import { queryInPayloads } from '../core/graphql/execution/query-in-payloads';
 import { listDerivedFields } from '../core/graphql/derived-fields';
 
-/** The classes that a module lists. Modules and providers that are made at a start have no resolvers. */
+/** The classes among a module's imports or providers. Factories and values are left out, since they hold no resolvers. */
 const classesIn = (module: Type, list: 'imports' | 'providers'): Type[] =>
   ((Reflect.getMetadata(list, module) ?? []) as unknown[]).filter((one): one is Type => typeof one === 'function');
 

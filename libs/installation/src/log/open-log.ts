@@ -22,14 +22,15 @@ export interface OpenLog {
   readonly keys: Keys;
   /** The milliseconds by which this machine's clock differs from that of the log's server, if the log is on one. */
   readonly clockAhead?: () => number;
-  /** For a log that several servers share: see `EventStoreDbLog`. */
+  /** For a log that several servers share: the name of the file by which they recognise their one store of papers. */
   readonly markOfPapers?: EventStoreDbLog['markOfPapers'];
 }
 
 /**
  * Opens the log that the settings name, and its keys. If there are keys of a log, the log must exist, since creating an
  * empty one would hide its loss.
- * @param firstData returns the data with which a new server starts, if the servers on this log share any
+ * @param firstData returns the ready copy of the log and its read models that another server has shared, if servers share
+ * one. A new server starts from it, and need not read the whole log.
  * @throws LogLocked, LogMissing, ClockMismatch, UnknownLogFormat, InvalidEventStoreUrl, LogUnreachable, LogRefused,
  * NotACopy, CopyStopped, and the errors of openKeys and openSharedKeys
  */

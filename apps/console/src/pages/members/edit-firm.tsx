@@ -1,25 +1,23 @@
-// What a coordinator can change about a member and its contact persons.
-import { Card, FoldedForm, Form, Input, Notice, Row, Stack } from '../../components';
+// What a coordinator can change about a member.
+import { Card, FoldedForm, Form, Input, Notice } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import { DelegateFields } from './add';
 import { currentMandates } from '../../parts/members/current-mandates';
 import type { Enterprise } from './firm.query';
-import { OfficerSpeaks } from './officer-speaks';
-
-type Person = Enterprise['mandates'][number]['person'];
+import { OfficerAsDelegate } from './officer-as-delegate';
 
 interface FirmProps {
   readonly enterprise: Enterprise;
-  readonly officers: Parameters<typeof OfficerSpeaks>[0]['officers'];
+  readonly officers: Parameters<typeof OfficerAsDelegate>[0]['officers'];
 }
 
 export function EditFirm({ enterprise, officers }: FirmProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { id, name, village, membership } = enterprise;
-  const speaking = currentMandates(visit, enterprise).map(({ person }) => person?.id);
+  const delegateIds = currentMandates(visit, enterprise).map(({ person }) => person?.id);
   const formerContacts = enterprise.mandates.flatMap(({ person }) =>
-    person && !speaking.includes(person.id) ? [person] : [],
+    person && !delegateIds.includes(person.id) ? [person] : [],
   );
   return (
     <Card title={t('people.members.manage')}>
@@ -36,7 +34,7 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
       >
         <DelegateFields />
       </FoldedForm>
-      <OfficerSpeaks enterpriseId={id} officers={officers} speaking={speaking} />
+      <OfficerAsDelegate enterpriseId={id} officers={officers} delegateIds={delegateIds} />
       {membership === 'MEMBER' ? (
         <FoldedForm
           title={t('people.members.endMembership')}
@@ -69,52 +67,5 @@ function Erase({ of }: { readonly of: readonly { readonly id: string; readonly n
       <Input name="id" label={t('common.name')} options={{ '': '–', ...Object.fromEntries(names) }} required />
       <Input name="reason" label={t('common.reason')} options={t.labels('people.erase.reasons', erasureReasons)} />
     </FoldedForm>
-  );
-}
-
-interface PersonProps {
-  readonly person: Person;
-  readonly mandate: { readonly enterpriseId: string; readonly mandateId: string };
-}
-
-/** Each detail has a form of its own, since a second person approves each by itself. */
-export function EditPerson({ person, mandate }: PersonProps) {
-  const { t, refused } = useVisit();
-  const remove = (
-    <Form mutation="endMandate" values={mandate} submit={t('people.members.removeDelegate')} look="danger" />
-  );
-  if (!person) return remove;
-  const { id, name, phone, email } = person;
-  const fields = {
-    name: <Input name="name" value={name ?? ''} size={32} required />,
-    phone: <Input name="phone" type="tel" label={t('people.phone')} value={phone ?? ''} size={20} required />,
-    email: <Input name="email" label={t('people.email')} value={email ?? ''} size={24} required />,
-  };
-  return (
-    <details open={refused?.form.get('id') === id}>
-      <summary>{t('people.members.editPerson')}</summary>
-      <Stack>
-        <small>{t('people.members.contactHelp')}</small>
-        {Object.values(fields).map((field) => (
-          <Form mutation="correctEntry" class="inline" values={{ id }} submit={t('common.save')} look="plain">
-            {field}
-          </Form>
-        ))}
-        <Row>
-          {Object.entries({ PHONE: phone, EMAIL: email }).map(
-            ([removes, contact]) =>
-              contact && (
-                <Form
-                  mutation="correctEntry"
-                  values={{ id, removes }}
-                  submit={t('people.members.removeContact', { contact })}
-                  look="plain"
-                />
-              ),
-          )}
-          {remove}
-        </Row>
-      </Stack>
-    </details>
   );
 }

@@ -36,7 +36,7 @@ const instalmentDates = (
     calendarLater(dueAt!, { months: place + 1 - instalments }, timeZone),
   );
 
-/** A loan goes to a member and says when it is paid back. Other payments don't. */
+/** A loan goes to a member and says when it is paid back. Other payments have no due date. */
 export const hasTermsOfLoan: AccountRule<Lending> = ({ now, data }, _state, { association }) => {
   // A payment whose `advanceFor` is a consortium is a loan from this consortium.
   const isLoan = data.advanceFor?.kind === 'consortium';
@@ -53,13 +53,13 @@ export const hasTermsOfLoan: AccountRule<Lending> = ({ now, data }, _state, { as
  * the payment is reversed, this item settles the parts instead.
  */
 export function loanItems(
-  { itemId: loan, amount, action, bound, dueAt: lastDueAt, ...terms }: Entered,
+  { itemId: loan, amount, action, bound: isAdvance, dueAt: lastDueAt, ...terms }: Entered,
   { party }: Whose,
   association: AssociationState,
   now: Instant,
 ): NewItem[] {
-  // `bound` marks advances. Of these, only a loan has a due date.
-  if (!action || !bound || !lastDueAt) return [];
+  // A loan is the only advance that has a due date.
+  if (!action || !isAdvance || !lastDueAt) return [];
   const { rules, timeZone } = requireExisting(association);
   const instalment = (itemId: string, minor: number, dueAt = now): NewItem =>
     newDebt({ party, itemId, action, dueAt }, money(minor, amount.currency), now, rules);

@@ -8,9 +8,8 @@ export const cancellationId = (itemId: string): string => `${itemId}_back`;
 const differenceSuffix = '_diff';
 
 /**
- * A payment can bring a second item with it: a small difference that is let go, or a difference of exchange rates. It is
- * posted and reversed together with the payment. Given the id of a payment's reversal, this returns that of the
- * difference's reversal.
+ * The id of the item that is posted with a payment for a small rest that is written off, or for a difference of exchange
+ * rates. A payment's reversal has such an item too, which reverses the difference.
  */
 export const differenceId = (paymentId: string): string => `${paymentId}${differenceSuffix}`;
 
@@ -31,7 +30,7 @@ export const numberedId = (firstId: string, number: number): string => `${firstI
 /** Whether an item's id is made from another one by one of the functions above. */
 export const followsFrom = (itemId: string, firstId: string): boolean => itemId.startsWith(`${firstId}_`);
 
-/** Whether a decision on a dispute posted the item. Its reduction has the id of the outcome, and others follow from that. */
+/** Whether a decision on a dispute posted the item. The ids of such items begin with the id of the decision. */
 export const isPostedByDecision = (itemId: string): boolean => itemId.startsWith('outcome_');
 
 /** The id of the decision on a dispute that posted the item, if one did. */

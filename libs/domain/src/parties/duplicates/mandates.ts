@@ -8,16 +8,17 @@ import type { PersonState } from '../person/state';
 import type { EnterpriseEvent } from '../enterprise/events';
 import type { Join, JoinEvent } from './events';
 import { enterpriseSystemCommand } from '../enterprise/define';
+
 type Lookups = { readonly duplicate: StreamState<EnterpriseState | PersonState> };
 
 const movedMandateId = (joinId: string, enterpriseId: string, personId: string) =>
   partId('mandate', joinId, `${enterpriseId} ${personId}`);
 
-/** Whether the mandate was confirmed and had not ended when the entries were joined. Elected mandates never pass. */
-const mayPass = ({ awaits, isElected, endedAt, end }: Mandate, joinedAt: Instant): boolean =>
+/** Whether the mandate was confirmed and had not ended when the entries were joined. Elected mandates never move. */
+const canMove = ({ awaits, isElected, endedAt, end }: Mandate, joinedAt: Instant): boolean =>
   !awaits && !isElected && (!endedAt || endedAt >= joinedAt) && (!end || end > joinedAt);
 
-/** Nothing passes to a person who has a mandate of the enterprise, or lost one, so a join undoes no decision. */
+/** No mandate moves to a person who has or once had one of this enterprise: a join must not give back what was taken away. */
 export const MoveMandate = enterpriseSystemCommand({
   type: 'MoveMandate',
   description: 'The system passes the mandate of a duplicate entry to the original.',
@@ -44,9 +45,9 @@ export const MoveMandate = enterpriseSystemCommand({
     const ended = (source === enterprise ? held : [])
       .filter(({ endedAt }) => !endedAt)
       .map(({ mandateId }) => ({ type: 'MandateEnded' as const, data: { enterpriseId, mandateId } }));
-    const passing = held.find((one) => mayPass(one, joinedAt));
-    if (!passing || everMandated(enterprise, personId)) return accept(...ended);
-    const { scopes, most, start, end } = passing;
+    const movable = held.find((one) => canMove(one, joinedAt));
+    if (!movable || everMandated(enterprise, personId)) return accept(...ended);
+    const { scopes, most, start, end } = movable;
     const terms = { scopes: [...scopes], start, ...ifSet({ most, end }) };
     const mandateId = movedMandateId(joinId, enterpriseId, personId);
     const moved = { enterpriseId, mandateId, personId, ...terms, joinId, recordedBy: join.by };

@@ -8,7 +8,7 @@ import { enterpriseIdSchema, idSchema, reasonSchema, objectSchema, shareSchema }
 export const saleIdField = { saleId: idSchema };
 export const saleMemberFields = { ...saleIdField, enterpriseId: enterpriseIdSchema };
 
-/** A grade has no format `visible`, which marks free text. So records that wait for confirmation contain it. */
+/** Records that wait for confirmation leave out free text, which has the format `visible`. They need the grade, so it has none. */
 export const gradeSchema = Type.String({
   says: 'A class of quality, by the name that the sale’s terms give it.',
   pattern: '^[^\\s\\p{C}][^\\p{C}]{0,39}$',

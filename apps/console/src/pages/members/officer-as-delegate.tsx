@@ -4,17 +4,17 @@ import { useVisit } from '../../visit';
 /** What a mandate allows if it is not limited. */
 const allScopes = ['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'];
 
-interface OfficerSpeaksProps {
+interface OfficerAsDelegateProps {
   readonly enterpriseId: string;
   readonly officers: readonly ({ readonly id: string; readonly name: string | null } | null)[];
-  /** The ids of those who speak for the member already. */
-  readonly speaking: readonly (string | undefined)[];
+  /** The ids of the member's present delegates. */
+  readonly delegateIds: readonly (string | undefined)[];
 }
 
-/** Lets an officer also speak for a member, so that the officer needs only one sign-in for both. */
-export function OfficerSpeaks({ enterpriseId, officers, speaking }: OfficerSpeaksProps) {
+/** Makes an officer a member's delegate, so that the officer needs only one sign-in for both. */
+export function OfficerAsDelegate({ enterpriseId, officers, delegateIds }: OfficerAsDelegateProps) {
   const { t } = useVisit();
-  const others = officers.flatMap((one) => (one && !speaking.includes(one.id) ? [one] : []));
+  const others = officers.flatMap((one) => (one && !delegateIds.includes(one.id) ? [one] : []));
   if (others.length === 0) return null;
   return (
     <FoldedForm
