@@ -147,17 +147,17 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     expect(await books()).toMatchObject({ owed: [0, 150, 0, 116.19], unshared: 0 });
     const note = await records('N-1', 44, { credits: invoiceId, lines: [{ article: 'F1', unitPrice: birr(90) }] });
     await bill();
-    expect(await books()).toMatchObject({ owed: [-22, 150, 0, 105.19], unshared: 0, lastNumber: '000006' });
+    expect(await books()).toMatchObject({ owed: [-22, 150, 0, 105.19], unshared: 0, lastNumber: '000008' });
     await voids(note);
     await bill();
-    expect(await books()).toMatchObject({ owed: [0, 150, 0, 116.19], unshared: 0, lastNumber: '000009' });
+    expect(await books()).toMatchObject({ owed: [0, 150, 0, 116.19], unshared: 0, lastNumber: '000012' });
   });
 
   await auditedStep('bills the difference after the invoice is voided and recorded without freight', async () => {
     await voids(invoiceId);
     await records('A-2', 525, { freight: birr(0) });
     await bill();
-    expect(await books()).toMatchObject({ owed: [-12.37, 150, 0, 110], unshared: 0, saved: 80, lastNumber: '000012' });
+    expect(await books()).toMatchObject({ owed: [-12.37, 150, 0, 110], unshared: 0, saved: 80, lastNumber: '000017' });
     const seen = await ama.by.ask('{ memberInvoices(first: 50) { nodes { enterprise { id } } } openItems { id } }');
     const own = { enterprise: { id: ama.enterpriseId } };
     expect(seen).toEqual({ memberInvoices: { nodes: [own, own, own, own] }, openItems: null });
@@ -171,7 +171,7 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     await pays(dawit, 110, '2026-12-06');
     await by.coordinator.does('eraseEntry', { id: dawit.enterpriseId, reason: 'NO_LONGER_NEEDED' });
     await by.coordinator.does('eraseEntry', { id: dawit.personId, reason: 'NO_LONGER_NEEDED' });
-    expect(await books()).toMatchObject({ owed: [-12.37, 50, 0, 0], lastNumber: '000012' });
+    expect(await books()).toMatchObject({ owed: [-12.37, 50, 0, 0], lastNumber: '000017' });
     expect((await bekele.by.ask('{ myObligations { open { amount } } }')).myObligations).toEqual([
       { open: { amount: '50.00' } },
     ]);
@@ -215,7 +215,7 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
       const handOut = await inspector.does('recordHandOut', { purchaseId, members, evidence }, proposals);
       await treasurer.does('decide', verdict(handOut));
     }
-    expect(await books()).toMatchObject({ owed: [34.63, 103, 0, 0], unshared: 0, saved: 100, lastNumber: '000018' });
+    expect(await books()).toMatchObject({ owed: [34.63, 103, 0, 0], unshared: 0, saved: 100, lastNumber: '000023' });
   });
 
   await auditedStep('counts a payment of 31 December, entered on 3 January, in the old year', async () => {
@@ -243,7 +243,7 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     await jointly(server.directory, ['store', 'backup', join(backups, 'sunday')]);
     await bill();
     const before = await books();
-    expect(before).toMatchObject({ owed: [470, 0, 0, 0], lastNumber: '000019' });
+    expect(before).toMatchObject({ owed: [470, 0, 0, 0], lastNumber: '000024' });
     await server.stop();
     await jointly(server.directory, ['store', 'restore', join(backups, 'sunday'), '--replace']);
     await jointly(server.directory, ['projections', 'rebuild']);
@@ -252,5 +252,31 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     by = { ...by, treasurer: await Client.of(server, 'treasurer@mill', 'mill') };
     await bill();
     expect(await books()).toEqual({ ...before, lastNumber: expect.stringMatching(/^\w+-000001$/) });
+  });
+
+  await step('counts one credit for the basket of one round, and an advance only for its own', async () => {
+    const group = await found(server, 'ahead', 1);
+    const [{ coordinator, treasurer, cashier }, { by: member, enterpriseId }] = [group.by, group.members[0]!];
+    const { agreementId } = await agreed(group, millPrices, { paidAhead: true, expiresAt: '2027-06-01T00:00:00Z' });
+    const ids: string[] = [];
+    for (const number of [1, 2]) {
+      const round = { agreementId, number, clusterId: group.clusterId, closesAt: `2027-05-0${number}T00:00:00Z` };
+      ids.push((await coordinator.does('openOrderRound', round, 'roundId')).roundId);
+      await member.does('setBasket', { roundId: ids.at(-1), enterpriseId, lines: [line('S1', 10)] });
+    }
+    const baskets = ids.map(
+      (id, at) => `r${at}: orderRound(id: "${id}") { basket { isPaidAhead limitWithTax { amount } } }`,
+    );
+    const query = `{ ${baskets.join(' ')} }`;
+    const amount = birr(Number((await member.ask(query)).r0.basket.limitWithTax.amount));
+    const coveredAfter = async (reference: string, more: object = {}) => {
+      const paid = { party: { kind: 'MEMBER', id: enterpriseId }, direction: 'IN', paidAt: '2026-12-01T07:00:00Z' };
+      const payments = [{ ...paid, amount, reference, ...more }];
+      await cashier.does('decide', verdict(await treasurer.does('enterPayments', { payments }, proposals)));
+      const { r0, r1 } = await member.ask(query, {}, cashier.token);
+      return [r0.basket.isPaidAhead, r1.basket.isPaidAhead];
+    };
+    expect(await coveredAfter('Credit')).toEqual([true, false]);
+    expect(await coveredAfter('Advance', { advanceFor: { kind: 'orderRound', id: ids[0] } })).toEqual([true, true]);
   });
 });

@@ -95,6 +95,30 @@ test('two members buy cheese, get their invoices, and buy again', async () => {
     });
   });
 
+  await step(
+    'replaces an invoice with one that has the present details, the account and the same reference',
+    async () => {
+      const { treasurer, cashier } = village.by;
+      const { by: ben, enterpriseId } = village.members[1]!;
+      const account = { provider: 'Telebirr', number: '0911 000 000', holder: 'Village' };
+      await cashier.does('decide', verdict(await treasurer.does('proposePaymentAccount', account, proposals)));
+      await treasurer.does('setBuyerDetails', { enterpriseId, legalName: 'Ben PLC' });
+      const [, { id: invoiceId, paymentReference }] = await invoices(ben, 'id paymentReference', cashier);
+      await treasurer.does('replaceMemberInvoice', { invoiceId });
+      const fields = `number correctsNumber replacesNumber replacedByNumber total { amount } buyer { name }
+      paymentReference paymentAccount { provider number holder }`;
+      const [replacement, note, , { number, replacedByNumber }] = await invoices(ben, fields);
+      expect([note, replacement, replacedByNumber]).toMatchObject([
+        { number: '000005', correctsNumber: number, total: { amount: '-50.00' }, buyer: { name: 'Presser 1' } },
+        { replacesNumber: number, buyer: { name: 'Ben PLC' }, paymentReference, paymentAccount: account },
+        '000006',
+      ]);
+      const { myObligations } = await ben.ask('{ myObligations { invoiceNumber paymentReference open { amount } } }');
+      expect(myObligations).toContainEqual({ invoiceNumber: '000006', paymentReference, open: { amount: '50.00' } });
+      await expect(treasurer.does('replaceMemberInvoice', { invoiceId })).rejects.toThrow('INVOICE_REPLACED');
+    },
+  );
+
   await step('keeps numbers and sums when a member that has left is erased', async () => {
     const { coordinator, treasurer, cashier } = village.by;
     const { enterpriseId } = village.members[0]!;

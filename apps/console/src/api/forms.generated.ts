@@ -1438,6 +1438,9 @@ export const forms = {
     { name: 'reason', type: 'String', isRequired: true },
     { name: 'yearEndsAt', type: 'DateTime', isRequired: true },
   ] as Fields,
+  replaceMemberInvoice: [
+    { name: 'invoiceId', type: 'ID', isRequired: true },
+  ] as Fields,
   reportCampaignSales: [
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'campaignId', type: 'ID', isRequired: true },

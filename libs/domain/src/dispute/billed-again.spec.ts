@@ -1,5 +1,6 @@
 import fc from 'fast-check';
-import { article, Disputes, etb, memberId, RoundStory } from '../testing';
+import { CorrectMeterReading } from '../kinds/shared-asset/commands';
+import { article, AssetStory, custodian, Disputes, etb, memberId, price, RoundStory, tomorrow } from '../testing';
 
 const ama = memberId(1);
 
@@ -32,4 +33,21 @@ it('After a disputed round is billed again, a member owes the decided amount plu
     expect(story.world.startOver()).toEqual([]);
   });
   fc.assert(property, { numRuns: 40, seed: 48 });
+});
+
+it('After a disputed use of an asset is corrected down and back, a member owes the decided amount', () => {
+  const story = new AssetStory({
+    meterUnit: 'h',
+    tariff: { member: price('5000'), nonMember: price('6000'), basis: 'METER' },
+  });
+  const part = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
+  const [disputes, lineId] = [new Disputes(story), Object.keys(story.openOn(ama))[0]!];
+  const action = { kind: 'sharedAsset', id: story.id, part };
+  disputes.decides(disputes.opens({ enterpriseId: ama, lineId, action }), { amount: etb(14_000) });
+  const owed = ['103', '104', '101', '104'].map((reading) => {
+    const readingId = story.booking(part)!.usage!.inReadingId!;
+    story.does(CorrectMeterReading, { readingId, reading, reason: 'Misread.' }, custodian);
+    return story.owes(ama) / 100;
+  });
+  expect(owed).toEqual([14_000, 14_000, 5_000, 14_000]);
 });

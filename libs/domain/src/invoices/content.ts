@@ -15,7 +15,7 @@ import {
   type EnterpriseId,
   type Money,
 } from '@jointly/kernel';
-import { idSchema, instantSchema, nameSchema, objectSchema, textSchema } from '../framework/schemas';
+import { idSchema, instantSchema, objectSchema, textSchema } from '../framework/schemas';
 
 /** The categories of the streams whose events can bill members. */
 export const billingCategories = ['bulkPurchase', 'orderRound'];
@@ -34,13 +34,16 @@ const billedKindSchema = enumSchema(
     OTHER: 'Another cost.',
     SUPPLIER_TAX: 'The supplier’s tax, which an association that is not registered for tax passes on as a cost.',
     RELIEF: 'A change of the amount above the member’s maximum price, which the association bears.',
+    DECISION: 'What mediators decided in a dispute.',
+    DEPOSIT: 'The deposit on goods.',
+    EMPTIES: 'The deposit that is paid back for returned empties.',
   },
 );
 
 export const billedLineSchema = objectSchema({
   kind: billedKindSchema,
-  code: optional(nameSchema, 'The article’s code.'),
-  name: optional(nameSchema, 'The name of the goods.'),
+  code: optional(textSchema(200), 'The article’s code.'),
+  name: optional(textSchema(200), 'The name of the goods.'),
   quantity: optional(decimalText, 'The quantity. Negative if the line takes goods off an earlier invoice.'),
   unit: optional(textSchema(20), 'The unit of the quantity.'),
   unitPrice: optional(decimalText, 'The price of one unit without tax, in major units.'),

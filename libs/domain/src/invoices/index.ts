@@ -1,3 +1,6 @@
 export * from './billing-details';
 export { billedLineSchema, findMemberInvoice, billingCategories, memberInvoiceId, invoiceTotal } from './content';
-export * from './numbers';
+export { ReplaceMemberInvoice } from './corrections';
+export { InvoicesNumbered, type InvoiceBookEvent, type InvoicesNumberedEvent } from './events';
+export { invoiceNumbers } from './kind';
+export { printedNumber } from './numbers';

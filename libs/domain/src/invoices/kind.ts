@@ -1,13 +1,58 @@
 // What the catalogue needs to know about members' invoices.
+import { Set } from 'immutable';
+import { parseStreamId, type Aggregate, type RecordedEvent } from '@jointly/kernel';
+import type { AccountEvent } from '../accounts/events';
+import type { Posting } from '../accounts/state/account';
 import { noFacts } from '../framework/fact-table';
 import type { Kind } from '../framework/kind';
+import { defineProcessManager, type Reaction } from '../framework/process-manager';
 import { billingDetails, BillingDetailsSet } from './billing-details';
-import { invoiceNumbers, invoiceNumbersProcess, InvoicesNumbered } from './numbers';
+import { billingCategories, findMemberInvoice } from './content';
+import { InvoiceDecision, invoiceRefusals, ReplaceMemberInvoice } from './corrections';
+import { DecisionInvoiced, InvoicesNumbered, MemberInvoiceReplaced, type InvoiceBookEvent } from './events';
+import { NumberInvoices, type InvoiceNumbers } from './numbers';
 import { restores } from './restores';
 
+export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoiceBookEvent> = {
+  category: 'invoiceNumbers',
+  initial: { series: undefined, next: 1, billings: Set(), actions: Set() },
+  evolve: (numbers, event) => {
+    if (event.type !== 'InvoicesNumbered') return numbers;
+    const { series, first, count, billingId, action } = event.data;
+    const [billings, actions] = [numbers.billings.add(billingId), numbers.actions.add(action.id)];
+    return { series, next: first + count, billings, actions };
+  },
+  commands: [NumberInvoices, ReplaceMemberInvoice, InvoiceDecision],
+};
+
+/** Asks for numbers after the last invoice of a billing. Charges of earlier versions have no invoice, and get none. */
+function numberBilling(event: RecordedEvent): Reaction[] {
+  const bill = findMemberInvoice(event);
+  if (bill?.lastOf === undefined) return [];
+  const { category: kind, id } = parseStreamId(event.stream);
+  return [{ type: NumberInvoices.type, data: { action: { kind, id }, billingId: bill.billingId, count: bill.lastOf } }];
+}
+
+/** Each change by a decision gets a document, so that a member's documents add up to what it owes. */
+function invoiceDecision({ party, action, itemId, undoes, amount, byDispute }: Posting): Reaction[] {
+  if (!byDispute || !action || !billingCategories.includes(action.kind) || undoes === undefined) return [];
+  const data = { action: { kind: action.kind, id: action.id }, enterpriseId: party.id, itemId, undoes, amount };
+  return [{ type: InvoiceDecision.type, data }];
+}
+
 export const invoiceKind: Kind = {
+  refusals: ['Members’ invoices', invoiceRefusals],
   aggregates: [invoiceNumbers, billingDetails, restores],
-  events: [InvoicesNumbered, BillingDetailsSet],
-  facts: { InvoicesNumbered: noFacts, BillingDetailsSet: noFacts },
-  process: invoiceNumbersProcess,
+  events: [InvoicesNumbered, MemberInvoiceReplaced, DecisionInvoiced, BillingDetailsSet],
+  facts: {
+    InvoicesNumbered: noFacts,
+    MemberInvoiceReplaced: noFacts,
+    DecisionInvoiced: noFacts,
+    BillingDetailsSet: noFacts,
+  },
+  process: defineProcessManager<AccountEvent>(
+    'invoice-numbers',
+    { ItemPosted: ({ data }) => invoiceDecision(data) },
+    numberBilling,
+  ),
 };

@@ -1,6 +1,7 @@
 import { logStream, systemActor } from '@jointly/kernel';
-import { coordinator, Story, testAssociation } from '../testing';
+import { coordinator, delegateOf, memberId, Story, testAssociation, treasurer } from '../testing';
 import { computeTaxes, invoiceTotal } from './content';
+import { ReplaceMemberInvoice } from './corrections';
 import { NumberInvoices, printedNumber } from './numbers';
 
 describe('The numbers of members’ invoices', () => {
@@ -29,6 +30,18 @@ describe('The numbers of members’ invoices', () => {
     expect([number('a', 3), number('b', 2), number('c', 1)]).toEqual([[], ['10-000001'], ['10-000003']]);
     restore(47);
     expect(number('d', 1)).toEqual(['1B-000001']);
+  });
+
+  it('go on with two for a replaced invoice, which a treasurer can replace once', () => {
+    const story = new Story();
+    const invoice = { action: { kind: 'bulkPurchase', id: 'purchase_1' }, enterpriseId: memberId(1), invoiceId: 'one' };
+    const replace = (by = treasurer) => story.tries(ReplaceMemberInvoice, invoice, by).refusal?.code;
+    expect([replace(delegateOf(memberId(1))), replace(), replace()]).toEqual([
+      'NOT_PERMITTED',
+      undefined,
+      'INVOICE_REPLACED',
+    ]);
+    expect(numbering(story)('a', 1)).toEqual(['000003']);
   });
 
   it('are given only by the system', () => {

@@ -196,10 +196,6 @@ export const itemShape = defineDocument(
     datedAt,
     belongsAt,
     recordedAt: described(instantSchema, 'When it was posted or, until it is confirmed, entered.'),
-    invoiceNumber: nullable(
-      Type.String(),
-      'The number of the invoice that it is from. Null if there is none, or if it is from several.',
-    ),
     isReserved: described(
       Type.Boolean(),
       'Whether it was paid in advance for its joint action, and the party’s part of that is not settled yet. Until then, it pays nothing else and can’t be paid back.',
@@ -223,6 +219,8 @@ export interface ItemDocument extends Omit<
   DocumentOf<typeof itemShape>,
   'standing' | 'paymentReference' | 'isPrepayment' | 'foreignOpen'
 > {
+  /** The number of the supplier's invoice that it is from. */
+  readonly invoiceNumber: string | null;
   /** The last command of a person or a process that changed it; null if there was none. */
   readonly changedBy: CommandId | null;
   /** For an item in another currency: what `foreignAmount` was worth when it was recorded, in minor units. */

@@ -1,6 +1,6 @@
 // What the read model of members' invoices stores and the API shows.
 import { Type } from '@sinclair/typebox';
-import { billedLineSchema, idSchema, instantSchema } from '@jointly/domain';
+import { billedLineSchema, idSchema, instantSchema, paymentAccountFields, type AccountDetails } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, optional, type SealedAt } from '@jointly/kernel';
 import { bookId, defineDocument, id, sealedText, type DocumentOf } from '../document';
 
@@ -21,6 +21,9 @@ export interface BilledParty {
   readonly legalName?: SealedAt | undefined;
   readonly address?: SealedAt | undefined;
   readonly taxNumber?: SealedAt | undefined;
+  readonly paymentAccount?: AccountDetails | undefined;
+  /** The account that waits for a second person. */
+  readonly proposedAccount?: AccountDetails;
   /** For the book of a consortium: its record among the enterprises, which has its name. */
   readonly registeredAs?: string;
 }
@@ -68,12 +71,24 @@ export const memberInvoiceShape = defineDocument(
     taxes: described(Type.Array(tax), 'The tax for each rate. Empty if no tax is added.'),
     total: described(moneySchema, 'The sum of lines and taxes.'),
     prepaid: optional(moneySchema, 'The part of the total that was asked for before the order.'),
+    paymentAccount: optional(
+      defineDocument('InvoicePaymentAccount', 'The account that an invoice asks to pay to.', paymentAccountFields),
+      'The association’s bank account or mobile number on the day of issue. Null if it had none, or nothing is to pay.',
+    ),
+    paymentReference: optional(Type.String(), 'What the payment should name. Null if nothing is to pay.'),
+    replacesNumber: optional(Type.String(), 'The number of the invoice that it replaces.'),
+    replacedByNumber: optional(Type.String(), 'The number of the invoice that has replaced it.'),
   },
 );
 
 export interface MemberInvoiceDocument extends Omit<DocumentOf<typeof memberInvoiceShape>, 'seller' | 'buyer'> {
   readonly seller: BillingDetails;
   readonly buyer: BillingDetails;
+  /** The id of the invoice that it corrects. */
+  readonly corrects: string | undefined;
+  readonly actionKind: string;
+  /** Its item on the member's account. A note that cancels a replaced invoice has none. */
+  readonly itemId?: string;
   /** The number of the event with its content. */
   readonly since: number;
 }
@@ -84,6 +99,6 @@ export interface UnissuedInvoice extends Omit<
   'number' | 'correctsNumber' | 'seller' | 'buyer' | 'issuedAt'
 > {
   readonly number?: undefined;
-  /** The id of the invoice that it corrects. */
-  readonly corrects: string | undefined;
+  /** The id of the invoice that it replaces. */
+  readonly replaces?: string;
 }

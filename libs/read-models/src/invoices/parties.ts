@@ -1,5 +1,5 @@
 // Keeps the names, addresses and tax numbers that the next invoice would state. They stay sealed.
-import { associationBook } from '@jointly/domain';
+import { associationBook, type AccountDetails } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { withSealPlaces } from '../documents';
@@ -8,12 +8,16 @@ import type { InvoiceTables } from './tables';
 
 export const partyCategories = ['association', 'enterprise', 'consortium', 'billingDetails'];
 
-type Data = BilledParty & { readonly title: string; readonly enterpriseId: string };
+type Data = BilledParty & AccountDetails & { readonly title: string; readonly enterpriseId: string };
 
 /** What an event changes, by the category of its stream and its type. */
-const changes: Readonly<Record<string, (data: Data) => BilledParty>> = {
+const changes: Readonly<Record<string, (data: Data, before?: BilledParty) => BilledParty>> = {
   'association AssociationFounded': ({ name }) => ({ name: name! }),
   'association TitleCorrected': ({ title }) => ({ name: title }),
+  'association PaymentAccountProposed': ({ provider, number, holder }) => ({
+    proposedAccount: { provider, number, holder },
+  }),
+  'association PaymentAccountConfirmed': (_data, before) => ({ paymentAccount: before?.proposedAccount }),
   'enterprise EnterpriseRegistered': ({ name }) => ({ name: name! }),
   'enterprise EntryCorrected': ({ name }) => (name ? { name } : {}),
   'consortium ConsortiumRegistered': ({ enterpriseId }) => ({ registeredAs: enterpriseId }),
@@ -25,5 +29,6 @@ export function updateParty(event: Recorded, { parties }: InvoiceTables): void {
   const change = changes[`${category} ${event.type}`];
   if (!change) return;
   const key = category === 'association' ? associationBook : id;
-  parties.put(key, { ...parties.get(key), ...change(withSealPlaces<unknown>(event.data, event) as unknown as Data) });
+  const before = parties.get(key);
+  parties.put(key, { ...before, ...change(withSealPlaces<unknown>(event.data, event) as unknown as Data, before) });
 }

@@ -5,73 +5,60 @@ import {
   billingCategories,
   bookOf,
   invoiceNumbers,
-  InvoicesNumbered,
   memberInvoiceId,
   printedNumber,
+  type InvoiceBookEvent,
   type InvoicesNumberedEvent,
 } from '@jointly/domain';
-import { money, parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded } from '@jointly/projections';
-import { bookIdOf } from '../document';
-import { toBillingDetails, type UnissuedInvoice } from './documents';
+import { toBillingDetails, type MemberInvoiceDocument, type UnissuedInvoice } from './documents';
 import { partyCategories, updateParty } from './parties';
 import { tables, type InvoiceTables } from './tables';
+import { toReplacements, toUnissuedInvoice } from './unissued';
 
-type Bill = NonNullable<ReturnType<typeof findMemberInvoice>>;
-
-function toUnissuedInvoice(
-  { billingId, corrects, lastOf: _, lines, taxes, ...bill }: Bill,
-  event: Recorded,
-): UnissuedInvoice {
-  const actionId = parseStreamId(event.stream).id;
-  const amount = (minor: number) => money(minor, bill.total.currency);
-  return {
-    ...bill,
-    id: memberInvoiceId(billingId, bill.enterpriseId),
-    kind: bill.total.minor < 0 ? 'CREDIT_NOTE' : 'INVOICE',
-    corrects: corrects && memberInvoiceId(corrects, bill.enterpriseId),
-    actionId,
-    bookId: bookIdOf(actionId),
-    lines: lines.map(({ minor, ...line }) => ({ ...line, amount: amount(minor) })),
-    taxes: taxes.map(({ rate, net, tax }) => ({ rate, net: amount(net), tax: amount(tax) })),
-    since: event.sequence,
-  };
-}
-
-function addInvoice(bill: Bill, event: Recorded, { invoices, billings }: InvoiceTables): void {
-  const invoice = toUnissuedInvoice(bill, event);
+function addInvoice(billingId: string, invoice: UnissuedInvoice, { invoices, billings }: InvoiceTables): void {
   invoices.put(invoice.id, invoice);
-  billings.put(bill.billingId, { invoiceIds: [...(billings.get(bill.billingId)?.invoiceIds ?? []), invoice.id] });
+  billings.put(billingId, { invoiceIds: [...(billings.get(billingId)?.invoiceIds ?? []), invoice.id] });
 }
 
-function issueInvoices(event: Recorded<InvoicesNumberedEvent>, { invoices, billings, parties }: InvoiceTables): void {
+function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTables): void {
+  const { invoices, billings, parties, items } = tables;
   const { action, billingId, series, first } = event.data;
-
   const book = parties.get(bookOf(action.id));
   const seller = toBillingDetails(book, book?.registeredAs === undefined ? book : parties.get(book.registeredAs));
   for (const [place, id] of billings.getOrThrow(billingId).invoiceIds.entries()) {
-    const { corrects, ...content } = invoices.getOrThrow(id) as UnissuedInvoice;
+    const { replaces, ...content } = invoices.getOrThrow(id) as UnissuedInvoice;
+    const number = printedNumber(series, first + place);
+    const corrected = content.corrects === undefined ? undefined : invoices.get(content.corrects);
     invoices.put(id, {
-      ...content,
-      number: printedNumber(series, first + place),
-      correctsNumber: (corrects && invoices.get(corrects)?.number) ?? null,
-      issuedAt: event.recordedAt,
       seller,
       buyer: toBillingDetails(parties.get(content.enterpriseId)),
+      ...content,
+      number,
+      correctsNumber: corrected?.replacedByNumber ?? corrected?.number ?? null,
+      issuedAt: event.recordedAt,
+      ...(content.paymentReference && book?.paymentAccount && { paymentAccount: book.paymentAccount }),
     });
+    if (content.itemId) items.put(content.itemId, { invoiceId: id });
+    if (replaces) invoices.update(replaces, { replacedByNumber: number });
   }
 }
 
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
-  foldVersion: 1,
+  foldVersion: 2,
   categories: [...billingCategories, ...partyCategories, invoiceNumbers.category],
   tables,
-  fold(event: Recorded, tables) {
-    const bill = findMemberInvoice(event);
-    if (bill) addInvoice(bill, event, tables);
-    else if (event.type === InvoicesNumbered.type) issueInvoices(event as Recorded<InvoicesNumberedEvent>, tables);
-    else updateParty(event, tables);
+  fold(recorded: Recorded, tables) {
+    const [bill, event] = [findMemberInvoice(recorded), recorded as Recorded<InvoiceBookEvent>];
+    if (bill) addInvoice(bill.billingId, toUnissuedInvoice(bill, event, tables), tables);
+    else if (event.type === 'InvoicesNumbered') issueInvoices(event, tables);
+    else if (event.type === 'MemberInvoiceReplaced') {
+      const { invoiceId, billingId, enterpriseId } = event.data;
+      const replaced = tables.invoices.getOrThrow(invoiceId) as MemberInvoiceDocument;
+      const ids = [memberInvoiceId(billingId, invoiceId), memberInvoiceId(billingId, enterpriseId)] as const;
+      for (const one of toReplacements(replaced, ids, event.sequence)) addInvoice(billingId, one, tables);
+    } else updateParty(recorded, tables);
   },
 });

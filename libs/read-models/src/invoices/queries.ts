@@ -1,6 +1,6 @@
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import { toBillingDetails, type BillingDetails, type MemberInvoiceDocument } from './documents';
+import { toBillingDetails, type BilledParty, type BillingDetails, type MemberInvoiceDocument } from './documents';
 import type { memberInvoices } from './projection';
 
 /** Absent conditions are not applied. */
@@ -29,11 +29,22 @@ export class InvoiceQueries {
     return found.filter((invoice) => invoice.number !== undefined);
   }
 
+  /** An obligation that is posted as several items numbers all but the first, as in "item_ab_2". */
+  async ofItem(itemId: string): Promise<MemberInvoiceDocument | undefined> {
+    const link =
+      (await this.reader.get('items', itemId)) ?? (await this.reader.get('items', itemId.replace(/_\d+$/, '')));
+    return link && (await this.byIds([link.invoiceId]))[0];
+  }
+
+  party(id: string): Promise<BilledParty | undefined> {
+    return this.reader.get('parties', id);
+  }
+
   /** What the next invoice would state about an enterprise, or about the owner of a book. Undefined if it is unknown. */
   async details(partyId: string): Promise<BillingDetails | undefined> {
-    const party = await this.reader.get('parties', partyId);
+    const party = await this.party(partyId);
     if (!party) return undefined;
-    const registered = party.registeredAs === undefined ? party : await this.reader.get('parties', party.registeredAs);
+    const registered = party.registeredAs === undefined ? party : await this.party(party.registeredAs);
     return toBillingDetails(party, registered);
   }
 }

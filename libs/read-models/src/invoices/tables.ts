@@ -7,6 +7,8 @@ export const tables = {
   parties: documents<BilledParty>(),
   /** The ids of each billing's invoices, in the order in which they get their numbers. */
   billings: documents<{ readonly invoiceIds: readonly string[] }>(),
+  /** The invoice of each item of an account, by the item's id. */
+  items: documents<{ readonly invoiceId: string }>(),
   invoices: documents<MemberInvoiceDocument | UnissuedInvoice, 'status' | 'book' | 'enterprise' | 'action' | 'since'>({
     columns: {
       status: ({ number }) => (number === undefined ? 'UNISSUED' : 'ISSUED'),

@@ -1,9 +1,28 @@
-import { SetBuyerDetails, SetSellerDetails } from '@jointly/domain';
-import { enterpriseShape } from '@jointly/read-models';
+import { ReplaceMemberInvoice, roundRefusal, SetBuyerDetails, SetSellerDetails } from '@jointly/domain';
+import { MalformedCommand } from '@jointly/event-store';
+import { enterpriseShape, memberInvoices } from '@jointly/read-models';
+import type { MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
+import { defineQuery } from '../../core/queries/query';
+import { invoicesShownTo } from './invoice.fields';
+
+const findInvoices = defineQuery({
+  waitsFor: [memberInvoices],
+  answer: (viewer, { ids }: { readonly ids: string[] }, models) => invoicesShownTo(viewer, ids, models),
+});
+
+const replaceInvoice: MutationHandler = async ({ ask, send }, data) => {
+  const [invoice] = await ask(findInvoices, { ids: [data['invoiceId'] as string] });
+  // A note that cancels an invoice has no item on the account, and can't be replaced itself.
+  if (!invoice?.itemId)
+    throw new MalformedCommand([roundRefusal('NOT_FOUND', { thing: 'invoice', field: 'invoiceId' })]);
+  const { actionKind: kind, actionId: id, enterpriseId } = invoice;
+  return send(ReplaceMemberInvoice, { ...data, action: { kind, id }, enterpriseId });
+};
 
 export const invoiceMutations = [
   mutation(SetSellerDetails),
   mutation(SetBuyerDetails, { returns: [changedEntity(enterpriseShape)] }),
+  mutation(ReplaceMemberInvoice, { omit: ['action', 'enterpriseId'], handle: replaceInvoice }),
 ];

@@ -4,11 +4,12 @@ import { entityQuery } from '../../core/entities/entity-registry';
 import { collectFields } from '../../core/fields/define-field';
 import { RegisterEntities } from '../../core/entities/register-entities';
 import { invoiceMutations } from './invoice.mutations';
+import * as linkFields from './invoice-links.fields';
 import * as invoiceFields from './invoice.fields';
 import { invoicesShownTo } from './invoice.fields';
 
 /** Members' numbered invoices, and the details of seller and buyer on them. */
-@Module({ providers: [...invoiceMutations, ...collectFields(invoiceFields)] })
+@Module({ providers: [...invoiceMutations, ...collectFields(invoiceFields, linkFields)] })
 @RegisterEntities({
   shape: memberInvoiceShape,
   idPrefix: 'memberInvoice',

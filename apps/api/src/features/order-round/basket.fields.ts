@@ -1,17 +1,8 @@
 // Baskets, as far as the viewer may see them.
-import {
-  accountStream,
-  basketLinesSchema,
-  basketRefusal,
-  amountPaidAhead,
-  creditForAction,
-  type AccountState,
-  type Basket,
-  type BasketLine,
-} from '@jointly/domain';
+import { basketLinesSchema, basketRefusal, type Basket, type BasketLine } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { Type } from '@sinclair/typebox';
-import { inputRefusals, money, type EnterpriseId, type Money } from '@jointly/kernel';
+import { inputRefusals, type EnterpriseId } from '@jointly/kernel';
 import { directory, orderRounds, orderRoundShape } from '@jointly/read-models';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { domainData } from '../../core/graphql/types/input';
@@ -24,39 +15,22 @@ import type { Viewer } from '../../core/rights/viewer';
 import { BasketsArgs, LinesArgs, MemberArgs } from './round.args';
 import { basketDraftShape, basketShape } from './basket-shapes';
 import { basketContents, basketStatus, draftBasket, shownSums } from './basket-view';
+import { nothingAhead, paidAheadIn } from './paid-ahead';
 import { loadRound, pageOfAll, seesBaskets, type LoadedRound } from './reading';
 
 const waitsFor = [orderRounds, directory];
-
-const nothingAhead = { credit: null, waived: null, isPaidAhead: null };
-
-/** What the member has paid ahead, and need not pay ahead, while that matters. */
-async function paidAhead(
-  { round }: LoadedRound,
-  member: EnterpriseId,
-  limit: Money,
-  { association, load }: ReadModels,
-) {
-  if (!round.terms.paidAhead || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return nothingAhead;
-  const { state } = await load<AccountState>(accountStream(association, member));
-  const [action, waived] = [{ kind: 'orderRound', id: round.roundId }, round.waivers?.get(member) ?? 0];
-  return {
-    credit: money(creditForAction(state, action), round.currency),
-    waived: waived > 0 ? money(waived, round.currency) : null,
-    isPaidAhead: amountPaidAhead(state, action, waived) >= limit.minor,
-  };
-}
 
 /** The baskets of these members. Credit, bill and the reason for leaving one out need the right to see its account. */
 async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels) {
   const [{ round }, contentOf] = [loaded, basketContents(loaded)];
   const own = await viewer.ownEnterprises(models.directory);
   const answers = await models.orderRounds.roundAnswers(round.roundId, members);
+  const paidAhead = await paidAheadIn(round, models);
   const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
   const shown = members.map(async (enterpriseId) => {
     const [basket, seesAccount] = [round.baskets.get(enterpriseId), viewer.seesMembers || own.includes(enterpriseId)];
     const [content, bill] = [contentOf(basket), seesAccount && round.bills.get(enterpriseId)];
-    const ahead = seesAccount ? await paidAhead(loaded, enterpriseId, content.limitWithTax, models) : nothingAhead;
+    const ahead = seesAccount ? await paidAhead(enterpriseId, content.limitWithTax) : nothingAhead;
     return {
       enterpriseId,
       status: basketStatus(basket),

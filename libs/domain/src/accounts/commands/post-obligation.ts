@@ -15,7 +15,7 @@ import { obligationFields, newDebt, type Obligation } from '../rules/obligation'
 import { Postings, buildReversal } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type NewItem, type OpenAccount } from '../state/account';
 import { postingDateField } from '../state/dates';
-import { numberedId } from '../state/item-ids';
+import { isChangeByDispute, numberedId } from '../state/item-ids';
 import { partyAndBook } from './account-command';
 import { systemCommand } from './system-command';
 
@@ -55,9 +55,12 @@ export const PostObligation = systemCommand({
       postReductions(postings, reductionsForNewBill(postings.account.items, obligation, debt));
     }
     postReductions(postings, reductionsInForceAgain(postings.account.items, obligation, amount.minor));
-    return accept(...postings.events);
+    return accept(...postings.events.map(markChangeByDispute));
   },
 });
+
+const markChangeByDispute = (event: Postings['events'][number]): AccountEvent =>
+  isChangeByDispute(event.data) ? { ...event, data: { ...event.data, byDispute: true } } : event;
 
 /** Correcting several items takes several postings. The first has the obligation's id, and the others are numbered. */
 const nextItemId = ({ events }: Postings, { itemId }: Obligation): string =>

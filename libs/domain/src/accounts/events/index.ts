@@ -121,6 +121,10 @@ export const ItemPosted = defineEvent(
         reference: moneySchema,
       }),
     ),
+    byDispute: optional(
+      Type.Literal(true),
+      'Set if a decision on a dispute changes a debt. Earlier versions left it out.',
+    ),
     ...effects,
     /** For example, a write-off has no lines if the debt was paid before the write-off was confirmed. */
     lines: described(

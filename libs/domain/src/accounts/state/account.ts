@@ -96,7 +96,7 @@ export const openAccount = (
 
 /** Adds an item with all changes of its posting. */
 export function withPosting(before: OpenAccount, { matches, standing, ...posting }: Posting): OpenAccount {
-  const item = omit(posting, ['party', 'book', 'lines', 'takings']);
+  const item = omit(posting, ['party', 'book', 'lines', 'takings', 'byDispute']);
   const changedEarlierMatches = matches.filter(({ by }) => by !== item.itemId);
   return withEffects(withPostedItem(before, item, changedEarlierMatches), { matches, standing }, item.itemId);
 }

@@ -71,7 +71,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
       const { purchaseId, enterpriseId, chargeId: itemId, amount: net, tax, prepaid, dueAt, undoes } = data;
       const gross = tax ? addMoney(net, tax) : net;
       const amount = prepaid ? subtractMoney(gross, prepaid) : gross;
-      const documents = pick(data, ['document', 'formerDocuments', 'replacedBy']);
+      const documents = pick(data, ['document', 'formerDocuments', 'replacedBy', 'revises']);
       const charge = {
         itemId,
         action: purchaseAction(purchaseId),

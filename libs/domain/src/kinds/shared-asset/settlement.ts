@@ -38,10 +38,10 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
   RunCostApproved: ({ data }) => postRunCost(data),
   BookingFeeWaived: ({ data: { assetId, bookingId, enterpriseId, chargeId: undoes, creditId: itemId } }) =>
     postCancellation(memberParty(enterpriseId), { itemId, action: actionOf(assetId, bookingId), undoes }),
-  RunCostShared: ({ data: { assetId, runId, enterpriseId, chargeId: itemId, amount, dueAt, replaces } }) => {
+  RunCostShared: ({ data: { assetId, runId, enterpriseId, chargeId: itemId, amount, dueAt, replaces, revises } }) => {
     const part = { itemId, action: actionOf(assetId, runId), amount, dueAt };
     const correction = replaces && { amount: subtractMoney(amount, replaces), corrects: true as const };
-    return postDebt(memberParty(enterpriseId), { ...part, ...correction });
+    return postDebt(memberParty(enterpriseId), { ...part, ...correction, ...ifSet({ revises }) });
   },
   AssetCostRecorded: ({ data }) => (data.awaitsApproval ? [] : postCost(data, 'cost')),
   AssetCostApproved: ({ data }) => postCost(data, 'cost'),
@@ -61,11 +61,22 @@ const actionOf = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ 
  * owns the asset, it earns the charge, and the association's part goes to its reserve.
  */
 function postUseCharge(bill: RecordedSharedAssetEvent<'UsageBilled'>['data']): Reaction[] {
-  const { assetId, bookingId, enterpriseId, chargeId, dueAt, amount, member: isMember, owner, replaces } = bill;
+  const {
+    assetId,
+    bookingId,
+    enterpriseId,
+    chargeId,
+    dueAt,
+    amount,
+    member: isMember,
+    owner,
+    replaces,
+    revises,
+  } = bill;
   const action = actionOf(assetId, bookingId);
   const difference = replaces ? subtractMoney(amount, replaces.amount) : amount;
   // `corrects` takes a reduction off what the enterprise owes for this booking. It has no effect on a first bill.
-  const use = { itemId: chargeId, action, amount: difference, dueAt, corrects: true as const };
+  const use = { itemId: chargeId, action, amount: difference, dueAt, corrects: true as const, ...ifSet({ revises }) };
   // Members can get back a part of the surplus in proportion to their use. What others pay is plain income.
   if (!owner) return postDebt(memberParty(enterpriseId), { ...use, against: isMember ? 'use' : 'income' });
   const earned = replaces ? subtractMoney(owner.amount, replaces.ownersAmount) : owner.amount;

@@ -1,6 +1,7 @@
 import { FieldGroup, Hidden, Input, ReasonField } from '../../../components';
 import { useVisit } from '../../../visit';
 import { Currencies } from '../../../parts/money/exchange';
+import { SellerWarning } from '../../../parts/money/seller-warning';
 import type { StaffData, StaffPurchase } from './data';
 
 interface FieldsProps {
@@ -19,6 +20,7 @@ export function NewInvoice({ data }: FieldsProps) {
     .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
   return (
     <>
+      <SellerWarning missing={data.purchase.missingSellerDetails} book={data.purchase.book?.id} />
       <Hidden
         values={{
           supplierId: award?.supplier?.id,

@@ -14,7 +14,9 @@ export const staffDocument = graphql(
         id
         title
         phase
+        missingSellerDetails
         book {
+          id
           title
         }
         openedAt

@@ -42,6 +42,9 @@ const document = graphql(
         }
         purpose
         invoiceNumber
+        memberInvoice {
+          id
+        }
         booking {
           start
           end
@@ -85,6 +88,9 @@ const document = graphql(
             }
             purpose
             invoiceNumber
+            memberInvoice {
+              id
+            }
             booking {
               start
               end
@@ -187,6 +193,7 @@ function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
             label: t('money.entryKinds.CHARGE'),
             value: (bill) => billName(visit, bill),
             note: (bill) => <DueBadge of={bill} />,
+            href: ({ memberInvoice }) => (memberInvoice ? linkAs(firm.id, 'invoices', memberInvoice.id) : undefined),
           },
           open: { label: t('money.columns.open'), value: ({ open }) => open, place: 'key' },
           report: { label: t('money.reportProblem'), cell: report, place: 'end' },
@@ -211,9 +218,9 @@ function NothingToPay({ balance }: { balance: Money | undefined }) {
 
 function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
   const { t, linkAs } = visit;
-  // A payment has a receipt unless it was reversed. A bill leads to the invoices of its joint action, if it has one.
-  const pageOf = ({ item, action }: Entry) => {
-    if (!item?.paidAt) return item?.invoiceNumber && action ? linkAs(firm.id, 'invoices', 'for', action.id) : undefined;
+  // A payment has a receipt unless it was reversed. A bill leads to its invoice, if it has one.
+  const pageOf = ({ item }: Entry) => {
+    if (!item?.paidAt) return item?.memberInvoice ? linkAs(firm.id, 'invoices', item.memberInvoice.id) : undefined;
     return isZero(item.amount) ? undefined : linkAs(firm.id, 'print', 'receipt', item.id);
   };
   return {

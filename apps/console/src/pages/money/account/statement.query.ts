@@ -28,6 +28,9 @@ const pageFields = graphql(`
         isPrepayment
         purpose
         invoiceNumber
+        memberInvoice {
+          id
+        }
         booking {
           start
           end

@@ -92,7 +92,7 @@ function buildColumns(visit: MemberVisit): TableColumns<Row> {
       label: t('common.details'),
       value: ({ what }) => what,
       note: noteOf,
-      href: receiptOf,
+      href: (row) => (row.item?.memberInvoice ? linkTo('invoices', row.item.memberInvoice.id) : receiptOf(row)),
       place: 'full',
     },
     purpose: isSheet && { label: t('money.columns.purpose'), value: purposeOf },

@@ -1,10 +1,10 @@
 // Members' invoices: the list, and one or many to print. See docs/domain/invoices.md.
 import { graphql } from '../../../api/graphql';
-import { EmptyState, LinkButton, loadPage, Table } from '../../../components';
+import { EmptyState, FoldedForm, LinkButton, loadPage, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { lastMomentBefore } from '../../../texts/moments';
-import { firmShown, withParameter, isDownload, type MemberVisit } from '../../../visit';
+import { firmShown, withParameter, isDownload, keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { detailsPage } from './details';
 import { invoiceFields, InvoiceSheet, type Invoice } from './sheet';
 import { linkToNextPage } from '../../../api/all';
@@ -40,11 +40,38 @@ const document = graphql(
   [invoiceFields],
 );
 
-function sheetsPage({ t, linkTo }: MemberVisit, title: string, all: readonly Invoice[], next?: string): PageContent {
+function Replace({ invoice: { id, enterprise } }: { readonly invoice: Invoice }) {
+  const { t, linkAs } = useMemberVisit();
+  return (
+    <div class="no-print">
+      <FoldedForm
+        title={t('invoices.replace.title')}
+        mutation="replaceMemberInvoice"
+        values={{ invoiceId: id }}
+        submit={t('invoices.replace.submit')}
+        then={`${linkAs(undefined, 'invoices')}?member=${enterprise?.id}`}
+      >
+        <p>{t('invoices.replace.about')}</p>
+        <a href={`${linkAs(undefined, 'invoices', 'details')}?member=${enterprise?.id}`}>
+          {t('invoices.details.title')}
+        </a>
+      </FoldedForm>
+    </div>
+  );
+}
+
+function sheetsPage(visit: MemberVisit, title: string, all: readonly Invoice[], next?: string): PageContent {
+  const { t, linkTo } = visit;
+  const [only] = all.length === 1 && keepsBooks(visit) ? all : [];
   const actions = next && <LinkButton href={next}>{t('invoices.next')}</LinkButton>;
   return printPage(
     { title, back: [linkTo('invoices'), t('invoices.title')], actions },
-    all.map((invoice) => <InvoiceSheet invoice={invoice} />),
+    <>
+      {only?.kind === 'INVOICE' && !only.replacedByNumber && <Replace invoice={only} />}
+      {all.map((invoice) => (
+        <InvoiceSheet invoice={invoice} />
+      ))}
+    </>,
   );
 }
 

@@ -13,6 +13,17 @@ export const invoiceFields = graphql(`
     kind
     number
     correctsNumber
+    replacesNumber
+    replacedByNumber
+    paymentReference
+    paymentAccount {
+      provider
+      number
+      holder
+    }
+    enterprise {
+      id
+    }
     issuedAt
     deliveredAt
     dueAt
@@ -77,7 +88,10 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
       columns={{
         name: {
           label: t('invoices.description'),
-          value: ({ name, kind }) => name ?? t(`invoices.line.${kind}`),
+          value: ({ name, kind }) =>
+            kind === 'DEPOSIT' || kind === 'EMPTIES'
+              ? `${t(`invoices.line.${kind}`)}: ${name}`
+              : (name ?? t(`invoices.line.${kind}`)),
           note: (one) => one.code,
         },
         quantity: {
@@ -106,6 +120,7 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
   const { t, format } = useVisit();
   const { kind, number, seller, buyer, issuedAt, deliveredAt, dueAt, correctsNumber, action, taxes, total, prepaid } =
     invoice;
+  const { paymentAccount: account, paymentReference, replacesNumber, replacedByNumber } = invoice;
   const taxLines = taxes.map(
     ({ rate, net, tax }) =>
       [t('invoices.taxOn', { rate: format.percent(rate), net: format.exact(net) }), format.money(tax)] as const,
@@ -121,6 +136,8 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
         of={[
           [t('invoices.for'), action?.title],
           [t('invoices.corrects'), correctsNumber],
+          [t('invoices.replaces'), replacesNumber],
+          [t('invoices.replacedBy'), replacedByNumber],
           [t('invoices.issued'), format.dayAndYear(issuedAt)],
           [t('invoices.delivered'), format.dayAndYear(deliveredAt)],
           kind === 'INVOICE' && [t('invoices.due'), format.dayAndYear(lastMomentBefore(dueAt))],
@@ -128,6 +145,15 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
       />
       <Lines invoice={invoice} />
       <Facts of={taxLines} total={[t('round.sum.total'), format.money(total)]} />
+      {paymentReference && !replacedByNumber && (
+        <Facts
+          of={[
+            account && [t('invoices.payTo'), `${account.provider}, ${account.number}`],
+            account && [t('money.accountFields.holder'), account.holder],
+            [t('money.reference'), <b>{paymentReference}</b>],
+          ]}
+        />
+      )}
     </PrintSheet>
   );
 }

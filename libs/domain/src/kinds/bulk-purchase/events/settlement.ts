@@ -215,6 +215,10 @@ export const MemberCostAllocated = defineEvent(
       Type.Array(nameSchema, { maxItems: 10 }),
       'For a voided invoice: the numbers of invoices that were approved beside it. What disputes decided moves to the one that corrects it.',
     ),
+    revises: optional(
+      Type.Literal(true),
+      'Set for the difference after a hand-out. What disputes decided still counts.',
+    ),
     acceptedQuantity: quantitySchema,
     lines: Type.Array(allocatedLineSchema, { minItems: 1, maxItems: 500 }),
     /** The change of the amount above the member's maximum price, which the association pays. */

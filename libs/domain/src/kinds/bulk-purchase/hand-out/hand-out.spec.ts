@@ -1,7 +1,18 @@
 import type { EnterpriseId, PersonId } from '@jointly/kernel';
+import { sum } from 'es-toolkit';
 import fc from 'fast-check';
 import { findMemberInvoice } from '../../../invoices/content';
-import { coordinator, delegateOf, idIn, inspector, memberId, PurchaseStory, treasurer } from '../../../testing';
+import {
+  coordinator,
+  delegateOf,
+  Disputes,
+  etb,
+  idIn,
+  inspector,
+  memberId,
+  PurchaseStory,
+  treasurer,
+} from '../../../testing';
 import type { PurchaseSetting } from '../../../testing/purchase-story';
 import { supplierId } from '../../../testing/cast';
 import { AbsorbExcessCost, InspectDelivery, InviteEnterprises, VoidInvoice, WithdrawInspection } from '../commands';
@@ -44,6 +55,8 @@ class CheeseStory extends PurchaseStory {
   }
 }
 
+const dropRepeats = (all: number[]) => all.filter((one, at) => one !== all[at - 1]);
+
 const weighed = { [ana]: '4.7', [ben]: '5.3' };
 
 describe('Recording the quantities that were handed out to members', () => {
@@ -55,6 +68,30 @@ describe('Recording the quantities that were handed out to members', () => {
       [{ kind: 'GOODS', name: 'Niger seed', quantity: '4.7', unit: 'kg', unitPrice: '10', minor: 47_00 }],
       [{ kind: 'GOODS', name: 'Niger seed', quantity: '5.3', unit: 'kg', unitPrice: '10', minor: 53_00 }],
     ]);
+  });
+
+  it('keeps a mediator’s decision, and the member’s invoices and credit notes add up to what it owes', () => {
+    const property = fc.property(fc.array(fc.integer({ min: 0, max: 14 }), { maxLength: 4 }), (quantities) => {
+      const story = new CheeseStory({ wants: ['10', '10'] });
+      story.bill();
+      const [disputes, lineId] = [new Disputes(story), Object.keys(story.openOn(ana))[0]!];
+      const action = { kind: 'bulkPurchase', id: story.id };
+      disputes.decides(disputes.opens({ enterpriseId: ana, lineId, action }), { amount: etb(70) });
+      const invoiced = () =>
+        story
+          .of(/./)
+          .flatMap((event) => findMemberInvoice(event) ?? [])
+          .filter(({ enterpriseId }) => enterpriseId === ana)
+          .map(({ total }) => total.minor);
+      expect(invoiced()).toEqual([100_00, -30_00]);
+      for (const taken of dropRepeats([10, ...quantities, 10]).slice(1)) {
+        story.handsOut({ [ana]: `${taken}`, [ben]: `${20 - taken}` });
+        const owed = (Math.min(taken, 7) + Math.max(0, taken - 10)) * 10_00;
+        expect([story.owes(ana), sum(invoiced()), story.balance(/^action:/)]).toEqual([owed, owed, 0]);
+      }
+      expect(story.world.startOver()).toEqual([]);
+    });
+    fc.assert(property, { numRuns: 15, seed: 65, examples: [[[8]], [[5]]] });
   });
 
   it('after billing corrects the bills and the savings of the members whose quantity changed', () => {

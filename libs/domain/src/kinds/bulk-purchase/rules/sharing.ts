@@ -149,6 +149,7 @@ export const allocationEvents = (
   const document = invoiceIds.length === 1 && !isSharedAgain(invoice) && { document: invoice.number };
   const formerDocuments = document ? findFormerNumbers(purchase, invoice) : [];
   const replacedBy = document ? findReplacingNumbers(purchase, invoice) : [];
+  const isRevision = invoiceIds.some((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
   const makeInvoice = invoiced && memberInvoiceMaker(purchase, allocationId, allocation);
   return members.map((member, place) => {
     const toChargeId = (allocation: string): string => partId('charge', allocation, member.enterpriseId);
@@ -162,6 +163,7 @@ export const allocationEvents = (
       ...document,
       ...(formerDocuments.length > 0 && { formerDocuments }),
       ...(replacedBy.length > 0 && { replacedBy }),
+      ...(isRevision && { revises: true as const }),
       ...member,
       ...prepaid,
       dueAt,

@@ -129,5 +129,6 @@ export const RunCostShared = defineEvent(
     ...chargeFields,
     /** The member's part of the earlier cost. */
     replaces: optional(amountSchema),
+    revises: optional(Type.Literal(true), 'Set if what a dispute decided on the earlier bill still counts.'),
   },
 );

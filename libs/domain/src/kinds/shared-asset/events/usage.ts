@@ -132,6 +132,7 @@ export const UsageBilled = defineEvent(
     owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: amountSchema })),
     /** The earlier bill that this one replaces. */
     replaces: optional(objectSchema({ chargeId: idSchema, amount: amountSchema, ownersAmount: amountSchema })),
+    revises: optional(Type.Literal(true), 'Set if what a dispute decided on the earlier bill still counts.'),
     /** The meter readings, if the asset has a meter. */
     interval: optional(objectSchema({ from: readingSchema, to: readingSchema })),
     ...bill,

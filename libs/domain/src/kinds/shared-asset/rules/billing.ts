@@ -43,7 +43,12 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant): SharedA
     amount: earlierBill.amount,
     ownersAmount: earlierBill.ownersAmount,
   };
-  const charge = { chargeId, dueAt: dueAt(booking, at), member: isMember, ...ifSet({ replaces }) };
+  const charge = {
+    chargeId,
+    dueAt: dueAt(booking, at),
+    member: isMember,
+    ...(replaces && { replaces, revises: true as const }),
+  };
   return [
     {
       type: 'UsageBilled',

@@ -126,7 +126,7 @@ export function costSharedEvents(
     const attendance = { quantity, at, attended: !absent.includes(enterpriseId), reference };
     const chargeId = partId('charge', costId, enterpriseId);
     const charge = { chargeId, amount: parts.get(enterpriseId)!, dueAt: later(now, days(paymentDueDays)) };
-    const replaces = replacedParts && { replaces: replacedParts.get(enterpriseId)! };
+    const replaces = replacedParts && { replaces: replacedParts.get(enterpriseId)!, revises: true as const };
     return { type: 'RunCostShared', data: { assetId, runId, enterpriseId, ...attendance, ...charge, ...replaces } };
   });
 }

@@ -1,0 +1,53 @@
+// What account items and purchases show about members' invoices.
+import { Type } from '@sinclair/typebox';
+import { associationBook, associationStream, bookOf, getRules, type AssociationState } from '@jointly/domain';
+import {
+  bulkPurchaseShape,
+  itemShape,
+  memberInvoices,
+  memberInvoiceShape,
+  orderRoundShape,
+} from '@jointly/read-models';
+import type { ItemDocument } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+
+export const invoiceOfItem = defineField(itemShape, 'memberInvoice', {
+  description: 'The member’s invoice or credit note that it is from, or the one that replaced it. Null for none.',
+  type: memberInvoiceShape,
+  nullable: true,
+  cost: 2,
+  waitsFor: [memberInvoices],
+  // Whoever sees an item may see its invoice.
+  answer: async (_viewer, { id }, models) => (await models.memberInvoices.ofItem(id)) ?? null,
+});
+
+export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {
+  description:
+    'The number of the invoice that it is from: the member’s own, or else the supplier’s. Null if there is none, or if it is from several.',
+  type: Type.String(),
+  nullable: true,
+  async resolve({ id, kind, invoiceNumber: ofSupplier }: ItemDocument, { ask }) {
+    const mayHaveInvoice = kind === 'CHARGE' || kind === 'CORRECTION' || kind === 'CREDIT';
+    return (mayHaveInvoice && (await ask(invoiceOfItem, { id }))?.number) || ofSupplier;
+  },
+});
+
+export const missingSellerDetails = [orderRoundShape, bulkPurchaseShape].map((shape) =>
+  defineField(shape, 'missingSellerDetails', {
+    description:
+      'What its invoices to members would lack: address, taxNumber (if the association is registered for tax) or paymentAccount. Empty once it has invoices, and for members.',
+    type: [Type.String()],
+    waitsFor: [memberInvoices],
+    async answer(viewer, { id }, { memberInvoices: invoices, load }) {
+      if (!viewer.seesMembers || (await invoices.list({ first: 1 }, { actionId: id })).entries.length > 0) return [];
+      const { address, taxNumber, paymentAccount } = (await invoices.party(bookOf(id))) ?? {};
+      const { salesTax } = getRules(await load<AssociationState>(associationStream(viewer.association)));
+      const isOwnBook = bookOf(id) === associationBook;
+      return [
+        ...(address ? [] : ['address']),
+        ...(isOwnBook && Number(salesTax) > 0 && !taxNumber ? ['taxNumber'] : []),
+        ...(isOwnBook && !paymentAccount ? ['paymentAccount'] : []),
+      ];
+    },
+  }),
+);

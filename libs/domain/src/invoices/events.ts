@@ -1,0 +1,43 @@
+// What happens in the stream of a book's invoice numbers.
+import { Type } from '@sinclair/typebox';
+import { defineEvent, described, optional, type EventOf } from '@jointly/kernel';
+import { wholeActionSchema } from '../accounts/events';
+import { enterpriseIdSchema, idSchema } from '../framework/schemas';
+import { memberInvoiceSchema } from './content';
+
+export const billingFields = {
+  action: wholeActionSchema,
+  billingId: idSchema,
+  count: described(Type.Integer({ minimum: 1 }), 'The number of its invoices and credit notes.'),
+};
+
+export const InvoicesNumbered = defineEvent(
+  'InvoicesNumbered',
+  'The invoices of a billing were issued. They got the next numbers of their book, in the order in which members were billed.',
+  {
+    ...billingFields,
+    series: optional(idSchema, 'Each restore from a backup begins a new series. Absent for the first series.'),
+    first: described(Type.Integer({ minimum: 1 }), 'The number of the first invoice within the series.'),
+  },
+);
+export type InvoicesNumberedEvent = EventOf<typeof InvoicesNumbered>;
+
+const ofMember = { action: wholeActionSchema, enterpriseId: enterpriseIdSchema };
+
+export const MemberInvoiceReplaced = defineEvent(
+  'MemberInvoiceReplaced',
+  'A member’s invoice was cancelled by a credit note, and issued again with the present details of both parties.',
+  { ...ofMember, invoiceId: idSchema, billingId: idSchema },
+);
+
+export const DecisionInvoiced = defineEvent(
+  'DecisionInvoiced',
+  'A member got a credit note or an invoice for what the decision on a dispute changed on its account.',
+  {
+    ...ofMember,
+    itemId: described(idSchema, 'The change on the account.'),
+    undoes: described(idSchema, 'The item that it reduced.'),
+    memberInvoice: memberInvoiceSchema,
+  },
+);
+export type InvoiceBookEvent = EventOf<typeof import('./events')>;

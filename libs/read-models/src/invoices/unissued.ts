@@ -1,0 +1,75 @@
+// The content of invoices that wait for their numbers.
+import { omit } from 'es-toolkit';
+import { makePaymentReference, memberInvoiceId, type findMemberInvoice, type InvoiceBookEvent } from '@jointly/domain';
+import { Decimal, money, parseStreamId, partId, type Money } from '@jointly/kernel';
+import type { Recorded } from '@jointly/projections';
+import { bookIdOf } from '../document';
+import type { MemberInvoiceDocument, UnissuedInvoice } from './documents';
+import type { InvoiceTables } from './tables';
+
+type Bill = NonNullable<ReturnType<typeof findMemberInvoice>>;
+
+const kindOf = ({ minor }: Money) => (minor < 0 ? 'CREDIT_NOTE' : 'INVOICE');
+
+/** The joint action of an invoice, its item on the member's account, and the invoice that it corrects. */
+function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, { items, invoices }: InvoiceTables) {
+  if (event.type === 'DecisionInvoiced') {
+    const { action, itemId, undoes } = event.data;
+    const corrects = items.get(undoes)?.invoiceId;
+    const { deliveredAt } = (corrects && invoices.get(corrects)) || bill;
+    return { actionKind: action.kind, actionId: action.id, itemId, corrects, deliveredAt };
+  }
+  const { billingId, corrects, enterpriseId, total, prepaid } = bill;
+  const { category: actionKind, id: actionId } = parseStreamId(event.stream);
+  const itemId = partId(actionKind === 'orderRound' ? 'item' : 'charge', billingId, enterpriseId);
+  const toPay = total.minor > (prepaid?.minor ?? 0) && { paymentReference: makePaymentReference(itemId) };
+  return { actionKind, actionId, itemId, corrects: corrects && memberInvoiceId(corrects, enterpriseId), ...toPay };
+}
+
+export function toUnissuedInvoice(
+  bill: Bill,
+  event: Recorded<InvoiceBookEvent>,
+  tables: InvoiceTables,
+): UnissuedInvoice {
+  const { billingId, lastOf: _, lines, taxes, ...content } = bill;
+  const origin = findOrigin(bill, event, tables);
+  const amount = (minor: number) => money(minor, bill.total.currency);
+  return {
+    ...content,
+    ...origin,
+    id: memberInvoiceId(billingId, bill.enterpriseId),
+    kind: kindOf(bill.total),
+    bookId: bookIdOf(origin.actionId),
+    lines: lines.map(({ minor, ...line }) => ({ ...line, amount: amount(minor) })),
+    taxes: taxes.map(({ rate, net, tax }) => ({ rate, net: amount(net), tax: amount(tax) })),
+    since: event.sequence,
+  };
+}
+
+const opposite = ({ minor, currency }: Money): Money => money(0 - minor, currency);
+
+/** The note that cancels an invoice, with the old details of both parties, and the same invoice without any details. */
+export function toReplacements(
+  invoice: MemberInvoiceDocument,
+  [noteId, newId]: readonly [string, string],
+  since: number,
+): UnissuedInvoice[] {
+  const content = omit(invoice, ['number', 'correctsNumber', 'issuedAt', 'paymentAccount', 'replacesNumber']);
+  const note: UnissuedInvoice = {
+    ...omit(content, ['itemId', 'paymentReference', 'prepaid']),
+    id: noteId,
+    kind: kindOf(opposite(invoice.total)),
+    corrects: invoice.id,
+    lines: invoice.lines.map((line) => ({
+      ...line,
+      amount: opposite(line.amount),
+      ...(line.quantity && { quantity: new Decimal(line.quantity).neg().toFixed() }),
+    })),
+    taxes: invoice.taxes.map(({ rate, net, tax }) => ({ rate, net: opposite(net), tax: opposite(tax) })),
+    total: opposite(invoice.total),
+    since,
+  };
+  const replacing = { id: newId, replaces: invoice.id, replacesNumber: invoice.number };
+  // The next event gives the numbers, so no other invoice has its place in the list.
+  return [note, { ...omit(content, ['seller', 'buyer']), ...replacing, since: since + 1 }];
+}
