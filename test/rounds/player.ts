@@ -1,5 +1,5 @@
 // Plays the rounds of a folder of tables through GraphQL.
-import { days, groupBy, instant, later } from '@jointly/kernel';
+import { days, groupBy, instant, later, latest } from '@jointly/kernel';
 import { caughtUp } from '../harness/caught-up';
 import { eventually, moveClock, proposals, verdict, type Client, type Payload } from '../harness/client';
 import type { SpawnedServer } from '../harness/spawned-server';
@@ -19,6 +19,7 @@ export interface Played {
 export class Player {
   private readonly suppliers = new Map<string, { supplierId: string; agreementId?: string; version?: string }>();
   private rules = '';
+  private now = instant('2000-01-01T00:00:00Z');
 
   private constructor(
     private readonly server: SpawnedServer,
@@ -46,7 +47,9 @@ export class Player {
   /** Plays one row of rounds.csv to its end. */
   async play(row: Row): Promise<Played> {
     const { coordinator } = this.village.by;
-    const now = instant(`${row['ordered_on']}T08:00:00Z`);
+    // The clock can't go back, so a round with an earlier day is played on the day of the one before it.
+    const now = latest(this.now, instant(`${row['ordered_on']}T08:00:00Z`));
+    this.now = now;
     await moveClock(this.server, now);
     await this.setRules(row);
     const agreementId = await this.agreed(row, later(now, days(365)));

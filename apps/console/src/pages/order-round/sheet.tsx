@@ -66,7 +66,14 @@ async function loadArticles({ query, format }: MemberVisit, id: string) {
       if (!isPositive(planned) && !isPositive(taken)) return [];
       const at = { member: `members.${row}`, line: `members.${row}.lines.${place}` };
       const quantity = { value: taken!, unit: article.unit };
-      return { article, at, quantity, enterpriseId: enterprise!.id, name: format.name(enterprise) };
+      return {
+        article,
+        at,
+        quantity,
+        expected: isPositive(planned) ? planned : taken,
+        enterpriseId: enterprise!.id,
+        name: format.name(enterprise),
+      };
     }),
   );
   const { compare } = new Intl.Collator(format.language, { numeric: true });
@@ -123,7 +130,7 @@ function Weights({ round, articles }: SheetProps) {
   const count = articles.flat().length;
   const fields = (shares: Shares) => (
     <div class="weights">
-      {shares.map(({ article, at, name, quantity }) => (
+      {shares.map(({ article, at, name, quantity, expected }) => (
         <div>
           <Hidden values={{ [`${at.line}.article`]: article.code }} />
           <Input
@@ -131,7 +138,7 @@ function Weights({ round, articles }: SheetProps) {
             label={`${name}: ${article.name}`}
             hint={`${name}: ${format.quantity(quantity)}`}
             isLabelHidden
-            expected={quantity}
+            expected={expected}
             unit={article.unit}
             required={false}
             enterKeyHint="next"
