@@ -25,6 +25,12 @@ describe('phonesIn: a typed telephone number', () => {
   it.each([
     ['CO', 'pendiente', 'NO_PHONE'],
     ['SN', '77 000 01', 'PHONE_TOO_SHORT'],
+    ['DE', '0151 2345601', 'PHONE_UNKNOWN'],
+    ['DE', '0151/2345601', 'PHONE_UNKNOWN'],
+    ['DE', '(0151) 2345601', 'PHONE_UNKNOWN'],
+    ['DE', '0151-2345601', 'PHONE_UNKNOWN'],
+    ['DE', '+49 151 2345601', 'PHONE_UNKNOWN'],
+    ['DE', '015 2345601', 'PHONE_UNKNOWN'],
     ['ET', '0911 000 203 000', 'PHONE_TOO_LONG'],
     ['ET', '2.51911E+11', 'PHONE_LOST_DIGITS'],
     ['ET', '2,51911E+11', 'PHONE_LOST_DIGITS'],

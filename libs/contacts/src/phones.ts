@@ -45,8 +45,15 @@ export function phonesIn(text: string, country?: CountryCode): PhonesRead {
   return { phones, fault: faultOf(rest, country) };
 }
 
+/** The package also finds a valid number within an invalid one, such as 2345601 in "0151 2345601". It is somebody else's. */
+const isPartOfLonger = (before: string, number: string, behind: string): boolean =>
+  (/\d\d[\s./()-]*$/.test(before) && !/^\(?[+0]/.test(number)) || /^[ .-]\d/.test(behind);
+
 function findPhones(text: string, country: CountryCode | undefined) {
-  const found = findPhoneNumbersInText(text, country);
+  const found = findPhoneNumbersInText(text, country).filter(({ startsAt, endsAt }, index, all) => {
+    const before = text.slice(all[index - 1]?.endsAt, startsAt);
+    return !isPartOfLonger(before, text.slice(startsAt, endsAt), text.slice(endsAt, all[index + 1]?.startsAt));
+  });
   const rest = found.reduceRight((left, { startsAt, endsAt }) => left.slice(0, startsAt) + left.slice(endsAt), text);
   return { phones: uniq(found.map(({ number }) => number.number)), rest };
 }

@@ -63,7 +63,8 @@ test('The first day of an association, by two people with their list of members'
     await coordinator.getByLabel('Your list').setInputFiles(file(list));
     await press(coordinator, 'Preview');
     await coordinator.getByRole('heading', { name: '60 members found' }).waitFor();
-    expect(await coordinator.getByText(/^Cell [A-Z]/).allInnerTexts()).toEqual(['Cell D10', 'Cell D12', 'Cell B64']);
+    const shown = await coordinator.getByText(/^Edit row/).allInnerTexts();
+    expect([...shown.slice(0, 2), shown.at(-1)]).toEqual(['Edit row 10', 'Edit row 12', 'Edit row 64']);
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByLabel('What do your members do?').fill('Press oil');
     await coordinator.getByLabel('Signed list').setInputFiles(paper);

@@ -12,7 +12,7 @@ test('A coordinator imports a list of members', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);
-  const [page] = await signIn(server, village, [village.by.coordinator]);
+  let [page] = await signIn(server, village, [village.by.coordinator]);
 
   async function upload(content: string | Buffer): Promise<void> {
     await page.goto(`${server.url}/village/members/import?language=en`);
@@ -29,13 +29,15 @@ test('A coordinator imports a list of members', async () => {
 
   await step('assigns meanings to unknown columns, and corrects a cell in the preview', async () => {
     await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Ambo\nSara Alemu;0922;Ambo');
-    await page.getByText('No members were found.').waitFor();
+    await page.getByText('The column “Business name” was not found.').waitFor();
     await page.getByLabel('Column A: Kundi contains').selectOption('Business name');
     await page.getByLabel('Column B: Tels. contains').selectOption('Phone');
     await page.getByLabel('Column C: Mahali contains').selectOption('Village or town');
     await update();
+    await page.getByText('Edit row 3').click();
     await page.getByLabel('Cell B3').fill('0922334455');
-    await update();
+    await enter('Import 2 members');
+    await page.getByText('Nothing is imported yet.').waitFor();
     await page.getByText('Ambo, +251922334455').waitFor();
     expect(await flawsOf(page)).toEqual([]);
     await enter('Import 2 members');
@@ -43,6 +45,8 @@ test('A coordinator imports a list of members', async () => {
   });
 
   await step('reuses the columns for the next list, sees the changes, and decides on a namesake', async () => {
+    // Another browser gets the choices too.
+    [page] = await signIn(server, village, [village.by.coordinator]);
     await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Guder\nSara Alemu;0933445566;Holeta\nPresser 0;;');
     await page.getByText('These are your choices from an earlier list').waitFor();
     await page.getByText('0 new, 1 changed, 1 unchanged.').waitFor();
@@ -52,6 +56,16 @@ test('A coordinator imports a list of members', async () => {
     await update();
     await enter('Import 2 members');
     await page.getByText('1 member added, 1 updated').waitFor();
+  });
+
+  await step('asks about a relative with the same name and phone', async () => {
+    await upload('Name;Phone;Village;Born\nAlmaz Bekele;0977000001;Ambo;1960');
+    await enter('Import 1 member');
+    for (const relative of ['Holeta;1985', 'Ambo;1985']) {
+      await upload(`Name;Phone;Village;Born\nAlmaz Bekele;0977000001;${relative}`);
+      await page.getByText('Is this the same member?').waitFor();
+      await page.getByText('0 new, 0 changed, 0 unchanged.').waitFor();
+    }
   });
 
   await step('sends a long list twice, which is imported once and approved in parts', async () => {
@@ -65,6 +79,8 @@ test('A coordinator imports a list of members', async () => {
     await coordinator.goto(`${server.url}/town/members/import`);
     await coordinator.getByLabel('paste them here').fill(['Business name;Contact person', ...rows].join('\n'));
     await coordinator.getByRole('button', { name: 'Preview' }).click();
+    await coordinator.getByRole('button', { name: 'Next' }).click();
+    await coordinator.getByText('51–100 of 230').waitFor();
     await coordinator.getByLabel('Signed list').setInputFiles(paper);
     const { root } = coordinator as HttpPage;
     const [form] = root.querySelectorAll('form:has([value=registerEnterprises])');

@@ -46,14 +46,22 @@ test('A treasurer who starts to keep the books here', async () => {
     await treasurer.getByLabel('Bank').fill('10,000');
     await treasurer.getByLabel('Loans to repay').fill('1500');
     const rows = ['Name\tAmount\tDue date\tInvoice', 'Presser 0\t400\t2024-11-30\tA-1', 'Seed Onion\t2000\t\tS-9'];
+    rows.push('Presser 1\t#DIV/0!\t\tA-2');
     await treasurer.getByLabel(/paste/i).fill(rows.join('\n'));
     await press(treasurer, 'Preview');
-    expect(await text(treasurer)).toMatch(/No member or supplier has this name.*Something can’t be read yet/);
+    expect(await text(treasurer)).toMatch(
+      /No member or supplier has this name.*A formula failed.*can’t be imported yet/,
+    );
     await treasurer.getByLabel('Cell A3').fill('Seed Union');
+    await treasurer.getByLabel('Leave out row 4').check();
     await press(treasurer, 'Update preview');
     expect(await text(treasurer)).toMatch(/Left for the reserve\s*(ETB )?6,900\.00/);
     await send(treasurer, 'Send for approval');
     expect(await text(treasurer)).toMatch(/Waiting for approval.*Presser 0/);
+    await openTask(coordinator, 'opening balances');
+    expect(await text(coordinator)).toMatch(
+      /changed on import.*3 Seed Onion.*Seed Union.*4 Presser 1 · #DIV\/0! · A-2 yes/,
+    );
     await approve('opening balances');
     await booked({ bank: 10_000, loan: -1_500, reserve: -6_900, opening: 0 });
   });

@@ -310,6 +310,11 @@ const DuesRateInput: Fields = [
   { name: 'kind', type: 'EnterpriseKind', codes: EnterpriseKind },
   { name: 'size', type: 'EnterpriseSize', codes: EnterpriseSize },
 ];
+const EditedRowInput: Fields = [
+  { name: 'corrected', type: 'String' },
+  { name: 'inFile', type: 'String', isRequired: true },
+  { name: 'row', type: 'String', isRequired: true },
+];
 const OpeningLineKind = ['BANK', 'CAPITAL', 'CASH', 'LOAN', 'MOBILE', 'PAYABLE', 'RECEIVABLE'];
 const OpeningLineInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -1128,6 +1133,7 @@ export const forms = {
   proposeOpeningList: [
     { name: 'book', type: 'ID' },
     { name: 'datedAt', type: 'DateTime', isRequired: true },
+    { name: 'editedRows', type: 'EditedRowInput', isList: true, fields: EditedRowInput },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'lines', type: 'OpeningLineInput', isRequired: true, isList: true, fields: OpeningLineInput },
   ] as Fields,

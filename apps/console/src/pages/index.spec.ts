@@ -1,5 +1,5 @@
 import { translatorFor } from '@jointly/languages';
-import { readTable } from '@jointly/tables';
+import { readList } from '@jointly/tables';
 import { formatterFor } from '../texts/formatter.fixture';
 import { downloaded, noMore, shown, visitBy, type Asked } from '../shown-pages.fixture';
 import { pages } from '.';
@@ -12,11 +12,11 @@ describe('The import pages for lists', () => {
     expect(await pages[name]!(visitBy([]), part)).toBeUndefined();
   });
 
-  it('refuse more members than can be entered at once, before any of them is read', async () => {
+  it('refuse more members than can be entered at once', async () => {
     const form = new FormData();
     form.set('cells', `Name\tVillage\n${'Mill\tAmbo\n'.repeat(2_200)}`);
     const answer = () => ({ association: { timeZone: 'UTC', locale: null }, clusters: { totalCount: 1 } });
-    expect(await shown(visitBy(['COORDINATOR'], answer, { form, tableOf: readTable }), 'members', 'import')).toContain(
+    expect(await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import')).toContain(
       'The list is too long.',
     );
   });
@@ -29,7 +29,7 @@ describe('The import pages for lists', () => {
       clusters: { totalCount: 1 },
       memberListChanges: [{ outcome: 'NEW', enterprises: [], differences: [] }],
     });
-    const html = await shown(visitBy(['COORDINATOR'], answer, { form, tableOf: readTable }), 'members', 'import');
+    const html = await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
     const chosen = [...html.matchAll(/Column ([^<"]*) contains[^]*?<option[^>]* selected[^>]*>([^<]*)/g)];
     const unused = chosen.filter(([, , meaning]) => meaning === 'Not used').map(([, column]) => column);
     expect(unused).toEqual(['C: Age', 'D']);
@@ -40,7 +40,7 @@ describe('The import pages for lists', () => {
     form.set('cells', ['Name\tVillage', ...Array.from({ length }, (_, n) => `Mill ${n}\tAmbo`)].join('\n'));
     const memberListChanges = Array.from({ length }, () => ({ outcome: 'NEW', enterprises: [], differences: [] }));
     const answer = () => ({ association: { timeZone: 'UTC', locale: null }, memberListChanges });
-    return shown(visitBy(['COORDINATOR'], answer, { form, tableOf: readTable }), 'members', 'import');
+    return shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
   }
 
   it('show the import button above the rows of the preview', async () => {

@@ -1,5 +1,5 @@
 import { Type } from '@sinclair/typebox';
-import { described, named, optional } from '@jointly/kernel';
+import { described, named, optional, personal } from '@jointly/kernel';
 import { objectSchema, textSchema } from '../framework/schemas';
 
 /** Whoever approves an imported list sees where it differs from the file. */
@@ -18,3 +18,15 @@ export const editedRowsSchema = described(
   ),
   'The rows of the file that were corrected or left out, 500 at most.',
 );
+
+/** The same in an event, for rows that name people. `subject` is the field with the id whose key seals them. */
+export function editedRowsAbout(subject: string) {
+  const text = personal(textSchema(200), subject);
+  return Type.Array(objectSchema({ row: textSchema(70), inFile: text, corrected: optional(text) }));
+}
+
+type EditedRow = { readonly row: string; readonly inFile: unknown; readonly corrected?: unknown };
+
+/** The rows among the changes of a proposal, with their parts in the order in which people read them. */
+export const editedRowsShown = (rows: readonly EditedRow[] = []) =>
+  rows.map(({ row, inFile, corrected }) => ({ row, inFile, corrected, isLeftOut: corrected === undefined }));

@@ -2,3 +2,4 @@
 export * from './any-list';
 export type { Dice } from './dice';
 export type { KnownList, Value } from './known-list';
+export * from './outcome';

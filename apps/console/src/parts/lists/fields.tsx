@@ -32,5 +32,9 @@ export function UpdateButton({ says = {}, children }: { readonly says?: Said; re
   );
 }
 
+/** A code can name its subject behind a colon, as "TAX_KEY:2" does. The texts are the same for all subjects. */
+export const withoutSubject = (code: string): string => code.split(':')[0]!;
+
+/** A row that waits for an answer has the code of the question. */
 export const remarkText = (t: Translate, { code, values }: Remark): string =>
-  t.optional(`list.remarks.${code}`, values) ?? code;
+  t.optional(`list.remarks.${withoutSubject(code)}`, values) ?? t('list.remarks.OPEN_QUESTION');

@@ -13,7 +13,7 @@ import {
   type TableColumns,
 } from '../../components';
 import { useMemberVisit, useVisit, VisitContext } from '../../visit';
-import { ListField, remarkText, UpdateButton } from './fields';
+import { ListField, remarkText, UpdateButton, withoutSubject } from './fields';
 import type { LoadedList } from './load-list';
 import { Rows } from './rows';
 
@@ -98,11 +98,13 @@ function Questions({ of: { questions, said } }: { readonly of: LoadedList<unknow
   return (
     <Card title={t('list.questionsTitle')} footer={<UpdateButton />}>
       {questions.map(({ code, values, options }) => {
-        const labels = options.map((one) => [one, t.optional(`list.answers.${code}.${one}`, values) ?? one] as const);
+        const labels = options.map(
+          (one) => [one, t.optional(`list.answers.${withoutSubject(code)}.${one}`, values) ?? one] as const,
+        );
         return (
           <ListField
             name={`answer.${code}`}
-            label={t.optional(`list.questions.${code}`, values)}
+            label={t.optional(`list.questions.${withoutSubject(code)}`, values)}
             value={said[`answer.${code}`]}
             {...(labels.length > 0 ? { type: 'radio', options: Object.fromEntries(labels) } : { size: 8 })}
           />

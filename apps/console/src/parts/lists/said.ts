@@ -17,7 +17,7 @@ const saidOf = (said: Said, prefix: string) =>
 /** The fields that differ from what the preview showed. */
 export function changesIn(form: FormData): Said {
   const fields = Object.fromEntries(form) as Said;
-  const changed = saidOf(fields, 'was.').filter(([name, shown]) => (fields[name] ?? '') !== shown);
+  const changed = saidOf(fields, 'was.').filter(([name, shown]) => String(fields[name] ?? '').trim() !== shown.trim());
   return Object.fromEntries(changed.map(([name]) => [name, String(fields[name] ?? '')]));
 }
 

@@ -11,6 +11,7 @@ import {
   type EventOf,
 } from '@jointly/kernel';
 import { amountSchema, idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
+import { editedRowsAbout } from '../../lists/edited-rows';
 import { evidenceAbout } from '../../parts/evidence';
 import { partySchema } from '../events';
 import { enterpriseKindSchema, enterpriseSizeSchema } from '../../parties/enterprise/events';
@@ -101,7 +102,12 @@ export const DuesProposed = defineEvent(
 export const OpeningListProposed = defineEvent(
   'OpeningListProposed',
   'Somebody entered what a book had, was owed and owed when its accounts began here.',
-  { ...entries, ownerId, evidence: optional(evidenceAbout('ownerId')) },
+  {
+    ...entries,
+    ownerId,
+    evidence: optional(evidenceAbout('ownerId')),
+    editedRows: optional(editedRowsAbout('ownerId')),
+  },
 );
 
 export const BatchApproved = defineEvent(

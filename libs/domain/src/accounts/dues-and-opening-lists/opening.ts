@@ -15,6 +15,7 @@ import { spendingRefusal } from '../../book-owner/spending';
 import { bookOfCommand } from '../../framework/lookups';
 import { absoluteAmount } from '../../framework/proposals';
 import { instantSchema, objectSchema } from '../../framework/schemas';
+import { editedRowsSchema } from '../../lists/edited-rows';
 import type { AssociationState } from '../../parties/association/state';
 import { evidenceSchema } from '../../parts/evidence';
 import { isMoneyAccount } from '../chart';
@@ -99,6 +100,7 @@ export const ProposeOpeningList = batchCommand({
     datedAt: described(instantSchema, 'The accounting date: the day of the last balance sheet, such as 31 December.'),
     lines: described(Type.Array(lineSchema, { minItems: 1, maxItems: mostBatchLines }), 'The lines, 3,000 at most.'),
     evidence: optional(evidenceSchema, 'The last balance sheet, or the list as the assembly accepted it.'),
+    editedRows: optional(editedRowsSchema),
   },
   rules: [({ data, now }) => dateRefusal(data.datedAt, now), hasValidLines, repeatsNothing, mayOwe],
   decide: ({ id, data }) => {

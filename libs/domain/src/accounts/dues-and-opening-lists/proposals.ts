@@ -2,6 +2,7 @@ import { partition, sum } from 'es-toolkit';
 import { ifSet, money, type Money } from '@jointly/kernel';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { associationBook } from '../../framework/streams';
+import { editedRowsShown } from '../../lists/edited-rows';
 import type { BatchEvent, BatchLine, BatchPostings } from './events';
 import { asDebit, isOfDues, totalOfLines } from './totals';
 
@@ -47,7 +48,10 @@ export const batchProposals: ProposalsOf<BatchEvent> = {
         return { title, periodStartsAt, periodEndsAt, dueAt, datedAt, ...totalAndLines(run) };
       },
     },
-    OpeningListProposed: { leftOut: ['lines', 'ownerId'], adds: totalAndLines },
+    OpeningListProposed: {
+      leftOut: ['lines', 'ownerId', 'editedRows'],
+      adds: (list) => ({ editedRows: editedRowsShown(list.editedRows), ...totalAndLines(list) }),
+    },
     BatchReversalProposed: { leftOut: ['lines', 'partyId'], adds: totalAndLines },
   },
   approved: { BatchApproved: 'batchId', BatchReversed: 'reversalId' },

@@ -101,6 +101,12 @@ const isConfirmed = (row: Listed, { delegates }: KnownMember): boolean =>
       (name && row.person && !sameName(row.person, row.name) && sameName(name, row.person)),
   );
 
+/** Relatives can share a name and a phone. Another year of birth or another sex tells them apart. */
+function isAnotherPerson(row: Listed, known: KnownMember): boolean {
+  const { delegate, person } = findDifferences(row, known);
+  return (['yearOfBirth', 'sex'] as const).some((detail) => delegate?.[detail] && person[detail]);
+}
+
 /** Whether the row has another village, other contacts or another person than the register. */
 function contradicts(row: Listed, { village, delegates }: KnownMember): boolean {
   const hasOtherContacts = listContacts(row).length > 0 && delegates.some(({ contacts }) => contacts.length > 0);
@@ -119,7 +125,7 @@ const fitsNumber = (row: Listed, numberHolder: KnownMember): boolean =>
 
 /** The plan for a row without a registration number that resembles members in the register. */
 function withoutNumber(row: Listed, like: readonly KnownMember[]): Plan {
-  const named = like.filter((one) => hasName(row, one));
+  const named = like.filter((one) => hasName(row, one) && !isAnotherPerson(row, one));
   const confirmed = named.filter((one) => isConfirmed(row, one));
   const fitting = confirmed.length > 0 ? confirmed : named.filter((one) => !contradicts(row, one));
   const plans = fitting.map((one) => knownAs(row, one));
@@ -145,18 +151,22 @@ async function withUnknownNumber(
   const possible = like.filter((one) => isConfirmed(row, one) || (one.memberNumber && !contradicts(row, one)));
   const [only, another] = possible;
   if (!only) return { is: 'NEW', identity: number, number };
-  const isSure = !another && only.memberNumber && hasName(row, only) && isConfirmed(row, only);
+  const isSure =
+    !another && only.memberNumber && hasName(row, only) && isConfirmed(row, only) && !isAnotherPerson(row, only);
   return isSure ? knownAs(row, only, number) : unclear('SAME_NAME', possible);
 }
 
 /** Two rows can't be the same new member, and can't both change the same known one. */
 function withoutRepeats(rows: readonly Listed[], plans: readonly Plan[]): Plan[] {
   const seen = new Map<string, Listed>();
+  const unchanged = new Set(plans.map((plan) => plan.is === 'KNOWN' && !changesSomething(plan) && plan.known.id));
   return plans.map((plan, index) => {
     const key =
       plan.is === 'NEW' ? plain(plan.identity) : plan.is === 'KNOWN' && changesSomething(plan) && plan.known.id;
     const row = rows[index]!;
-    const earlier = key && seen.get(key);
+    // A member that one row leaves as it is can't move to another village by a second row without a number.
+    const isSecond = plan.is === 'KNOWN' && 'village' in plan.differences.entry && !row.registrationNumber;
+    const earlier = key && (seen.get(key) ?? (isSecond && unchanged.has(key) && row));
     if (key && !earlier) seen.set(key, row);
     // An exact copy of a row with a number is entered once.
     if (!earlier || row.id || (row.registrationNumber && isDeepStrictEqual(earlier, row))) return plan;

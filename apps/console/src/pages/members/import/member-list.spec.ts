@@ -1,13 +1,17 @@
-import { readTable } from '@jointly/tables';
-import { readMembers } from './member-list';
+import { readList, type ListChoices } from '@jointly/tables';
+import { checkAnyList, outcomeOf, withAnswers, type Dice, type KnownList } from '@jointly/tables/testing';
+import { members } from './member-list';
+
+const reading = (lines: string[], choices: ListChoices = {}) =>
+  readList(members, { content: lines.join('\n'), known: 'ET', choices });
+const membersIn = async (...list: Parameters<typeof reading>) =>
+  (await reading(...list)).rows.flatMap(({ value }) => value ?? []);
 
 /** Each member as the list has it: name, who speaks for it, telephone numbers, village. */
-const read = async (...lines: string[]): Promise<string[]> => {
-  const list = readMembers((await readTable(lines.join('\n'))).rows, 'ET');
-  return list.members.map(({ name, person, phones, village }) =>
+const read = async (...lines: string[]): Promise<string[]> =>
+  (await membersIn(lines)).map(({ name, person, phones, village }) =>
     [name, person, ...phones, village].filter(Boolean).join(', '),
   );
-};
 
 describe('An imported list of members', () => {
   it('may have family names in a column called only "Name"', async () => {
@@ -30,15 +34,14 @@ describe('An imported list of members', () => {
   );
 
   it('may have e-mail addresses under the heading "Person email"', async () => {
-    const { rows } = await readTable('Enterprise;Person;Person email\nAmbo Mill;Joyce;joyce@ambo.example');
-    expect(readMembers(rows, 'ET').members).toMatchObject([{ person: 'Joyce', email: 'joyce@ambo.example' }]);
+    const list = ['Enterprise;Person;Person email', 'Ambo Mill;Joyce;joyce@ambo.example'];
+    expect(await membersIn(list)).toMatchObject([{ person: 'Joyce', email: 'joyce@ambo.example' }]);
   });
 
   it('is returned with the meaning that was detected for each column', async () => {
     const lines = ['N°;Enterprise;Tipo de persona;Phone;Age;;Empty', '1;Ambo Mill;Natural;0911223344;45;x;'];
-    const { rows } = await readTable(lines.join('\n'));
-    expect(readMembers(rows, 'ET')).toMatchObject({
-      members: [{ name: 'Ambo Mill', phones: ['+251911223344'] }],
+    expect(await reading(lines)).toMatchObject({
+      rows: [{ value: { name: 'Ambo Mill', phones: ['+251911223344'] } }],
       columns: ['none', 'enterprise', 'none', 'phone', 'none', 'none', 'none'].map((meaning) => ({ meaning })),
     });
   });
@@ -46,6 +49,17 @@ describe('An imported list of members', () => {
   it('keeps namesakes that differ, and leaves out a repeated row and one without a name', async () => {
     const list = ['Name;Village', 'Sara;Ambo', 'Sara;Holeta', 'SARA;Ambo', '---'];
     expect(await read(...list)).toEqual(['Sara, Ambo', 'Sara, Holeta']);
+  });
+
+  it('keeps relatives who share a name, a village and a phone', async () => {
+    const list = ['Name;Village;Phone;Born', 'Sara;Ambo;0911223344;1960', 'Sara;Ambo;0911223344;1985'];
+    expect((await membersIn(list)).map(({ yearOfBirth }) => yearOfBirth)).toEqual(['1960', '1985']);
+  });
+
+  it('names each cell that it does not store', async () => {
+    const { rows } = await reading(['Name;Phone;Email;Sex;Born', 'Sara;0911 22;sara@;both;long ago']);
+    expect(rows[0]!.value).toEqual({ name: 'Sara', phones: [] });
+    expect(rows[0]!.remarks.map(({ values }) => values['column'])).toEqual(['B', 'C', 'D', 'E']);
   });
 
   it('may have several tables, each with its own order of columns', async () => {
@@ -64,18 +78,18 @@ describe('An imported list of members', () => {
       { column: 'B', meaning: 'phone' },
     ];
     for (const headings of ['Xa;Tels.', '']) {
-      const { rows } = await readTable(`${headings}\nAmbo Mill;0911223344\nTown Press;0922`);
-      expect(readMembers(rows, 'ET', { columns, cells: [{ cell: 'B3', text: '0922334455' }] }).members).toEqual([
-        { row: 2, name: 'Ambo Mill', phones: ['+251911223344'] },
-        { row: 3, name: 'Town Press', phones: ['+251922334455'] },
+      const list = [headings, 'Ambo Mill;0911223344', 'Town Press;0922'];
+      expect(await membersIn(list, { columns, cells: [{ cell: 'B3', text: '0922334455' }] })).toEqual([
+        { name: 'Ambo Mill', phones: ['+251911223344'] },
+        { name: 'Town Press', phones: ['+251922334455'] },
       ]);
     }
   });
 
   describe('The column for sex in a list of members', () => {
     const sexes = async (...cells: string[]) => {
-      const { rows } = await readTable(['Name;Sex', ...cells.map((cell, index) => `Mill ${index};${cell}`)].join('\n'));
-      return readMembers(rows, 'ET').members.map(({ sex }) => sex);
+      const list = ['Name;Sex', ...cells.map((cell, index) => `Mill ${index};${cell}`)];
+      return (await membersIn(list)).map(({ sex }) => sex);
     };
 
     it.each([
@@ -98,3 +112,32 @@ describe('An imported list of members', () => {
     });
   });
 });
+
+const headings = [
+  ['Business name', 'Contact person', 'Phone', 'Village', 'Registration number'],
+  ['Firma', 'Ansprechpartner', 'Handy', 'Ort', 'Steuernummer'],
+  ['Bedrijfsnaam', 'Contactpersoon', 'Telefoon', 'Woonplaats', 'KvK-nummer'],
+  ['Razão social', 'Responsável', 'Telemóvel', 'Localidade', 'NIPC'],
+  ['Ragione sociale', 'Referente', 'Cellulare', 'Comune', 'Partita IVA'],
+];
+
+function draw(dice: Dice): KnownList {
+  const phoneStart = dice.pick(['0911 22 33 0', '+2519112233 0', '91122330']);
+  const lines = Array.from({ length: dice.whole(2, 6) }, (_, index) => {
+    const name = dice.pick(['Alder Bakery', 'Café Müller', 'Mill, North', 'Total Repairs', 'Village Shop']);
+    const [person, village] = [dice.pick(['Ada King', 'Zoë Peña', '']), dice.pick(['Ambo', 'Thiès', ''])];
+    const cells = [name, person, phoneStart + index, village, `R-${index}`];
+    return { cells, gives: [cells.with(2, `+25191122330${index}`).join('|')] };
+  });
+  const meanings = ['enterprise', 'person', 'phone', 'village', 'registrationNumber'];
+  return { lines, columns: dice.pick(headings).map((heading, at) => ({ heading, meaning: meanings[at]! })) };
+}
+
+it('Any list of members is read right, or a question or a remark names the place', () =>
+  checkAnyList({
+    draw,
+    read: async (content, _list, answers) =>
+      outcomeOf(await readList(members, { content, known: 'ET', choices: withAnswers(answers) }), (one) =>
+        [one.name, one.person, one.phones.join(), one.village, one.registrationNumber].join('|'),
+      ),
+  }));

@@ -1,26 +1,13 @@
-// Reads members from the rows of a spreadsheet.
-import { sortBy, uniq } from 'es-toolkit';
+// A list of members, as an association keeps it in a spreadsheet.
+import { join } from 'node:path';
+import { uniq } from 'es-toolkit';
 import { emailPattern, ifSet } from '@jointly/kernel';
-import { phonesIn, type CountryCode, type PhoneFault } from '@jointly/contacts';
-import {
-  chosenTable,
-  columnName,
-  corrected,
-  describeColumns,
-  sectionsOf,
-  type Cell,
-  type Line,
-  type ListChoices,
-  type ListColumn,
-  type Table,
-} from '@jointly/tables';
-import { headings, type Column } from './headings';
+import { phonesIn, type CountryCode } from '@jointly/contacts';
+import type { Columns, ListKind, ListLine, ListTable } from '@jointly/tables';
 import { sexReader, type Sex } from './sex-in-list';
 
-/** A member in a list. What the list does not contain is absent. */
+/** What the list does not contain is absent. */
 export interface ListedMember {
-  /** Its number in the spreadsheet. The first row is 1. */
-  readonly row: number;
   readonly name: string;
   readonly registrationNumber?: string;
   readonly person?: string;
@@ -32,25 +19,8 @@ export interface ListedMember {
   readonly village?: string;
 }
 
-/** A cell whose content can't be used. */
-interface WrongCell {
-  /** Its name in the spreadsheet, such as "C6". */
-  readonly cell: string;
-  readonly holds: string;
-  readonly why: PhoneFault | 'NO_NAME' | 'NO_NUMBER' | 'NUMBER_LOST_DIGITS' | 'SAME_NUMBER' | 'SAME_NAME' | 'NO_EMAIL';
-  /** The earlier row that has the same number or name. */
-  readonly sameAs?: number;
-}
-
-export interface MemberList {
-  readonly members: readonly ListedMember[];
-  readonly wrong: readonly WrongCell[];
-  /** The columns of its first table, with what each was taken for. */
-  readonly columns: readonly ListColumn[];
-}
-
-/** What a person can say that a column contains. */
-export const meanings = [
+/** A column `name` has the enterprise's name, or the person's if another column has the enterprise's. */
+const meanings = [
   'enterprise',
   'name',
   'givenName',
@@ -64,184 +34,126 @@ export const meanings = [
   'sex',
   'yearOfBirth',
 ] as const;
+/** A column `contact` has people, phone numbers or e-mail addresses. Its cells show which. */
+type Meaning = (typeof meanings)[number] | 'contact';
+type Line = ListLine<Meaning>;
+type Country = CountryCode | undefined;
 
-/** The members in the tables of a list. There are none if no column is known to contain names. */
-export function readMembers(
-  rows: readonly (readonly Cell[])[],
-  country: CountryCode | undefined,
-  choices: ListChoices = {},
-): MemberList {
-  const seen = new Map<string, number>();
-  const lists = sectionsOf(corrected(rows, choices), headings).map(({ rows: sectionRows, start }, index) => {
-    const table = chosenTable(sectionRows, headings, index === 0 ? choices.columns : []);
-    const reader = new Reader(table, country, { seen, start });
-    // A row with a telephone number is no total, even if its name begins like one.
-    const withPhones = table.totals.filter(({ cells }) =>
-      cells.some((cell) => phonesIn(String(cell), country).phones.length > 0),
-    );
-    const lines = sortBy([...table.lines, ...withPhones], ['row']);
-    const members = reader.hasNames ? lines.flatMap((line) => reader.read(line) ?? []) : [];
-    return { members, wrong: reader.wrong, columns: describeColumns(table, (column) => reader.meaningOf(column)) };
-  });
-  return {
-    members: lists.flatMap(({ members }) => members),
-    wrong: lists.flatMap(({ wrong }) => wrong),
-    columns: lists[0]!.columns,
-  };
-}
-
-interface Place {
-  /** For each number and name so far, the row that had it first. */
-  readonly seen: Map<string, number>;
-  /** The number of rows above the table. */
-  readonly start: number;
-}
-
+const nameMeanings = ['enterprise', 'name', 'surname', 'givenName', 'person'] as const;
 /** A long number that a spreadsheet shortened, such as 2.51911E+11. */
 const lostDigits = /^\d[.,]\d+E\+\d+$/i;
 const emailRegex = new RegExp(emailPattern);
-const phonePattern = /\p{Nd}(?:.?\p{Nd}){5}/u;
+
+export const members: ListKind<Meaning, ListedMember, Country> = {
+  name: 'members',
+  file: join(__dirname, 'member-list.js'),
+  meanings,
+  several: ['phone'],
+  needs: [nameMeanings],
+  decide,
+  rowReader(table, country) {
+    const sexIn = sexReader(table.cells('sex').map(String));
+    return (line) => {
+      const phones = readPhones(line, country);
+      // A row with a telephone number is no total, even if its name begins like one.
+      if (line.isTotal && phones.length === 0) throw line.skip('TOTAL');
+      const orDoubt = <Value>(meaning: Meaning, read: (text: string) => Value | undefined) => {
+        const value = read(line.text(meaning));
+        if (!value && comparable(line.text(meaning))) line.doubt('NOT_UNDERSTOOD', meaning);
+        return value;
+      };
+      const details = {
+        email: orDoubt('email', (text) => (emailRegex.test(text) ? text : undefined)),
+        sex: orDoubt('sex', sexIn),
+        yearOfBirth: orDoubt('yearOfBirth', (text) => /(?<!\d)(19|20)\d\d(?!\d)/.exec(text)?.[0]),
+        village: shortText(line, 'village') || undefined,
+      };
+      return { ...readNames(line), ...readNumber(line), phones, ...ifSet(details) };
+    };
+  },
+  check(lines) {
+    const seen = new Map<string, string>();
+    for (const line of lines) {
+      const { name, registrationNumber, village, phones, yearOfBirth, sex } = line.value;
+      // Two members can have the same name. Without numbers, their details have to tell them apart.
+      const byName = [name, village, phones[0], yearOfBirth, sex].map(comparable).join();
+      const key = comparable(registrationNumber) || byName;
+      const other = seen.get(key);
+      if (other) line.skip(registrationNumber ? 'SAME_NUMBER' : 'SAME_MEMBER', numberOf(line), { other });
+      // A later row with this name and no number may be about the same firm.
+      else seen.set(key, line.place).set(byName, seen.get(byName) ?? line.place);
+    }
+  },
+};
+
+function decide(table: ListTable<Meaning>): Columns<Meaning> {
+  const { contact = [], person = [], phone = [], email = [], name, ...others } = table.columns;
+  const people = [...person, ...contact];
+  const emails = people.filter((column) => table.hasMostly(column, (text) => emailRegex.test(text)));
+  const phones = people.filter((column) =>
+    table.hasMostly(column, (text) => /^[^@]*\p{Nd}(?:.?\p{Nd}){5}[^@]*$/u.test(text)),
+  );
+  // Beside given names, a column "Name" has the family names. Beside family names, it has the given names.
+  const nameIs = others.givenName
+    ? others.surname || others.enterprise
+      ? 'name'
+      : 'surname'
+    : others.surname
+      ? 'givenName'
+      : 'name';
+  return {
+    ...others,
+    [nameIs]: name,
+    person: people.filter((column) => ![...phones, ...emails].includes(column)),
+    phone: [...phone, ...phones],
+    email: [...email, ...emails],
+  };
+}
 
 /** Two numbers or names are the same if they differ only in spaces, punctuation or capitals. */
-const comparable = (text: string): string =>
+const comparable = (text = ''): string =>
   text
     .normalize('NFKC')
     .toUpperCase()
     .replace(/[^\p{L}\p{N}]/gu, '');
 
-/** Reads the lines one after the other, and finds members that are listed twice. */
-class Reader {
-  readonly wrong: WrongCell[] = [];
-  private readonly sexIn: (text: string) => Sex | undefined;
-  private readonly columns: Partial<Record<Column, readonly number[]>>;
-
-  constructor(
-    { columns, lines }: Table<Column>,
-    private readonly country: CountryCode | undefined,
-    private readonly place: Place,
-  ) {
-    const { contact = [], person = [], phone = [], email = [], name, surname, ...others } = columns;
-    // A column has phone numbers or e-mail addresses if more than half of its filled cells have one.
-    const hasMostly = (pattern: RegExp) => (column: number) => {
-      const filledCells = lines.map(({ cells }) => String(cells[column] ?? '').trim()).filter(Boolean);
-      return filledCells.filter((text) => pattern.test(text)).length * 2 > filledCells.length;
-    };
-    const [isPhone, hasEmails] = [hasMostly(phonePattern), hasMostly(emailRegex)];
-    const people = [...person, ...contact];
-    // Beside given names, a column called only "Name" has the family names.
-    const isSurname = !columns.enterprise && !surname && columns.givenName !== undefined;
-    this.columns = withoutEmpty({
-      ...others,
-      ...(isSurname ? { surname: name } : { name, surname }),
-      person: people.filter((column) => !isPhone(column) && !hasEmails(column)),
-      phone: [...phone, ...people.filter((column) => isPhone(column) && !hasEmails(column))],
-      email: [...email, ...people.filter(hasEmails)],
-    });
-    this.sexIn = sexReader(lines.map((line) => this.text(line, columns.sex)));
-  }
-
-  get hasNames(): boolean {
-    return this.nameColumn !== undefined;
-  }
-
-  meaningOf(column: number): string | undefined {
-    return meanings.find((meaning) => this.columns[meaning]?.includes(column));
-  }
-
-  read(line: Line): ListedMember | undefined {
-    const { seen, start } = this.place;
-    const row = line.row + start;
-    const name = this.nameIn(line);
-    if (!comparable(name)) return this.report(line, this.nameColumn!, 'NO_NAME');
-    // In a list without registration numbers, the member numbers tell firms apart.
-    const numbers = this.columns.registrationNumber ?? this.columns.memberNumber;
-    const registrationNumber = this.text(line, numbers);
-    if (lostDigits.test(registrationNumber)) return this.report(line, numbers![0]!, 'NUMBER_LOST_DIGITS');
-    const hasNumber = comparable(registrationNumber) !== '';
-    // Two firms can have the same name. Without numbers, a village or a telephone number has to tell them apart.
-    const [phone] = phonesIn(this.text(line, this.columns.phone), this.country).phones;
-    const nameKey = `name ${comparable(name)} ${comparable(this.text(line, this.columns.village))} ${phone}`;
-    const key = hasNumber ? `number ${comparable(registrationNumber)}` : nameKey;
-    const sameAs = seen.get(key);
-    const keyColumn = hasNumber ? numbers![0]! : this.nameColumn!;
-    if (sameAs !== undefined) return this.report(line, keyColumn, hasNumber ? 'SAME_NUMBER' : 'SAME_NAME', sameAs);
-    seen.set(key, row);
-    // The name is kept beside the number, since a later row with this name and no number may be about the same firm.
-    seen.set(nameKey, seen.get(nameKey) ?? row);
-    if (!hasNumber && numbers) this.report(line, numbers[0]!, 'NO_NUMBER');
-    return { row, name, ...(hasNumber && { registrationNumber }), ...this.personIn(line), ...this.detailsIn(line) };
-  }
-
-  private get nameColumn(): number | undefined {
-    const { enterprise, name, surname, givenName, person } = this.columns;
-    return (enterprise ?? name ?? surname ?? givenName ?? person)?.[0];
-  }
-
-  /** If the list has no column for enterprises, an artisan's own name is the name of the enterprise. */
-  private nameIn(line: Line): string {
-    const { enterprise, name, person } = this.columns;
-    return (
-      this.text(line, enterprise ?? name) || (enterprise || name ? '' : this.wholeName(line) || this.text(line, person))
-    );
-  }
-
-  private wholeName(line: Line): string {
-    return [this.columns.givenName, this.columns.surname]
-      .map((column) => this.text(line, column))
-      .filter(Boolean)
-      .join(' ');
-  }
-
-  private personIn(line: Line) {
-    const { enterprise, name, person: personColumns } = this.columns;
-    const person = this.text(line, personColumns) || this.wholeName(line) || (enterprise ? this.text(line, name) : '');
-    return person && /\p{L}/u.test(person) ? { person } : {};
-  }
-
-  private detailsIn(line: Line) {
-    const email = this.text(line, this.columns.email);
-    if (email && !emailRegex.test(email)) this.report(line, this.columns.email![0]!, 'NO_EMAIL');
-    const sex = this.sexIn(this.text(line, this.columns.sex));
-    const yearOfBirth = /(?<!\d)(19|20)\d\d(?!\d)/.exec(this.text(line, this.columns.yearOfBirth))?.[0];
-    const village = this.text(line, this.columns.village);
-    return {
-      phones: this.phonesIn(line),
-      ...(emailRegex.test(email) && { email }),
-      ...ifSet({ sex }),
-      ...(yearOfBirth && { yearOfBirth }),
-      ...(village && { village }),
-    };
-  }
-
-  private phonesIn(line: Line): string[] {
-    const found = (this.columns.phone ?? []).flatMap((column) => {
-      // The cell is read with its line breaks, since one may separate two numbers.
-      const { phones, fault } = phonesIn(String(line.cells[column] ?? ''), this.country);
-      if (fault) this.report(line, column, fault);
-      return phones;
-    });
-    return uniq(found);
-  }
-
-  /** The text in the first of these columns that is not empty. */
-  private text({ cells }: Line, columns: readonly number[] = []): string {
-    for (const column of columns) {
-      const text = String(cells[column] ?? '')
-        .replace(/\s+/g, ' ')
-        .trim();
-      if (text) return text;
-    }
-    return '';
-  }
-
-  private report({ row, cells }: Line, column: number, why: WrongCell['why'], sameAs?: number): undefined {
-    const cell = `${columnName(column)}${row + this.place.start}`;
-    this.wrong.push({ cell, holds: String(cells[column] ?? ''), why, ...ifSet({ sameAs }) });
-  }
+/** The register takes no longer texts. */
+function shortText(line: Line, meaning: Meaning, most = 200): string {
+  if (line.text(meaning).length > most) throw line.refuse('TEXT_TOO_LONG', meaning, { most });
+  return line.text(meaning);
 }
 
-/** Without columns that the list does not have. */
-const withoutEmpty = (columns: Partial<Record<Column, readonly number[] | undefined>>) =>
-  Object.fromEntries(Object.entries(columns).filter(([, places]) => places?.length)) as Partial<
-    Record<Column, readonly number[]>
-  >;
+/** If the list has no column for enterprises, an artisan's own name is the name of the enterprise. */
+function readNames(line: Line) {
+  const { columns } = line.table;
+  const nameColumn = nameMeanings.find((one) => columns[one])!;
+  const wholeName = `${shortText(line, 'givenName')} ${shortText(line, 'surname')}`.trim();
+  const person = shortText(line, 'person') || wholeName || (columns.enterprise ? shortText(line, 'name') : '');
+  const name = (columns.enterprise ?? columns.name) ? shortText(line, nameColumn) : wholeName || person;
+  if (!comparable(name)) throw line.skip('NO_NAME', nameColumn);
+  return { name, ...(/\p{L}/u.test(person) && { person }) };
+}
+
+/** In a list without registration numbers, the member numbers tell firms apart. */
+const numberOf = ({ table }: Line): Meaning =>
+  table.columns.registrationNumber ? 'registrationNumber' : 'memberNumber';
+
+function readNumber(line: Line) {
+  const registrationNumber = shortText(line, numberOf(line), 100);
+  if (lostDigits.test(registrationNumber)) throw line.refuse('NUMBER_LOST_DIGITS', numberOf(line));
+  if (comparable(registrationNumber)) return { registrationNumber };
+  if (line.table.columns.registrationNumber) line.doubt('NO_NUMBER', 'registrationNumber');
+  return {};
+}
+
+function readPhones(line: Line, country: Country): string[] {
+  const found = (line.table.columns.phone ?? []).flatMap((column) => {
+    // The cell is read with its line breaks, since one may separate two numbers.
+    const { phones, fault } = phonesIn(String(line.cell(column)), country);
+    if (fault) line.doubt(fault, column);
+    return phones;
+  });
+  // The register keeps six numbers for a person.
+  if (uniq(found).length > 6) throw line.refuse('TOO_MANY_PHONES', 'phone');
+  return uniq(found);
+}

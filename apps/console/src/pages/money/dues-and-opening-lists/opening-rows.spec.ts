@@ -1,4 +1,6 @@
-import { readOpenRows, type Known } from './opening-rows';
+import { readList, type ListChoices } from '@jointly/tables';
+import { checkAnyList, outcomeOf, withAnswers, type Dice, type KnownList } from '@jointly/tables/testing';
+import { opening, type OpenRow } from './opening-rows';
 
 const parties = [
   { kind: 'MEMBER', id: 'almaz', name: 'Almaz Oil', memberNumber: 'M-1' },
@@ -8,22 +10,27 @@ const parties = [
   { kind: 'SUPPLIER', id: 'total', name: 'Total Energy' },
 ] as const;
 
-function read(list: string, more: Partial<Known> = {}) {
-  const cells = list.split('\n').map((line) => line.split(';'));
-  const { rows, wrong } = readOpenRows(cells, { parties, currency: 'ETB', language: 'en', ...more });
-  const items = rows.map(({ party, kind, amount, due, document }) =>
-    [party.id, kind, amount, due, document].filter(Boolean).join(' '),
+const known = { parties, currency: 'ETB', language: 'en' };
+
+const write = ({ party, kind, amount, due, document }: OpenRow) =>
+  [party.id, kind, amount, due, document].filter(Boolean).join(' ');
+
+/** The items, and then what is said about rows. */
+async function read(content: string, choices: ListChoices = {}) {
+  const { rows } = await readList(opening, { content, known, choices });
+  const remarks = rows.flatMap(({ place, remarks: own }) =>
+    own.map(({ code, values }) => `${values['column']}${place} ${code}`),
   );
-  return [...items, ...wrong.map(({ cell, why }) => `${cell} ${why}`)];
+  return [...rows.flatMap(({ value }) => (value ? write(value) : [])), ...remarks];
 }
 
 describe('An imported list of opening debts', () => {
-  it('reads a member’s amount as receivable and a supplier’s as payable, and a minus as the opposite', () => {
+  it('reads a member’s amount as receivable and a supplier’s as payable, and a minus as the opposite', async () => {
     expect(
-      read(
+      await read(
         'Debtors 2025\nName;Amount;Due date;Invoice\nalmaz  oil;1,250.50;31/12/2025;A-1\nHAWI CAFE;-20;;\nTotal Energy;900;;\nTotal;2130.50;;',
       ),
-    ).toEqual(['almaz RECEIVABLE 1250.50 2025-12-31 A-1', 'hawi PAYABLE 20.00', 'total PAYABLE 900.00']);
+    ).toEqual(['almaz RECEIVABLE 1250.50 2025-12-31 A-1', 'hawi PAYABLE 20.00', 'total PAYABLE 900.00', '6 TOTAL']);
   });
 
   it.each([
@@ -40,17 +47,19 @@ describe('An imported list of opening debts', () => {
       'total PAYABLE 400.00',
     ],
     ['a refusal where an amount contradicts the debit', 'Name;Amount;Debit\nAlmaz Oil;500;400', 'B2 TWO_AMOUNTS'],
+    ['a column of sides', 'Name;Amount;S/H\nAlmaz Oil;400.00;H', 'almaz PAYABLE 400.00'],
+    ['amounts under "Due"', 'Name;Amount;Due\nAlmaz Oil;500.00;400.00', 'almaz RECEIVABLE 400.00'],
     ['CR after an amount', 'Name;Balance\nAlmaz Oil;400.00 CR', 'almaz PAYABLE 400.00'],
     [
       'the invoice’s date beside its number',
       'Member no;Member;Invoice date;Invoice;Amount\n7;Almaz Oil;2025-01-31;A-1;400',
       'almaz RECEIVABLE 400.00 A-1',
     ],
-  ])('is read with %s', (_what, list, item) => {
-    expect(read(list)).toEqual([item]);
+  ])('is read with %s', async (_what, list, item) => {
+    expect(await read(list)).toEqual([item]);
   });
 
-  it('reports each unusable cell, and skips only rows with a zero amount or a dash for a name', () => {
+  it('reports each unusable cell, and a row without anything open', async () => {
     const rows = [
       'Nobody;5;',
       'Abebe;5;',
@@ -62,26 +71,66 @@ describe('An imported list of opening debts', () => {
       'Gone;0;',
       ';5;',
     ];
-    expect(read(['Name;Amount;Due', ...rows].join('\n'))).toEqual([
+    expect(await read(['Name;Amount;Due', ...rows].join('\n'))).toEqual([
       'twin2 RECEIVABLE 5.00',
-      ...['A2 UNKNOWN_NAME', 'A3 SAME_NAME', 'B5 NO_AMOUNT', 'B6 NO_AMOUNT', 'C7 NO_DAY', 'A10 UNKNOWN_NAME'],
+      ...['A2 UNKNOWN_NAME', 'A3 SAME_NAME', 'B5 NO_BOOK_AMOUNT', 'B6 NO_BOOK_AMOUNT', 'C7 NO_DUE_DAY'],
+      ...['A8 UNKNOWN_NAME', '9 NOTHING_OPEN', 'A10 UNKNOWN_NAME'],
     ]);
   });
 
-  it('names the rows whose amount is empty', () => {
-    const cells = [
-      ['Name', 'Amount'],
-      ['Almaz Oil', ''],
-      ['Hawi Café', 0],
-    ];
-    expect(readOpenRows(cells, { parties, currency: 'ETB', language: 'en' }).withoutAmount).toEqual([2]);
+  it.each([
+    ['Name;Invoice;Balance\nAlmaz Oil;A-1;#DIV/0!', 'C2 FAILED_FORMULA'],
+    ['Name;Amount\nAlmaz Oil;', '2 NOTHING_OPEN'],
+    ['Name;Amount\nAlmaz Oil;€5', 'B2 NO_BOOK_AMOUNT'],
+    ['Name;Amount (USD)\nAlmaz Oil;5', 'B2 NO_BOOK_AMOUNT'],
+    ['Name;Amount;Currency\nAlmaz Oil;5;usd', 'B2 NO_BOOK_AMOUNT'],
+    ['Name;Amount;Dr/Cr\nAlmaz Oil;5;X', 'C2 NO_SIDE'],
+    ['Name;Debit;Balance\nAlmaz Oil;5;12', 'C2 BALANCE_DIFFERS'],
+  ])('says what is wrong in %j', async (list, remark) => {
+    expect(await read(list)).toContain(remark);
   });
 
-  it('asks if a date can be read in two ways, and follows the answer', () => {
+  it('asks if a date can be read in two ways, and follows the answer', async () => {
     const list = 'Name;Amount;Due\nAlmaz Oil;5;02/03/2025';
-    expect([read(list), read(list, { dayOrder: 'MONTH_FIRST' })]).toEqual([
-      ['C2 DAY_ORDER'],
-      ['almaz RECEIVABLE 5.00 2025-02-03'],
-    ]);
+    expect(await read(list)).toEqual(['2 DAY_ORDER']);
+    const answers = [{ question: 'DAY_ORDER', answer: 'MONTH_FIRST' }];
+    expect(await read(list, { answers })).toEqual(['almaz RECEIVABLE 5.00 2025-02-03']);
   });
 });
+
+const headings = [
+  ['Name', 'Invoice', 'Due date', 'Amount', 'Paid'],
+  ['Mitglied', 'Rechnung', 'Fällig am', 'Betrag', 'Bezahlt'],
+  ['Naam', 'Factuurnummer', 'Vervaldatum', 'Bedrag', 'Betaald'],
+  ['Nome', 'Fatura', 'Vencimento', 'Valor', 'Pago'],
+  ['Nominativo', 'Fattura', 'Scadenza', 'Importo', 'Pagato'],
+];
+
+function draw(dice: Dice): KnownList {
+  const hasPaid = dice.has('a column of what is paid');
+  const decimal = (cents: number) => (cents / 100).toFixed(2);
+  const lines = Array.from({ length: dice.whole(2, 6) }, (_, index) => {
+    const { id, name, kind } = dice.pick([parties[0], parties[1], parties[4]]);
+    const [open, paid, day] = [dice.whole(1, 500_000), hasPaid ? dice.whole(0, 900) : 0, `2025-11-${13 + index}`];
+    return {
+      cells: [
+        name,
+        `A-${index}`,
+        { day },
+        { figure: decimal(open + paid) },
+        ...(hasPaid ? [{ figure: decimal(paid) }] : []),
+      ],
+      gives: [`${id} ${kind === 'MEMBER' ? 'RECEIVABLE' : 'PAYABLE'} ${decimal(open)} ${day} A-${index}`],
+    };
+  });
+  const meanings = ['name', 'document', 'due', 'amount', ...(hasPaid ? ['paid'] : [])];
+  const names = dice.pick(headings);
+  return { lines, columns: meanings.map((meaning, at) => ({ meaning, heading: names[at]! })) };
+}
+
+it('Any opening list is read right, or a question or a remark names the place', () =>
+  checkAnyList({
+    draw,
+    read: async (content, _list, answers) =>
+      outcomeOf(await readList(opening, { content, known, choices: withAnswers(answers) }), write),
+  }));

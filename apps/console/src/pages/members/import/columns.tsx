@@ -1,0 +1,66 @@
+// A row of a list of members as it will be stored, with what it changes in the register.
+import type { Translate } from '@jointly/languages';
+import type { TableColumns } from '../../../components';
+import { ListField } from '../../../parts/lists/fields';
+import type { TakenRow } from '../../../parts/lists/list-preview';
+import { joinWithCommas } from '../../../texts/join';
+import type { Compared } from './changes';
+
+type Row = TakenRow<Compared>;
+
+const tones = { NEW: 'good', CHANGED: 'wait', UNCLEAR: 'bad', LEFT: undefined, UNCHANGED: undefined } as const;
+
+export const memberColumns = (t: Translate): TableColumns<Row> => ({
+  name: {
+    label: t('list.meanings.members.name'),
+    value: ({ value }) => value.input.name,
+    note: ({ value }) => describe(t, value),
+  },
+  outcome: {
+    label: t('common.status'),
+    value: ({ value }) => t(`people.import.outcomes.${value.outcome}`),
+    tone: ({ value }) => tones[value.outcome],
+    place: 'key',
+  },
+  changes: {
+    label: t('people.import.changes'),
+    place: 'full',
+    cell: (row) => [askWhich(t, row), listDifferences(t, row.value)],
+  },
+});
+
+const wordFor = (t: Translate, field: string, value: string | undefined) =>
+  t.optional(`people.import.values.${field}.${value}`) ?? value;
+
+/** Sex and year of birth belong to a person, and without a name or a contact no person is entered. */
+function describe(t: Translate, { input }: Compared): string {
+  const person = joinWithCommas(input.person, ...input.phones, input.email);
+  const details = person && joinWithCommas(wordFor(t, 'sex', input.sex), input.yearOfBirth);
+  return joinWithCommas(input.registrationNumber, input.village, person, details);
+}
+
+function askWhich(t: Translate, { place, value: { like, answer } }: Row) {
+  if (!like) return null;
+  const known = like.map(({ id, name, village, memberNumber }) => ({
+    id,
+    name: t('people.import.isSame', { member: joinWithCommas(name, village, memberNumber) }),
+  }));
+  const options = [...known, { id: 'new', name: t('people.import.isNew') }];
+  return (
+    <ListField
+      name={`match.${place}`}
+      type="radio"
+      label={t('people.import.isItTheSame')}
+      options={options}
+      value={answer}
+    />
+  );
+}
+
+const listDifferences = (t: Translate, { differences }: Compared) =>
+  differences.map(({ field, before, after }) => (
+    <div>
+      <small>{t.optional(`people.import.fields.${field}`) ?? t.optional(`list.meanings.members.${field}`)}</small>
+      {before && field !== 'membership' && <del>{wordFor(t, field, before)}</del>} <ins>{wordFor(t, field, after)}</ins>
+    </div>
+  ));
