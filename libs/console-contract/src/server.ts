@@ -27,6 +27,8 @@ export interface Expected {
   /** The price of one unit, which may have more decimals than the currency. */
   readonly isPrice?: boolean;
   readonly isWhole?: boolean;
+  /** It may be below zero. A form says so by a field `isSigned` beside the figure. */
+  readonly isSigned?: boolean;
   /** Typed as a percentage, and read as a fraction. */
   readonly isPercent?: boolean;
 }

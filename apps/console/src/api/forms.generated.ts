@@ -387,6 +387,13 @@ const HandOutInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
   { name: 'lines', type: 'ArticleQuantityInput', isRequired: true, isList: true, fields: ArticleQuantityInput },
 ];
+const FreeLineBearer = ['ASSOCIATION', 'MEMBERS'];
+const FreeLineInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'borneBy', type: 'FreeLineBearer', isRequired: true, codes: FreeLineBearer },
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'taxRate', type: 'Decimal', isShare: true, defaultValue: '0' },
+];
 const RestatedLineInput: Fields = [
   { name: 'article', type: 'String', isRequired: true },
   { name: 'quantity', type: 'Decimal' },
@@ -540,6 +547,7 @@ export const forms = {
     { name: 'reason', type: 'String' },
   ] as Fields,
   billRound: [
+    { name: 'isBeforeInvoice', type: 'Boolean' },
     { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   bridgeGrant: [
@@ -1301,6 +1309,12 @@ export const forms = {
     { name: 'occurredAt', type: 'DateTime' },
     { name: 'reading', type: 'Decimal' },
   ] as Fields,
+  recordRoundEmpties: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'isFromEarlierRounds', type: 'Boolean' },
+    { name: 'lines', type: 'ArticleQuantityInput', isRequired: true, isList: true, fields: ArticleQuantityInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
   recordRoundHandOut: [
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'isAdded', type: 'Boolean' },
@@ -1311,11 +1325,15 @@ export const forms = {
     { name: 'credits', type: 'ID' },
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'freeLines', type: 'FreeLineInput', isList: true, fields: FreeLineInput },
     { name: 'freight', type: 'MoneyInput', fields: MoneyInput },
     { name: 'invoicedAt', type: 'DateTime' },
+    { name: 'isPart', type: 'Boolean' },
     { name: 'lines', type: 'RestatedLineInput', isList: true, defaultValue: '[]', fields: RestatedLineInput },
     { name: 'number', type: 'String', isRequired: true },
+    { name: 'otherRoundIds', type: 'ID', isList: true },
     { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'supplierId', type: 'ID' },
     { name: 'total', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   ] as Fields,
   recordRoundReceipt: [

@@ -42,5 +42,9 @@ export function readFigure(
     return unclear('FIGURE_IN_TWO_WAYS', { typed, one: format(one), other: format(other) });
   }
   if ('mostDecimals' in read) return unclear('FIGURE_TOO_FINE', { typed, decimals: `${read.mostDecimals}` });
+  if (read.wrong === 'NEGATIVE' && asked.isSigned) {
+    const size = readFigure(typed.replace(/[\p{Pd}−()]/gu, ''), { ...asked, isSigned: false }, language, format);
+    return typeof size === 'string' ? new Decimal(size).neg().toFixed() : size;
+  }
   return unclear(read.wrong === 'NEGATIVE' ? 'FIGURE_BELOW_ZERO' : 'NOT_A_FIGURE', { typed });
 }

@@ -62,8 +62,8 @@ function billFaults(
 
 /** What members pay and the association bears is what the supplier gets, with the fee and the tax that is owed. */
 function balanceFaults({ billing, invoices, salesTax }: Round, billed: number): string[] {
-  const { sums, borne } = billing!;
-  const supplier = sumBy(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor);
+  const { sums, borne, awaited } = billing!;
+  const supplier = sumBy(invoices, ({ owed }) => owed.total.minor - owed.recovered.minor) + (awaited?.minor ?? 0);
   const difference = billed + borne.minor - supplier - sums.fee - (salesTax === undefined ? 0 : sums.tax);
   return difference === 0 ? [] : [`the members’ invoices are off by ${difference}`];
 }

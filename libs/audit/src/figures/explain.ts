@@ -188,10 +188,10 @@ function billedLines({ memberInvoice: { lines, total }, sums }: RoundData<'Round
   const { alone, covered, goods, saving } = sums;
   const saved = `SAVING: ${amount(alone)} alone, less ${amount(covered)} of goods for ${amount(goods)}, less their part of freight and fee, ${amount(alone - covered - saving)}, so ${amount(saving)}`;
   return [
-    ...lines.map(({ kind, code, quantity, unit, unitPrice, minor }) =>
+    ...lines.map(({ kind, code, name, quantity, unit, unitPrice, minor }) =>
       code === undefined
-        ? `${kind}: ${amount(minor)}`
-        : `${code}: ${quantity} ${unit} at ${unitPrice}, so ${amount(minor)}`,
+        ? `${name ?? kind}: ${amount(minor)}`
+        : `${kind === 'GOODS' ? '' : `${kind} `}${code}: ${quantity} ${unit} at ${unitPrice}, so ${amount(minor)}`,
     ),
     ...(covered > 0 ? [saved] : []),
   ];

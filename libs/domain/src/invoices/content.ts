@@ -33,7 +33,8 @@ const billedKindSchema = enumSchema(
     FEE: 'A fee.',
     OTHER: 'Another cost.',
     SUPPLIER_TAX: 'The supplier’s tax, which an association that is not registered for tax passes on as a cost.',
-    RELIEF: 'A change of the amount above the member’s maximum price, which the association bears.',
+    RELIEF:
+      'A change of the amount above the member’s maximum price or the most of its basket, which the association bears.',
     DECISION: 'What mediators decided in a dispute.',
     DEPOSIT: 'The deposit on goods.',
     EMPTIES: 'The deposit that is paid back for returned empties.',
@@ -61,7 +62,7 @@ export const memberInvoiceSchema = objectSchema({
   corrects: optional(idSchema, 'The earlier billing whose invoice to this member is corrected.'),
   deliveredAt: instantSchema,
   dueAt: instantSchema,
-  lines: Type.Array(billedLineSchema, { minItems: 1, maxItems: 500 }),
+  lines: Type.Array(billedLineSchema, { minItems: 1, maxItems: 1400 }),
   taxes: Type.Array(billedTaxSchema, { maxItems: 500 }),
   total: described(moneySchema, 'The sum of lines and taxes. Below zero for a credit note.'),
   prepaid: optional(moneySchema, 'The part of the total that was asked for before the order.'),

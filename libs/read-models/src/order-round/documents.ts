@@ -3,6 +3,7 @@ import { Type } from '@sinclair/typebox';
 import {
   approvalGroundSchema,
   baselineBasisSchema,
+  freeLineSchema,
   frozenFields,
   idSchema,
   instantSchema,
@@ -97,6 +98,8 @@ export const roundPhaseSchema = enumSchema('OrderRoundPhase', 'The phase of an o
 const invoiceShape = defineDocument('RoundInvoice', 'The supplier’s invoice for a round, or a credit note.', {
   id,
   number: described(nameSchema, 'The number that the supplier printed on it.'),
+  supplierId: described(idSchema, 'Who has sent it.'),
+  creditsId: nullable(idSchema, 'The invoice that it reduces. Null for an invoice.'),
   isCreditNote: described(Type.Boolean(), 'True if the supplier takes back a part of an earlier invoice with it.'),
   status: enumSchema('RoundInvoiceStatus', 'Whether a supplier’s invoice for a round is owed.', {
     WAITING: 'It waits for another person’s approval.',
@@ -106,6 +109,7 @@ const invoiceShape = defineDocument('RoundInvoice', 'The supplier’s invoice fo
   grounds: described(Type.Array(approvalGroundSchema), 'Why it needs or needed approval. Empty if it does not.'),
   total: described(moneySchema, 'Its total with tax. Negative for a credit note.'),
   freight: described(moneySchema, 'The whole freight without tax, as it stands after it.'),
+  freeLines: described(Type.Array(freeLineSchema), 'The free lines of its invoice, as they stand after it.'),
   invoicedAt: described(instantSchema, 'Its date.'),
   dueAt: described(instantSchema, 'The deadline for paying it.'),
   recordedById: described(personIdSchema, 'The officer who entered it.'),
@@ -132,10 +136,7 @@ export const orderRoundShape = defineDocument('OrderRound', 'One order of many a
   cancelReason: nullable(sealedText, 'Why the round did not take place. Null unless it was cancelled.'),
   orderTotal: memberTotal(nullable(moneySchema), 'The order with freight and tax, once it is placed.'),
   deliveryNote: memberTotal(nullable(evidence), 'The delivery note, if one was attached.'),
-  invoices: memberTotal(
-    Type.Array(invoiceShape),
-    'The supplier’s invoice and credit notes, in the order of recording.',
-  ),
+  invoices: memberTotal(Type.Array(invoiceShape), 'The invoices and credit notes, in the order of recording.'),
 });
 
 /** `since` is the number of the first event about it. */

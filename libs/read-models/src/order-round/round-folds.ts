@@ -63,7 +63,10 @@ function newInvoice(event: Event<'RoundInvoiceRecorded'>): OrderRoundDocument['i
     freight,
     invoicedAt,
     dueAt,
-    isCreditNote: credits !== undefined,
+    supplierId: event.data.supplierId,
+    freeLines: event.data.freeLines ?? [],
+    creditsId: credits ?? null,
+    isCreditNote: total.minor < 0,
     status: grounds.length > 0 ? 'WAITING' : 'OWED',
     recordedById: event.metadata.actor,
     evidence: withSealPlaces(evidence, event),
@@ -107,15 +110,16 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     rounds.update(roundId, { work: 'WAITS' });
     handOuts.put([roundId, enterpriseId], { roundId, enterpriseId, since: sequence, at: occurredAt });
   },
+  RoundEmptiesReturned: roundFold(() => ({ work: 'WAITS' })),
   RoundInvoiceRecorded: roundFold((event) => ({ invoices }) => ({
     invoices: [...invoices, newInvoice(event)],
     work: 'WAITS',
   })),
   RoundInvoiceApproved: roundFold(setInvoiceStatus('OWED')),
   RoundInvoiceVoided: roundFold(setInvoiceStatus('VOIDED')),
-  RoundBilled: roundFold(({ occurredAt }) => ({ billedAt }) => ({
+  RoundBilled: roundFold(({ occurredAt, data }) => ({ billedAt }) => ({
     phase: 'BILLED',
-    work: 'NONE',
+    work: data.awaited ? 'WAITS' : 'NONE',
     billedAt: billedAt ?? occurredAt,
   })),
   RoundMemberBilled: documentsUnchanged,

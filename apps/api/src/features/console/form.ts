@@ -164,7 +164,8 @@ function readScalar(type: string, filled: string | Tree, reading: FormReading, p
   return type === 'Decimal' ? readDecimal(filled, expectedAt(place)) : filled;
 }
 
-const expectedAt = ({ beside: { unit, currency } }: Place): Expected => ({
+const expectedAt = ({ beside: { unit, currency, isSigned } }: Place): Expected => ({
+  ...(isSigned !== undefined && { isSigned: true }),
   ...(typeof unit === 'string' && { unit }),
   ...(typeof currency === 'string' && { currency }),
 });

@@ -10,8 +10,12 @@ export const sumFields = {
   goods: described(moneySchema, 'The part of the total that pays for the articles.'),
   freight: described(moneySchema, 'The part of the total that pays for transport.'),
   fee: described(moneySchema, 'The association’s fee.'),
+  other: described(
+    moneySchema,
+    'Deposits and shared free lines, less returned empties and what exceeds the most of a basket.',
+  ),
   tax: described(moneySchema, 'The part of the total that is tax, as a sum of money.'),
-  total: described(moneySchema, 'The sum of these four.'),
+  total: described(moneySchema, 'The sum of these five.'),
   covered: described(moneySchema, 'The goods that have a price alone.'),
   alone: nullable(moneySchema, 'What those would have cost alone. Null if nothing is covered.'),
   saving: nullable(
@@ -45,7 +49,10 @@ const lineShape = defineDocument('BasketArticle', 'One article of a member in a 
 const contentFields = {
   lines: described(Type.Array(lineShape), 'Its articles.'),
   goods: described(moneySchema, 'The sum of the lines.'),
-  limit: described(moneySchema, 'The most that it can cost without tax, even if the member bore all the freight.'),
+  limit: described(
+    moneySchema,
+    'The most that it can cost without tax, with deposits, even if the member bore all the freight.',
+  ),
   limitWithTax: described(moneySchema, 'The same with tax.'),
   savingOnGoods: nullable(
     moneySchema,

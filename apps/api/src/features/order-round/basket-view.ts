@@ -19,8 +19,11 @@ import { Decimal, indexBy, money, type Currency } from '@jointly/kernel';
 import type { BasketStatus } from './basket-shapes';
 import type { LoadedRound } from './reading';
 
-export function shownSums({ goods, freight, fee, tax, total, covered, alone, saving }: Sums, currency: Currency) {
-  const amounts = Object.entries({ goods, freight, fee, tax, total, covered }).map(([name, minor]) => [
+export function shownSums(
+  { goods, freight, fee, other = 0, tax, total, covered, alone, saving }: Sums,
+  currency: Currency,
+) {
+  const amounts = Object.entries({ goods, freight, fee, other, tax, total, covered }).map(([name, minor]) => [
     name,
     money(minor, currency),
   ]);

@@ -1,6 +1,6 @@
 // The next step of a round, whoever has to take it.
 import { Type } from '@sinclair/typebox';
-import { agreedInvoice, instantSchema, isBusy, isCalledOff, orderDueAt } from '@jointly/domain';
+import { awaitedInvoice, instantSchema, isBusy, isCalledOff, orderDueAt } from '@jointly/domain';
 import { described, nullable, type Instant } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -27,10 +27,9 @@ function commandFor({
   if (round.status === 'OPEN') return ['setBasket', round.closesAt];
   if (round.status === 'CLOSED') return [round.words.isEmpty() ? 'placeRoundOrder' : 'decide', orderDueAt(round)];
   if (round.status === 'ORDERED') return ['recordRoundReceipt', round.deliveryAt];
-  if (!round.isUnbilled) return undefined;
   if (round.invoices.at(-1)?.approval === 'AWAITED') return ['decide'];
-  const needsInvoice = round.invoices.length === 0 && agreedInvoice(round, articles).lines.length > 0;
-  return [needsInvoice ? 'recordRoundInvoice' : 'billRound'];
+  if (awaitedInvoice(round, articles).lines.length > 0) return ['recordRoundInvoice'];
+  return round.isUnbilled ? ['billRound'] : undefined;
 }
 
 export const nextStep = defineField(orderRoundShape, 'nextStep', {

@@ -15,6 +15,7 @@ import { roundKind } from './kind';
 import * as listChangesFields from './list-changes.fields';
 import * as nextStepFields from './next-step.fields';
 import * as orderFields from './order.fields';
+import * as papersFields from './papers.fields';
 import { agreementReturns, returns, roundMutations } from './round.mutations';
 import * as roundFields from './round.fields';
 import { roundsShownTo } from './round.fields';
@@ -31,6 +32,7 @@ import * as priceListColumnsFields from './price-list-columns.fields';
       listChangesFields,
       nextStepFields,
       orderFields,
+      papersFields,
       priceListColumnsFields,
       roundFields,
     ),

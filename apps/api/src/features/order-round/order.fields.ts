@@ -8,6 +8,9 @@ import {
   billsIn,
   borneIn,
   demandsIn,
+  depositsOn,
+  invoicedIn,
+  linesByArticle,
   listPriceOf,
   membersPrices,
   minorAt,
@@ -41,13 +44,14 @@ import { defineField } from '../../core/fields/define-field';
 import { OrderArgs } from './round.args';
 import { sumFields } from './basket-shapes';
 import { shownSums } from './basket-view';
+import { invoicedFields } from './papers.fields';
 import { loadRound, seesOrder, type LoadedRound } from './reading';
 
-const invoicedShape = defineDocument('InvoicedArticle', 'A line of the supplier’s invoice, after all credit notes.', {
-  quantity: described(quantityValueSchema, 'How much, in the unit of the goods.'),
-  unitPrice: described(unitPriceSchema, 'The price without tax.'),
-  taxRate: described(quantityValueSchema, 'The tax as a fraction of the net price: "0.15" is 15 %.'),
-});
+const invoicedShape = defineDocument(
+  'InvoicedArticle',
+  'An article over all invoices and credit notes.',
+  invoicedFields,
+);
 
 const restFields = {
   rest: described(quantityValueSchema, 'The part of the order that no member accepts.'),
@@ -94,8 +98,9 @@ const orderShape = defineDocument('RoundOrder', 'The order of a round. Until it 
   basketCount: described(Type.Integer(), 'The number of baskets in it.'),
   goods: described(moneySchema, 'The sum of the lines.'),
   freight: described(moneySchema, 'The part of the total that pays for transport.'),
+  deposits: described(moneySchema, 'The deposits on the goods, without tax.'),
   tax: described(moneySchema, 'The part of the total that is tax, as a sum of money.'),
-  total: described(moneySchema, 'The sum of these three.'),
+  total: described(moneySchema, 'The sum of these four.'),
   savingOnGoods: nullable(moneySchema, 'What the goods cost less than alone. Null if none has a price alone.'),
   refusal: nullable(userErrorShape, 'Why these figures can’t be ordered. Null if they can, or are.'),
 });
@@ -114,7 +119,7 @@ function listOrderLines(
   order: OrderFigures,
 ) {
   const ordered = indexBy(order.lines, 'article');
-  const invoiced = indexBy(round.invoices.at(-1)?.lines ?? [], 'article');
+  const invoiced = linesByArticle(invoicedIn(round));
   const fullCases = indexBy(round.order ? [] : orderOf(round, articles, demands, [...demands.keys()]).lines, 'article');
   const priceOf = round.receipt && membersPrices(round, articles);
   const taken = round.receipt && takenInAll(round);
@@ -176,6 +181,7 @@ export const order = defineField(orderRoundShape, 'order', {
     const { state } = await models.load<AgreementState>(supplyAgreementStream(viewer.association, round.agreementId));
     const refusal = round.order ? undefined : orderRefusal(round, figures, requireExisting(state), models.clock.now());
     const [lines, { goods, freight, total }] = [listOrderLines({ round, articles }, demands, figures), figures];
+    const deposits = sumBy(depositsOn(articles, figures.lines), ({ minor }) => minor);
     const compared = lines.filter(({ article }) => article.priceAlone);
     const saved = sumBy(
       compared,
@@ -187,7 +193,8 @@ export const order = defineField(orderRoundShape, 'order', {
       freight,
       total,
       basketCount: basketsIn(round).length,
-      tax: money(total.minor - goods.minor - freight.minor, round.currency),
+      deposits: money(deposits, round.currency),
+      tax: money(total.minor - goods.minor - freight.minor - deposits, round.currency),
       savingOnGoods: compared.length > 0 ? money(saved, round.currency) : null,
       refusal: refusal ? userError(refusal) : null,
     };
@@ -200,10 +207,13 @@ const billingShape = defineDocument('RoundBilling', 'What all members of a round
     'Whether members were billed these figures. If not, `billRound` would bill them.',
   ),
   ...sumFields,
-  agreed: described(moneySchema, 'The received goods at agreed prices, with the order’s freight, without tax.'),
+  agreed: described(
+    moneySchema,
+    'The received goods at agreed prices, with deposits and the order’s freight, without tax.',
+  ),
   invoiced: described(
     moneySchema,
-    'The supplier’s invoice less credit notes, without tax. Until it is recorded, `agreed`.',
+    'All invoices less credit notes, without tax. An invoice that is awaited counts as agreed.',
   ),
   supplierFreight: described(moneySchema, 'The freight in that amount.'),
   supplierTotal: described(
@@ -226,7 +236,7 @@ export const billing = defineField(orderRoundShape, 'billing', {
     const invoice = standingInvoice(round, articles);
     const sums = isUnbilled ? billsIn(round, articles).sums : round.billing!.sums;
     const totals = isUnbilled
-      ? borneIn(round, sums, invoice)
+      ? borneIn(round, articles, sums)
       : { borne: round.billing!.borne.minor, supplierTotal: round.billing!.supplierTotal.minor };
     const amounts = {
       ...totals,

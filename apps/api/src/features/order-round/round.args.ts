@@ -44,6 +44,12 @@ export class ComparisonArgs {
 }
 
 @ArgsType()
+export class DraftArgs {
+  @OptionalArg(ID, 'For a credit note: the invoice that it reduces.')
+  credits?: string | null;
+}
+
+@ArgsType()
 export class RoundsArgs extends PageArgs {
   @OptionalArg(ID, 'Only those of this supply agreement.')
   agreementId?: string | null;

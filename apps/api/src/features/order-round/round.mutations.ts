@@ -10,6 +10,7 @@ import { orderRoundShape, priceListShape, supplyAgreementShape } from '@jointly/
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
 import { hiddenRows, importFile, ImportPriceListFile } from './import-file';
+import { otherRoundsField, recordInvoice } from './invoice-rounds';
 import { proposeTerms } from './propose-terms';
 import { SetBaskets, setEachBasket } from './set-baskets';
 
@@ -28,7 +29,12 @@ export const roundMutations = [
   }),
   mutation(OpenOrderRound, { returns, creates: ['roundId', idOfStream] }),
   mutation(SetBaskets, { returns, handle: setEachBasket }),
-  mutation(RecordRoundInvoice, { returns, creates: ['invoiceId', newRoundInvoiceId] }),
+  mutation(RecordRoundInvoice, {
+    returns,
+    creates: ['invoiceId', newRoundInvoiceId],
+    add: otherRoundsField,
+    handle: recordInvoice,
+  }),
   // Clients name only the invoice. The server looks up the id in `follows`: that of its round.
   mutation(VoidRoundInvoice, { returns, part: { field: 'invoiceId', follows: ['roundId'] } }),
 ];

@@ -1,5 +1,5 @@
 // What officers and members have to do in order rounds.
-import { orderRound, SetBasket } from '@jointly/domain';
+import { orderRound, SetBasket, standingPapers } from '@jointly/domain';
 import { flatMapAsync } from 'es-toolkit';
 import { actionsOn } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
@@ -11,8 +11,8 @@ export const roundCommands: CommandTarget = {
   aggregate: orderRound,
   id: 'roundId',
   parts: async (_viewer, id, models) => {
-    const { invoices } = (await loadRound(id, models)).round;
-    return { invoiceId: invoices.slice(-1).map(({ owed }) => owed.invoiceId) };
+    const papers = standingPapers((await loadRound(id, models)).round);
+    return { invoiceId: [...papers.values()].map(({ owed }) => owed.invoiceId) };
   },
 };
 

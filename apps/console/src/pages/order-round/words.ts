@@ -22,3 +22,13 @@ export const describePack = ({ t, format }: Visit, article: Packed): string =>
     article.unit,
     comesInCases(article) && t('round.caseOf', { size: format.number(article.caseSize) }),
   );
+
+/** The parts of a total with their labels. Those that few rounds have are left out if they are zero. */
+export const describeSums = <Part extends 'goods' | 'freight' | 'deposits' | 'other' | 'fee' | 'tax' | 'total'>(
+  { t, format }: Pick<Visit, 't' | 'format'>,
+  sums: Readonly<Record<NoInfer<Part>, Money>>,
+  parts: readonly Part[],
+) =>
+  parts
+    .filter((part) => (part !== 'deposits' && part !== 'other') || Number(sums[part].amount) !== 0)
+    .map((part) => [t(`round.sum.${part}`), format.money(sums[part])] as const);

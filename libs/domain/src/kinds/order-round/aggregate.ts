@@ -49,6 +49,7 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
       'PlaceRoundOrder',
       'RecordRoundReceipt',
       'RecordRoundHandOut',
+      'RecordRoundEmpties',
       'RecordRoundInvoice',
       'VoidRoundInvoice',
       'BillRound',

@@ -25,6 +25,14 @@ const plans = fc.record({
   invoiced: forEachArticle(fc.constantFrom(100, 100, 93, 117)),
   credited: fc.constantFrom(100, 50),
   returns: fc.boolean(),
+  free: fc.array(
+    fc.record({
+      minor: fc.integer({ min: -500, max: 3000 }),
+      taxRate: rate,
+      borneBy: fc.constantFrom('MEMBERS' as const, 'ASSOCIATION' as const),
+    }),
+    { maxLength: 3 },
+  ),
 });
 type Plan = typeof plans extends fc.Arbitrary<infer Value> ? Value : never;
 
@@ -33,7 +41,9 @@ function ordered({ articles, baskets, terms, rules, reserve }: Plan): RoundStory
   const list = articles.map(({ price: minor, steps, step, rate: taxRate }, at) =>
     article(codes[at]!, decimal(minor), {
       ...{ unitDecimals: 2, step, caseSize: new Decimal(step).times(steps).toFixed(), taxRate },
-      ...(at > 0 && { weight: '0.7', priceAlone: price('20') }),
+      weight: `${at}.7`,
+      ...(at > 0 && { priceAlone: price('20') }),
+      ...(at === 1 && { deposit: price('0.15'), depositTaxRate: terms.rate }),
     }),
   );
   const freight = { freight: money(terms.freight, 'ETB'), freightTaxRate: terms.rate };
@@ -48,16 +58,24 @@ function ordered({ articles, baskets, terms, rules, reserve }: Plan): RoundStory
 }
 
 /** Records an invoice or a credit note with these prices, has it approved if needed, and bills. */
-function billedAt(story: RoundStory, minorOf: (at: number) => number): void {
+function billedAt(story: RoundStory, minorOf: (at: number) => number, free: Plan['free']): void {
   const { round, articles } = story;
   const lines = codes.map((code, at) => ({
     article: code,
     unitPrice: price(decimal(Math.max(1, Math.round(minorOf(at))))),
   }));
   const [first] = round.invoices;
-  const gross = rounds.grossAmountOf(round, rounds.restated(round, articles, lines));
-  const total = money(first ? rounds.grossAmountOf(round, first) - gross : gross, 'ETB');
-  story.invoice({ number: `N${round.invoices.length}`, lines, total, ...(first && { credits: first.owed.invoiceId }) });
+  const freeLines = free.map(({ minor, ...line }) => ({ ...line, name: 'Extra', amount: money(minor, 'ETB') }));
+  const after = rounds.restated(round, articles, first ?? rounds.uninvoiced(round, articles), { lines, freeLines });
+  const gross = rounds.grossAmountOf(round, after);
+  const total = money(Math.abs(gross - (first ? rounds.grossAmountOf(round, first) : 0)), 'ETB');
+  story.invoice({
+    number: `N${round.invoices.length}`,
+    lines,
+    freeLines,
+    total,
+    ...(first && { credits: first.owed.invoiceId }),
+  });
   const last = story.round.invoices.at(-1)!;
   if (last.approval) story.tries(rounds.ApproveRoundInvoice, { invoiceId: last.owed.invoiceId }, secondTreasurer);
   if (story.round.isUnbilled) story.does(rounds.BillRound, {}, treasurer);
@@ -92,9 +110,16 @@ function expectBalancedBooks(story: RoundStory): void {
 }
 
 function expectListPricesAtMost({ round, articles }: RoundStory): void {
-  for (const { code, quantity, minor } of round.bills.valueSeq().flatMap(({ lines }) => lines))
-    if (code !== undefined)
-      expect(minor).toBeLessThanOrEqual(rounds.minorAt(rounds.listPriceOf(articles.get(code)!), quantity!));
+  for (const [member, { sums }] of round.bills) {
+    const taken = [...rounds.takenBy(round, round.baskets.get(member)!)];
+    const lines = round.baskets
+      .get(member)!
+      .lines.map((line, at) => ({ article: line.article, quantity: Decimal.max(line.most!, taken[at]![1]).toFixed() }));
+    expect(sums.total).toBeLessThanOrEqual(rounds.limitWithTax(round, articles, lines).minor);
+  }
+  for (const { kind, code, quantity, minor } of round.bills.valueSeq().flatMap(({ lines }) => lines))
+    if (kind === 'GOODS')
+      expect(minor).toBeLessThanOrEqual(rounds.minorAt(rounds.listPriceOf(articles.get(code!)!), quantity!));
 }
 
 it('in any round, members get whole steps within their limits, and the books balance after every billing', () => {
@@ -106,10 +131,10 @@ it('in any round, members get whole steps within their limits, and the books bal
       Math.floor(Number(rounds.orderedOf(story.round, code)) * plan.arrives[at]!) / 100;
     story.received(Object.fromEntries(codes.map((code, at) => [code, arrived(code, at)])));
     const invoiced = (at: number): number => (plan.articles[at]!.price * plan.invoiced[at]!) / 100;
-    billedAt(story, invoiced);
+    billedAt(story, invoiced, plan.free);
     expectBalancedBooks(story);
     if (plan.returns) story.handedOut(rounds.basketsIn(story.round)[0]!.enterpriseId, { A: 0, B: 0, C: 0 });
-    billedAt(story, (at) => (invoiced(at) * (at === 0 ? plan.credited : 100)) / 100);
+    billedAt(story, (at) => (invoiced(at) * (at === 0 ? plan.credited : 100)) / 100, []);
     expectBalancedBooks(story);
     expectListPricesAtMost(story);
     expect(story.world.startOver()).toEqual([]);

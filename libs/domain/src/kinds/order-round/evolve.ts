@@ -1,13 +1,14 @@
 // How each event changes the state of a round.
 import { Map } from 'immutable';
-import { ifSet, type EnterpriseId, type EventId, type PersonId } from '@jointly/kernel';
+import { Decimal, ifSet, type EnterpriseId, type EventId, type PersonId } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { withWaiver } from '../../accounts/rules/waiver';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { noProgress, withChangedPart } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
+import { plannedFor } from './rules/allotment';
 import { afterCorrection } from './rules/correction';
-import { withLeftOut, type Basket, type HandedOut, type Round, type RoundState } from './state';
+import { withLeftOut, withPaper, type Basket, type HandedOut, type Round, type RoundState } from './state';
 
 const byArticle = <Line extends { readonly article: string }>(lines: readonly Line[]) =>
   Map(lines.map((line) => [line.article, line]));
@@ -32,7 +33,16 @@ function withAllotment(round: Round, { article, of, shares }: RoundData<'Article
   const quantities = Map(shares.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
   const { articles, done } = round.allotting!;
   const allotting = done + 1 < articles.length ? { of, articles, done: done + 1 } : undefined;
-  return { ...round, [field]: round[field].set(article, quantities), allotting };
+  const after = { ...round, [field]: round[field].set(article, quantities), allotting };
+  // Late goods also go to a member whose hand-out was recorded before they came.
+  const withLateGoods = (line: HandedOut, member: EnterpriseId): HandedOut => {
+    const more = new Decimal(plannedFor(after, member, article)).minus(plannedFor(round, member, article));
+    return { ...line, quantity: more.plus(line.quantity).toFixed() };
+  };
+  const handOuts = round.handOuts.map((lines, member) =>
+    lines.update(article, (line) => line && withLateGoods(line, member)),
+  );
+  return { ...after, handOuts };
 }
 
 /** A member that takes goods without having ordered gets an empty basket with the next number. */
@@ -53,6 +63,8 @@ function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>, by: P
   const handOuts = round.handOuts.update(data.enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
   return { ...round, handOuts, isUnbilled: true };
 }
+
+const asBilled = (entries: Round['handOuts']) => entries.map((lines) => lines.map(({ by: _by, ...line }) => line));
 
 function withBill(round: Round, { enterpriseId, memberInvoice, sums }: RoundData<'RoundMemberBilled'>): Round {
   const { billingId, lines = [] } = round.bills.get(enterpriseId) ?? { billingId: memberInvoice.billingId };
@@ -116,27 +128,38 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
       differences: byArticle(lines).map(({ quantity }) => quantity),
     },
     allotting: pendingAllotment('RECEIPT', replanned),
+    ...(round.billing && replanned.length > 0 && { hasLateGoods: true }),
     isUnbilled: true,
   }),
   RoundGoodsHandedOut: (round, { data, metadata }) =>
     withHandOut(withTaker(round, data.enterpriseId), data, metadata.actor),
-  RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy } }) => {
-    const { lines, freight, grounds, agreed: _agreed, evidence: _evidence, ...owed } = data;
-    const approval = grounds.length > 0 && { approval: 'AWAITED' as const };
-    const invoice = { owed, lines, freight: freight.minor, recordedBy, ...approval };
-    return { ...round, invoices: [...round.invoices, invoice], isUnbilled: true };
+  RoundEmptiesReturned: (round, { data: { enterpriseId, lines }, metadata: { actor: by } }) => {
+    const stated = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
+    const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
+    return { ...withTaker(round, enterpriseId), empties, isUnbilled: true };
   },
-  // Only the last of the invoices can be approved or voided.
+  RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy } }) => {
+    const { lines, freight, freeLines, grounds, agreed: _agreed, excess: _excess, evidence: _evidence, ...owed } = data;
+    const approval = grounds.length > 0 && { approval: 'AWAITED' as const };
+    const invoice = { owed, lines, freight: freight.minor, ...ifSet({ freeLines }), recordedBy, ...approval };
+    return withPaper(round, invoice);
+  },
+  // Only the last of the invoices can wait for approval.
   RoundInvoiceApproved: (round) => ({
     ...round,
     invoices: [...round.invoices.slice(0, -1), { ...round.invoices.at(-1)!, approval: 'GIVEN' }],
   }),
-  RoundInvoiceVoided: (round) => ({ ...round, invoices: round.invoices.slice(0, -1), isUnbilled: true }),
+  RoundInvoiceVoided: (round, { data }) => ({
+    ...round,
+    invoices: round.invoices.filter(({ owed }) => owed.invoiceId !== data.invoiceId),
+    isUnbilled: true,
+  }),
   RoundBilled: (round, { data }) => ({
     ...round,
     status: 'BILLED',
     billing: { ...data, done: 0 },
-    handOuts: round.handOuts.map((lines) => lines.map(({ by: _by, ...line }) => line)),
+    handOuts: asBilled(round.handOuts),
+    ...(round.empties && { empties: asBilled(round.empties) }),
     isUnbilled: false,
   }),
   RoundMemberBilled: (round, { data }) => withBill(round, data),

@@ -55,6 +55,7 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
   OrderRoundFailed: noFacts,
   RoundReceiptRecorded: noFacts,
   RoundGoodsHandedOut: noFacts,
+  RoundEmptiesReturned: noFacts,
   RoundInvoiceRecorded: noFacts,
   RoundInvoiceApproved: noFacts,
   RoundInvoiceVoided: noFacts,

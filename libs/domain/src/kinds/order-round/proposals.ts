@@ -53,9 +53,11 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
   },
   changes: {
     RoundInvoiceRecorded: {
-      effects: ({ lines, freight, agreed: { minor, currency } }) => {
-        const invoiced = netAmountOf({ lines, freight: freight.minor });
-        return { invoiced: money(invoiced, currency), difference: money(invoiced - minor, currency) };
+      leftOut: ['agreementId', 'beyondOrder', 'excess'],
+      // Both amounts are about all papers of the round.
+      effects: ({ freight, excess, agreed: { minor, currency }, ...paper }) => {
+        const difference = excess?.minor ?? netAmountOf({ ...paper, freight: freight.minor }) - minor;
+        return { invoiced: money(minor + difference, currency), difference: money(difference, currency) };
       },
       // Each line stands beside what was received and agreed.
       before: ({ lines }, round) => ({

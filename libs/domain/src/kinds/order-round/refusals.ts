@@ -38,6 +38,10 @@ export const roundRefusals = {
   AGREEMENT_CODE_TAKEN: ['The agreement with another supplier has the code {code}. Choose another code.', 'code'],
   AGREEMENT_CODE_FIXED: ['The agreement with this supplier has the code {code}. Use that code.', 'code'],
   VALID_TOO_LONG: ['Prices can be agreed for one year at most. Choose an earlier end.', 'terms.expiresAt'],
+  WEIGHT_MISSING: [
+    'Freight by weight needs a weight for every article. {name} has none ({count} in all). Add the weights, or share the freight by value.',
+    'terms.freightBy',
+  ],
   CEILING_NEEDS_REASON: [
     'Purchases above {limit} usually need sealed bids here. Say why this supplier is chosen without them.',
     'reason',
@@ -84,11 +88,20 @@ export const roundRefusals = {
     'evidence',
   ],
   ROUND_INVOICED: [
-    'This round has an invoice already. Record a credit note for it, or void it first.',
+    'All goods of this round are invoiced already. Enter the lines of this paper, or record it as a credit note.',
     'credits',
     'REFRESH',
   ],
-  CREDIT_NOT_LOWER: ['A credit note has to lower the invoice. Enter the lines as they are after it.', 'lines'],
+  CREDIT_NOT_LOWER: [
+    'A credit note has to lower the invoice. Enter the lines as they are after it, and discounts with a minus.',
+    'lines',
+  ],
+  TOO_MANY_SHARED_LINES: ['Members can share {most} free lines in a round at most. Add some of them up.', 'freeLines'],
+  NO_DEPOSIT: '{name} has no deposit in the price list of this round. Choose another article.',
+  MORE_EMPTIES_THAN_TAKEN: [
+    'The member took less of {name} in this round. Check the quantity, or say that the empties are from earlier rounds.',
+    'isFromEarlierRounds',
+  ],
   INVOICE_MISSING: ['The supplier’s invoice is missing. Record it first.', 'WAIT'],
   INVOICE_WAITS: ['The supplier’s invoice or credit note waits for approval. Ask another officer.', 'ASK_SOMEBODY'],
   INVOICE_ABOVE_RECEIPT:

@@ -25,14 +25,15 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
   RoundOrderPlaced: ({ data }) => countOrder(data),
   OrderRoundCancelled: ({ data }) => countOrder(data),
   ArticleAllotted: ({ data }) => continueIfUnfinished(data),
-  RoundInvoiceRecorded: ({ data }) => (data.grounds.length > 0 ? [] : postInvoice(data)),
+  RoundInvoiceRecorded: ({ data }) => [...(data.grounds.length > 0 ? [] : postInvoice(data)), ...countOrder(data)],
   RoundInvoiceApproved: ({ data }) => postInvoice(data),
   RoundInvoiceVoided: ({ data }) => {
     const { supplierId, invoiceId: undoes, recovered, wasOwed } = data;
-    if (!wasOwed) return [];
+    if (!wasOwed) return countOrder(data);
     return [
       ...postCancellation(supplierParty(supplierId), { itemId: `${undoes}_void`, action: actionOf(data), undoes }),
       ...postRecoveredTax(data, `${undoes}_tax_void`, -recovered.minor),
+      ...countOrder(data),
     ];
   },
   RoundBilled: ({ data }) => postOwnShare(actionOf(data), data.billingId, data.change),
@@ -60,9 +61,8 @@ interface OfRound {
 
 const actionOf = ({ roundId }: OfRound): Action => ({ kind: 'orderRound', id: roundId });
 
-const countOrder = ({ roundId, agreementId }: OfRound & { readonly agreementId: string }): Reaction[] => [
-  { type: 'CountRoundOrder', data: { agreementId, roundId } },
-];
+const countOrder = ({ roundId, agreementId }: OfRound & { readonly agreementId?: string }): Reaction[] =>
+  agreementId === undefined ? [] : [{ type: 'CountRoundOrder', data: { agreementId, roundId } }];
 
 const continueIfUnfinished = ({ roundId, goesOn }: OfRound & { readonly goesOn?: true }): Reaction[] =>
   goesOn ? [{ type: 'ContinueRound', data: { roundId } }] : [];

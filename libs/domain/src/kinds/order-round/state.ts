@@ -7,7 +7,7 @@ import type { UnconfirmedCommands } from '../../authority';
 import type { BilledLine } from '../../invoices/content';
 import type { Progress } from '../../parts/progress';
 import type { RoundData } from './events';
-import type { InvoicedLine, Owed, Sums } from './events/billing';
+import type { FreeLine, InvoicedLine, Owed, Sums } from './events/billing';
 import type { BasketLine, OrderLine } from './events/ordering';
 
 export type RoundPhase = 'OPEN' | 'CLOSED' | 'ORDERED' | 'RECEIVED' | 'BILLED' | 'CANCELLED' | 'FAILED';
@@ -50,11 +50,12 @@ export interface HandedOut {
   readonly unsigned?: string;
 }
 
-/** The supplier's invoice or a credit note, with all lines and the freight as they stand after it. */
+/** A supplier's invoice or credit note, with all lines and the freight of that invoice as they stand after it. */
 export interface SupplierInvoice {
   readonly owed: Owed;
   readonly lines: readonly InvoicedLine[];
   readonly freight: number;
+  readonly freeLines?: readonly FreeLine[];
   readonly recordedBy: PersonId;
   readonly approval?: 'AWAITED' | 'GIVEN';
 }
@@ -88,7 +89,10 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
     | undefined;
   readonly receipt?: Receipt;
   readonly handOuts: Map<EnterpriseId, Map<string, HandedOut>>;
-  /** The invoice and then its credit notes, without those that were voided. */
+  readonly empties?: Map<EnterpriseId, Map<string, HandedOut>>;
+  /** Set from the arrival of goods after a billing until the next invoice for goods. */
+  readonly hasLateGoods?: true | undefined;
+  /** Invoices and credit notes in the order of recording, without those that were voided. */
   readonly invoices: readonly SupplierInvoice[];
   /** The last billing, and how many of its members have their document. */
   readonly billing?: Readonly<RoundData<'RoundBilled'>> & { readonly done: number };
@@ -102,10 +106,12 @@ export type RoundState = Round | { readonly status: 'ABSENT' };
 export const basketsIn = ({ baskets }: Pick<Round, 'baskets'>): Basket[] =>
   sortBy([...baskets.values()].filter(isInOrder), ['number']);
 
-/** The baskets that count, and those of the members that take only leftovers, in the order of their numbers. */
-export const takersIn = ({ baskets, handOuts }: Round): Basket[] =>
+/** The baskets that count, and those of the members that only take leftovers or return empties, in the order of their numbers. */
+export const takersIn = ({ baskets, handOuts, empties }: Round): Basket[] =>
   sortBy(
-    [...baskets.values()].filter((basket) => handOuts.has(basket.enterpriseId) || isInOrder(basket)),
+    [...baskets.values()].filter(
+      (basket) => handOuts.has(basket.enterpriseId) || empties?.has(basket.enterpriseId) || isInOrder(basket),
+    ),
     ['number'],
   );
 
@@ -125,4 +131,15 @@ export const withLeftOut = (round: Round, members: readonly EnterpriseId[]): Rou
     (all, id) => all.update(id, (basket) => basket && { ...basket, leftOut: true }),
     round.baskets,
   ),
+});
+
+/** An invoice that has only free lines is about neither the first goods nor late ones. */
+export const isForGoods = ({ supplierId }: Round, { owed, lines, freeLines }: SupplierInvoice): boolean =>
+  owed.supplierId === supplierId && !owed.credits && (lines.length > 0 || !freeLines);
+
+export const withPaper = (round: Round, paper: SupplierInvoice): Round => ({
+  ...round,
+  ...(round.hasLateGoods && isForGoods(round, paper) && { hasLateGoods: undefined }),
+  invoices: [...round.invoices, paper],
+  isUnbilled: true,
 });

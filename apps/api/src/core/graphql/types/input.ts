@@ -58,7 +58,8 @@ export function domainData({ properties }: TObject, written: object): JsonObject
 }
 
 function domainValue(schema: TSchema, written: unknown): JsonValue {
-  if (schema.title === 'Money') return parseAmount(parseMoney, written as Written);
+  // Only a schema that states a minimum below zero takes a negative amount.
+  if (schema.title === 'Money') return parseAmount(parseMoney, written as Written, schema.properties.minor.minimum < 0);
   if (schema.title === 'UnitPrice') return parseAmount(unitPrice, written as Written);
   if (schema.title === 'Decimal') return canonical(written as string);
   if (schema.type === 'array') return (written as unknown[]).map((each) => domainValue(schema.items as TSchema, each));
@@ -74,9 +75,13 @@ const needlessZero = /^0\d|\..*0$/;
 
 type Written = Pick<MoneyInput, 'amount' | 'currency'>;
 
-function parseAmount(parse: (amount: string, currency: string) => object, { amount, currency }: Written): JsonValue {
+function parseAmount(
+  parse: (amount: string, currency: string) => object,
+  { amount, currency }: Written,
+  isSigned = false,
+): JsonValue {
   try {
-    return amount.startsWith('-') ? null : { ...parse(amount, currency) };
+    return amount.startsWith('-') && !isSigned ? null : { ...parse(amount, currency) };
   } catch (error) {
     if (error instanceof InvalidMoney) return null;
     throw error;

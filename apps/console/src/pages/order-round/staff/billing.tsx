@@ -1,11 +1,12 @@
 // What members are billed for a round, beside the supplier's invoices.
 import { maySend } from '../../../api/mutations';
-import { Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Table } from '../../../components';
+import { Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { isViewersStep, tabPage } from './head';
-import { findInvoice } from './invoice';
 import type { StaffProps, StaffRound } from './query';
+import { SellerWarning } from '../../../parts/money/seller-warning';
+import { describeSums } from '../words';
 import { withoutSign } from '../../../parts/money/amounts';
 
 export function BillingCard({ round }: StaffProps) {
@@ -13,11 +14,10 @@ export function BillingCard({ round }: StaffProps) {
   const { t, format, linkTo } = visit;
   const { id, billing, billedAt, nextStep, viewerActions } = round;
   if (!billing) return null;
-  const parts = (['goods', 'freight', 'fee', 'tax'] as const).map(
-    (part) => [t(`round.sum.${part}`), format.money(billing[part])] as const,
-  );
-  const isDue = nextStep?.command === 'billRound' && isViewersStep(round, 'billRound');
-  const refusal = isDue && viewerActions.find(({ command }) => command === 'billRound')?.refusal;
+  const isDue = !billing.isBilled && nextStep?.command !== 'decide' && isViewersStep(round, 'billRound');
+  const isBeforeInvoice = nextStep?.command === 'recordRoundInvoice';
+  const action = viewerActions.find(({ command }) => command === 'billRound');
+  const refusal = isDue && action?.refusal?.code !== 'INVOICE_MISSING' && action?.refusal;
   const borne = Number(billing.borne.amount);
   const submit = billedAt ? t('round.bill.again') : t('round.bill.submit', { amount: format.money(billing.total) });
   return (
@@ -25,7 +25,10 @@ export function BillingCard({ round }: StaffProps) {
       title={t(billing.isBilled ? 'round.figures.billed' : 'step.billRound.title')}
       note={!billing.isBilled && t(billedAt ? 'round.bill.correction' : 'round.bill.about')}
     >
-      <Facts of={parts} total={[t('round.sum.total'), format.money(billing.total)]} />
+      <Facts
+        of={describeSums(visit, billing, ['goods', 'freight', 'other', 'fee', 'tax'])}
+        total={[t('round.sum.total'), format.money(billing.total)]}
+      />
       {borne !== 0 && (
         <Notice>
           {t(borne > 0 ? 'round.bill.borne' : 'round.bill.gain', {
@@ -33,10 +36,17 @@ export function BillingCard({ round }: StaffProps) {
           })}
         </Notice>
       )}
+      {isDue && isBeforeInvoice && <Notice tone="wait">{t('round.bill.beforeInvoice')}</Notice>}
+      {isDue && <SellerWarning missing={round.missingSellerDetails} />}
       {refusal && <Notice tone="bad">{t.refusal(refusal)}</Notice>}
       <Row>
         {isDue && !refusal && (
-          <Form mutation="billRound" values={{ roundId: id }} submit={submit} then={linkTo('rounds', id, 'billing')} />
+          <Form
+            mutation="billRound"
+            values={{ roundId: id, isBeforeInvoice: isBeforeInvoice ? 'true' : undefined }}
+            submit={submit}
+            then={linkTo('rounds', id, 'billing')}
+          />
         )}
         {billedAt && keepsBooks(visit) && (
           <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">
@@ -51,34 +61,35 @@ export function BillingCard({ round }: StaffProps) {
 const tones = { OWED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
 
 function SupplierInvoices({ round }: StaffProps) {
-  const { t, linkTo } = useMemberVisit();
+  const { t, format, linkTo } = useMemberVisit();
   const { id, invoices } = round;
   if (!invoices) return null;
-  const lastInvoice = invoices.findLast(({ status }) => status !== 'VOIDED');
-  const mayRecord =
-    maySend(round, 'recordRoundInvoice') ||
-    (isViewersStep(round, 'recordRoundInvoice') && lastInvoice?.status === 'OWED');
+  const valid = invoices.filter(({ status }) => status !== 'VOIDED');
+  // Only the latest paper of an invoice can be voided.
+  const voidable = [...new Map(valid.map((one) => [one.creditsId ?? one.id, one])).values()];
+  const mayRecord = maySend(round, 'recordRoundInvoice') || isViewersStep(round, 'recordRoundInvoice');
   const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) =>
     `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
   return (
     <Card
       title={t('round.invoice.list')}
-      action={
-        mayRecord && (
-          <LinkButton href={linkTo('rounds', id, 'invoice')}>
-            {t(findInvoice(round) ? 'round.credit.title' : 'round.invoice.submit')}
-          </LinkButton>
-        )
-      }
       footer={
-        lastInvoice &&
-        maySend(round, 'voidRoundInvoice') && (
-          <FormWithReason
-            title={t('round.invoice.void', { name: nameOf(lastInvoice) })}
-            mutation="voidRoundInvoice"
-            values={{ invoiceId: lastInvoice.id }}
-          />
-        )
+        <Stack>
+          {mayRecord && (
+            <Row>
+              <LinkButton href={linkTo('rounds', id, 'invoice')}>{t('round.invoice.submit')}</LinkButton>
+              <LinkButton href={linkTo('rounds', id, 'invoice', 'other')}>{t('round.invoice.other')}</LinkButton>
+            </Row>
+          )}
+          {maySend(round, 'voidRoundInvoice') &&
+            voidable.map((one) => (
+              <FormWithReason
+                title={t('round.invoice.void', { name: nameOf(one) })}
+                mutation="voidRoundInvoice"
+                values={{ invoiceId: one.id }}
+              />
+            ))}
+        </Stack>
       }
       isFlush
     >
@@ -87,7 +98,12 @@ function SupplierInvoices({ round }: StaffProps) {
         rows={invoices}
         isBare
         columns={{
-          number: { label: t('invoices.number'), value: nameOf, href: (one) => one.evidence.path ?? undefined },
+          number: {
+            label: t('invoices.number'),
+            value: nameOf,
+            note: (one) => format.name(one.supplier),
+            href: (one) => one.evidence.path ?? undefined,
+          },
           status: {
             label: t('common.status'),
             cell: ({ status }) => t(`round.invoice.status.${status}`),
@@ -96,6 +112,13 @@ function SupplierInvoices({ round }: StaffProps) {
           },
           day: { label: t('common.date'), value: (one) => ({ at: one.invoicedAt }), place: 'brief' },
           total: { label: t('round.sum.total'), value: (one) => one.total, place: 'key' },
+          credit: mayRecord && {
+            label: t('invoices.kind.CREDIT_NOTE'),
+            cell: (one) =>
+              one.status === 'OWED' &&
+              !one.isCreditNote && <a href={linkTo('rounds', id, 'invoice', one.id)}>{t('round.credit.title')}</a>,
+            place: 'end',
+          },
         }}
       />
     </Card>

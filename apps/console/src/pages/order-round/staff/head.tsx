@@ -96,6 +96,8 @@ export function tabPage(
     { href: linkTo('rounds', id, 'baskets'), label: t('round.baskets'), count: order?.basketCount },
     phase === 'OPEN' && { href: linkTo('rounds', id, 'no-answer'), label: t('round.answer.NO_ANSWER') },
     leftovers > 0 && { href: linkTo('rounds', id, 'leftovers'), label: t('round.leftovers.title'), count: leftovers },
+    round.receivedAt &&
+      round.depositArticles.length > 0 && { href: linkTo('rounds', id, 'empties'), label: t('round.empties.title') },
     billing && { href: linkTo('rounds', id, 'billing'), label: t('round.billing') },
   ];
   return withHeader(

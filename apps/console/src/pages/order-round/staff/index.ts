@@ -3,6 +3,7 @@ import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { basketsPage, silentPage } from './baskets';
 import { billingPage } from './billing';
+import { emptiesPage } from './empties';
 import { invoicePage } from './invoice';
 import { leftoversPage } from './leftovers';
 import { meetingPage } from './meeting';
@@ -24,6 +25,7 @@ const parts = new Map<string, (visit: MemberVisit, round: StaffRound, id?: strin
   ['receipt', receiptPage],
   ['slips', slipsPage],
   ['leftovers', leftoversPage],
+  ['empties', emptiesPage],
   ['invoice', invoicePage],
   ['billing', billingPage],
 ]);

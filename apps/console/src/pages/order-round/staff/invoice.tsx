@@ -1,23 +1,30 @@
-// Records the supplier's invoice or, once there is one, a credit note.
-import { Card, Form, Hidden, Input, MutationForm, Row, Stack, Table } from '../../../components';
+// Records an invoice of the supplier or of somebody else, or a credit note.
+import { Card, Checkbox, CheckboxList, Form, Input, MutationForm, Row, Stack } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { isPositive } from '../words';
-import { priced } from '../../../parts/money/amounts';
+import { loadActiveSuppliers } from '../../../parts/pickers/parties';
 import { subpage } from './head';
-import type { OrderLine, StaffProps, StaffRound } from './query';
+import { ArticleLines, FreeLines } from './invoice-lines';
+import { draftDocument } from './invoice.query';
+import type { StaffProps, StaffRound } from './query';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 
-/** The supplier's invoice that is not voided. Once there is one, only credit notes for it are recorded. */
-export const findInvoice = ({ invoices }: StaffRound) =>
-  invoices?.find(({ status, isCreditNote }) => status !== 'VOIDED' && !isCreditNote);
+/** `kind` is INVOICE for an invoice of the round's supplier, and OTHER for one of somebody else. */
+type PaperProps = StaffProps & { readonly kind: 'INVOICE' | 'CREDIT_NOTE' | 'OTHER' };
 
 /** The total is typed from the paper, so that a difference from the order is noticed. */
-function DocumentFields({ round }: StaffProps) {
+function DocumentFields({ round, kind }: PaperProps) {
   const { t, format } = useVisit();
-  const isCredit = Boolean(findInvoice(round));
+  const isCredit = kind === 'CREDIT_NOTE';
+  const others = round.otherUninvoicedRounds.map(({ id, title, invoiceDraft }) => ({
+    id,
+    name: invoiceDraft ? `${title} (${format.money(invoiceDraft.total)})` : title,
+  }));
   return (
     <>
       <Input name="number" label={t(isCredit ? 'round.credit.number' : 'common.invoiceNumber')} size={16} />
+      {kind === 'INVOICE' && others.length > 0 && (
+        <CheckboxList name="otherRoundIds" label={t('round.invoice.otherRounds')} options={others} />
+      )}
       <Input
         name="total"
         currency={round.currency}
@@ -37,88 +44,45 @@ function DocumentFields({ round }: StaffProps) {
 /** The short form, without lines, for an invoice that matches the order. */
 export function InvoiceForm({ round }: StaffProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const { id, billing } = round;
-  if (!billing) return null;
+  const { id, billing, invoiceDraft } = round;
+  if (!invoiceDraft) return null;
   return (
     <Card
       title={t('step.recordRoundInvoice.title')}
-      note={t('round.invoice.expected', { amount: format.money(billing.supplierTotal) })}
+      note={t('round.invoice.expected', { amount: format.money(invoiceDraft.total) })}
       action={<a href={linkTo('rounds', id, 'invoice')}>{t('round.invoice.differs')}</a>}
+      footer={!billing?.isBilled && <a href={linkTo('rounds', id, 'billing')}>{t('round.invoice.later')}</a>}
     >
       <Form mutation="recordRoundInvoice" values={{ roundId: id }} submit={t('round.invoice.submit')}>
-        <DocumentFields round={round} />
+        <DocumentFields round={round} kind="INVOICE" />
       </Form>
     </Card>
   );
 }
 
-function Lines({ round }: StaffProps) {
-  const { t, format } = useVisit();
-  const isCredit = Boolean(findInvoice(round));
-  const lines = (round.order?.lines ?? []).filter((one) =>
-    isCredit ? one.invoiced : isPositive(one.quantity) || isPositive(one.received),
-  );
-  const preset = (one: OrderLine) =>
-    one.invoiced ?? { quantity: one.received ?? '0', unitPrice: one.unitPrice, taxRate: one.article.taxRate };
-  const field = (one: OrderLine, name: string, label: string) =>
-    ({
-      name: `lines.${lines.indexOf(one)}.${name}`,
-      label: `${label}: ${one.article.name}`,
-      isLabelHidden: true,
-      size: 6,
-      required: true,
-    }) as const;
-  const agreed = ({ received, article: { unit }, unitPrice }: OrderLine) =>
-    t('round.invoice.agreed', {
-      quantity: format.quantity({ value: received ?? '0', unit }),
-      price: format.exact(priced(unitPrice)),
-    });
-  return (
-    <Table
-      title={t('round.articles')}
-      note={t(isCredit ? 'round.credit.lines' : 'round.invoice.lines')}
-      rows={lines}
-      pageSize={Infinity}
-      columns={{
-        article: { label: t('round.article'), value: (one) => one.article.name, note: agreed },
-        quantity: {
-          label: t('common.quantity'),
-          cell: (one) => (
-            <>
-              <Hidden values={{ [`lines.${lines.indexOf(one)}.article`]: one.article.code }} />
-              <Input {...field(one, 'quantity', t('common.quantity'))} value={preset(one).quantity} />
-            </>
-          ),
-        },
-        price: {
-          label: t('common.price'),
-          cell: (one) => (
-            <Input
-              {...field(one, 'unitPrice', t('common.price'))}
-              currency={round.currency}
-              value={preset(one).unitPrice}
-            />
-          ),
-        },
-        tax: {
-          label: t('round.sum.tax'),
-          cell: (one) => <Input {...field(one, 'taxRate', t('round.sum.tax'))} value={preset(one).taxRate} />,
-        },
-      }}
-    />
-  );
-}
-
-/** For an invoice that differs, and for a credit note. */
-export function invoicePage(visit: MemberVisit, round: StaffRound): PageContent | undefined {
+/** For an invoice that differs. `paper` is "other" for another supplier's invoice, or the id of the one to credit. */
+export async function invoicePage(
+  visit: MemberVisit,
+  round: StaffRound,
+  paper?: string,
+): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
-  const { id, billing, currency } = round;
-  if (!billing) return undefined;
-  const credits = findInvoice(round)?.id;
+  const { id, currency } = round;
+  const kind = paper === undefined ? 'INVOICE' : paper === 'other' ? 'OTHER' : 'CREDIT_NOTE';
+  const credits = kind === 'CREDIT_NOTE' ? paper : undefined;
+  const draft = (await visit.query(draftDocument, { id, credits: credits ?? null })).orderRound?.invoiceDraft;
+  if (!draft) return undefined;
+  const suppliers = kind === 'OTHER' && visit.format.namesById(await loadActiveSuppliers(visit));
+  const lines = suppliers ? draft.lines.map((line) => ({ ...line, quantity: '0' })) : draft.lines;
+  const titles = {
+    INVOICE: 'step.recordRoundInvoice.title',
+    OTHER: 'round.invoice.other',
+    CREDIT_NOTE: 'round.credit.title',
+  } as const;
   return subpage(
     visit,
     round,
-    { title: t(credits ? 'round.credit.title' : 'step.recordRoundInvoice.title') },
+    { title: t(titles[kind]) },
     <MutationForm
       mutation="recordRoundInvoice"
       values={{ roundId: id, credits }}
@@ -126,17 +90,24 @@ export function invoicePage(visit: MemberVisit, round: StaffRound): PageContent 
       done={credits && t('round.credit.done')}
     >
       <Stack>
-        <Lines round={round} />
+        {suppliers && (
+          <Card>
+            <Input name="supplierId" label={t('common.supplier')} options={{ '': '', ...suppliers }} required />
+          </Card>
+        )}
+        <ArticleLines lines={lines} note={t(credits ? 'round.credit.lines' : 'round.invoice.lines')} />
+        <FreeLines currency={currency} />
         <Card>
           <div class="form">
             <Input
               name="freight"
               currency={currency}
               label={t('round.invoice.freight')}
-              value={billing.supplierFreight}
+              value={draft.freight}
               required
             />
-            <DocumentFields round={round} />
+            <DocumentFields round={round} kind={kind} />
+            <Checkbox name="isPart">{t('round.invoice.isPart')}</Checkbox>
             <Row>
               <button class="primary">{t(credits ? 'round.credit.submit' : 'round.invoice.submit')}</button>
             </Row>

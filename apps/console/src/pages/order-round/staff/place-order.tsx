@@ -1,12 +1,12 @@
 import { Card, Facts, Field, Form, Hidden, LinkButton, Notice, Row } from '../../../components';
 import { useVisit, useMemberVisit, withParameter } from '../../../visit';
+import { describeSums } from '../words';
 import { readRoundUp, type OrderLine, type StaffProps } from './query';
 
 export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['round']['order']> }) {
-  const { t, format } = useVisit();
-  const parts = (['goods', 'freight', 'tax'] as const).map(
-    (part) => [t(`round.sum.${part}`), format.money(order[part])] as const,
-  );
+  const visit = useVisit();
+  const { t, format } = visit;
+  const parts = describeSums(visit, order, ['goods', 'deposits', 'freight', 'tax']);
   return <Facts of={parts} total={[t('round.sum.total'), format.money(order.total)]} />;
 }
 

@@ -4,6 +4,7 @@ import { unlessWithheld } from '../../../api/withheld';
 import type { MemberVisit } from '../../../visit';
 import { waitingFields } from '../decisions';
 import { basketFields, roundFields } from '../fields.query';
+import { paperFields } from './invoice.query';
 
 const document = graphql(
   `
@@ -18,6 +19,7 @@ const document = graphql(
         agreement {
           id
         }
+        ...RoundPaperFields
         deliveryNote {
           path
         }
@@ -67,6 +69,10 @@ const document = graphql(
             currency
           }
           freight {
+            amount
+            currency
+          }
+          deposits {
             amount
             currency
           }
@@ -124,14 +130,6 @@ const document = graphql(
               amount
               currency
             }
-            invoiced {
-              quantity
-              taxRate
-              unitPrice {
-                amount
-                currency
-              }
-            }
           }
         }
         billing {
@@ -141,6 +139,10 @@ const document = graphql(
             currency
           }
           freight {
+            amount
+            currency
+          }
+          other {
             amount
             currency
           }
@@ -164,34 +166,11 @@ const document = graphql(
             amount
             currency
           }
-          supplierFreight {
-            amount
-            currency
-          }
-          supplierTotal {
-            amount
-            currency
-          }
-        }
-        invoices {
-          id
-          number
-          status
-          isCreditNote
-          invoicedAt
-          dueAt
-          evidence {
-            path
-          }
-          total {
-            amount
-            currency
-          }
         }
       }
     }
   `,
-  [roundFields, waitingFields],
+  [roundFields, waitingFields, paperFields],
 );
 
 type Answer = ResultField<typeof document, 'orderRound'>;

@@ -1,4 +1,5 @@
 // Others decide on a proposed version. An agreement can be ended, and counts the orders of its rounds.
+import { sumBy } from 'es-toolkit';
 import { accept, described, money, recordAs, type Aggregate, type StreamState } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
@@ -105,7 +106,8 @@ const CountRoundOrder = command({
   decide: ({ data }, { orders }, { round: { state } }: { readonly round: StreamState<RoundState> }) => {
     if (state.status === 'ABSENT' || !state.order) return accept();
     const { orderedAt, goods, freight } = state.order;
-    const minor = state.status === 'CANCELLED' ? 0 : goods.minor + freight.minor;
+    const beyond = sumBy(state.invoices, ({ owed }) => owed.beyondOrder?.minor ?? 0);
+    const minor = state.status === 'CANCELLED' ? 0 : goods.minor + freight.minor + Math.max(0, beyond);
     if (minor === (orders.get(data.roundId)?.minor ?? 0)) return accept();
     return accept({ type: 'RoundOrderCounted', data: { ...data, orderedAt, amount: money(minor, goods.currency) } });
   },

@@ -29,8 +29,9 @@ import { moneyRefusal } from '../../../parts/amounts';
 import { oldestDays, type BaselineBasis } from '../../../parts/baseline';
 import { hasNoConflict } from '../../../parts/conflict';
 import { evidenceSchema } from '../../../parts/evidence';
-import type { PriceListLookups } from '../price-list/price-list';
+import { articlesOf, type PriceListLookups } from '../price-list/price-list';
 import { refusal } from '../refusals';
+import { weightOf } from '../rules/weighing';
 import { agreementCodeSchema, supplyTermsSchema, type AgreementEvent } from './events';
 import { agreementIdOf, type AgreementState } from './state';
 
@@ -92,6 +93,13 @@ const highCeilingHasReason: Rule = ({ data: { terms, reason } }, _state, { assoc
   return needsReason && reason === undefined ? refusal('CEILING_NEEDS_REASON', { limit }) : undefined;
 };
 
+/** Otherwise the articles that have a weight would pay all the freight. */
+const hasAllWeights: Rule = ({ data: { terms } }, _state, known) => {
+  const isShared = terms.freightBy === 'WEIGHT' && terms.freight.minor > 0;
+  const lacking = isShared ? articlesOf(known).filter((article) => weightOf(article) === undefined) : undefined;
+  return lacking?.size ? refusal('WEIGHT_MISSING', { name: lacking.first()!.name, count: lacking.size }) : undefined;
+};
+
 const baselineBasis = ({ pricesAlone }: Input, now: Instant): BaselineBasis =>
   pricesAlone && later(pricesAlone.quotedAt, days(oldestDays.STANDALONE!)) >= now ? 'STANDALONE' : 'BENCHMARK';
 
@@ -119,6 +127,7 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
     fitsAgreement,
     listIsComplete,
     hasValidTerms,
+    hasAllWeights,
     highCeilingHasReason,
   ],
   decide: ({ data, now }, state, { association }) => {

@@ -1,5 +1,6 @@
 // A treasurer bills the members, and bills them again after a correction.
-import { accept, days, later, newIdOf, type Refusal } from '@jointly/kernel';
+import { Type } from '@sinclair/typebox';
+import { accept, days, later, newIdOf, optional, type Refusal } from '@jointly/kernel';
 import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, getRules, type AccountLookups } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
@@ -9,7 +10,8 @@ import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { takenInAll } from '../rules/allotment';
 import { billingOf, memberBillEvents } from '../rules/billing';
-import { agreedInvoice, exceedsAgreed } from '../rules/invoice';
+import { awaitedInvoice } from '../rules/invoice';
+import { exceedsAgreed } from '../rules/invoice-approval';
 import type { Round } from '../state';
 import { noInvoiceWaits } from './invoice';
 import {
@@ -24,30 +26,44 @@ import {
 
 const hasChanged: RoundRule = ({ isUnbilled }) => (isUnbilled ? undefined : refusal('NOTHING_TO_BILL'));
 
-/** The receipt may have been corrected after the invoice was compared with it. */
-const isInvoicedAsAgreed: RoundRule = (round, _command, known) => {
-  const [articles, { invoices }] = [articlesOf(known), round];
-  const lastInvoice = invoices.at(-1);
-  if (!lastInvoice) return agreedInvoice(round, articles).lines.length > 0 ? refusal('INVOICE_MISSING') : undefined;
-  // If a second person approved the invoice, it may ask for more than was agreed.
-  if (invoices[0]!.approval === 'GIVEN') return undefined;
-  const { invoiceTolerance } = getRules(known.association);
-  return exceedsAgreed(round, articles, lastInvoice, invoiceTolerance) ? refusal('INVOICE_ABOVE_RECEIPT') : undefined;
+const billing = {
+  isBeforeInvoice: optional(
+    Type.Boolean(),
+    'True to bill at the agreed prices although the supplier has not invoiced yet. The biller must not have recorded the receipt.',
+  ),
 };
 
-/** The person who bills must not have recorded any of the hand-outs that are billed now. */
-const recordedNoHandOut: RoundRule = ({ handOuts }, { actor }) =>
-  handOuts.some((lines) => lines.some(({ by }) => by === actor)) ? refusal('SAME_PERSON') : undefined;
+/** The invoice is a second person's word on the receipt. Without it, the biller has to be that person. */
+const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { actor, data }, known) => {
+  if (awaitedInvoice(round, articlesOf(known)).lines.length === 0) return undefined;
+  if (!data.isBeforeInvoice && !round.hasLateGoods && !round.billing?.awaited) return refusal('INVOICE_MISSING');
+  return round.receipt!.recordedBy === actor ? refusal('SAME_PERSON') : undefined;
+};
+
+/** The receipt may have been corrected after the last invoice was compared with it. */
+const isInvoicedAsAgreed: RoundRule = (round, _command, known) => {
+  // If a second person approved that invoice, the papers may ask for more than was agreed.
+  if (round.invoices.findLast(({ owed }) => !owed.credits)?.approval === 'GIVEN') return undefined;
+  const { invoiceTolerance } = getRules(known.association);
+  return exceedsAgreed(round, articlesOf(known), invoiceTolerance) ? refusal('INVOICE_ABOVE_RECEIPT') : undefined;
+};
+
+/** The person who bills must not have recorded any of the hand-outs or empties that are billed now. */
+const recordedNoHandOut: RoundRule = ({ handOuts, empties }, { actor }) =>
+  [handOuts, empties].some((all) => all?.some((lines) => lines.some(({ by }) => by === actor)))
+    ? refusal('SAME_PERSON')
+    : undefined;
 
 const takenRefusal = (round: Round, articles: Articles): Refusal | undefined =>
   firstRefusalIn([...takenInAll(round)], ([code, taken]) => overdrawnRefusal(round, articles.get(code)!, taken));
 
 const newBillingId = newIdOf('billing');
 
-export const BillRound = roundCommand<RoundLookups & AccountLookups>({
+export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof billing>({
   type: 'BillRound',
   description:
     'A treasurer who recorded none of the hand-outs bills the members for what they took. After a correction, only members whose invoice changed get the difference.',
+  fields: billing,
   lookups: withRound,
   lookupsOf: (_round, association) => ({ account: ownAccountStream(association) }),
   allowed: [requiresRole('TREASURER'), isNotClusterAgent],
@@ -56,6 +72,7 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups>({
     isNotBusy,
     hasChanged,
     noInvoiceWaits,
+    hasInvoice,
     isInvoicedAsAgreed,
     recordedNoHandOut,
     (round, _command, known) => takenRefusal(round, articlesOf(known)),
@@ -64,10 +81,11 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups>({
     const reserve = freeReserve(known.account.state, { kind: 'orderRound', id: round.roundId });
     const dueAt = later(now, days(getRules(known.association).paymentDueDays));
     const billed = { ...billingOf(round, articlesOf(known), reserve), billingId: newBillingId(id), dueAt };
+    const room = (round.baskets.size * (10 + (billed.invoiceWeights?.length ?? 0))) / 30;
     return accept<RoundEvent>(
       { type: 'RoundBilled', data: billed },
       // The last argument is the room that `RoundBilled` takes in the append, counted in lines of an invoice.
-      ...memberBillEvents({ ...round, billing: { ...billed, done: 0 } }, articlesOf(known), round.baskets.size / 3),
+      ...memberBillEvents({ ...round, billing: { ...billed, done: 0 } }, articlesOf(known), room),
     );
   },
 });

@@ -11,8 +11,8 @@ import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
 import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { allotmentEvents, orderedOf, receivedOf } from '../rules/allotment';
-import { isWeighed } from '../rules/weighing';
+import { allotmentEvents, isPlanFixed, orderedOf, receivedOf } from '../rules/allotment';
+import { isWeighed, lightestFor } from '../rules/weighing';
 import type { Round } from '../state';
 import {
   decimalsRefusal,
@@ -52,9 +52,12 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
   );
 };
 
-/** The articles of which members get another quantity than before. The first hand-out or billing fixes the plan. */
+/** The articles of which members get another quantity than before. Once the plan is fixed, those that were short and came late. */
 function articlesToReplan(before: Round, after: Round, articles: Articles): string[] {
-  if (before.billing || !before.handOuts.isEmpty()) return [];
+  const cameLate = (code: string): boolean =>
+    lightestFor(articles.get(code)!, orderedOf(before, code)).gt(receivedOf(before, code)) &&
+    new Decimal(receivedOf(after, code)).gt(receivedOf(before, code));
+  if (isPlanFixed(before)) return [...before.order!.lines.keys()].filter(cameLate).sort();
   const quantityToShare = (round: Round, code: string) =>
     Decimal.min(isWeighed(articles.get(code)!) ? Infinity : orderedOf(round, code), receivedOf(round, code));
   return [...before.order!.lines.keys()]
@@ -65,7 +68,7 @@ function articlesToReplan(before: Round, after: Round, articles: Articles): stri
 export const RecordRoundReceipt = roundCommand<RoundLookups, typeof receipt>({
   type: 'RecordRoundReceipt',
   description:
-    'A coordinator or an inspector records what arrived, or corrects the count. A shortage, or a difference in weight, is shared among the baskets, unless goods were handed out or billed already.',
+    'A coordinator or an inspector records what arrived, or corrects the count. A shortage, or a difference in weight, is shared among the baskets, unless goods were handed out or billed already. Goods that come after that go to those who ordered them.',
   fields: receipt,
   lookups: withRound,
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],

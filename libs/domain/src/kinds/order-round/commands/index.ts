@@ -1,5 +1,7 @@
 export * from './basket';
 export * from './bill';
+export * from './deciding-invoices';
+export * from './empties';
 export * from './goods';
 export * from './hand-out';
 export * from './invoice';

@@ -1,8 +1,27 @@
-// The supplier's invoice and credit notes. One that differs from what was agreed needs a second person.
+// Invoices and credit notes of any supplier. One that differs from what was agreed needs a second person.
 import { Type, type Static, type TObject } from '@sinclair/typebox';
-import { accept, Decimal, described, money, named, newIdOf, optional, quantityValueSchema } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, getRules, mayKeepBooks, type AccountLookups } from '../../../authority';
-import { secondPersonRefusal } from '../../../framework/approval';
+import { omit, sumBy } from 'es-toolkit';
+import {
+  accept,
+  Decimal,
+  described,
+  money,
+  named,
+  newIdOf,
+  optional,
+  quantityValueSchema,
+  type Instant,
+} from '@jointly/kernel';
+import {
+  isNotClusterAgent,
+  requiresRole,
+  getRules,
+  supplierIsActive,
+  type AccountLookups,
+  type SupplierLookups,
+} from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { firstRefusalIn } from '../../../framework/first-refusal';
 import { unitPriceSchema } from '../../../framework/price';
 import { noSuch } from '../../../framework/refusals';
 import {
@@ -11,18 +30,32 @@ import {
   instantSchema,
   nameSchema,
   objectSchema,
-  reasonSchema,
   shareSchema,
 } from '../../../framework/schemas';
-import { accountStream } from '../../../framework/streams';
+import { accountStream, supplierStream, supplyAgreementStream } from '../../../framework/streams';
 import { amountRefusal, moneyRefusal } from '../../../parts/amounts';
 import { evidenceSchema } from '../../../parts/evidence';
 import { dueByTerms, usedNumberRefusal } from '../../../parts/supplier-invoice';
-import { articleCodeSchema } from '../price-list/article';
-import { articleLimits, articlesOf } from '../price-list/price-list';
+import { orderedInLastYear, type AgreementLookups } from '../agreement/state';
+import { freeLineSchema, type Owed } from '../events/billing';
+import { articleCodeSchema, partRefusal } from '../price-list/article';
+import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { agreedInvoice, approvalGrounds, grossAmountOf, netAmountOf, restated, taxedLinesIn } from '../rules/invoice';
-import type { Round } from '../state';
+import {
+  agreedInvoice,
+  awaitedInvoice,
+  grossAmountOf,
+  invoicedIn,
+  netAmountOf,
+  nothingInvoiced,
+  restated,
+  standingPapers,
+  taxedLinesIn,
+  uninvoiced,
+} from '../rules/invoice';
+import { amountBeyondOrder, approvalGrounds, excessIn, hasPlainInvoice } from '../rules/invoice-approval';
+import { sharedLinesOf } from '../rules/shared-lines';
+import { withPaper, type Round } from '../state';
 import {
   decimalsRefusal,
   isNotBusy,
@@ -45,35 +78,68 @@ const restatedSchema = named(
   }),
 );
 
+/** The most free lines of one paper, and the most shared ones of a round. */
+const most = 30;
+
 const invoice = {
+  supplierId: optional(idSchema, 'Who has sent it, such as a driver. Absent for the round’s supplier.'),
   number: described(nameSchema, 'The number of the invoice or credit note.'),
   credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
   lines: described(
     Type.Array(restatedSchema, { maxItems: articleLimits.inList, default: [] }),
-    'The lines that differ from the received quantity, the agreed price or the listed rate of tax. For a credit note: those that it changes.',
+    'The lines that differ from the received quantity that is not invoiced yet, the agreed price or the listed rate of tax. For another supplier: all lines. For a credit note: those that it changes.',
   ),
   freight: optional(amountSchema, 'The whole freight without tax, if it differs from the order or the invoice.'),
+  freeLines: optional(Type.Array(freeLineSchema, { maxItems: most }), 'Its lines that are no articles, 30 at most.'),
+  isPart: optional(
+    Type.Boolean(),
+    'True if the paper also covers other rounds. Lines and total are this round’s part.',
+  ),
   total: described(amountSchema, 'The printed total with tax. For a credit note: the amount that is credited.'),
   invoicedAt: optional(instantSchema, 'Its date. Absent for today.'),
   dueAt: optional(instantSchema, 'When it is due. Absent for the payment time of the terms.'),
   evidence: described(evidenceSchema, 'The invoice or credit note.'),
 };
 type Input = Static<TObject<typeof invoice>>;
-type InvoiceRule = RoundRule<Input, AccountLookups>;
+type Lookups = RoundLookups & AccountLookups & AgreementLookups & SupplierLookups;
+type InvoiceRule = RoundRule<Input, Lookups>;
 
-const invoiceAfterInput = (round: Round, { lines, freight }: Input, known: RoundLookups) =>
-  restated(round, articlesOf(known), lines, freight?.minor);
+const findCredited = (round: Round, { credits }: Pick<Input, 'credits'>) => standingPapers(round).get(credits ?? '');
+
+const senderOf = (round: Round, data: Pick<Input, 'credits' | 'supplierId'>): string =>
+  findCredited(round, data)?.owed.supplierId ?? data.supplierId ?? round.supplierId;
+
+/** The invoice before and after this paper, and by how much the paper raises it with tax. */
+function readPaper(round: Round, articles: Articles, data: Input) {
+  const credited = findCredited(round, data);
+  const expected = senderOf(round, data) === round.supplierId ? uninvoiced(round, articles) : nothingInvoiced;
+  const [before, after] = [credited ?? nothingInvoiced, restated(round, articles, credited ?? expected, data)];
+  return { credited, before, after, gross: grossAmountOf(round, after) - grossAmountOf(round, before) };
+}
 
 export const noInvoiceWaits: RoundRule = ({ invoices }) =>
   invoices.at(-1)?.approval === 'AWAITED' ? refusal('INVOICE_WAITS') : undefined;
 
-/** A round has one invoice. All later documents are credit notes for it. */
-const isFirstOrCredit: InvoiceRule = ({ invoices }, { data: { number, credits } }, known) => {
-  const recorded = invoices.map(({ owed }) => owed);
-  // Both are undefined for the first invoice. A credit note names that invoice.
-  if (credits === recorded[0]?.invoiceId) return usedNumberRefusal(number, recorded, known);
-  return credits === undefined ? refusal('ROUND_INVOICED') : noSuch('invoice', 'credits');
+const hasKnownSender: InvoiceRule = (round, command, known) => {
+  const { credits, supplierId = round.supplierId } = command.data;
+  if (credits !== undefined) return findCredited(round, command.data) ? undefined : noSuch('invoice', 'credits');
+  return supplierId === round.supplierId ? undefined : supplierIsActive(command, round, known);
 };
+
+/** The parts of a paper for several rounds have the same number. */
+const hasNewNumber: InvoiceRule = (round, { data }, known) => {
+  const recorded = round.invoices.map(({ owed }) => owed).filter((one) => one.supplierId === senderOf(round, data));
+  const isPart = data.isPart && recorded.every(({ number }) => number !== data.number);
+  return isPart ? undefined : usedNumberRefusal(data.number, recorded, known);
+};
+
+const hasValidFreeLines: InvoiceRule = (round, { data }) =>
+  sharedLinesOf(invoicedIn(round)).length + sharedLinesOf(data).length > most
+    ? refusal('TOO_MANY_SHARED_LINES', { most })
+    : firstRefusalIn(data.freeLines ?? [], ({ amount }, at) => {
+        const field = `freeLines.${at}.amount`;
+        return moneyRefusal(round, amount, field) ?? partRefusal(Math.abs(amount.minor), field);
+      });
 
 const hasValidFigures: InvoiceRule = (round, { data, now }, known) =>
   (data.invoicedAt && data.invoicedAt > now ? refusal('OCCURRED_IN_THE_FUTURE', { field: 'invoicedAt' }) : undefined) ??
@@ -86,104 +152,88 @@ const hasValidFigures: InvoiceRule = (round, { data, now }, known) =>
     ({ quantity = '0', unitPrice }, article, field) =>
       decimalsRefusal(quantity, article, field) ?? moneyRefusal(round, unitPrice, `${field}.unitPrice`),
   ) ??
-  amountRefusal(new Decimal(netAmountOf(invoiceAfterInput(round, data, known))), 'lines');
+  amountRefusal(
+    new Decimal(sumBy([invoicedIn(round), readPaper(round, articlesOf(known), data).after], netAmountOf)),
+    'lines',
+  );
 
 /**
  * The printed total must be the sum of the lines, apart from rounding. For a credit note, it must be the amount by
- * which the invoice falls.
+ * which the invoice falls. An invoice of nothing only says that goods which await one are free.
  */
 const totalMatchesLines: InvoiceRule = (round, { data }, known) => {
-  const [after, before] = [invoiceAfterInput(round, data, known), round.invoices.at(-1)];
-  const sum = before ? grossAmountOf(round, before) - grossAmountOf(round, after) : grossAmountOf(round, after);
-  if (before && (sum <= 0 || data.total.minor === 0)) return refusal('CREDIT_NOT_LOWER');
+  const { credited, after, gross } = readPaper(round, articlesOf(known), data);
+  if (credited && (gross >= 0 || data.total.minor === 0)) return refusal('CREDIT_NOT_LOWER');
+  const isEmpty = gross === 0 && !after.freeLines && round.invoices.length > 0;
+  if (isEmpty && awaitedInvoice(round, articlesOf(known)).lines.length === 0) return refusal('ROUND_INVOICED');
   // A credit note has only the lines that it changes, and the freight.
-  const roundingTolerance = before
-    ? Math.min(taxedLinesIn(round, before), data.lines.length + 1)
+  const roundingTolerance = credited
+    ? Math.min(taxedLinesIn(round, credited), data.lines.length + 1) + (data.freeLines?.length ?? 0)
     : taxedLinesIn(round, after);
-  if (Math.abs(data.total.minor - sum) <= roundingTolerance) return undefined;
-  return refusal('WRONG_TOTAL', { sum: money(sum, round.currency) });
+  if (Math.abs(data.total.minor - Math.abs(gross)) <= roundingTolerance) return undefined;
+  return refusal('WRONG_TOTAL', { sum: money(Math.abs(gross), round.currency) });
 };
 
 export const newRoundInvoiceId = newIdOf('roundInvoice');
 
-export const RecordRoundInvoice = roundCommand<RoundLookups & AccountLookups, typeof invoice>({
+/** Whether the agreement's rounds would cost more than its ceiling with this amount. */
+function passesCeiling({ terms }: Round, more: number, now: Instant, { agreement: { state } }: AgreementLookups) {
+  const agreement = requireExisting(state);
+  return more > 0 && orderedInLastYear(agreement, now) + more > (agreement.approved?.terms ?? terms).ceiling.minor;
+}
+
+export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
   type: 'RecordRoundInvoice',
   description:
-    'A treasurer records the supplier’s invoice for a round, or a credit note. Another person has to approve it if the treasurer also recorded the receipt, if a rate of tax differs, or if it asks for more than was agreed.',
+    'A treasurer records an invoice or a credit note for a round, from any supplier. Another person has to approve it if the treasurer also recorded the receipt, if a rate of tax differs, or if the papers ask for more than was agreed or than the ceiling allows.',
   fields: invoice,
   lookups: withRound,
-  lookupsOf: ({ supplierId }, association) => ({ account: accountStream(association, supplierId) }),
+  lookupsOf: (round, association, data = {}) => ({
+    account: accountStream(association, senderOf(round, data)),
+    supplier: supplierStream(association, senderOf(round, data)),
+    agreement: supplyAgreementStream(association, round.agreementId),
+  }),
   allowed: [requiresRole('TREASURER'), isNotClusterAgent],
-  rules: [isReceived, isNotBusy, noInvoiceWaits, isFirstOrCredit, hasValidFigures, totalMatchesLines],
+  rules: [
+    isReceived,
+    isNotBusy,
+    noInvoiceWaits,
+    hasKnownSender,
+    hasNewNumber,
+    hasValidFreeLines,
+    hasValidFigures,
+    totalMatchesLines,
+  ],
   decide: ({ id, now, actor: recorder, data }, round, known) => {
-    const { supplierId, currency, terms, receipt, salesTax } = round;
-    const [articles, after, before] = [articlesOf(known), invoiceAfterInput(round, data, known), round.invoices.at(-1)];
-    // If there is an earlier document, this one is a credit note, and its amounts are negative.
-    const total = before ? -data.total.minor : data.total.minor;
-    const tax = total - (netAmountOf(after) - (before ? netAmountOf(before) : 0));
-    const tolerance = getRules(known.association).invoiceTolerance;
+    const [{ agreementId, terms, receipt, salesTax }, articles] = [round, articlesOf(known)];
+    const amount = (minor: number) => money(minor, round.currency);
+    const { credited, before, after, gross } = readPaper(round, articles, data);
+    // The amounts of a credit note are negative.
+    const total = gross < 0 ? 0 - data.total.minor : data.total.minor;
+    const owed: Owed = {
+      invoicedAt: now,
+      dueAt: dueByTerms(terms.payment, receipt!.receivedAt, now),
+      ...omit(data, ['lines', 'freight', 'freeLines', 'isPart', 'evidence']),
+      invoiceId: newRoundInvoiceId(id),
+      supplierId: senderOf(round, data),
+      total: amount(total),
+      recovered: amount(salesTax === undefined ? 0 : total - netAmountOf(after) + netAmountOf(before)),
+    };
+    const next = withPaper(round, { ...after, owed, recordedBy: recorder });
+    const more = amountBeyondOrder(next, articles) - amountBeyondOrder(round, articles);
+    const [tolerance, exceedsCeiling] = [
+      getRules(known.association).invoiceTolerance,
+      passesCeiling(round, more, now, known),
+    ];
     const figures = {
       lines: [...after.lines],
-      freight: money(after.freight, currency),
-      total: money(total, currency),
-      recovered: money(salesTax === undefined ? 0 : tax, currency),
-      agreed: money(netAmountOf(agreedInvoice(round, articles)), currency),
-      grounds: approvalGrounds(round, articles, after, { recorder, tolerance }),
+      freight: amount(after.freight),
+      ...(after.freeLines && { freeLines: [...after.freeLines] }),
+      agreed: amount(netAmountOf(agreedInvoice(round, articles))),
+      ...(!hasPlainInvoice(next) && { excess: amount(excessIn(next, articles)) }),
+      ...(more !== 0 && { agreementId, beyondOrder: amount(more) }),
+      grounds: approvalGrounds(next, articles, { recorder, tolerance, credited, exceedsCeiling }),
     };
-    const dates = { invoicedAt: now, dueAt: dueByTerms(terms.payment, receipt!.receivedAt, now) };
-    const ids = { invoiceId: newRoundInvoiceId(id), supplierId };
-    return accept({ type: 'RoundInvoiceRecorded', data: { ...dates, ...data, ...ids, ...figures } });
-  },
-});
-
-const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
-type OnInvoice = RoundRule<{ readonly invoiceId: string }>;
-
-const noInvoice = noSuch('invoice', 'invoiceId');
-const findInvoice = ({ invoices }: Round, id: string) => invoices.find(({ owed }) => owed.invoiceId === id);
-
-const isProposedByAnother: OnInvoice = (round, { actor, data }) => {
-  const found = findInvoice(round, data.invoiceId);
-  if (!found) return noInvoice;
-  return found.approval === 'AWAITED'
-    ? secondPersonRefusal(actor, { by: found.recordedBy })
-    : refusal('ALREADY_APPROVED');
-};
-
-const approval = { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs.') };
-
-export const ApproveRoundInvoice = roundCommand<RoundLookups, typeof approval>({
-  type: 'ApproveRoundInvoice',
-  description:
-    'Another person approves the supplier’s invoice for a round. It is then owed, and members can be billed.',
-  isStep: true,
-  fields: approval,
-  lookups: withRound,
-  allowed: mayKeepBooks,
-  rules: [isProposedByAnother],
-  decide: ({ data }, { invoices }) =>
-    accept({ type: 'RoundInvoiceApproved', data: { ...invoices.at(-1)!.owed, ...data } }),
-});
-
-/** Only the latest document can be voided, since a credit note builds on the one before it. */
-const isTheLastInvoice: OnInvoice = (round, { data }) => {
-  const found = findInvoice(round, data.invoiceId);
-  if (!found) return noInvoice;
-  return found === round.invoices.at(-1) ? undefined : refusal('CREDITED');
-};
-
-const voiding = { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') };
-
-export const VoidRoundInvoice = roundCommand<RoundLookups, typeof voiding>({
-  type: 'VoidRoundInvoice',
-  description:
-    'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing.',
-  fields: voiding,
-  lookups: withRound,
-  allowed: [requiresRole('TREASURER'), isNotClusterAgent],
-  rules: [isTheLastInvoice, isNotBusy],
-  decide: ({ data }, { invoices }) => {
-    const { owed, approval } = invoices.at(-1)!;
-    return accept({ type: 'RoundInvoiceVoided', data: { ...owed, ...data, wasOwed: approval !== 'AWAITED' } });
+    return accept({ type: 'RoundInvoiceRecorded', data: { ...owed, ...figures, evidence: data.evidence } });
   },
 });

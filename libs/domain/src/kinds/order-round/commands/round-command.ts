@@ -24,7 +24,7 @@ type Lookups<Of extends (request: never) => unknown, Names extends PropertyKey> 
 ) => Record<Names, StreamId>;
 export const withRound = withAssociation as Lookups<
   typeof withAssociation,
-  keyof RoundLookups | 'agreement' | 'account'
+  keyof RoundLookups | 'agreement' | 'account' | 'supplier'
 >;
 export const withRoundMember = withEnterprise as Lookups<typeof withEnterprise, keyof (RoundLookups & MemberLookups)>;
 

@@ -55,17 +55,46 @@ export const RoundGoodsHandedOut = defineEvent('RoundGoodsHandedOut', 'A member 
   evidence: optional(evidenceAbout('enterpriseId')),
 });
 
+export const RoundEmptiesReturned = defineEvent('RoundEmptiesReturned', 'A member returned empties.', {
+  ...ofMember,
+  lines: Type.Array(articleQuantitySchema),
+});
+
 const invoicedLineSchema = objectSchema({
   ...articleQuantitySchema.properties,
   unitPrice: unitPriceSchema,
   taxRate: shareSchema,
+  deposit: optional(unitPriceSchema),
+  depositTaxRate: optional(shareSchema),
 });
 export type InvoicedLine = Static<typeof invoicedLineSchema>;
+
+const signedAmountSchema = {
+  ...moneySchema,
+  properties: { ...moneySchema.properties, minor: Type.Integer({ minimum: -Number.MAX_SAFE_INTEGER }) },
+  must: 'be an amount such as "12.50" or "-12.50", with no more decimals than its currency has',
+};
+
+export const freeLineSchema = named(
+  'FreeLine',
+  'A line of an invoice or credit note that is no article, such as packaging or a discount.',
+  objectSchema({
+    name: described(nameSchema, 'What it is for. Members read this on their invoices.'),
+    amount: described(signedAmountSchema, 'The amount without tax. Negative for a discount, also on a credit note.'),
+    taxRate: described({ ...shareSchema, default: '0' }, 'The rate of tax: "0.06" is 6 %.'),
+    borneBy: enumSchema('FreeLineBearer', 'Who pays a free line, or gains from it.', {
+      MEMBERS: 'The members share it by the value of their goods.',
+      ASSOCIATION: 'The association.',
+    }),
+  }),
+);
+export type FreeLine = Static<typeof freeLineSchema>;
 
 export const approvalGroundSchema = enumSchema('InvoiceApprovalGround', 'Why an invoice needs a second person.', {
   SAME_RECORDER: 'The person who recorded it also recorded the receipt.',
   OTHER_TAX_RATE: 'A rate of tax differs from the price list.',
   ABOVE_AGREED: 'It asks for more than was agreed.',
+  ABOVE_CEILING: 'With it, the rounds of the last 365 days cost more than the agreed ceiling.',
 });
 export type ApprovalGround = Static<typeof approvalGroundSchema>;
 
@@ -82,6 +111,9 @@ const owed = {
   recovered: moneySchema,
   invoicedAt: instantSchema,
   dueAt: instantSchema,
+  /** Both are present if the paper changes what the round counts towards the ceiling of its agreement. */
+  agreementId: optional(idSchema),
+  beyondOrder: optional(moneySchema),
 };
 export const owedSchema = objectSchema(owed);
 export type Owed = Static<typeof owedSchema>;
@@ -91,9 +123,12 @@ export const RoundInvoiceRecorded = defineEvent(
   'The supplier’s invoice for a round was recorded, or a credit note.',
   {
     ...owed,
-    /** All lines and the freight, as they stand after it. */
+    /** All lines and the freight of its invoice, as they stand after it. */
     lines: Type.Array(invoicedLineSchema),
     freight: amountSchema,
+    freeLines: optional(Type.Array(freeLineSchema)),
+    /** What all papers ask beyond `agreed`, if there are several invoices or free lines. */
+    excess: optional(moneySchema),
     /** The received quantities at agreed prices, with the order's freight. */
     agreed: amountSchema,
     /** It is owed at once if this is empty. */
@@ -121,6 +156,8 @@ const sumsSchema = objectSchema({
   goods: Type.Integer(),
   freight: Type.Integer(),
   fee: Type.Integer(),
+  /** Deposits and shared lines, less empties and what exceeds the most of the basket. */
+  other: optional(Type.Integer()),
   tax: Type.Integer(),
   total: Type.Integer(),
   /** The goods that have a price alone. */
@@ -137,11 +174,15 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
   dueAt: instantSchema,
   /** What freight is shared by. Later billings keep these weights. */
   weights: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, weight: Type.String() })),
+  /** What the free lines of each invoice are shared by, in the order of the baskets' numbers. */
+  invoiceWeights: optional(Type.Array(objectSchema({ invoiceId: idSchema, weights: Type.Array(Type.Integer()) }))),
   /** The members that get a document, in the order of baskets, each with its whole freight in minor units. */
   members: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, freight: Type.Integer() })),
   sums: sumsSchema,
-  /** The supplier's invoice less its credit notes. */
+  /** The invoices less their credit notes, with the one that is awaited. */
   supplierTotal: moneySchema,
+  /** The cost of the invoice that is awaited, without tax that is paid back. */
+  awaited: optional(moneySchema),
   borne: moneySchema,
   fromReserve: moneySchema,
   /** What this billing changes in the association's own accounts. */

@@ -5,7 +5,7 @@ import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { basketsIn, takersIn, type Basket, type Round } from '../state';
-import { heaviestFor, stepsIn } from './weighing';
+import { heaviestFor, isWeighed, stepsIn } from './weighing';
 
 /** One basket's line for an article, in steps. */
 interface Claim {
@@ -61,6 +61,32 @@ function allot(round: Round, article: Article, claims: readonly Claim[]) {
     .filter((share) => share.quantity !== '0');
 }
 
+/** The first hand-out or billing fixes the plan. From then on, it only grows by goods that come late. */
+export const isPlanFixed = ({ billing, handOuts }: Round): boolean => billing !== undefined || !handOuts.isEmpty();
+
+/** Adds what is left to the plan, in proportion to what members still lack of their part of the order. */
+function allotLateGoods(round: Round, article: Article, baskets: readonly Basket[]) {
+  const { code, step, unitDecimals } = article;
+  const unit = isWeighed(article) ? Decimal.pow(10, -unitDecimals) : step;
+  const sumOver = (quantityOf: typeof plannedFor) =>
+    Decimal.sum(0, ...takersIn(round).map(({ enterpriseId }) => quantityOf(round, enterpriseId, code)));
+  const left = new Decimal(receivedOf(round, code)).minus(Decimal.max(sumOver(plannedFor), sumOver(takenOf)));
+  const claims = baskets.map((basket) => {
+    const [allotted, ...had] = [allottedTo, plannedFor, takenOf].map((of) => of(round, basket.enterpriseId, code));
+    const lacking = Decimal.max(0, new Decimal(allotted!).minus(Decimal.max(...had)));
+    return { basket, wanted: lacking.divToInt(unit), more: new Decimal(0) };
+  });
+  const added = shareSteps(round, code, claims, 'wanted', Decimal.max(0, left).divToInt(unit));
+  return baskets
+    .map(({ enterpriseId }, at) => ({
+      enterpriseId,
+      quantity: added[at]!.times(unit)
+        .plus(plannedFor(round, enterpriseId, code))
+        .toFixed(),
+    }))
+    .filter((share) => share.quantity !== '0');
+}
+
 type WithGoods = Pick<Round, 'order' | 'receipt'>;
 
 export const orderedOf = ({ order }: WithGoods, article: string): string => order?.lines.get(article)?.quantity ?? '0';
@@ -92,7 +118,13 @@ export function allotmentEvents(round: Round, articles: Articles, taken = 0): Ro
       wanted: new Decimal(quantity).divToInt(article.step),
       more: new Decimal(most).minus(quantity).divToInt(article.step),
     }));
-    const shares = allot(round, article, claims);
+    const shares = isPlanFixed(round)
+      ? allotLateGoods(
+          round,
+          article,
+          lines.map(([basket]) => basket),
+        )
+      : allot(round, article, claims);
     const goesOn = index === articlesThatFit.length - 1 &&
       articlesThatFit.length < claimants.size && { goesOn: true as const };
     return { type: 'ArticleAllotted', data: { roundId: round.roundId, article: code, of, shares, ...goesOn } };

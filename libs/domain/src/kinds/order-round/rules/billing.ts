@@ -8,8 +8,10 @@ import type { Sums } from '../events/billing';
 import type { Articles } from '../price-list/price-list';
 import { takersIn, type Round } from '../state';
 import { correctingLines, correctingTaxes } from './correction';
-import { grossAmountOf, netAmountOf, standingInvoice, type Invoiced } from './invoice';
+import { awaitedInvoice, grossAmountOf, invoicedIn, netAmountOf, standingInvoice } from './invoice';
 import { billOf, basketPricer, sumOfLines, noSums } from './member-bill';
+import { invoiceWeightsIn, lineSharer } from './shared-lines';
+import { weightOf } from './weighing';
 
 type Billed = RoundData<'RoundBilled'>;
 type Goods = ReadonlyMap<EnterpriseId, BilledLine[]>;
@@ -20,9 +22,12 @@ type Goods = ReadonlyMap<EnterpriseId, BilledLine[]>;
  */
 function freightWeights({ billing, terms }: Round, articles: Articles, goods: Goods): Billed['weights'] {
   if (billing && billing.weights.length > 0) return billing.weights;
-  const lineWeight = ({ code, quantity }: BilledLine) => new Decimal(quantity!).times(articles.get(code!)!.weight ?? 0);
+  const unitWeight = ({ code }: BilledLine) => weightOf(articles.get(code!)!);
+  const lineWeight = (line: BilledLine) => new Decimal(line.quantity!).times(unitWeight(line)!);
+  // Terms that an earlier version approved may lack weights.
+  const isByWeight = terms.freightBy === 'WEIGHT' && [...goods.values()].flat().every(unitWeight);
   const measure = (lines: BilledLine[]): string =>
-    terms.freightBy === 'VALUE' ? String(sumOfLines(lines)) : Decimal.sum(0, ...lines.map(lineWeight)).toFixed();
+    isByWeight ? Decimal.sum(0, ...lines.map(lineWeight)).toFixed() : String(sumOfLines(lines));
   return [...goods].flatMap(([enterpriseId, lines]) =>
     lines.length > 0 ? { enterpriseId, weight: measure(lines) } : [],
   );
@@ -40,31 +45,36 @@ function freightShares(round: Round, weights: Billed['weights'], invoiced: numbe
   return new Map(weights.map(({ enterpriseId }, index) => [enterpriseId, parts.get(shares[index]!.id)!.minor]));
 }
 
-const addSums = (one: Sums, other: Sums): Sums => mapValues(one, (minor, name) => minor + other[name]) as Sums;
+const addSums = (one: Sums, more: Sums): Sums =>
+  mapValues({ ...one, ...more }, (_minor, name) => (one[name] ?? 0) + (more[name] ?? 0)) as Sums;
 
 /** Every member's whole bill as things stand. Until the invoice is recorded, it is taken to be as agreed. */
 export function billsIn(round: Round, articles: Articles) {
-  const priceBasket = basketPricer(round, articles);
-  const goods = new Map(takersIn(round).map((basket) => [basket.enterpriseId, priceBasket(basket)]));
+  const [takers, priceBasket] = [takersIn(round), basketPricer(round, articles)];
+  const goods = new Map(takers.map((basket) => [basket.enterpriseId, priceBasket(basket)]));
   const weights = freightWeights(round, articles, goods);
   const freight = freightShares(round, weights, standingInvoice(round, articles).freight);
-  const bills = [...goods].map(([enterpriseId, lines]) => ({
-    enterpriseId,
-    ...billOf(round, articles, lines, freight.get(enterpriseId) ?? 0),
-  }));
-  return { weights, bills, sums: bills.reduce((sum, { sums }) => addSums(sum, sums), noSums) };
+  const invoiceWeights = invoiceWeightsIn(
+    round,
+    new Map(takers.map((one) => [one.number, goods.get(one.enterpriseId)!])),
+  );
+  const shareLines = lineSharer(round, invoiceWeights);
+  const bills = takers.map((basket) => {
+    const { enterpriseId, number } = basket;
+    const goodsLines = goods.get(enterpriseId)!;
+    const parts = { goodsLines, freight: freight.get(enterpriseId) ?? 0, sharedLines: shareLines(number, goodsLines) };
+    return { enterpriseId, ...billOf(round, articles, basket, parts) };
+  });
+  return { weights, invoiceWeights, bills, sums: bills.reduce((sum, { sums }) => addSums(sum, sums), noSums) };
 }
 
-/**
- * What the supplier gets, and the part of it that members don't pay. Tax that is paid back is on neither side.
- * @param expected the invoice to assume while none is recorded
- */
-export function borneIn(round: Round, { goods, freight, tax }: Sums, expected: Invoiced = { lines: [], freight: 0 }) {
-  const { invoices, salesTax } = round;
-  const supplierTotal =
-    invoices.length > 0 ? sumBy(invoices, ({ owed }) => owed.total.minor) : grossAmountOf(round, expected);
-  const cost = salesTax === undefined ? supplierTotal - tax : netAmountOf(invoices.at(-1) ?? expected);
-  return { supplierTotal, borne: cost - goods - freight };
+/** What suppliers get, and the part of it that members don't pay. Tax that is paid back is on neither side. */
+export function borneIn(round: Round, articles: Articles, { goods, freight, other = 0, tax }: Sums) {
+  const [invoice, isTaxCost] = [awaitedInvoice(round, articles), round.salesTax === undefined];
+  const supplierTotal = sumBy(round.invoices, ({ owed }) => owed.total.minor) + grossAmountOf(round, invoice);
+  const awaited = isTaxCost ? grossAmountOf(round, invoice) : netAmountOf(invoice);
+  const cost = isTaxCost ? supplierTotal - tax : netAmountOf(invoicedIn(round)) + awaited;
+  return { supplierTotal, awaited, borne: cost - goods - freight - other };
 }
 
 /**
@@ -73,11 +83,11 @@ export function borneIn(round: Round, { goods, freight, tax }: Sums, expected: I
  */
 export function billingOf(round: Round, articles: Articles, reserve: number): Omit<Billed, 'billingId' | 'dueAt'> {
   const { roundId, currency, billing: lastBilling, salesTax } = round;
-  const { weights, bills, sums } = billsIn(round, articles);
+  const { weights, invoiceWeights, bills, sums } = billsIn(round, articles);
   const members = bills
     .filter(({ enterpriseId, lines }) => correctingLines(round.bills.get(enterpriseId)?.lines ?? [], lines).length > 0)
     .map(({ enterpriseId, sums: { freight } }) => ({ enterpriseId, freight }));
-  const { supplierTotal, borne } = borneIn(round, sums);
+  const { supplierTotal, awaited, borne } = borneIn(round, articles, sums);
   const paidBefore = Math.max(0, lastBilling?.fromReserve.minor ?? 0);
   // A gain goes to the reserve. What the reserve can't pay is a loss.
   const fromReserve = Math.min(borne, Math.max(0, reserve) + paidBefore);
@@ -89,7 +99,11 @@ export function billingOf(round: Round, articles: Articles, reserve: number): Om
     fee: amount(sums.fee, lastBilling?.sums.fee),
   };
   const totals = { supplierTotal: amount(supplierTotal), borne: amount(borne), fromReserve: amount(fromReserve) };
-  return { roundId, weights, members, sums, ...totals, change };
+  const ifAny = {
+    ...(invoiceWeights.length > 0 && { invoiceWeights }),
+    ...(awaited !== 0 && { awaited: amount(awaited) }),
+  };
+  return { roundId, weights, members, sums, ...totals, change, ...ifAny };
 }
 
 /**
@@ -99,17 +113,23 @@ export function billingOf(round: Round, articles: Articles, reserve: number): Om
  */
 export function memberBillEvents(round: Round, articles: Articles, taken = 0): RoundEvent[] {
   const { roundId, currency } = round;
-  const { billingId, dueAt, members, done } = round.billing!;
-  const priceBasket = basketPricer(round, articles);
+  const { billingId, dueAt, members, done, invoiceWeights } = round.billing!;
+  const [priceBasket, shareLines] = [basketPricer(round, articles), lineSharer(round, invoiceWeights)];
+  const linesPerArticle = articles.some(({ deposit }) => deposit !== undefined) ? 2 : 1;
+  const freeLines = invoicedIn(round).freeLines!.length;
   const mostLines = ({ enterpriseId: id }: Billed['members'][number]): number =>
-    round.baskets.get(id)!.lines.length +
-    (round.handOuts.get(id)?.size ?? 0) +
+    linesPerArticle * (round.baskets.get(id)!.lines.length + (round.handOuts.get(id)?.size ?? 0)) +
+    freeLines +
+    (round.empties?.get(id)?.size ?? 0) +
     (round.bills.get(id)?.lines.length ?? 0);
   const membersThatFit = firstThatFit(members.slice(done), mostLines, taken);
   const isFinished = done + membersThatFit.length === members.length;
   const events = membersThatFit.map(({ enterpriseId, freight }, index): RoundEvent => {
     const earlier = round.bills.get(enterpriseId);
-    const correctBill = billOf(round, articles, priceBasket(round.baskets.get(enterpriseId)!), freight);
+    const basket = round.baskets.get(enterpriseId)!;
+    const goodsLines = priceBasket(basket);
+    const sharedLines = shareLines(basket.number, goodsLines);
+    const correctBill = billOf(round, articles, basket, { goodsLines, freight, sharedLines });
     const lines = [...correctingLines(earlier?.lines ?? [], correctBill.lines)];
     const taxes = correctingTaxes(earlier?.lines ?? [], correctBill.lines);
     const isLast = index === membersThatFit.length - 1;

@@ -1,9 +1,16 @@
 // A member's correction takes back each line that changed, and states it again as it is now.
-import { uniq } from 'es-toolkit';
-import { indexBy } from '@jointly/kernel';
+import { sumBy, uniq } from 'es-toolkit';
+import { Decimal, groupBy, indexBy } from '@jointly/kernel';
 import { computeTaxes, type BilledLine, type BilledTax } from '../../../invoices/content';
 
-const keyOf = ({ kind, code = '' }: BilledLine): string => `${kind} ${code}`;
+const keyOf = ({ kind, code, name, taxRate }: BilledLine): string =>
+  kind === 'OTHER' ? `${kind} ${taxRate} ${name}` : `${kind} ${code}`;
+
+/** Adds up shared lines of the same name, so that a correction can tell all lines apart. Lines of nothing are left out. */
+export const merged = (lines: readonly BilledLine[]): BilledLine[] =>
+  [...groupBy(lines, keyOf).values()]
+    .map((all) => ({ ...all[0]!, minor: sumBy(all, ({ minor }) => minor) }))
+    .filter(({ kind, minor }) => minor !== 0 || kind === 'GOODS');
 
 const isSame = (one: BilledLine, other: BilledLine | undefined): boolean =>
   other !== undefined &&
@@ -15,13 +22,11 @@ const isSame = (one: BilledLine, other: BilledLine | undefined): boolean =>
 const byKey = (lines: readonly BilledLine[]) => new Map(lines.map((line) => [keyOf(line), line]));
 
 /** The line with the opposite sign. `0 - minor` avoids the negative zero that `-minor` would give. */
-const takenBack = (line: BilledLine): BilledLine => ({
+export const takenBack = (line: BilledLine): BilledLine => ({
   ...line,
   minor: 0 - line.minor,
-  ...(line.quantity !== undefined && { quantity: `-${line.quantity}` }),
+  ...(line.quantity !== undefined && { quantity: new Decimal(line.quantity).neg().toFixed() }),
 });
-
-const isTakenBack = ({ minor, quantity }: BilledLine): boolean => minor < 0 || quantity?.startsWith('-') === true;
 
 /** The lines of the document that leads from what was billed to what is right. Empty if nothing changed. */
 export function correctingLines(billed: readonly BilledLine[], right: readonly BilledLine[]): readonly BilledLine[] {
@@ -49,8 +54,7 @@ export function correctingTaxes(billed: readonly BilledLine[], right: readonly B
 export function afterCorrection(billed: readonly BilledLine[], lines: readonly BilledLine[]): readonly BilledLine[] {
   if (billed.length === 0) return lines;
   const result = byKey(billed);
-  for (const line of lines)
-    if (isTakenBack(line)) result.delete(keyOf(line));
-    else result.set(keyOf(line), line);
+  // A line that was billed is always taken back before it is stated again.
+  for (const line of lines) if (!result.delete(keyOf(line))) result.set(keyOf(line), line);
   return [...result.values()];
 }

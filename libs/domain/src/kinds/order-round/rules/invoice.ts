@@ -1,31 +1,31 @@
-// The supplier's invoice beside what was received and agreed.
+// The suppliers' invoices beside what was received and agreed.
 import { sumBy } from 'es-toolkit';
-import { Decimal, indexBy, type PersonId } from '@jointly/kernel';
+import { Decimal, groupBy, ifSet, indexBy } from '@jointly/kernel';
 import type { UnitPrice } from '../../../framework/price';
-import type { ApprovalGround, InvoicedLine } from '../events/billing';
+import type { FreeLine, InvoicedLine } from '../events/billing';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import type { Round, SupplierInvoice } from '../state';
+import { isForGoods, type Round, type SupplierInvoice } from '../state';
 import { deliveredArticles, receivedOf } from './allotment';
-import { taxOnAll } from './order';
+import { depositAmounts, taxOnAll } from './order';
 
-/** The lines and the freight of an invoice. */
-export type Invoiced = Pick<SupplierInvoice, 'lines' | 'freight'>;
+/** What one invoice charges, or several together. */
+export type Invoiced = Pick<SupplierInvoice, 'lines' | 'freight' | 'freeLines'>;
 
-/** What a treasurer states of a line. What is left out stays as it was. */
-export type Restated = Pick<InvoicedLine, 'article'> & Partial<InvoicedLine>;
+export const nothingInvoiced: Invoiced = { lines: [], freight: 0 };
 
 /** The received quantity at the agreed price: the tier that the order reached, or else the list price. */
-const agreedLine = (round: Round, article: Article): InvoicedLine => ({
+export const agreedLine = (round: Round, article: Article): InvoicedLine => ({
   article: article.code,
   quantity: receivedOf(round, article.code),
   unitPrice: round.order?.lines.get(article.code)?.unitPrice ?? listPriceOf(article),
   taxRate: article.taxRate,
+  ...ifSet({ deposit: article.deposit, depositTaxRate: article.depositTaxRate }),
 });
 
-const isInvoiced = ({ quantity }: InvoicedLine): boolean => quantity !== '0';
+const isInvoiced = ({ quantity }: InvoicedLine): boolean => Number(quantity) > 0;
 
-/** What the invoice should state. */
+/** What all invoices together should state. */
 export const agreedInvoice = (round: Round, articles: Articles): Invoiced => ({
   lines: deliveredArticles(round, articles)
     .map((article) => agreedLine(round, article))
@@ -33,72 +33,100 @@ export const agreedInvoice = (round: Round, articles: Articles): Invoiced => ({
   freight: round.order!.freight.minor,
 });
 
-/** What a new invoice or credit note starts from. */
-export const standingInvoice = (round: Round, articles: Articles): Invoiced =>
-  round.invoices.at(-1) ?? agreedInvoice(round, articles);
+/** The last paper of each invoice, by the invoice's id. It states the invoice after all its credit notes. */
+export const standingPapers = ({ invoices }: Pick<Round, 'invoices'>): Map<string, SupplierInvoice> =>
+  new Map(invoices.map((paper) => [paper.owed.credits ?? paper.owed.invoiceId, paper]));
 
-/** The invoice as it stands after these lines and this freight. */
-export function restated(round: Round, articles: Articles, stated: readonly Restated[], freight?: number): Invoiced {
-  const before = standingInvoice(round, articles);
+export const together = (...all: readonly Invoiced[]): Invoiced => ({
+  lines: all.flatMap(({ lines }) => lines),
+  freight: sumBy(all, ({ freight }) => freight),
+  freeLines: all.flatMap(({ freeLines = [] }) => freeLines),
+});
+
+export const invoicedIn = (round: Round): Invoiced => together(...standingPapers(round).values());
+
+const quantityIn = (lines: readonly InvoicedLine[] = []): Decimal =>
+  Decimal.sum(0, ...lines.map(({ quantity }) => quantity));
+
+/** The agreed goods and freight that no invoice has charged yet. */
+export function uninvoiced(round: Round, articles: Articles): Invoiced {
+  const [agreed, invoiced] = [agreedInvoice(round, articles), invoicedIn(round)];
+  const charged = groupBy(invoiced.lines, ({ article }) => article);
+  const lines = agreed.lines.map((line) => ({
+    ...line,
+    quantity: new Decimal(line.quantity).minus(quantityIn(charged.get(line.article))).toFixed(),
+  }));
+  return { lines: lines.filter(isInvoiced), freight: Math.max(0, agreed.freight - invoiced.freight) };
+}
+
+/** What the supplier has still to invoice: its goods until their first invoice, and goods that came late. */
+export function awaitedInvoice(round: Round, articles: Articles): Invoiced {
+  const isFirst = !round.invoices.some((paper) => isForGoods(round, paper));
+  const { lines, freight } = isFirst || round.hasLateGoods ? uninvoiced(round, articles) : nothingInvoiced;
+  return lines.length > 0 ? { lines, freight: isFirst ? freight : 0 } : nothingInvoiced;
+}
+
+/** The cost of a round: its invoices, and the one that is awaited. */
+export const standingInvoice = (round: Round, articles: Articles): Invoiced =>
+  together(invoicedIn(round), awaitedInvoice(round, articles));
+
+/** What a treasurer states of a paper. What is left out stays as it was. */
+export interface Stated {
+  readonly lines: readonly (Pick<InvoicedLine, 'article'> & Partial<InvoicedLine>)[];
+  readonly freight?: { readonly minor: number } | undefined;
+  readonly freeLines?: readonly FreeLine[] | undefined;
+}
+
+/** The invoice as it stands after what is stated. Free lines are added to its earlier ones. */
+export function restated(round: Round, articles: Articles, before: Invoiced, stated: Stated): Invoiced {
   const lines = indexBy(before.lines, 'article');
-  for (const line of stated)
+  for (const line of stated.lines)
     lines.set(line.article, {
       ...(lines.get(line.article) ?? agreedLine(round, articles.get(line.article)!)),
       ...line,
     });
-  return { lines: [...lines.values()].filter(isInvoiced), freight: freight ?? before.freight };
+  const freeLines = [...(before.freeLines ?? []), ...(stated.freeLines ?? [])];
+  const freight = stated.freight?.minor ?? before.freight;
+  return { lines: [...lines.values()].filter(isInvoiced), freight, ...(freeLines.length > 0 && { freeLines }) };
 }
 
-const taxableAmounts = ({ terms }: Round, { lines, freight }: Invoiced) => [
+const amountsOf = ({ lines, freight, freeLines = [] }: Invoiced, freightTaxRate = '0') => [
   ...lines.map(({ unitPrice, quantity, taxRate }) => ({ minor: minorAt(unitPrice, quantity), taxRate })),
-  { minor: freight, taxRate: terms.freightTaxRate },
+  ...lines.flatMap((line) => depositAmounts(line, line.quantity)),
+  ...freeLines.map(({ amount, taxRate }) => ({ minor: amount.minor, taxRate })),
+  { minor: freight, taxRate: freightTaxRate },
 ];
 
-export const netAmountOf = ({ lines, freight }: Invoiced): number =>
-  sumBy(lines, ({ unitPrice, quantity }) => minorAt(unitPrice, quantity)) + freight;
+export const netAmountOf = (invoice: Invoiced): number => sumBy(amountsOf(invoice), ({ minor }) => minor);
 
-export const grossAmountOf = (round: Round, invoice: Invoiced): number =>
-  netAmountOf(invoice) + taxOnAll(taxableAmounts(round, invoice));
+export const grossAmountOf = ({ terms }: Round, invoice: Invoiced): number =>
+  netAmountOf(invoice) + taxOnAll(amountsOf(invoice, terms.freightTaxRate));
 
 /** The printed total may differ by a minor unit for each taxed line, since suppliers round in different ways. */
-export const taxedLinesIn = (round: Round, invoice: Invoiced): number =>
-  taxableAmounts(round, invoice).filter(({ minor, taxRate }) => minor > 0 && Number(taxRate) > 0).length;
+export const taxedLinesIn = ({ terms }: Round, invoice: Invoiced): number =>
+  amountsOf(invoice, terms.freightTaxRate).filter(({ minor, taxRate }) => minor !== 0 && Number(taxRate) > 0).length;
 
-export const exceedsAgreed = (round: Round, articles: Articles, invoice: Invoiced, tolerance: string): boolean =>
-  new Decimal(tolerance)
-    .plus(1)
-    .times(netAmountOf(agreedInvoice(round, articles)))
-    .lt(netAmountOf(invoice));
-
-const isHigher = (one: UnitPrice, other: UnitPrice): boolean => new Decimal(one.amount).gt(other.amount);
-
-/** Why an invoice needs a second person. A credit note is compared with the invoice as it stood before. */
-export function approvalGrounds(
-  round: Round,
-  articles: Articles,
-  invoice: Invoiced,
-  { recorder, tolerance }: { readonly recorder: PersonId; readonly tolerance: string },
-): ApprovalGround[] {
-  const credited = round.invoices.at(-1);
-  const earlier = new Map(credited?.lines.map((line) => [line.article, line]));
-  const lineBefore = ({ article }: InvoicedLine) => earlier.get(article) ?? agreedLine(round, articles.get(article)!);
-  const grounds: Record<ApprovalGround, boolean> = {
-    SAME_RECORDER: round.receipt!.recordedBy === recorder,
-    OTHER_TAX_RATE: invoice.lines.some((line) => !new Decimal(line.taxRate).eq(lineBefore(line).taxRate)),
-    ABOVE_AGREED: credited
-      ? invoice.freight > credited.freight ||
-        invoice.lines.some((line) => isHigher(line.unitPrice, lineBefore(line).unitPrice))
-      : exceedsAgreed(round, articles, invoice, tolerance),
+/** One line for each invoiced article. If several invoices charge it, it has their average price. */
+export function linesByArticle({ lines }: Invoiced): Map<string, InvoicedLine> {
+  const merge = (all: readonly InvoicedLine[]): InvoicedLine => {
+    const [first, quantity] = [all[0]!, quantityIn(all)];
+    if (all.length === 1) return first;
+    const value = Decimal.sum(...all.map((line) => new Decimal(line.unitPrice.amount).times(line.quantity)));
+    const amount = value.div(quantity).toDecimalPlaces(6).toFixed();
+    return { ...first, quantity: quantity.toFixed(), unitPrice: { ...first.unitPrice, amount } };
   };
-  return (Object.keys(grounds) as ApprovalGround[]).filter((ground) => grounds[ground]);
+  return new Map([...groupBy(lines, ({ article }) => article)].map(([code, all]) => [code, merge(all)]));
 }
+
+export const isHigher = (one: UnitPrice, other: UnitPrice): boolean => new Decimal(one.amount).gt(other.amount);
 
 /** What members pay for an article: the invoiced price, but at most the list price, and the invoiced rate of tax. */
 export function membersPrices(round: Round, articles: Articles): (article: Article) => Omit<InvoicedLine, 'quantity'> {
+  const invoiced = linesByArticle(invoicedIn(round)).values();
   const atMostListPrice = (line: InvoicedLine): [string, InvoicedLine] => {
     const listPrice = listPriceOf(articles.get(line.article)!);
     return [line.article, isHigher(line.unitPrice, listPrice) ? { ...line, unitPrice: listPrice } : line];
   };
-  const invoiced = new Map(round.invoices.at(-1)?.lines.map(atMostListPrice));
-  return (article) => invoiced.get(article.code) ?? agreedLine(round, article);
+  const prices = new Map([...invoiced].map(atMostListPrice));
+  return (article) => prices.get(article.code) ?? agreedLine(round, article);
 }

@@ -4,11 +4,13 @@ import { Decimal, ifSet } from '@jointly/kernel';
 import { computeTaxes, type BilledLine } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
-import { minorAt } from '../price-list/article';
+import { minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import type { Basket, MemberBill, Round } from '../state';
+import { isInOrder, type Basket, type MemberBill, type Round } from '../state';
 import { takenBy } from './allotment';
+import { merged, takenBack } from './correction';
 import { membersPrices } from './invoice';
+import { basketValue, depositAmounts, limitWithTax } from './order';
 
 export const noSums: Sums = { goods: 0, freight: 0, fee: 0, tax: 0, total: 0, covered: 0, alone: 0, saving: 0 };
 
@@ -27,43 +29,84 @@ export function basketPricer(round: Round, articles: Articles): (basket: Basket)
     });
 }
 
-/** The member's whole invoice for these goods and its part of the freight. It is empty without goods. */
-export function billOf(
-  round: Round,
-  articles: Articles,
-  goodsLines: BilledLine[],
-  freight: number,
-): Omit<MemberBill, 'billingId'> {
-  if (goodsLines.length === 0) return { lines: [], sums: noSums };
-  const { terms, salesTax } = round;
-  const goods = sumOfLines(goodsLines);
-  const fee = roundedPart(goods + freight, round.fee).toNumber();
-  const charges: BilledLine[] = [
+/** The deposit on a quantity of an article, if it has one. */
+function depositLines(article: Article, quantity: string, kind: 'DEPOSIT' | 'EMPTIES'): BilledLine[] {
+  const { code, name, unit, deposit } = article;
+  const line = (amount: Pick<BilledLine, 'minor' | 'taxRate'>) => ({
+    kind,
+    code,
+    name,
+    quantity,
+    unit,
+    unitPrice: deposit!.amount,
+    ...amount,
+  });
+  return depositAmounts(article, quantity).map(line);
+}
+
+const emptiesOf = ({ empties }: Round, articles: Articles, { enterpriseId }: Basket): BilledLine[] =>
+  [...(empties?.get(enterpriseId)?.sortBy((_line, code) => code) ?? [])]
+    .flatMap(([code, { quantity }]) => depositLines(articles.get(code)!, quantity, 'EMPTIES'))
+    .map(takenBack);
+
+const taxOn = (lines: readonly BilledLine[]): number => sumBy(computeTaxes(lines), ({ tax }) => tax);
+
+/**
+ * By how much these lines exceed the most of the basket, which grows by the goods that the member takes beyond it. Only
+ * shared lines and other rates of tax can lead there.
+ */
+function excessOver(round: Round, articles: Articles, basket: Basket, lines: readonly BilledLine[]): number {
+  const goods = lines.filter(({ kind }) => kind === 'GOODS');
+  const hasSharedLines = lines.some(({ kind }) => kind === 'OTHER');
+  if (!hasSharedLines && goods.every(({ code, taxRate }) => taxRate === articles.get(code!)!.taxRate)) return 0;
+  const accepted = new Map(
+    (isInOrder(basket) ? basket.lines : []).map((one) => [one.article, one.most ?? one.quantity]),
+  );
+  for (const { code, quantity } of goods)
+    accepted.set(code!, Decimal.max(quantity!, accepted.get(code!) ?? 0).toFixed());
+  const most = [...accepted].map(([article, quantity]) => ({ article, quantity }));
+  // What earlier versions billed at a higher rate of tax stays.
+  const billed = hasSharedLines ? 0 : (round.bills.get(basket.enterpriseId)?.sums.total ?? 0);
+  const [net, mostWithTax] = [sumOfLines(lines), Math.max(billed, limitWithTax(round, articles, most).minor)];
+  return Math.max(0, net - basketValue(round, articles, most).limit, net + taxOn(lines) - mostWithTax);
+}
+
+/** A member's goods, and its parts of the freight and of the free lines. */
+interface Parts {
+  readonly goodsLines: readonly BilledLine[];
+  readonly freight: number;
+  readonly sharedLines: readonly BilledLine[];
+}
+
+/** The member's whole invoice. Without goods, it has only the empties that the member returned. */
+export function billOf(round: Round, articles: Articles, basket: Basket, parts: Parts): Omit<MemberBill, 'billingId'> {
+  const [{ terms, salesTax }, { goodsLines, sharedLines }] = [round, parts];
+  const [goods, shared] = [sumOfLines(goodsLines), sumOfLines(sharedLines)];
+  const freight = goodsLines.length > 0 ? parts.freight : 0;
+  const fee = roundedPart(Math.max(0, goods + freight + shared), round.fee).toNumber();
+  const charged: BilledLine[] = [
+    ...goodsLines,
+    ...goodsLines.flatMap(({ code, quantity }) => depositLines(articles.get(code!)!, quantity!, 'DEPOSIT')),
     { kind: 'FREIGHT', minor: freight, taxRate: terms.freightTaxRate },
+    ...sharedLines,
     { kind: 'FEE', minor: fee, ...ifSet({ taxRate: salesTax }) },
   ];
-  const lines = [...goodsLines, ...charges.filter(({ minor }) => minor > 0)];
-  const tax = sumBy(computeTaxes(lines), (each) => each.tax);
-  const sums = {
-    goods,
-    freight,
-    fee,
-    tax,
-    total: goods + freight + fee + tax,
-    ...computeSaving(goodsLines, articles, freight + fee),
-  };
+  const relief = excessOver(round, articles, basket, charged);
+  const lines = merged([...charged, { kind: 'RELIEF', minor: -relief }, ...emptiesOf(round, articles, basket)]);
+  const [net, tax] = [sumOfLines(lines), taxOn(lines)];
+  const other = net - goods - freight - fee;
+  const saving = computeSaving(goodsLines, articles, freight + fee + shared - Math.min(relief, Math.max(0, shared)));
+  const sums = { goods, freight, fee, ...(other !== 0 && { other }), tax, total: net + tax, ...saving };
   return { lines: salesTax === undefined ? withTaxAsCost(lines, tax) : lines, sums };
 }
 
 /** An association that is not registered for tax may state none, so it passes the supplier's tax on as a cost. */
-const withTaxAsCost = (lines: readonly BilledLine[], tax: number): BilledLine[] => [
-  ...lines.map(({ taxRate: _taxRate, ...line }) => line),
-  ...(tax > 0 ? [{ kind: 'SUPPLIER_TAX' as const, minor: tax }] : []),
-];
+const withTaxAsCost = (lines: readonly BilledLine[], tax: number): BilledLine[] =>
+  merged([...lines.map(({ taxRate: _taxRate, ...line }) => line), { kind: 'SUPPLIER_TAX', minor: tax }]);
 
 /**
  * The saving against the prices alone. Only goods that have such a price count (`covered`), together with their
- * proportional part of freight and fee.
+ * proportional part of freight, shared lines and fee.
  */
 function computeSaving(lines: readonly BilledLine[], articles: Articles, charges: number) {
   const priceAloneOf = ({ code }: BilledLine) => articles.get(code!)!.priceAlone;

@@ -45,6 +45,17 @@ export const freightFor = ({ freight, freeFrom }: SupplyTerms, goods: number): n
 export const taxOnAll = (amounts: readonly { readonly minor: number; readonly taxRate: string }[]): number =>
   sumBy(computeTaxes(amounts.map((amount) => ({ kind: 'OTHER', ...amount }))), ({ tax }) => tax);
 
+/** The deposit on a quantity, if the article has one. */
+export const depositAmounts = (
+  { deposit, depositTaxRate = '0' }: Pick<Article, 'deposit' | 'depositTaxRate'>,
+  quantity: string,
+) => (deposit ? [{ minor: minorAt(deposit, quantity), taxRate: depositTaxRate }] : []);
+
+export const depositsOn = (articles: Articles, lines: readonly Pick<OrderLine, 'article' | 'quantity'>[]) =>
+  lines.flatMap(({ article, quantity }) => depositAmounts(articles.get(article)!, quantity));
+
+const sumOf = (amounts: readonly { readonly minor: number }[]): number => sumBy(amounts, ({ minor }) => minor);
+
 export interface OrderFigures {
   readonly lines: OrderLine[];
   readonly goods: Money;
@@ -79,37 +90,38 @@ export function orderOf(
     minor: minorAt(unitPrice, quantity),
     taxRate: articles.get(article)!.taxRate,
   }));
-  const goods = sumBy(amounts, ({ minor }) => minor);
+  const goods = sumOf(amounts);
   const freight = freightFor(terms, goods);
-  const total = goods + freight + taxOnAll([...amounts, { minor: freight, taxRate: terms.freightTaxRate }]);
+  const all = [...amounts, ...depositsOn(articles, lines), { minor: freight, taxRate: terms.freightTaxRate }];
+  const total = sumOf(all) + taxOnAll(all);
   return { lines, goods: money(goods, currency), freight: money(freight, currency), total: money(total, currency) };
 }
 
-/** A basket's quantities at list prices, and the most that it can cost with all the freight and the fee. */
-export function basketValue({ terms, fee }: Round, articles: Articles, lines: readonly BasketLine[]) {
-  const valueAtListPrices = (quantityOf: (line: BasketLine) => string): number =>
-    sumBy(lines, (line) => minorAt(listPriceOf(articles.get(line.article)!), quantityOf(line)));
-  const highest =
-    lines.length === 0 ? 0 : valueAtListPrices(({ quantity, most = quantity }) => most) + terms.freight.minor;
-  return {
-    goods: valueAtListPrices(({ quantity }) => quantity),
-    limit: highest + roundedPart(highest, fee).toNumber(),
-  };
+const atListPrices = (articles: Articles, lines: readonly BasketLine[]) =>
+  lines.map(({ article: code, quantity }) => {
+    const article = articles.get(code)!;
+    return { minor: minorAt(listPriceOf(article), quantity), taxRate: article.taxRate };
+  });
+
+/** The parts of the most that a basket can cost: its goods, all the freight, the fee on both, and the deposits. */
+function highestAmounts({ terms, fee, salesTax = '0' }: Round, articles: Articles, lines: readonly BasketLine[]) {
+  if (lines.length === 0) return [];
+  const accepted = lines.map(({ article, quantity, most = quantity }) => ({ article, quantity: most }));
+  const costs = [...atListPrices(articles, accepted), { minor: terms.freight.minor, taxRate: terms.freightTaxRate }];
+  const ownFee = { minor: roundedPart(sumOf(costs), fee).toNumber(), taxRate: salesTax };
+  return [...costs, ownFee, ...depositsOn(articles, accepted)];
 }
+
+/** A basket's quantities at list prices, and the most that it can cost without tax. */
+export const basketValue = (round: Round, articles: Articles, lines: readonly BasketLine[]) => ({
+  goods: sumOf(atListPrices(articles, lines)),
+  limit: sumOf(highestAmounts(round, articles, lines)),
+});
 
 /** The most that a basket can cost, with tax. */
 export function limitWithTax(round: Round, articles: Articles, lines: readonly BasketLine[]): Money {
-  const { limit } = basketValue(round, articles, lines);
-  const amounts = lines.map(({ article: code, quantity, most = quantity }) => {
-    const article = articles.get(code)!;
-    return { minor: minorAt(listPriceOf(article), most), taxRate: article.taxRate };
-  });
-  const freight = { minor: lines.length > 0 ? round.terms.freight.minor : 0, taxRate: round.terms.freightTaxRate };
-  const fee = {
-    minor: limit - sumBy([...amounts, freight], ({ minor }) => minor),
-    taxRate: round.salesTax ?? '0',
-  };
-  return money(limit + taxOnAll([...amounts, freight, fee]), round.currency);
+  const amounts = highestAmounts(round, articles, lines);
+  return money(sumOf(amounts) + taxOnAll(amounts), round.currency);
 }
 
 /** Whether members pay ahead, except for the amount that their good record of payments allows them to owe. */

@@ -22,3 +22,6 @@ export function stepsIn(article: Article, ordered: string, received: string): De
   const nearest = Decimal.max(1, new Decimal(received).div(step).round());
   return heaviestFor(article, step).times(nearest).lt(received) ? nearest.plus(1) : nearest;
 }
+
+/** The weight of one unit in kilograms, if it is known. */
+export const weightOf = ({ weight, unit }: Article): string | undefined => weight ?? (unit === 'kg' ? '1' : undefined);

@@ -1,0 +1,60 @@
+// One invoice for several rounds is recorded as a part in each of them.
+import { Type } from '@sinclair/typebox';
+import { omit, sumBy, uniq } from 'es-toolkit';
+import { grossAmountOf, idSchema, RecordRoundInvoice, roundRefusal, uninvoiced } from '@jointly/domain';
+import { MalformedCommand } from '@jointly/event-store';
+import { money, optional, type Money } from '@jointly/kernel';
+import { orderRounds } from '@jointly/read-models';
+import { allOrNothing, CommandRefused, type MutationHandler } from '../../core/commands/handler';
+import { defineQuery } from '../../core/queries/query';
+import { loadRound } from './reading';
+
+export const otherRoundsField = {
+  otherRoundIds: optional(
+    Type.Array(idSchema, { maxItems: 30 }),
+    'The supplier’s other rounds that the invoice covers as agreed. `total` is then the whole invoice, and all differences belong to this round.',
+  ),
+};
+
+type Input = { roundId: string; number: string; total: Money; otherRoundIds: string[]; isPart?: boolean };
+
+/** What each other round should be invoiced. It is the same if the mutation is sent again. */
+const findParts = defineQuery({
+  waitsFor: [orderRounds],
+  async answer(_viewer, { roundId, number, otherRoundIds }: Input, models) {
+    const [main] = await models.orderRounds.roundsById([roundId]);
+    const found = await models.orderRounds.roundsById(otherRoundIds);
+    const others = found.filter((one) => one.id !== roundId && one.supplierId === main?.supplierId && one.receivedAt);
+    const parts = others.map(async ({ id }) => {
+      const { round, articles } = await loadRound(id, models);
+      const before = { ...round, invoices: round.invoices.filter(({ owed }) => owed.number !== number) };
+      return { roundId: id, total: money(grossAmountOf(round, uninvoiced(before, articles)), round.currency) };
+    });
+    return Promise.all(parts);
+  },
+});
+
+const recordParts = allOrNothing(async ({ ask, send }, data) => {
+  const { total, otherRoundIds, isPart = false } = data as Input;
+  const parts = await ask(findParts, data as Input);
+  if (parts.length < uniq(otherRoundIds).length || 'credits' in data || 'supplierId' in data)
+    throw new MalformedCommand([roundRefusal('NOT_FOUND', { thing: 'order round', field: 'otherRoundIds' })]);
+  const [paper, others] = [omit(data, ['otherRoundIds']), sumBy(parts, (part) => part.total.minor)];
+  // The first part is checked as a whole invoice is, so a number that was used before is refused.
+  for (const [at, part] of parts.entries()) {
+    const asAgreed = { ...omit(paper, ['freight', 'freeLines']), ...part, lines: [], isPart: isPart || at > 0 };
+    await send(RecordRoundInvoice, asAgreed, part.roundId);
+  }
+  const rest = money(Math.max(0, total.minor - others), total.currency);
+  return send(RecordRoundInvoice, { ...paper, total: rest, isPart: true }).catch((error: unknown) => {
+    const refused = error instanceof CommandRefused ? error.outcome.refusal : undefined;
+    if (refused?.code !== 'WRONG_TOTAL') throw error;
+    const sum = money((refused.values!['sum'] as Money).minor + others, total.currency);
+    throw new MalformedCommand([roundRefusal('WRONG_TOTAL', { sum })]);
+  });
+});
+
+export const recordInvoice: MutationHandler = (work, data) =>
+  (data as Partial<Input>).otherRoundIds?.length
+    ? recordParts(work, data)
+    : work.send(RecordRoundInvoice, omit(data, ['otherRoundIds']));

@@ -1,0 +1,114 @@
+// What the forms for invoices, credit notes and empties begin with.
+import { Type } from '@sinclair/typebox';
+import {
+  agreedLine,
+  articleSchema,
+  awaitedInvoice,
+  deliveredArticles,
+  enterpriseIdSchema,
+  grossAmountOf,
+  receivedOf,
+  standingPapers,
+  uninvoiced,
+  unitPriceSchema,
+} from '@jointly/domain';
+import { described, indexBy, money, moneySchema, quantityValueSchema } from '@jointly/kernel';
+import { defineDocument, orderRounds, orderRoundShape } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { DraftArgs } from './round.args';
+import { loadRound, seesBaskets } from './reading';
+import { roundsShownTo } from './round.fields';
+
+const article = described(articleSchema, 'The article, as the supplier’s price list has it.');
+
+export const invoicedFields = {
+  quantity: described(quantityValueSchema, 'How much, in the unit of the goods.'),
+  unitPrice: described(unitPriceSchema, 'The price without tax.'),
+  taxRate: described(quantityValueSchema, 'The tax as a fraction of the net price: "0.15" is 15 %.'),
+};
+
+const draftLineShape = defineDocument('InvoiceDraftLine', 'An article as the next paper would state it.', {
+  article,
+  ...invoicedFields,
+  received: described(quantityValueSchema, 'How much of it has arrived in all.'),
+});
+
+const draftShape = defineDocument('InvoiceDraft', 'What `recordRoundInvoice` assumes where nothing else is stated.', {
+  lines: described(Type.Array(draftLineShape), 'Its articles. Those that are invoiced already have the quantity zero.'),
+  freight: described(moneySchema, 'The freight without tax.'),
+  total: described(moneySchema, 'Lines, deposits and freight with tax.'),
+});
+
+export const invoiceDraft = defineField(orderRoundShape, 'invoiceDraft', {
+  description: 'The supplier’s next invoice, or an invoice as it stands. Null before the receipt, and for members.',
+  type: draftShape,
+  nullable: true,
+  args: DraftArgs,
+  cost: 500,
+  waitsFor: [],
+  async answer(viewer, { id, credits }, models) {
+    const { round, articles } = await loadRound(id, models);
+    if (!viewer.seesTotals || !round.receipt) return null;
+    const draft = credits ? standingPapers(round).get(credits) : uninvoiced(round, articles);
+    if (!draft) return null;
+    const others = credits ? [] : deliveredArticles(round, articles).map((one) => agreedLine(round, one));
+    const lines = indexBy([...others.map((line) => ({ ...line, quantity: '0' })), ...draft.lines], 'article');
+    return {
+      lines: [...lines].map(([code, line]) => ({
+        ...line,
+        article: articles.get(code),
+        received: receivedOf(round, code),
+      })),
+      freight: money(draft.freight, round.currency),
+      total: money(grossAmountOf(round, draft), round.currency),
+    };
+  },
+});
+
+export const otherUninvoicedRounds = defineField(orderRoundShape, 'otherUninvoicedRounds', {
+  description: 'The supplier’s other rounds that await an invoice, 30 at most. Empty for members.',
+  type: [orderRoundShape],
+  cost: 1_000,
+  waitsFor: [orderRounds],
+  async answer(viewer, { id }, models) {
+    if (!viewer.seesTotals) return [];
+    const only = { agreement: (await loadRound(id, models)).round.agreementId, work: 'WAITS' };
+    const { entries } = await models.orderRounds.rounds({ first: 30 }, only);
+    const others = entries.filter((one) => one.id !== id && one.receivedAt);
+    const loaded = await Promise.all(others.map((one) => loadRound(one.id, models)));
+    const awaiting = loaded.filter(({ round, articles }) => awaitedInvoice(round, articles).lines.length > 0);
+    return roundsShownTo(
+      viewer,
+      awaiting.map(({ round }) => round.roundId),
+      models,
+    );
+  },
+});
+
+const emptiesShape = defineDocument('ReturnedEmpties', 'The empties of one article that a member returned.', {
+  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  article,
+  quantity: invoicedFields.quantity,
+});
+
+export const empties = defineField(orderRoundShape, 'empties', {
+  description: 'The empties that members returned in this round. Empty if the viewer may not see all baskets.',
+  type: [emptiesShape],
+  cost: 200,
+  waitsFor: [],
+  async answer(viewer, { id }, models) {
+    const { round, articles } = await loadRound(id, models);
+    return [...((seesBaskets(viewer, round) && round.empties) || [])].flatMap(([enterpriseId, lines]) =>
+      [...lines].map(([code, { quantity }]) => ({ enterpriseId, article: articles.get(code), quantity })),
+    );
+  },
+});
+
+export const depositArticles = defineField(orderRoundShape, 'depositArticles', {
+  description: 'The articles of its price list that have a deposit.',
+  type: [articleSchema],
+  cost: 200,
+  waitsFor: [],
+  answer: async (_viewer, { id }, models) =>
+    [...(await loadRound(id, models)).articles.values()].filter(({ deposit }) => deposit),
+});

@@ -1,0 +1,69 @@
+// The empties that members returned, and the form that records them.
+import { graphql } from '../../../api/graphql';
+import { maySend } from '../../../api/mutations';
+import { Card, Checkbox, Form, Input, Table } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { parties } from '../../../parts/pickers/parties';
+import type { MemberVisit } from '../../../visit';
+import { toQuantity } from '../words';
+import { tabPage } from './head';
+import type { StaffRound } from './query';
+
+const document = graphql(`
+  query RoundEmpties($id: ID!) {
+    orderRound(id: $id) {
+      depositArticles {
+        code
+        name
+      }
+      empties {
+        quantity
+        enterprise {
+          name
+        }
+        article {
+          name
+          unit
+        }
+      }
+    }
+  }
+`);
+
+export async function emptiesPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
+  const { t, format } = visit;
+  const { orderRound } = await visit.query(document, { id: round.id });
+  if (!orderRound || !round.receivedAt) return undefined;
+  const articles = orderRound.depositArticles.map(({ code, name }) => ({ id: code, name }));
+  // Those who hand out goods also take empties back.
+  const members = maySend(round, 'recordRoundHandOut') && format.namesById(await parties['enterpriseId']!(visit));
+  return tabPage(
+    visit,
+    round,
+    <>
+      {members && (
+        <Card title={t('invoices.line.EMPTIES')} note={t('round.empties.about')}>
+          <Form mutation="recordRoundEmpties" values={{ roundId: round.id }} submit={t('round.empties.submit')}>
+            <Input name="enterpriseId" label={t('common.member')} options={{ '': '', ...members }} required />
+            <Input name="lines.0.article" label={t('round.article')} options={articles} required />
+            <Input name="lines.0.quantity" label={t('common.quantity')} size={6} required />
+            <Checkbox name="isFromEarlierRounds">{t('round.empties.earlier')}</Checkbox>
+          </Form>
+        </Card>
+      )}
+      <Table
+        name={t('invoices.line.EMPTIES')}
+        rows={orderRound.empties}
+        columns={{
+          member: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
+          article: { label: t('round.article'), value: (one) => one.article.name, place: 'brief' },
+          quantity: {
+            label: t('common.quantity'),
+            value: (one) => toQuantity(one.quantity, one.article),
+            place: 'key',
+          },
+        }}
+      />
+    </>,
+  );
+}

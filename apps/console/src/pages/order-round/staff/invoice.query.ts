@@ -1,0 +1,73 @@
+import { graphql, type ResultField } from '../../../api/graphql';
+
+export const draftDocument = graphql(`
+  query RoundInvoiceDraft($id: ID!, $credits: ID) {
+    orderRound(id: $id) {
+      invoiceDraft(credits: $credits) {
+        freight {
+          amount
+          currency
+        }
+        lines {
+          quantity
+          received
+          taxRate
+          article {
+            code
+            name
+            unit
+          }
+          unitPrice {
+            amount
+            currency
+          }
+        }
+      }
+    }
+  }
+`);
+export type DraftLine = NonNullable<ResultField<typeof draftDocument, 'orderRound'>['invoiceDraft']>['lines'][number];
+
+export const paperFields = graphql(`
+  fragment RoundPaperFields on OrderRound {
+    missingSellerDetails
+    depositArticles {
+      code
+    }
+    invoiceDraft {
+      total {
+        amount
+        currency
+      }
+    }
+    otherUninvoicedRounds {
+      id
+      title
+      invoiceDraft {
+        total {
+          amount
+          currency
+        }
+      }
+    }
+    invoices {
+      id
+      number
+      status
+      isCreditNote
+      creditsId
+      supplier {
+        name
+      }
+      invoicedAt
+      dueAt
+      evidence {
+        path
+      }
+      total {
+        amount
+        currency
+      }
+    }
+  }
+`);

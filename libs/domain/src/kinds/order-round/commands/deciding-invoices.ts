@@ -1,0 +1,62 @@
+// Approves and voids the invoices and credit notes of a round.
+import { accept, described, optional } from '@jointly/kernel';
+import { isNotClusterAgent, mayKeepBooks, requiresRole } from '../../../authority';
+import { secondPersonRefusal } from '../../../framework/approval';
+import { noSuch } from '../../../framework/refusals';
+import { idSchema, reasonSchema } from '../../../framework/schemas';
+import { refusal } from '../refusals';
+import { standingPapers } from '../rules/invoice';
+import type { Round } from '../state';
+import { isNotBusy, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
+
+const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
+type OnInvoice = RoundRule<{ readonly invoiceId: string }>;
+
+const noInvoice = noSuch('invoice', 'invoiceId');
+const findInvoice = ({ invoices }: Round, id: string) => invoices.find(({ owed }) => owed.invoiceId === id);
+
+const isProposedByAnother: OnInvoice = (round, { actor, data }) => {
+  const found = findInvoice(round, data.invoiceId);
+  if (!found) return noInvoice;
+  return found.approval === 'AWAITED'
+    ? secondPersonRefusal(actor, { by: found.recordedBy })
+    : refusal('ALREADY_APPROVED');
+};
+
+const approval = { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs.') };
+
+export const ApproveRoundInvoice = roundCommand<RoundLookups, typeof approval>({
+  type: 'ApproveRoundInvoice',
+  description:
+    'Another person approves the supplier’s invoice for a round. It is then owed, and members can be billed.',
+  isStep: true,
+  fields: approval,
+  lookups: withRound,
+  allowed: mayKeepBooks,
+  rules: [isProposedByAnother],
+  decide: ({ data }, { invoices }) =>
+    accept({ type: 'RoundInvoiceApproved', data: { ...invoices.at(-1)!.owed, ...data } }),
+});
+
+/** Only the latest paper of an invoice can be voided, since a credit note builds on the one before it. */
+const isTheLastInvoice: OnInvoice = (round, { data }) => {
+  const found = findInvoice(round, data.invoiceId);
+  if (!found) return noInvoice;
+  return [...standingPapers(round).values()].includes(found) ? undefined : refusal('CREDITED');
+};
+
+const voiding = { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') };
+
+export const VoidRoundInvoice = roundCommand<RoundLookups, typeof voiding>({
+  type: 'VoidRoundInvoice',
+  description:
+    'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing.',
+  fields: voiding,
+  lookups: withRound,
+  allowed: [requiresRole('TREASURER'), isNotClusterAgent],
+  rules: [isTheLastInvoice, isNotBusy],
+  decide: ({ data }, round) => {
+    const { owed, approval } = findInvoice(round, data.invoiceId)!;
+    return accept({ type: 'RoundInvoiceVoided', data: { ...owed, ...data, wasOwed: approval !== 'AWAITED' } });
+  },
+});

@@ -1,0 +1,257 @@
+import { days, later, type Money } from '@jointly/kernel';
+import * as rounds from '.';
+import { supplyAgreementStream } from '../../framework/streams';
+import { findMemberInvoice } from '../../invoices/content';
+import { RegisterSupplier } from '../../parties/supplier/commands';
+import {
+  article,
+  coordinator,
+  etb,
+  idIn,
+  memberId,
+  price,
+  RoundStory,
+  secondTreasurer,
+  supplierId,
+  testAssociation,
+  treasurer,
+  type Answer,
+} from '../../testing';
+
+const [ama, bekele, chaltu] = [memberId(1), memberId(2), memberId(3)];
+type Baskets = Parameters<RoundStory['closedWith']>;
+
+const ordered = (list: rounds.Article[], baskets: Baskets, terms: Partial<rounds.SupplyTerms> = {}, salesTax = '0') =>
+  new RoundStory({ members: 3, rules: { salesTax } })
+    .agreed(list, terms)
+    .opened()
+    .closedWith(...baskets)
+    .ordered();
+/** Ama takes rice for 80, and Bekele for 40. */
+const rice = (terms?: Partial<rounds.SupplyTerms>) =>
+  ordered([article('RICE', '10')], [{ RICE: 8 }, { RICE: 4 }], terms).received();
+
+const owed = (story: RoundStory, parties: readonly string[] = [ama, bekele]) =>
+  parties.map((id) => story.owes(id) / 100);
+const free = (name: string, amount: Money, borneBy: 'MEMBERS' | 'ASSOCIATION' = 'MEMBERS') => [
+  { name, amount, taxRate: '0', borneBy },
+];
+const groundsOf = ({ events, refusal }: Answer) => refusal?.code ?? events[0]!.data['grounds'];
+const approve = (story: RoundStory, paper: Answer) =>
+  story.does(rounds.ApproveRoundInvoice, { invoiceId: idIn(paper, 'invoiceId') }, secondTreasurer);
+const addDriver = ({ world }: RoundStory) =>
+  idIn(world.ask(RegisterSupplier, { name: 'Driver' }, coordinator), 'supplierId');
+
+/** Members' documents add up to what they owe, and the round keeps no cost. */
+function expectSettled(story: RoundStory, borne = 0): void {
+  const documents = story.events.flatMap((event) => findMemberInvoice(event) ?? []);
+  const invoiced = (member: string) =>
+    documents.reduce((sum, one) => sum + (one.enterpriseId === member ? one.total.minor : 0), 0);
+  expect(story.members.map(invoiced)).toEqual(story.members.map((member) => story.owes(member)));
+  expect([story.round.billing!.borne, story.balance(/^action/), story.world.startOver()]).toEqual([etb(borne), 0, []]);
+}
+
+describe.each(['0', '0.1'])('Deposits, with a sales tax of %s', (salesTax) => {
+  const bottles = () =>
+    ordered(
+      [article('MILK', '2', { taxRate: '0.1', deposit: price('0.25') })],
+      [{ MILK: 12 }, { MILK: 6 }],
+      {},
+      salesTax,
+    ).received();
+  const returns = (story: RoundStory, enterpriseId: typeof ama, quantity: string, more = {}) =>
+    story.tries(rounds.RecordRoundEmpties, { enterpriseId, lines: [{ article: 'MILK', quantity }], ...more }).refusal
+      ?.code;
+
+  it('are part of the order, of the invoice, of members’ bills and of the most of a basket', () => {
+    const story = bottles();
+    expect(groundsOf(story.invoice({ total: etb(44.1) }))).toEqual([]);
+    const most = rounds.limitWithTax(story.round, story.articles, story.round.baskets.get(ama)!.lines);
+    expect([owed(story.billed()), story.round.order!.total, most]).toEqual([[29.4, 14.7], etb(44.1), etb(29.4)]);
+    expectSettled(story);
+  });
+
+  it('come back for empties, also from earlier rounds, and the supplier credits them', () => {
+    const story = bottles().billed();
+    expect([returns(story, ama, '10'), returns(story, chaltu, '4')]).toEqual([undefined, 'MORE_EMPTIES_THAN_TAKEN']);
+    returns(story, chaltu, '4', { isFromEarlierRounds: true });
+    expect(owed(story.billed(), story.members)).toEqual([26.9, 14.7, -1]);
+    returns(story, ama, '8');
+    story.invoice({ number: 'Empties', freeLines: free('Empties', etb(-3), 'ASSOCIATION'), total: etb(3) });
+    expect(owed(story.billed(), [ama, supplierId])).toEqual([27.4, -41.1]);
+    expectSettled(story);
+  });
+
+  it('are not paid back by the person who recorded the empties', () => {
+    const story = bottles().billed();
+    story.grant(treasurer, 'INSPECTOR');
+    story.does(
+      rounds.RecordRoundEmpties,
+      { enterpriseId: ama, lines: [{ article: 'MILK', quantity: '1' }] },
+      treasurer,
+    );
+    expect(story.tries(rounds.BillRound, {}, treasurer).refusal?.code).toBe('SAME_PERSON');
+  });
+});
+
+describe('Another supplier’s invoice', () => {
+  it.each([{ freight: etb(30) }, { freeLines: free('Transport', etb(30)) }])(
+    'brings the agreed freight: %j',
+    (lines) => {
+      const story = rice({ freight: etb(30) });
+      const driver = addDriver(story);
+      const papers = [
+        story.invoice({ freight: etb(0), total: etb(120) }),
+        story.invoice({ supplierId: driver, ...lines, total: etb(30) }),
+      ];
+      expect([papers.map(groundsOf), owed(story.billed(), [ama, bekele, driver])]).toEqual([
+        [[], []],
+        [100, 50, -30],
+      ]);
+      expectSettled(story);
+    },
+  );
+
+  it('needs approval beyond the tolerance also before the goods are invoiced, and can be voided after later papers', () => {
+    const story = rice();
+    const driver = addDriver(story);
+    const paper = story.invoice({
+      supplierId: driver,
+      freeLines: free('Transport', etb(30), 'ASSOCIATION'),
+      total: etb(30),
+    });
+    expect(groundsOf(paper)).toEqual(['ABOVE_AGREED']);
+    approve(story, paper);
+    expect(story.tries(rounds.BillRound, {}, treasurer).refusal?.code).toBe('INVOICE_MISSING');
+    approve(story, story.invoice());
+    expectSettled(story.billed(), 30);
+    story.does(rounds.VoidRoundInvoice, { invoiceId: idIn(paper, 'invoiceId'), reason: 'Not ours.' }, treasurer);
+    expect(owed(story.billed(), [ama, driver, supplierId])).toEqual([80, 0, -120]);
+    expectSettled(story);
+  });
+});
+
+describe('Free lines', () => {
+  const discounted = () => {
+    const story = ordered([article('RICE', '100')], [{ RICE: 6 }, { RICE: 4 }]).received();
+    story.invoice({ freeLines: free('Less 3 %', etb(-30)), total: etb(970) });
+    return story.billed();
+  };
+
+  it('share a discount by the value of the goods', () => {
+    const story = discounted();
+    expect(owed(story)).toEqual([582, 388]);
+    expectSettled(story);
+  });
+
+  it('leave the others’ bills alone when a member takes less, and can be taken back by a credit note', () => {
+    const story = discounted().handedOut(ama, { RICE: 1 }).billed();
+    expect([owed(story), story.round.billing!.members.length]).toEqual([[97, 388], 1]);
+    const credits = story.round.invoices[0]!.owed.invoiceId;
+    const note = { credits, lines: [{ article: 'RICE', quantity: '5' }], freeLines: free('Less 3 %', etb(30)) };
+    approve(story, story.invoice({ number: 'Note', ...note, total: etb(470) }));
+    expect(owed(story.billed())).toEqual([100, 400]);
+    expectSettled(story);
+  });
+
+  it('cost no member more than the most of its basket, and neither does a higher rate of tax', () => {
+    const story = rice({ freight: etb(15) });
+    approve(story, story.invoice({ freeLines: free('Pallet', etb(12)), total: etb(147) }));
+    expect(owed(story.billed())).toEqual([95, 49]);
+    expectSettled(story, 3);
+    const taxed = rice();
+    approve(taxed, taxed.invoice({ lines: [{ article: 'RICE', taxRate: '0.1' }], total: etb(132) }));
+    expect(owed(taxed.billed())).toEqual([80, 40]);
+    expectSettled(taxed, 12);
+  });
+
+  it('count towards the tolerance and the ceiling, and a discount that the association keeps hides none', () => {
+    const story = rice({ ceiling: etb(121) });
+    const paper = story.invoice({ freeLines: free('Boxes', etb(2)), total: etb(122) });
+    const counted = () =>
+      rounds.orderedInLastYear(
+        story.world.state(supplyAgreementStream(testAssociation, story.round.agreementId)),
+        story.world.now,
+      );
+    expect([groundsOf(paper), counted()]).toEqual([['ABOVE_CEILING'], 122_00]);
+    story.does(rounds.VoidRoundInvoice, { invoiceId: idIn(paper, 'invoiceId'), reason: 'Wrong.' }, treasurer);
+    expect(counted()).toBe(120_00);
+    const freeLines = [...free('Boxes', etb(20)), ...free('Bonus', etb(-20), 'ASSOCIATION')];
+    expect(groundsOf(rice().invoice({ freeLines }))).toEqual(['ABOVE_AGREED']);
+  });
+});
+
+describe('Goods that come late', () => {
+  const flourBilled = () =>
+    ordered([article('FLOUR', '60'), article('YEAST', '10')], [{ FLOUR: 1 }, { YEAST: 4 }])
+      .received({ YEAST: 0 })
+      .billed();
+
+  it.each([true, false])('go to those who ordered them (billed before their invoice: %s)', (isBilledFirst) => {
+    const story = flourBilled();
+    story.world.now = later(story.world.now, days(7));
+    story.received();
+    if (isBilledFirst) expect([owed(story.billed()), story.round.billing!.borne]).toEqual([[60, 40], etb(0)]);
+    expect(groundsOf(story.invoice({ number: 'Second', total: etb(40) }))).toEqual([]);
+    expect(owed(story.billed(), [ama, bekele, supplierId])).toEqual([60, 40, -100]);
+    expectSettled(story);
+  });
+
+  it('get the discount of their own invoice', () => {
+    const story = flourBilled().received();
+    story.invoice({ number: 'Second', freeLines: free('Late', etb(-4)), total: etb(36) });
+    expect(owed(story.billed())).toEqual([60, 36]);
+  });
+
+  it('are added to what was handed out, up to each member’s part of the order', () => {
+    const cheese = article('CHEESE', '10', { unit: 'kg', unitDecimals: 3 });
+    const story = ordered([cheese], [{ CHEESE: 2 }, { CHEESE: 2 }]).received({ CHEESE: 2 });
+    story.handedOut(ama, { CHEESE: 1.5 }).handedOut(bekele, { CHEESE: 0.5 }).billed().received();
+    story.invoice({ number: 'Second', lines: [{ article: 'CHEESE', unitPrice: price('9') }], total: etb(18) });
+    expect([ama, bekele].map((member) => rounds.takenOf(story.round, member, 'CHEESE'))).toEqual(['2', '1.5']);
+    expect(owed(story.billed())).toEqual([19, 14.25]);
+    expectSettled(story, 4.75);
+  });
+});
+
+describe('One invoice for two rounds', () => {
+  it('comes after both were billed at the agreed prices, and is owed once', () => {
+    const story = new RoundStory().agreed([article('RICE', '6')]);
+    for (const quantity of [5, 7])
+      story
+        .opened()
+        .closedWith({ RICE: quantity })
+        .ordered()
+        .received()
+        .does(rounds.BillRound, { isBeforeInvoice: true }, treasurer);
+    expect(owed(story, [ama, supplierId])).toEqual([72, 0]);
+    story.invoice({ number: 'May' });
+    story.billed().number = 1;
+    expect([{}, { isPart: true }].map((part) => groundsOf(story.invoice({ number: 'May', ...part })))).toEqual([
+      'INVOICE_RECORDED',
+      [],
+    ]);
+    expect(owed(story.billed(), [ama, supplierId])).toEqual([72, -72]);
+    expect([story.round.billing!.members, story.balance('loss'), story.balance(/^action/)]).toEqual([[], 0, 0]);
+  });
+
+  it('does not let one person record the receipt and bill', () => {
+    const story = rice();
+    story.grant(treasurer, 'INSPECTOR');
+    story.received({}, treasurer);
+    expect(story.tries(rounds.BillRound, { isBeforeInvoice: true }, treasurer).refusal?.code).toBe('SAME_PERSON');
+  });
+});
+
+it('Freight by weight needs a weight for every article that is not sold by the kilogram', () => {
+  const story = new RoundStory();
+  const propose = (oil: Partial<rounds.Article>) => {
+    const list = [article('RICE', '1', { unit: 'kg' }), article('OIL', '1', { unit: 'l', ...oil })];
+    return story.tries(rounds.ProposeSupplyTerms, story.proposal(list, { freight: etb(10), freightBy: 'WEIGHT' }))
+      .refusal;
+  };
+  expect([propose({}), propose({ weight: '0.9' })]).toMatchObject([
+    { code: 'WEIGHT_MISSING', values: { name: 'oil' } },
+    undefined,
+  ]);
+});

@@ -1,0 +1,67 @@
+// When the papers of a round ask for more than was agreed, and need a second person.
+import { sumBy } from 'es-toolkit';
+import { Decimal, indexBy, type PersonId } from '@jointly/kernel';
+import type { ApprovalGround, InvoicedLine } from '../events/billing';
+import type { Articles } from '../price-list/price-list';
+import type { Round } from '../state';
+import {
+  agreedInvoice,
+  agreedLine,
+  awaitedInvoice,
+  invoicedIn,
+  isHigher,
+  netAmountOf,
+  standingPapers,
+  together,
+  type Invoiced,
+} from './invoice';
+
+/**
+ * By how much the papers and the goods that are not invoiced yet exceed the agreed amount. A discount that the
+ * association keeps does not make up for what members are charged.
+ */
+export function excessIn(round: Round, articles: Articles): number {
+  const all = together(invoicedIn(round), { ...awaitedInvoice(round, articles), freight: 0 });
+  const kept = sumBy(all.freeLines!, ({ amount, borneBy }) => (borneBy === 'ASSOCIATION' ? amount.minor : 0));
+  return netAmountOf(all) - Math.min(0, kept) - netAmountOf(agreedInvoice(round, articles));
+}
+
+export const exceedsAgreed = (round: Round, articles: Articles, tolerance: string): boolean =>
+  new Decimal(tolerance).times(netAmountOf(agreedInvoice(round, articles))).lt(excessIn(round, articles));
+
+/** Whether the round has at most one invoice, which is its supplier's and has no free lines. */
+export function hasPlainInvoice(round: Round): boolean {
+  const papers = [...standingPapers(round).values()];
+  return papers.length < 2 && papers.every((one) => !one.freeLines && one.owed.supplierId === round.supplierId);
+}
+
+/** What free lines and further invoices add to the order, for the ceiling. */
+export const amountBeyondOrder = (round: Round, articles: Articles): number =>
+  hasPlainInvoice(round) ? 0 : Math.max(0, excessIn(round, articles));
+
+interface Circumstances {
+  readonly recorder: PersonId;
+  readonly tolerance: string;
+  /** For a credit note: the invoice as it stood before. */
+  readonly credited: Invoiced | undefined;
+  readonly exceedsCeiling: boolean;
+}
+
+/** Why the last paper of the round needs a second person. */
+export function approvalGrounds(round: Round, articles: Articles, known: Circumstances): ApprovalGround[] {
+  const [{ recorder, tolerance, credited, exceedsCeiling }, paper] = [known, round.invoices.at(-1)!];
+  const earlier = indexBy(credited?.lines ?? [], 'article');
+  const lineBefore = ({ article }: InvoicedLine) => earlier.get(article) ?? agreedLine(round, articles.get(article)!);
+  const newFreeLines = paper.freeLines?.slice(credited?.freeLines?.length) ?? [];
+  const grounds: Record<ApprovalGround, boolean> = {
+    SAME_RECORDER: round.receipt!.recordedBy === recorder,
+    OTHER_TAX_RATE: paper.lines.some((line) => !new Decimal(line.taxRate).eq(lineBefore(line).taxRate)),
+    ABOVE_AGREED: credited
+      ? paper.freight > credited.freight ||
+        paper.lines.some((line) => isHigher(line.unitPrice, lineBefore(line).unitPrice)) ||
+        newFreeLines.some(({ amount }) => amount.minor > 0)
+      : exceedsAgreed(round, articles, tolerance),
+    ABOVE_CEILING: exceedsCeiling,
+  };
+  return (Object.keys(grounds) as ApprovalGround[]).filter((ground) => grounds[ground]);
+}
