@@ -116,6 +116,8 @@ test('two members buy cheese, get their invoices, and buy again', async () => {
       const { myObligations } = await ben.ask('{ myObligations { invoiceNumber paymentReference open { amount } } }');
       expect(myObligations).toContainEqual({ invoiceNumber: '000006', paymentReference, open: { amount: '50.00' } });
       await expect(treasurer.does('replaceMemberInvoice', { invoiceId })).rejects.toThrow('INVOICE_REPLACED');
+      await expect(treasurer.does('replaceMemberInvoice', { invoiceId: 'none' })).rejects.toThrow('NOT_FOUND');
+      await expect(ben.does('replaceMemberInvoice', { invoiceId: 'none' })).rejects.toThrow('NOT_PERMITTED');
     },
   );
 

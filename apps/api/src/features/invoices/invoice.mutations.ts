@@ -12,13 +12,15 @@ const findInvoices = defineQuery({
   answer: (viewer, { ids }: { readonly ids: string[] }, models) => invoicesShownTo(viewer, ids, models),
 });
 
-const replaceInvoice: MutationHandler = async ({ ask, send }, data) => {
-  const [invoice] = await ask(findInvoices, { ids: [data['invoiceId'] as string] });
+const replaceInvoice: MutationHandler = async (work, data) => {
+  const [invoice] = await work.ask(findInvoices, { ids: [data['invoiceId'] as string] });
+  const { actionKind: kind = 'orderRound', actionId: id = 'none', enterpriseId = 'none' } = invoice ?? {};
+  const command = { ...data, action: { kind, id }, enterpriseId };
   // A note that cancels an invoice has no item on the account, and can't be replaced itself.
-  if (!invoice?.itemId)
-    throw new MalformedCommand([roundRefusal('NOT_FOUND', { thing: 'invoice', field: 'invoiceId' })]);
-  const { actionKind: kind, actionId: id, enterpriseId } = invoice;
-  return send(ReplaceMemberInvoice, { ...data, action: { kind, id }, enterpriseId });
+  if (invoice?.itemId) return work.send(ReplaceMemberInvoice, command);
+  // A person who may replace no invoice is told that first.
+  await work.rehearsed().send(ReplaceMemberInvoice, command);
+  throw new MalformedCommand([roundRefusal('NOT_FOUND', { thing: 'invoice', field: 'invoiceId' })]);
 };
 
 export const invoiceMutations = [

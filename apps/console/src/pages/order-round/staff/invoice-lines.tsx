@@ -63,7 +63,7 @@ export function FreeLines({ currency }: { readonly currency: string }) {
     <FieldGroup label={`${at + 1}.`}>
       <Input name={`freeLines.${at}.name`} label={t('invoices.description')} size={16} />
       {/* The keypad for decimals has no minus on some phones. */}
-      <Input name={`freeLines.${at}.amount`} type="text" currency={currency} size={8} />
+      <Input name={`freeLines.${at}.amount`} type={undefined} currency={currency} size={8} />
       <Hidden values={{ [`freeLines.${at}.amount.isSigned`]: 'true' }} />
       <Input name={`freeLines.${at}.taxRate`} label={t('round.sum.tax')} size={4} />
       <Input name={`freeLines.${at}.borneBy`} options={bearers} />
