@@ -190,20 +190,22 @@ test('Members get messages about a purchase and an order round', async () => {
           number: 1,
           clusterId: village.clusterId,
           closesAt: '2026-04-10T14:00:00Z',
-          pickUp: 'Mill yard, Saturday morning',
+          pickUp: 'The store',
         };
         ({ roundId } = await coordinator.does('openOrderRound', round, 'roundId'));
       };
       await overnight('04-02', open, 'Please answer by 10 April, 17:00.');
-      for (const { by, enterpriseId } of village.members)
-        await by.does('setBasket', {
-          roundId,
-          enterpriseId,
-          lines: [
-            { article: 'F1', quantity: '4' },
-            { article: 'S1', quantity: '10' },
-          ],
-        });
+      const lines = [
+        { article: 'F1', quantity: '4' },
+        { article: 'S1', quantity: '10' },
+      ];
+      const [caller, ...others] = village.members;
+      for (const { by, enterpriseId } of others) await by.does('setBasket', { roundId, enterpriseId, lines });
+      // Nobody confirms it. It binds by its message, or else it would hold up the order below.
+      const call = () => coordinator.does('recordPhoneOrder', { roundId, enterpriseId: caller!.enterpriseId, lines });
+      await overnight('04-04', call, 'White flour: 4 bags; Salt: 10 pieces.', [mail]);
+      const move = () => coordinator.does('changeRoundCollection', { roundId, pickUp: 'Mill yard, Saturday morning' });
+      await overnight('04-06', move, 'has changed. Please collect yours: Mill yard, Saturday morning.');
       await overnight('04-11', () => Promise.resolve(), 'Place the order with the supplier', [coordinatorsMail]);
       await overnight('04-12', () => coordinator.does('placeRoundOrder', { roundId }), 'We have ordered');
     });

@@ -17,11 +17,26 @@
     why.focus();
   };
 
-  const showPage = async (response: Response): Promise<void> => {
+  /** Resolves once no finger or mouse button is down. A button that is replaced while it is pressed gets no click. */
+  let released = Promise.resolve();
+  document.addEventListener('pointerdown', ({ target }) => {
+    if (!(target as Element).closest?.('button, a')) return;
+    released = new Promise((resolve) => {
+      for (const type of ['pointerup', 'pointercancel'])
+        addEventListener(type, () => setTimeout(resolve), { once: true });
+      // The browser's own menu can take the release away.
+      setTimeout(resolve, 1_000);
+    });
+  });
+
+  const showPage = async (response: Response, isWanted = () => true): Promise<void> => {
+    const text = await response.text();
+    await released;
+    if (!isWanted()) return;
     // If the server refuses a request as a whole, it answers with errors in JSON and not with a page.
     if (response.headers.get('content-type')?.includes('json'))
-      return explain(((await response.json()) as { errors: Error[] }).errors.map(({ message }) => message));
-    const page = new DOMParser().parseFromString(await response.text(), 'text/html');
+      return explain((JSON.parse(text) as { errors: Error[] }).errors.map(({ message }) => message));
+    const page = new DOMParser().parseFromString(text, 'text/html');
     // The server asks for the same form again. It stays as it is, with its files and its key.
     if (page.getElementById('again'))
       return explain([...page.querySelectorAll('[role=alert]')].map(({ textContent }) => textContent));
@@ -84,7 +99,7 @@
     document.body.ariaBusy = 'true';
     try {
       const answer = await fetch(url, { ...options, headers: { accept: 'text/html' } });
-      if (isAlwaysShown || ownNumber === latestNumber) await showPage(answer);
+      await showPage(answer, () => isAlwaysShown || ownNumber === latestNumber);
     } catch {
       onFailure();
     } finally {
@@ -117,7 +132,45 @@
     void send(url, {}, () => location.assign(url));
   });
 
-  // The + and − buttons, and other links that only change the parameters of this page's address. The browser itself
+  /** NaN for a text that only the server can read, such as "1,250". */
+  const readFigure = ({ value, defaultValue, dataset: { figure } }: HTMLInputElement): number => {
+    if (figure && value === defaultValue) return Number(figure);
+    return /^\d*([.,](\d\d?|\d{4,}))?$/.test(value.trim()) ? Number(value.replace(',', '.')) : NaN;
+  };
+
+  /** Three decimals would look like thousands, so they get a fourth. */
+  const writeFigure = (figure: number): string =>
+    figure
+      .toLocaleString(document.documentElement.lang, {
+        useGrouping: false,
+        maximumFractionDigits: 6,
+        numberingSystem: 'latn',
+      })
+      .replace(/\D\d{3}$/, '$&0');
+
+  // The + and − buttons count here, so that no tap waits for the server. `data-count` is the step, and `data-whole` leads
+  // to whole steps. The server is then asked only for the price.
+  document.addEventListener('click', (event) => {
+    const button = (event.target as Element).closest?.<HTMLElement>('[data-count]');
+    const field = button?.parentElement!.querySelector('input');
+    if (!button || !field || Number.isNaN(readFigure(field))) return;
+    const step = Number(button.dataset['count']);
+    const steps = readFigure(field) / step;
+    // The small addition makes up for floating-point errors, as in 0.3 / 0.1.
+    const figure = (('whole' in button.dataset ? Math.floor(steps + 1e-7) : steps) + 1) * step;
+    field.value = figure > 0 ? writeFigure(figure) : '';
+    const most = field.closest('.product')?.querySelector<HTMLInputElement>('[data-most]');
+    if (most && (figure <= 0 || readFigure(most) <= figure)) most.value = '';
+    if (button instanceof HTMLAnchorElement) {
+      const parameters = new URLSearchParams(button.search);
+      parameters.set('quantity', field.value);
+      return button.setAttribute('href', `?${parameters}`);
+    }
+    event.preventDefault();
+    field.dispatchEvent(new Event('change', { bubbles: true }));
+  });
+
+  // The + and − links, and other links that only change the parameters of this page's address. The browser itself
   // opens links to another language, which changes the whole page, and to downloads.
   document.addEventListener('click', (event) => {
     const link = (event.target as Element).closest?.('a');

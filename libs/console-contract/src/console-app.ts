@@ -60,6 +60,7 @@ export interface News {
   readonly title: string;
   readonly became:
     | ('GOES_AHEAD' | 'FAILED' | 'CANCELLED' | 'LEFT_OUT' | 'PASSED' | 'REJECTED' | 'COUNTED')
+    | ('PHONE_ORDER' | 'COLLECTION_CHANGED')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
   /** When goods arrived, or when a payment was made. */
   readonly at?: string;
@@ -67,6 +68,8 @@ export interface News {
   readonly place?: string | null;
   /** The goods that were cut, weighed or handed out, beside what was ordered. */
   readonly cuts?: readonly { readonly name: string; readonly ordered: Quantity; readonly gets: Quantity }[];
+  /** The lines of an order by phone. */
+  readonly goods?: readonly { readonly name: string; readonly quantity: Quantity }[];
   readonly amount?: Readonly<Record<'amount' | 'currency', string>>;
   /** The number of an invoice, and when it is due unless it is paid. */
   readonly number?: string;

@@ -3,10 +3,21 @@ import { millPrices } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { step } from '../../harness/story';
 import { found } from '../../scenes/village';
+import { download } from '../browser/browser';
 import { openTask, paper, send, signIn, type Locator, type Page } from '../driver';
+import {
+  alert,
+  button,
+  changeSingleArticles,
+  link,
+  quantity,
+  row,
+  tapsOnSlowConnection,
+  text,
+} from './order-round.steps';
 
 let server: SpawnedServer;
-let coordinator: Page, approver: Page, treasurer: Page, inspector: Page, ama: Page, bekele: Page;
+let coordinator: Page, approver: Page, treasurer: Page, inspector: Page, ama: Page, bekele: Page, chaltu: Page;
 let round: string;
 
 beforeAll(async () => {
@@ -14,17 +25,14 @@ beforeAll(async () => {
   const village = await found(server, 'mill', 4);
   const { by, members } = village;
   const people = [by.coordinator, by.approver, by.treasurer, by.inspector, members[0]!.by, members[1]!.by] as const;
-  [coordinator, approver, treasurer, inspector, ama, bekele] = await signIn(server, village, people);
+  [coordinator, approver, treasurer, inspector, ama, bekele, chaltu] = await signIn(server, village, [
+    ...people,
+    members[3]!.by,
+  ]);
 }, 120_000);
 afterAll(() => server?.discard());
 
 const open = (page: Page, path: string) => page.goto(`${server.url}/mill/${path}`);
-const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true }).first();
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).last();
-const row = (page: Page, hasText: string) => page.getByRole('row').filter({ hasText }).first().innerText();
-const text = (page: Page) => page.getByRole('main').innerText();
-const alert = (page: Page) => page.getByRole('alert').innerText();
-const quantity = (page: Page, article: string) => page.getByLabel(article, { exact: true });
 const csv = (content: string) => ({ name: 'prices.csv', mimeType: 'text/csv', buffer: Buffer.from(content) });
 
 const spices = Array.from({ length: 40 }, (_, place) => `P${place}\tSpice ${place}\tpiece\t1\t2.00\t\t`);
@@ -78,13 +86,15 @@ test('Order rounds in the pages', async () => {
     await button(ama, 'Search').click();
     await quantity(ama, 'Spice 39').fill('1.5');
     await button(ama, 'Save basket').click();
-    expect(await alert(ama)).toContain('P39');
+    expect(await alert(ama)).toMatch(/^Spice 39 is ordered in steps/);
     expect(await quantity(ama, 'White flour').inputValue()).toBe('5');
     await button(ama, 'Less of Spice 39').click();
     await send(ama, 'Save basket');
     expect(await text(ama)).toMatch(/You pay at most\s+692.00/);
     expect(await row(ama, 'White flour')).toMatch(/5 bags\s+up to 6/);
   });
+
+  await step('no tap on + or − is lost while each answer takes 600 ms', () => tapsOnSlowConnection(bekele, round));
 
   await step('a coordinator enters baskets from a meeting, and members with empty rows stay unanswered', async () => {
     await link(coordinator, 'Baskets from a meeting').click();
@@ -100,6 +110,20 @@ test('Order rounds in the pages', async () => {
     expect(await coordinator.getByRole('table').getByRole('link').allInnerTexts()).toEqual(['Presser 3']);
   });
 
+  await step('a member rejects an order by phone, and a coordinator changes the place to collect', async () => {
+    await link(coordinator, 'Presser 3').click();
+    await quantity(coordinator, 'Salt').fill('40');
+    await send(coordinator, 'Save as order by phone');
+    await chaltu.goto(round);
+    expect(await text(chaltu)).toMatch(/Did Presser 3 order this by phone\?[^]*Salt\s+40 pieces/);
+    await send(chaltu, 'Reject request', { Why: 'I said four' });
+    await coordinator.goto(round);
+    expect(await text(coordinator)).toContain('I said four');
+    await send(coordinator, 'Save day and place', { 'Pick-up': 'The hall' });
+    await ama.goto(round);
+    expect(await text(ama)).toContain('The hall');
+  });
+
   await step('a coordinator leaves a basket out, and gets a purchase order that names no member', async () => {
     await coordinator.goto(round);
     await send(coordinator, 'Close ordering now');
@@ -112,6 +136,8 @@ test('Order rounds in the pages', async () => {
     expect(decodeURIComponent((await link(coordinator, 'WhatsApp').getAttribute('href'))!)).toContain(
       'F1 White flour: 8 bags',
     );
+    expect(await text(coordinator)).toMatch(/Delivery address\s+The hall/);
+    expect((await download(coordinator, 'CSV')).text).toMatch(/8 bags.*800.00,bag,8\r?\n/);
   });
 
   await step('an inspector counts a shortage, prints the slips, and records what a member really took', async () => {
@@ -187,6 +213,9 @@ test('Order rounds in the pages', async () => {
     await click(button(coordinator, 'Open MILL-2'));
     for (const member of [ama, bekele]) {
       await openTask(member, 'MILL-2');
+      await button(member, 'Save basket').click();
+      expect(await alert(member)).toContain('the basket is empty');
+      expect(await text(member)).not.toContain('F1');
       await send(member, 'Order the same as last time');
     }
     await click(button(coordinator, 'Close ordering now'));
@@ -216,6 +245,10 @@ test('Order rounds in the pages', async () => {
     await link(coordinator, 'Compare price lists').click();
     expect(await row(coordinator, 'Lowest')).toContain('882.00');
   });
+
+  await step('a coordinator changes single articles, and the approver sees only these', () =>
+    changeSingleArticles(coordinator, approver),
+  );
 
   await step('a coordinator cancels a round and ends the agreement, and members read why', async () => {
     await open(coordinator, 'rounds');

@@ -297,6 +297,21 @@ const PromisedGradeInput: Fields = [
   { name: 'leastPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
   { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
 ];
+const ArticleInput: Fields = [
+  { name: 'caseSize', type: 'Decimal', isRequired: true },
+  { name: 'code', type: 'String', isRequired: true },
+  { name: 'deposit', type: 'UnitPriceInput', fields: UnitPriceInput },
+  { name: 'depositTaxRate', type: 'Decimal' },
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },
+  { name: 'section', type: 'String' },
+  { name: 'step', type: 'Decimal', isRequired: true },
+  { name: 'taxRate', type: 'Decimal', isRequired: true, isShare: true },
+  { name: 'tiers', type: 'TierInput', isRequired: true, isList: true, fields: TierInput },
+  { name: 'unit', type: 'String', isRequired: true },
+  { name: 'unitDecimals', type: 'Int', isRequired: true },
+  { name: 'weight', type: 'Decimal' },
+];
 const BudgetLineInput: Fields = [
   { name: 'alone', type: 'MoneyInput', fields: MoneyInput },
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -378,6 +393,11 @@ const ExchangeRateInput: Fields = [
   { name: 'rate', type: 'Decimal', isRequired: true },
   { name: 'source', type: 'String', isRequired: true },
 ];
+const BasketLineInput: Fields = [
+  { name: 'article', type: 'String', isRequired: true },
+  { name: 'most', type: 'Decimal' },
+  { name: 'quantity', type: 'Decimal', isRequired: true },
+];
 const Outsiders = ['BUYERS', 'INVESTORS', 'PUBLIC_BODIES', 'SUPPLIERS'];
 const ArticleQuantityInput: Fields = [
   { name: 'article', type: 'String', isRequired: true },
@@ -443,11 +463,6 @@ const AccountGroup = ['ACTION_COSTS', 'ACTION_FEES', 'ACTION_INCOME', 'BANK', 'C
 const NumberedAccountGroupInput: Fields = [
   { name: 'group', type: 'AccountGroup', isRequired: true, codes: AccountGroup },
   { name: 'number', type: 'String', isRequired: true },
-];
-const BasketLineInput: Fields = [
-  { name: 'article', type: 'String', isRequired: true },
-  { name: 'most', type: 'Decimal' },
-  { name: 'quantity', type: 'Decimal', isRequired: true },
 ];
 const ListedBasketInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
@@ -635,6 +650,12 @@ export const forms = {
     { name: 'email', type: 'String' },
     { name: 'phone', type: 'String' },
     { name: 'removes', type: 'Contact', isList: true, codes: Contact },
+  ] as Fields,
+  changeRoundCollection: [
+    { name: 'deliveryAddress', type: 'String' },
+    { name: 'deliveryAt', type: 'DateTime' },
+    { name: 'pickUp', type: 'String' },
+    { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   changeRoundDeadline: [
     { name: 'closesAt', type: 'DateTime' },
@@ -1078,6 +1099,7 @@ export const forms = {
     { name: 'agreementId', type: 'ID', isRequired: true },
     { name: 'closesAt', type: 'DateTime', isRequired: true },
     { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'deliveryAddress', type: 'String' },
     { name: 'deliveryAt', type: 'DateTime' },
     { name: 'number', type: 'Int', isRequired: true },
     { name: 'pickUp', type: 'String' },
@@ -1103,6 +1125,11 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'promised', type: 'PromisedGradeInput', isRequired: true, isList: true, fields: PromisedGradeInput },
     { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  proposeArticleChange: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
+    { name: 'article', type: 'ArticleInput', fields: ArticleInput },
+    { name: 'withdraws', type: 'String' },
   ] as Fields,
   proposeCampaignBudget: [
     { name: 'assetIds', type: 'ID', isRequired: true, isList: true },
@@ -1294,6 +1321,11 @@ export const forms = {
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'tiers', type: 'TierInput', isRequired: true, isList: true, fields: TierInput },
+  ] as Fields,
+  recordPhoneOrder: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'lines', type: 'BasketLineInput', isRequired: true, isList: true, fields: BasketLineInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   recordRelation: [
     { name: 'consortiumId', type: 'ID', isRequired: true },

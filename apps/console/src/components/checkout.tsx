@@ -17,16 +17,27 @@ interface ProductProps extends WithChildren {
   /** The field of the quantity. */
   readonly name: string;
   readonly quantity: string;
+  /** The same as decimal text, unless it is unclear. */
+  readonly figure: string | undefined;
+  /** Quantities are multiples of this. With it, the script counts the taps on + and − itself. */
+  readonly step: string;
   readonly amount?: string | undefined;
   readonly error?: string | undefined;
 }
 
 /** A row in a card that `isFlush`. The children describe the product. */
-export function Product({ id, title, name, quantity, amount, error, children }: ProductProps) {
+export function Product({ id, title, name, quantity, figure, step, amount, error, children }: ProductProps) {
   const { t } = useVisit();
   const field = `product-${encodeURIComponent(id)}`;
-  const step = (way: 'less' | 'more') => (
-    <button id={`${field}-${way}`} name="ask" value={`${way}:${id}`} aria-label={t(`checkout.${way}`, { name: title })}>
+  const button = (way: 'less' | 'more') => (
+    <button
+      id={`${field}-${way}`}
+      name="ask"
+      value={`${way}:${id}`}
+      data-count={way === 'less' ? `-${step}` : step}
+      data-whole
+      aria-label={t(`checkout.${way}`, { name: title })}
+    >
       <Icon name={way === 'less' ? 'less' : 'add'} />
     </button>
   );
@@ -43,7 +54,7 @@ export function Product({ id, title, name, quantity, amount, error, children }: 
       </div>
       <div>
         <div class="stepper">
-          {step('less')}
+          {button('less')}
           <input
             id={field}
             name={name}
@@ -52,9 +63,10 @@ export function Product({ id, title, name, quantity, amount, error, children }: 
             inputMode="decimal"
             autocomplete="off"
             data-now={updateButtonId}
+            data-figure={figure}
             {...(error && { 'aria-invalid': true, 'aria-describedby': `${field}-error` })}
           />
-          {step('more')}
+          {button('more')}
         </div>
         {amount && <small>{amount}</small>}
       </div>

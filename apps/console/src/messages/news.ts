@@ -75,6 +75,17 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
       const others = lines.length > 1 && t('message.otherCuts', { count: lines.length - 1 });
       return { sentences: [lines[0], others], details: [t('message.payForLess')] };
     }
+    case 'PHONE_ORDER': {
+      const goods = (news.goods ?? []).map(({ name, quantity }) => `${name}: ${format.quantity(quantity)}`);
+      const most = amount && t('message.payAtMost', { amount: format.money(amount) });
+      return withAmounts
+        ? { sentences: [most], details: [withFullStop(goods.join('; ') || t('round.answer.EMPTY'))] }
+        : {};
+    }
+    case 'COLLECTION_CHANGED': {
+      const day = news.at && t('message.goodsExpected', { time: format.dayAndTime(news.at) });
+      return { sentences: [day && withFullStop(day), place && withFullStop(t('message.collectAt', { place }))] };
+    }
     case 'INVOICE':
       return {
         sentences: [sum, dueAt ? t('message.invoiceDue', { day: format.lastDay(dueAt) }) : t('message.invoicePaid')],

@@ -1,5 +1,5 @@
 import { Decimal } from 'decimal.js';
-import { currencyDigits, isCurrency } from '@jointly/kernel';
+import { currencyDigits, isCurrency, withUnit } from '@jointly/kernel';
 import type { Translate } from '@jointly/languages';
 import { intendedValue, writtenFigure } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
@@ -87,9 +87,9 @@ export class Formatter extends DateFormatter {
     return this.number(amount, { minimumFractionDigits: 2 });
   }
 
-  /** "120 bags" */
+  /** "120 bags", "10 × 500 g" */
   quantity({ value, unit }: Quantity): string {
-    return `${this.number(value)} ${unitFor(Number(value), unit, this.language)}`;
+    return withUnit(this.number(value), unitFor(Number(value), unit, this.language));
   }
 
   /** A fraction as "12.5%". */

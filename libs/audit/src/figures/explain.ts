@@ -22,6 +22,7 @@ import {
   type EventId,
   type RecordedEvent,
   type Instant,
+  withUnit,
 } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import { Figures } from './figures';
@@ -191,7 +192,7 @@ function billedLines({ memberInvoice: { lines, total }, sums }: RoundData<'Round
     ...lines.map(({ kind, code, name, quantity, unit, unitPrice, minor }) =>
       code === undefined
         ? `${name ?? kind}: ${amount(minor)}`
-        : `${kind === 'GOODS' ? '' : `${kind} `}${code}: ${quantity} ${unit} at ${unitPrice}, so ${amount(minor)}`,
+        : `${kind === 'GOODS' ? '' : `${kind} `}${code}: ${withUnit(quantity!, unit!)} at ${unitPrice}, so ${amount(minor)}`,
     ),
     ...(covered > 0 ? [saved] : []),
   ];

@@ -48,7 +48,7 @@ export const paperEvents = [WordRecorded, WordTurnedDown];
 export type PaperEvent = EventOf<typeof paperEvents>;
 
 /** The id of the record that this command creates. */
-const newWordId = newIdOf('word');
+export const newWordId = newIdOf('word');
 
 /** Makes the event that records a command from a signed paper. `said` is the command's data, with the enterprise. */
 export const paperRecordedEvent = (

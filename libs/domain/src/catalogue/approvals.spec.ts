@@ -78,6 +78,7 @@ const openToProposer = {
     'RejectYearChange',
     'TurnDownBulkPurchaseWord',
     'TurnDownJointSaleWord',
+    'TurnDownOrderRoundWord',
     'TurnDownSharedAssetWord',
   ],
   'It also ends what is in force, which needs no second person': [

@@ -3,6 +3,7 @@ import { days, instant, later } from '@jointly/kernel';
 import { CloseYear, ConfirmYearChange, EnterExpense, EnterIncome, EnterTransfer, ReopenYear } from '../accounts';
 import { AddPaymentEvidence } from '../accounts/commands/evidence';
 import { InviteSuppliers, ApproveInvitation, MakeCommitment, RecordHandOut, RecordOffer } from '../kinds/bulk-purchase';
+import { RecordPhoneOrder } from '../kinds/order-round';
 import { ReportVotes } from '../kinds/consortium';
 import * as assets from '../kinds/shared-asset';
 import { ProposeDistribution } from '../sharing-out';
@@ -83,6 +84,11 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     const story = new RoundStory().agreed([article('FLOUR', '100')]).opened();
     story.closedWith({ FLOUR: 2 }, { FLOUR: 3 }).ordered().received();
     story.invoice({ lines: [{ article: 'FLOUR', unitPrice: price('110') }], total: etb(550) });
+    return story;
+  },
+  'an order by phone'() {
+    const story = new RoundStory().agreed([article('FLOUR', '100')]).opened();
+    story.does(RecordPhoneOrder, { enterpriseId, lines: [{ article: 'FLOUR', quantity: '2' }] });
     return story;
   },
   'a commitment on paper'() {

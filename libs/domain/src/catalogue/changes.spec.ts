@@ -66,6 +66,7 @@ const notListed = Object.values({
     'ProgramKeyProposed.associationRevision',
     'ProgramKeyApproved.epoch',
   ],
+  'The kind of the proposal says it': ['BasketSet.byPhone'],
   'It says which of the listed fields waits': ['CorrectionProposed.detail', 'CorrectionConfirmed.detail'],
 }).flat();
 

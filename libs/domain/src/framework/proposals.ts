@@ -15,6 +15,7 @@ import {
   type Money,
   type PersonId,
   type Quantity,
+  withUnit,
 } from '@jointly/kernel';
 import type { UnitPrice } from './price';
 import type { ChangesByEvent, ChangesOf } from './changes';
@@ -44,6 +45,7 @@ export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
   PAYMENT_ACCOUNT: 'The account that members pay to.',
   PAYMENT_EVIDENCE: 'Evidence that was added to a confirmed payment.',
   PROGRAM_KEY: 'A key with which a program reads the event feed.',
+  PHONE_ORDER: 'A basket that an officer entered without a paper.',
   ROLE: 'A role that a coordinator gave.',
   RULES: 'Other rules of the association, unless they are stricter or harmless.',
   SIGN_IN: 'A sheet of one-time codes for people to sign in with.',
@@ -168,7 +170,7 @@ function toText(value: JsonValue): string {
   if (Array.isArray(value)) return value.map(toText).join(', ');
   if (typeof value !== 'object' || value === null) return String(value);
   const { unit, currency, minor, amount, ...others } = value as Partial<Quantity & Money & UnitPrice>;
-  if (unit !== undefined) return `${others.value} ${unit}`;
+  if (unit !== undefined) return withUnit(others.value!, unit);
   if (currency !== undefined) return `${amount ?? formatMoney({ minor: minor!, currency })} ${currency}`;
   return Object.values(value as JsonObject)
     .map((one) => toText(one))

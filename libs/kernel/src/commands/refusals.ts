@@ -2,6 +2,7 @@
 import type { Refusal } from '../events/event';
 import { formatMoney } from '../values/money';
 import { ifSet } from '../values/if-set';
+import { withUnit } from '../values/quantity';
 import { remedySchema, type Figure, type Remedy } from './remedy';
 
 /**
@@ -58,7 +59,7 @@ const isRemedy = (word: string): word is Remedy => word in remedySchema.words;
 export function formatFigure(figure: Figure | UnitPrice): string {
   if (typeof figure !== 'object') return String(figure);
   if ('amount' in figure) return `${figure.amount} ${figure.currency}`;
-  return 'minor' in figure ? `${formatMoney(figure)} ${figure.currency}` : `${figure.value} ${figure.unit}`;
+  return 'minor' in figure ? `${formatMoney(figure)} ${figure.currency}` : withUnit(figure.value, figure.unit);
 }
 
 /** Each code with its sentence, for the catalogue of errors. */

@@ -42,4 +42,10 @@ export function quantityOf(value: Decimal, unit: string): Quantity {
   return { value: text, unit };
 }
 
+/** A figure with its unit, as people read it: "10 kg", and "10 × 500 g" if the unit begins with a figure itself. */
+export function withUnit(figure: string, unit: string): string {
+  if (!/^[.,]?\p{N}/u.test(unit)) return `${figure} ${unit}`;
+  return `${figure} × ${unit.replace(/^([\d.,]+)([km]?g|[mcd]?l|oz|lbs?)(?!\p{L})/iu, '$1 $2')}`;
+}
+
 export const quantityToDecimal = ({ value }: Quantity): Decimal => new Decimal(value);

@@ -129,6 +129,7 @@ export const orderRoundShape = defineDocument('OrderRound', 'One order of many a
     'How near the baskets are to the minimum order, in percent: 0, 25, 50, 75, 100, 200, 400 or 800. It is updated a day after at least three members changed their baskets. Null without a minimum order.',
   ),
   openedAt: described(instantSchema, 'The time of its first event.'),
+  collectionChangedAt: optional(instantSchema, 'When `deliveryAt` or `pickUp` was last changed.'),
   orderedAt: nullable(instantSchema, 'When the order was placed.'),
   receivedAt: nullable(instantSchema, 'When the goods arrived.'),
   billedAt: nullable(instantSchema, 'When members were first billed.'),

@@ -82,6 +82,12 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   OrderRoundOpened: openRound,
   TitleCorrected: roundFold(({ data: { title } }) => ({ title })),
   RoundDeadlineChanged: roundFold(({ data: { closesAt } }) => ({ closesAt, phase: 'OPEN', work: 'NONE' })),
+  RoundCollectionChanged: roundFold(({ data: { roundId: _, ...changed }, occurredAt }) => ({
+    ...changed,
+    ...((changed.deliveryAt ?? changed.pickUp) && { collectionChangedAt: occurredAt }),
+  })),
+  PhoneOrderRecorded: documentsUnchanged,
+  PhoneOrderTold: documentsUnchanged,
   PoolProgressTold: roundFold(({ data: { progress } }) => ({ progress })),
   BasketSet: (event, tables) =>
     storeAnswer(event, tables, { status: event.data.lines.length > 0 ? 'FILLED' : 'EMPTY' }),

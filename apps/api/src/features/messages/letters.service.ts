@@ -47,7 +47,8 @@ export class Letters {
   }
 
   /**
-   * The message about those of the topics that are new to the person, and what its short link stands for. Undefined if
+   * The message about those of the topics that are new to the person, what its short link stands for, and the commands for after it was sent.
+   * Undefined if
    * there is nothing to say.
    */
   async about(topics: readonly Topic[], { association, personId: person, state, ...choice }: Addressee) {
@@ -71,7 +72,8 @@ export class Letters {
       },
     );
     const hash = this.linkHash(association, person, code);
-    return letter && { letter, link: { code: hash, path: letter.parts['link']!.slice(origin.length) } };
+    const whenSent = newTopics.flatMap(({ news }) => news?.whenSent ?? []);
+    return letter && { letter, whenSent, link: { code: hash, path: letter.parts['link']!.slice(origin.length) } };
   }
 
   /** What the log has in place of a short link's code. With the code, a reader could stop the person's messages. */

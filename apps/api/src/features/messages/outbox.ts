@@ -18,7 +18,7 @@ import {
 import { systemActor, type AssociationId, type Instant, type JsonObject, type PersonId } from '@jointly/kernel';
 import type { AssociationDocument, PersonDocument } from '@jointly/read-models';
 import type { Installation } from '@jointly/installation';
-import { AddressRefused, type Letter } from '@jointly/messages';
+import { AddressRefused } from '@jointly/messages';
 import { inParallel } from '../../core/commands/each';
 import { remindSuppliers } from './bid-reminders';
 import type { Letters } from './letters.service';
@@ -27,6 +27,8 @@ import { localHour, topicsFor } from './tasks';
 
 /** Stands for "no retry". Times are compared as text, and "~" sorts after all of them. */
 export const never = '~';
+
+type Written = NonNullable<Awaited<ReturnType<Letters['about']>>>;
 
 interface Parts {
   readonly installation: Installation;
@@ -128,8 +130,7 @@ export class Outbox {
       seen: sendingMark(state),
     });
     // Without an event, another server has claimed the message.
-    if (written && events[0])
-      await this.deliver(written.letter, place, personId, events[0].data['messageId'] as string);
+    if (written && events[0]) await this.deliver(written, place, personId, events[0].data['messageId'] as string);
   }
 
   /** Keeps the earliest time at which a failed message is to be tried again. */
@@ -139,7 +140,12 @@ export class Outbox {
   }
 
   /** Reads the person again, since they may have changed their address or stopped messages while others got theirs. */
-  private async deliver(letter: Letter, place: Place, personId: PersonId, messageId: string): Promise<void> {
+  private async deliver(
+    { letter, whenSent }: Written,
+    place: Place,
+    personId: PersonId,
+    messageId: string,
+  ): Promise<void> {
     const { channels } = this.parts.installation;
     const models = this.parts.installation.models.of(place.id);
     const [person] = await models.directory.personsById([personId]);
@@ -160,6 +166,7 @@ export class Outbox {
       await this.record(place.id, RecordMessageRefused.type, randomUUID(), { ...sent, isFinal: true });
       return;
     }
+    for (const { type, data } of whenSent) await this.record(place.id, type, randomUUID(), { ...data, personId });
     await this.record(place.id, RecordMessageSent.type, messageId, sent);
   }
 

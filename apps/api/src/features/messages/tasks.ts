@@ -12,6 +12,7 @@ import type { ToDo } from '../joint-actions/tasks';
 import { officersWhoMayDecide } from '../proposals/who-may-decide.fields';
 import { loadReports } from '../sign-in/lost-phone.fields';
 import { isReminderHeldBack } from './held-back';
+import { newsOfCollection, newsOfPhoneOrders } from './news/baskets';
 import { newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from './news/news';
 import { newsOfPurchases } from './news/purchases';
@@ -19,7 +20,7 @@ import { newsOfHandOuts, newsOfRounds } from './news/rounds';
 
 /** One thing that a message can tell. Its key begins with the id of what it is about. */
 export interface Topic extends Task {
-  readonly news?: MessageInput['news'][number];
+  readonly news?: FoundNews;
   readonly task?: MessageInput['tasks'][number];
   readonly lostPhone?: string;
 }
@@ -47,8 +48,10 @@ const joinKey = (...parts: readonly (string | false | null | undefined)[]): stri
 
 async function newsFor(own: readonly EnterpriseId[], models: ReadModels): Promise<FoundNews[]> {
   if (own.length === 0) return [];
-  const finders = [newsOfPurchases, newsOfRounds, newsOfHandOuts, newsOfPayments, newsOfInvoices];
+  const finders = [newsOfPurchases, newsOfRounds, newsOfHandOuts, newsOfCollection, newsOfPayments, newsOfInvoices];
   const found = await Promise.all([
+    // These come first, since silence makes them binding and a short message names only the first things.
+    ...own.map((member) => newsOfPhoneOrders(member, models)),
     ...kinds().map(({ outcomes }) => outcomes(own, models)),
     ...own.flatMap((member) => finders.map((find) => find(member, models))),
     creditWrittenOff(own, models),

@@ -10,6 +10,7 @@ import {
   supplyAgreement,
   supplyAgreementStream,
   type AgreementState,
+  articleSchema,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { days, described, later, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
@@ -30,7 +31,7 @@ import { refusalNow } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
 import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
-import { PriceListsArgs } from './round.args';
+import { PriceListsArgs, CodeArgs } from './round.args';
 import { articlePage, countSections, loadArticles, seesAgreements } from './reading';
 import { articlesField, sectionsField } from './article-list';
 
@@ -68,6 +69,15 @@ export const listedArticles = defineField(priceListShape, 'articles', {
   ...articlesField,
   waitsFor: [],
   answer: async (_viewer, args, models) => articlePage(await loadArticles(args.id, models), args),
+});
+
+export const listedArticle = defineField(priceListShape, 'article', {
+  description: 'The article with this code. Null if the list has none.',
+  type: articleSchema,
+  nullable: true,
+  args: CodeArgs,
+  waitsFor: [],
+  answer: async (_viewer, { id, code }, models) => (await loadArticles(id, models)).get(code) ?? null,
 });
 
 export const listedSections = defineField(priceListShape, 'sections', {
@@ -124,6 +134,7 @@ const nextRoundShape = defineDocument('NextRound', 'The input of `openOrderRound
   ),
   deliveryAt: nullable(instantSchema, 'As long after the deadline as last time.'),
   pickUp: nullable(nameSchema, 'As last time.'),
+  deliveryAddress: nullable(nameSchema, 'As last time.'),
   refusal: nullable(userErrorShape, 'Why the viewer can’t open it like this. Null if they can.'),
 });
 
@@ -154,6 +165,7 @@ export const nextRound = defineField(supplyAgreementShape, 'nextRound', {
       ...round,
       clusterId: clusterId ?? null,
       pickUp: lastRound?.pickUp ?? null,
+      deliveryAddress: lastRound?.deliveryAddress ?? null,
       refusal: refusal ? userError(refusal) : null,
     };
   },

@@ -132,7 +132,11 @@ export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
       !basketRefusal(current.round, current.articles, [line]);
     const { lines } = earlier.round.baskets.get(member)!;
     const missingArticles = lines.filter((line) => !fits(line)).map(({ article }) => article);
-    return { roundId: last.roundId, ...draftBasket(current, lines.filter(fits)), missingArticles, refusal: null };
+    const missing = {
+      missingArticles,
+      missingArticleNames: missingArticles.map((code) => earlier.articles.get(code)!.name),
+    };
+    return { roundId: last.roundId, ...draftBasket(current, lines.filter(fits)), ...missing, refusal: null };
   },
 });
 
@@ -158,6 +162,7 @@ export const basketQuote = defineField(orderRoundShape, 'basketQuote', {
       roundId: null,
       ...draftBasket(loaded, refusal ? [] : lines),
       missingArticles: [],
+      missingArticleNames: [],
       refusal: refusal ? userError(refusal) : null,
     };
   },

@@ -22,6 +22,12 @@ export class ArticlesArgs extends PageArgs {
 }
 
 @ArgsType()
+export class CodeArgs {
+  @Arg(String, 'The article’s code.')
+  code!: string;
+}
+
+@ArgsType()
 export class PriceListsArgs extends PageArgs {
   @OptionalArg(ID, 'Only those of this supplier.')
   supplierId?: string | null;

@@ -9,6 +9,7 @@ import {
 import { orderRoundShape, priceListShape, supplyAgreementShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
+import { changeArticle, ProposeArticleChange } from './change-article';
 import { hiddenRows, importFile, ImportPriceListFile } from './import-file';
 import { otherRoundsField, recordInvoice } from './invoice-rounds';
 import { proposeTerms } from './propose-terms';
@@ -27,6 +28,7 @@ export const roundMutations = [
     creates: ['agreementId', idOfStream],
     handle: proposeTerms,
   }),
+  mutation(ProposeArticleChange, { returns: agreementReturns, handle: changeArticle }),
   mutation(OpenOrderRound, { returns, creates: ['roundId', idOfStream] }),
   mutation(SetBaskets, { returns, handle: setEachBasket }),
   mutation(RecordRoundInvoice, {

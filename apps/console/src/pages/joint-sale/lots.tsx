@@ -60,7 +60,7 @@ function Correct({ sale, cost }: { readonly sale: StaffSale; readonly cost: NonN
       look="plain"
     >
       <Input name="what" label={t('sale.fields.costPurpose')} value={what} />
-      <Input name="amount" hint={t('sale.correctCosts.help')} currency={currency} value={amount} />
+      <Input name="amount" hint={t('sale.correctCosts.help')} currency={currency} value={amount} expected={null} />
       <Input name="evidence" />
     </FoldedForm>
   );

@@ -1,7 +1,7 @@
 // What waits for a second person in a round or an agreement.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Notice } from '../../components';
+import { Notice, present } from '../../components';
 import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { useMemberVisit } from '../../visit';
 
@@ -25,10 +25,16 @@ export function RoundDecisions({ all }: { readonly all: readonly Proposal[] }) {
   const { t, format, who } = visit;
   const waitsForViewer = ({ waitsFor }: Proposal) => waitsFor.some(({ id }) => id === who.me?.person?.id);
   const forOthers = all.filter((one) => !waitsForViewer(one));
-  // The notice describes all of them by the first one.
+  // The notice names the people for whom the first one waits.
   const names = format.either(forOthers[0]?.waitsFor.map(format.name) ?? []);
-  const title =
-    forOthers[0]?.kind === 'WORD' ? t('round.paper.waiting', { count: forOthers.length }) : t('round.invoice.waiting');
+  const count = (kind: Proposal['kind']) => forOthers.filter((one) => one.kind === kind).length;
+  const title = format.list(
+    present([
+      count('WORD') > 0 && t('round.paper.waiting', { count: count('WORD') }),
+      count('PHONE_ORDER') > 0 && t('round.phone.waiting', { count: count('PHONE_ORDER') }),
+      count('INVOICE') > 0 && t('round.invoice.waiting'),
+    ]),
+  );
   return (
     <>
       <ProposalsToDecide all={all.filter(waitsForViewer)} />

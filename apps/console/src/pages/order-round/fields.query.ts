@@ -91,6 +91,7 @@ export const roundFields = graphql(`
     closesAt
     deliveryAt
     pickUp
+    deliveryAddress
     orderedAt
     receivedAt
     billedAt

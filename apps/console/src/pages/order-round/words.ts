@@ -1,6 +1,6 @@
 // How the pages of order rounds write articles, prices and moments.
 import type { Money } from '../../texts/formatter';
-import type { Visit } from '../../visit';
+import { isStaff, takesPart, type Visit } from '../../visit';
 import type { Article } from './fields.query';
 import { priced } from '../../parts/money/amounts';
 import { joinWithDots } from '../../texts/join';
@@ -15,12 +15,15 @@ export const isPositive = (value: string | null | undefined): boolean => Number(
 type Packed = Pick<Article, 'code' | 'unit' | 'step' | 'caseSize'>;
 export const comesInCases = ({ step, caseSize }: Packed): boolean => Number(caseSize) > Number(step);
 
+/** Codes are for officers, who deal with the supplier. Members read names. */
+export const shownCode = (visit: Visit, { code }: Pick<Article, 'code'>) => takesPart(visit) && isStaff(visit) && code;
+
 /** "F1 · bag · case of 4" */
-export const describePack = ({ t, format }: Visit, article: Packed): string =>
+export const describePack = (visit: Visit, article: Packed): string =>
   joinWithDots(
-    article.code,
+    shownCode(visit, article),
     article.unit,
-    comesInCases(article) && t('round.caseOf', { size: format.number(article.caseSize) }),
+    comesInCases(article) && visit.t('round.caseOf', { size: visit.format.number(article.caseSize) }),
   );
 
 /** The parts of a total with their labels. Those that few rounds have are left out if they are zero. */

@@ -1,4 +1,5 @@
 // The card of one proposal: a question that names what is at stake, all changes, and what follows from an approval.
+import { isEqual } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import { Approval, Checks } from '../../components';
 import { useVisit, type Visit } from '../../visit';
@@ -20,6 +21,7 @@ const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<
   INVOICE: { dearer: ['supplierId', 'difference'], invoice: ['supplierId', 'number'], cost: ['amount'] },
   LOGIN: { login: ['personId'] },
   MANDATE: { mandate: ['personId', 'enterpriseId'] },
+  PHONE_ORDER: { phoneOrder: ['enterpriseId'] },
   ROLE: { role: ['personId', 'role'] },
   SURPLUS: { surplus: ['surplus'] },
   WORD: { memberPaper: ['enterpriseId'], supplierPaper: ['supplierId'] },
@@ -38,6 +40,14 @@ function getTitle(visit: Visit, proposal: Proposal): { title: string; stated: re
     if (title) return { title, stated };
   }
   return { title: visit.t(`approval.question.${question}`), stated: [] };
+}
+
+/** A version that keeps all terms of an agreement shows only its changed articles. */
+function withoutSameTerms({ changes }: Proposal): Pick<Proposal, 'changes'> {
+  const terms = changes?.filter(({ field }) => field.startsWith('terms.')) ?? [];
+  const articles = changes?.filter(({ field }) => field.startsWith('changedArticle')) ?? [];
+  const isSame = articles.length > 0 && terms.every(({ before, after }) => isEqual(before, after));
+  return { changes: isSame ? changes!.filter((one) => !terms.includes(one)) : changes };
 }
 
 interface CardProps {
@@ -63,7 +73,7 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
       {...(kind === 'INVOICE' && amount && { approve: t('approval.approveAmount', { amount: format.money(amount) }) })}
     >
       <Warnings of={{ warnings }} />
-      <Changes of={proposal} stated={stated} />
+      <Changes of={withoutSameTerms(proposal)} stated={stated} />
       {givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
       {effect && <Checks of={[{ text: effect }]} />}
     </Approval>

@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { joinWithCommas } from '../../texts/join';
-import type { Visit } from '../../visit';
+import { isStaff, takesPart, type Visit } from '../../visit';
 
 const valueFields = graphql(`
   fragment ChangeValueFields on ChangeValue {
@@ -91,12 +91,13 @@ export function valuesInWords(visit: Visit, field: string, values: readonly Valu
   return joinWithCommas(...parts);
 }
 
-/** An article reads as "Flour (F1)", and its quantity has its unit. */
-function withArticle(row: readonly Value[]): Value[] {
+/** An article reads as "Flour (F1)", and as "Flour" for members. Its quantity has its unit. */
+function withArticle(visit: Visit, row: readonly Value[]): Value[] {
   const [code, name, unit] = ['article', 'name', 'unit'].map((part) => row.find(({ field }) => field === part)?.text);
   if (!code || !name || !unit || !row.some(({ field }) => field === 'quantity')) return [...row];
   return row.flatMap((one): Value | [] => {
-    if (one.field === 'article') return { ...one, text: code === name ? name : `${name} (${code})` };
+    if (one.field === 'article')
+      return { ...one, text: code === name || (takesPart(visit) && !isStaff(visit)) ? name : `${name} (${code})` };
     if (one.field === 'quantity') return { ...one, type: 'QUANTITY', quantity: { value: one.text!, unit } };
     return one.field === 'name' || one.field === 'unit' ? [] : one;
   });
@@ -116,6 +117,6 @@ function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Chang
 export const combineChanges = (visit: Visit, changes: readonly Change[]): Change[] =>
   withEntryName(visit, changes).map((one) => ({
     ...one,
-    before: withArticle(one.before),
-    after: withArticle(one.after),
+    before: withArticle(visit, one.before),
+    after: withArticle(visit, one.after),
   }));

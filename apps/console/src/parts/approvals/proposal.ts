@@ -24,6 +24,7 @@ export const proposalFields = graphql(
         name
       }
       enterprise {
+        id
         name
         ...RecordFields
       }
@@ -84,7 +85,7 @@ export function getQuestion(proposal: Asked) {
 
 /** Whether its approval lets a member have goods or equipment that it pays for later. */
 export const givesCredit = ({ kind, purchase, round }: Pick<Proposal, 'kind' | 'purchase' | 'round'>): boolean =>
-  kind === 'BOOKING' || (kind === 'WORD' && Boolean(purchase ?? round));
+  kind === 'BOOKING' || kind === 'PHONE_ORDER' || (kind === 'WORD' && Boolean(purchase ?? round));
 
 /** The proposals about this joint action or dispute. */
 export const proposalsAbout = (id: string, all: readonly Proposal[] | null): Proposal[] =>

@@ -18,7 +18,7 @@ function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number]
   if (start && end && field === 'start') return `${format.day(start)}, ${format.span({ start, end })}`;
   if (field === 'maximumLandedUnitPrice') {
     // The unit follows the number, as in "20 kg".
-    const unit = all.find((term) => term.field === 'quantity')?.value.replace(/^\S+ /, '');
+    const unit = all.find((term) => term.field === 'quantity')?.value.replace(/^\S+ (× )?/, '');
     return t('approval.maximumPrice', { price: unit ? t('common.currencyPerUnit', { currency: value, unit }) : value });
   }
   if (field === 'corrects') return t('sale.replacesEarlier');

@@ -7,6 +7,7 @@ import { confirmationCommands } from '../../joint-action/confirmation-commands';
 import { progressDeadline, progressDeadlines, stepOf } from '../../parts/progress';
 import { collectCommands } from '../../framework/collect';
 import * as commands from './commands';
+import { phoneOrderDeadlines, unopposedOrder } from './commands/phone-order';
 import { roundApproval } from './commands/round-command';
 import type { RoundEvent } from './events';
 import { evolveRound } from './evolve';
@@ -16,10 +17,11 @@ import { basketsIn, type Round, type RoundState } from './state';
 export const orderDueAt = ({ closesAt }: Pick<Round, 'closesAt'>): Instant => later(closesAt, days(14));
 
 function deadlines(state: RoundState): Deadline[] {
-  if (state.status === 'CLOSED') return [{ name: 'order', due: orderDueAt(state) }];
+  if (state.status === 'CLOSED') return [{ name: 'order', due: orderDueAt(state) }, ...phoneOrderDeadlines(state)];
   if (state.status !== 'OPEN') return [];
   return [
     { name: 'baskets', due: state.closesAt },
+    ...phoneOrderDeadlines(state),
     ...(state.terms.minimumOrder?.minor ? progressDeadlines(state) : []),
   ];
 }
@@ -27,6 +29,7 @@ function deadlines(state: RoundState): Deadline[] {
 function passDeadline(state: RoundState, { name }: Deadline): RoundEvent[] {
   const round = requireExisting(state);
   const { roundId, terms, openedIn } = round;
+  if (round.words.has(name)) return [unopposedOrder(round, name)];
   // The deadline `baskets` closes the baskets, and `order` lets the round fail.
   if (name !== progressDeadline)
     return [{ type: name === 'order' ? 'OrderRoundFailed' : 'BasketsClosed', data: { roundId } }];
@@ -45,7 +48,9 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
     ...collectCommands(commands, [
       'OpenOrderRound',
       'ChangeRoundDeadline',
+      'ChangeRoundCollection',
       'SetBasket',
+      'RecordPhoneOrder',
       'PlaceRoundOrder',
       'RecordRoundReceipt',
       'RecordRoundHandOut',

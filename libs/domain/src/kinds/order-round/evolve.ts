@@ -1,6 +1,6 @@
 // How each event changes the state of a round.
 import { Map } from 'immutable';
-import { Decimal, ifSet, type EnterpriseId, type EventId, type PersonId } from '@jointly/kernel';
+import { days, Decimal, ifSet, later, type EnterpriseId, type EventId, type PersonId } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { withWaiver } from '../../accounts/rules/waiver';
 import { evolveByType, unchanged } from '../../framework/fold-table';
@@ -93,10 +93,26 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   },
   TitleCorrected: (round, { data: { title } }) => ({ ...round, title }),
   RoundDeadlineChanged: (round, { data: { closesAt } }) => ({ ...round, status: 'OPEN', closesAt }),
+  RoundCollectionChanged: (round, { data }) => ({ ...round, ...data }),
+  // It waits like a basket on paper, so the same commands confirm and reject it.
+  PhoneOrderRecorded: (round, { data: { wordId, ...basket }, metadata: { actor: recordedBy } }) => {
+    const word = {
+      wordId,
+      enterpriseId: basket.enterpriseId,
+      command: 'SetBasket',
+      said: { ...basket, byPhone: true },
+    };
+    return { ...round, words: round.words.set(wordId, { ...word, recordedBy }) };
+  },
+  PhoneOrderTold: (round, { data: { wordId }, occurredAt }) => ({
+    ...round,
+    phoneOrdersBindAt: (round.phoneOrdersBindAt ?? Map()).set(wordId, later(occurredAt, days(1))),
+  }),
   BasketSet: (round, event) => {
-    const { enterpriseId, lines, goods, limit, waiver } = event.data;
+    const { enterpriseId, lines, goods, limit, waiver, byPhone } = event.data;
     const waived = withWaiver(round, enterpriseId, waiver?.amount.minor ?? 0);
-    const next = withBasket(waived, { enterpriseId, lines, goods: goods.minor, limit: limit.minor }, event.eventId);
+    const basket = { enterpriseId, lines, goods: goods.minor, limit: limit.minor, ...ifSet({ byPhone }) };
+    const next = withBasket(waived, basket, event.eventId);
     // Only a changed amount counts towards publishing the progress. Otherwise a step could be published after just one
     // member has really changed its part.
     const isChanged = goods.minor !== (round.baskets.get(enterpriseId)?.goods ?? 0);

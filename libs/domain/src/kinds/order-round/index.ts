@@ -12,6 +12,7 @@ export * from './commands/hand-out';
 export * from './commands/invoice';
 export * from './commands/open';
 export { orderRefusal, PlaceRoundOrder } from './commands/order';
+export { isByPhone, NotePhoneOrderTold, RecordPhoneOrder } from './commands/phone-order';
 export * from './events';
 export { approvalGroundSchema, freeLineSchema, type Sums } from './events/billing';
 export { basketLineSchema, basketLinesSchema, frozenFields, roundFields, type BasketLine } from './events/ordering';

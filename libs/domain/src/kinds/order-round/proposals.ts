@@ -34,8 +34,23 @@ export const agreementProposals: ProposalsOf<AgreementEvent, Agreement> = {
   lapsed: { SupplyTermsLapsed: versionIdOf },
 };
 
+const savedLines = (enterpriseId: unknown, { baskets }: Round) => ({
+  lines: baskets.get(enterpriseId as EnterpriseId)?.lines,
+});
+
 export const roundProposals: ProposalsOf<RoundEvent, Round> = {
   opened: {
+    PhoneOrderRecorded: ({ roundId, wordId, enterpriseId, goods }) => ({
+      id: wordId,
+      kind: 'PHONE_ORDER',
+      subjectId: roundId,
+      roundId,
+      enterpriseId,
+      amount: goods,
+      data: { roundId, enterpriseId, wordId },
+      approve: 'ConfirmOrderRoundWord',
+      reject: 'TurnDownOrderRoundWord',
+    }),
     RoundInvoiceRecorded: ({ roundId, invoiceId, supplierId, total, grounds }) =>
       grounds.length === 0
         ? undefined
@@ -52,6 +67,7 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
           },
   },
   changes: {
+    PhoneOrderRecorded: { before: ({ enterpriseId }, round) => savedLines(enterpriseId, round) },
     RoundInvoiceRecorded: {
       leftOut: ['agreementId', 'beyondOrder', 'excess'],
       // Both amounts are about all papers of the round.
@@ -71,9 +87,7 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
     },
   },
   changesOfPapers: {
-    SetBasket: {
-      before: ({ enterpriseId }, { baskets }) => ({ lines: baskets.get(enterpriseId as EnterpriseId)?.lines }),
-    },
+    SetBasket: { before: ({ enterpriseId }, round) => savedLines(enterpriseId, round) },
   },
   approved: { RoundInvoiceApproved: 'invoiceId' },
   rejected: { RoundInvoiceVoided: 'invoiceId' },

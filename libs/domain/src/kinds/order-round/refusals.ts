@@ -32,9 +32,11 @@ export const roundRefusals = {
   ],
   TAX_RATE_MISSING: ['Row {row} has no rate of tax. Enter the rate for such rows, or 0.', 'taxRate'],
   ARTICLE_NOT_LISTED: 'The article {code} is not in the price list of this round. Check the code.',
-  NOT_WHOLE_STEPS: 'The article {code} is ordered in steps of {step}. Enter a multiple of that.',
-  MOST_BELOW_QUANTITY: 'The most that you accept of {code} is less than the quantity. Raise it, or leave it out.',
+  NOT_WHOLE_STEPS: 'The article {name} ({code}) is ordered in steps of {step}. Enter a multiple of that.',
+  MOST_BELOW_QUANTITY:
+    'The most that you accept of {name} ({code}) is less than the quantity. Raise it, or leave it out.',
 
+  LAST_ARTICLE: ['This is the only article of the list. End the agreement instead.', 'withdraws'],
   AGREEMENT_CODE_TAKEN: ['The agreement with another supplier has the code {code}. Choose another code.', 'code'],
   AGREEMENT_CODE_FIXED: ['The agreement with this supplier has the code {code}. Use that code.', 'code'],
   VALID_TOO_LONG: ['Prices can be agreed for one year at most. Choose an earlier end.', 'terms.expiresAt'],
@@ -61,9 +63,13 @@ export const roundRefusals = {
   BASKETS_CLOSED: ['The deadline has passed, so baskets can’t change. Ask a coordinator to move it.', 'ASK_SOMEBODY'],
   BASKETS_STILL_OPEN: ['Members can still change their baskets. Wait for the deadline, or close ordering now.', 'WAIT'],
   ROUND_FULL: 'A round can have {most} baskets at most. Open another round for the other members.',
+  MEMBER_HAS_ANSWERED: [
+    'This member has answered itself, and an order by phone can’t replace that. Ask the member to change its basket, or attach a signed paper.',
+    'ASK_SOMEBODY',
+  ],
   NO_BASKET: 'This member has no basket in this round, or its basket was left out.',
   PAPER_BASKETS_WAIT: [
-    'Some baskets on paper are not decided yet. Another person has to confirm or reject them first.',
+    'Some baskets on paper or by phone are not decided yet. Another person has to confirm or reject them first.',
     'ASK_SOMEBODY',
   ],
   NOTHING_TO_ORDER: 'The baskets fill no case. Move the deadline, or cancel the round.',

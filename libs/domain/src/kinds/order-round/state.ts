@@ -20,6 +20,8 @@ export interface Basket {
   readonly goods: number;
   readonly limit: number;
   readonly leftOut?: true;
+  /** Set if an officer entered it without a paper. Only such a basket can be replaced in the same way. */
+  readonly byPhone?: true;
   /** The event that stated the member's commitment last. */
   readonly statedIn?: EventId | undefined;
 }
@@ -73,6 +75,8 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   /** No member knows this id, so it can shift the steps of `progress`. */
   readonly openedIn: EventId;
   readonly words: UnconfirmedCommands;
+  /** When the orders by phone among the `words` bind, by their ids. Only those of which the member was told. */
+  readonly phoneOrdersBindAt?: Map<string, Instant>;
   readonly progress: Progress;
   readonly baskets: Map<EnterpriseId, Basket>;
   /** The cost that members need not pay ahead, in minor units. */

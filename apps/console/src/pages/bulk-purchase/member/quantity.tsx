@@ -39,14 +39,24 @@ interface StepButtonProps {
   /** The quantity after the step. */
   readonly value: number;
   readonly label: string;
+  readonly step: number;
+  /** Whether quantities are whole steps. */
+  readonly isWhole: boolean;
 }
 
 /** A link to this page with another quantity, so that it also works without a script. */
-function StepButton({ id, value, label }: StepButtonProps) {
+function StepButton({ id, value, label, step, isWhole }: StepButtonProps) {
   const { format, firm } = useMemberVisit();
   const parameters = new URLSearchParams({ quantity: format.typed(value.toFixed(6)), for: firm!.id });
   return (
-    <a class="btn" id={id} href={`?${parameters}`} aria-label={label}>
+    <a
+      class="btn"
+      id={id}
+      href={`?${parameters}`}
+      aria-label={label}
+      data-count={id === 'less' ? -step : step}
+      data-whole={isWhole || undefined}
+    >
       <Icon name={id === 'less' ? 'less' : 'add'} />
     </a>
   );
@@ -65,6 +75,7 @@ export function Quantity(parts: Parts) {
   const [lower = 0, higher = 0] = packs
     ? [packs.ceil().minus(1), packs.floor().plus(1)].map((count) => count.times(step).toNumber())
     : [value - step, value + step];
+  const steps = { step, isWhole: packs !== undefined };
   const stepInWords = format.quantity({ value: `${step}`, unit });
   return (
     <>
@@ -74,7 +85,12 @@ export function Quantity(parts: Parts) {
         action={
           <div class="stepper wide">
             {value > step && (
-              <StepButton id="less" value={lower} label={t('purchase.answer.decrease', { step: stepInWords })} />
+              <StepButton
+                id="less"
+                value={lower}
+                {...steps}
+                label={t('purchase.answer.decrease', { step: stepInWords })}
+              />
             )}
             <input
               id="quantity"
@@ -82,12 +98,18 @@ export function Quantity(parts: Parts) {
               form={formId}
               // The script presses the button `ask` once the quantity was changed.
               data-now="ask"
+              data-figure={quantity?.value}
               inputMode="decimal"
               autocomplete="off"
               value={quantity ? format.typed(quantity.value) : typedQuantity(visit)}
               required
             />
-            <StepButton id="more" value={higher} label={t('purchase.answer.increase', { step: stepInWords })} />
+            <StepButton
+              id="more"
+              value={higher}
+              {...steps}
+              label={t('purchase.answer.increase', { step: stepInWords })}
+            />
           </div>
         }
       />

@@ -40,7 +40,8 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
                 name={`each..${place}.quantity.value`}
                 label={getMemberName(visit, answer)}
                 unit={item.unit}
-                figure={answer.member.demand?.quantity}
+                // An order is compared with the request. A new request is often typed to correct a far-off one.
+                figure={phase === 'COMMITTING' ? answer.member.demand?.quantity : null}
               />
             </>
           );

@@ -13,7 +13,11 @@ export interface DraftLine {
 /** By the codes of the articles. */
 export type Draft = ReadonlyMap<string, DraftLine>;
 
-type SavedLine = { readonly article: { readonly code: string }; readonly quantity: string; readonly most: string };
+export type SavedLine = {
+  readonly article: { readonly code: string };
+  readonly quantity: string;
+  readonly most: string;
+};
 
 export const toDraft = (lines: readonly SavedLine[], format: Formatter): Draft =>
   new Map(

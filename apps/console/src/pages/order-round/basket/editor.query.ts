@@ -3,7 +3,7 @@ import { graphql } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
-import { readDraft, readLine, applyStep, type Draft } from './draft';
+import { readDraft, readLine, applyStep, toDraft, type Draft, type SavedLine } from './draft';
 
 const articlesDocument = graphql(
   `
@@ -48,6 +48,7 @@ const quoteDocument = graphql(`
           currency
         }
         lines {
+          quantity
           article {
             code
           }
@@ -132,13 +133,31 @@ async function quoteDraft({ query, format, t }: MemberVisit, id: string, draft: 
 
 export type Editing = Awaited<ReturnType<typeof loadEditing>>;
 
-/** @param start the draft until the form is sent */
-export async function loadEditing(visit: MemberVisit, id: string, start: Draft) {
+interface Baskets {
+  readonly saved: readonly SavedLine[];
+  /** The member's basket in the last round. */
+  readonly last?: readonly SavedLine[] | undefined;
+  /** Whether the draft begins as the last basket, and not as the saved one. */
+  readonly isAgain?: boolean;
+}
+
+export async function loadEditing(visit: MemberVisit, id: string, { saved, last = [], isAgain }: Baskets) {
+  const start = toDraft(isAgain ? last : saved, visit.format);
+  const usual = new Map([...last, ...saved].map(({ article, quantity }) => [article.code, quantity]));
   const form = visit.form?.has('searched') ? visit.form : undefined;
   const [typed, place] = [form ? readDraft(form) : start, readPlace(form)];
   const { articles, sections, chosen } = await loadArticles(visit, id, typed, place);
   const stepOf = (code: string) => [...articles.nodes, ...chosen].find((one) => one.code === code)?.step;
   const draft = form ? applyStep(typed, readText(form, 'ask'), stepOf, visit.format) : typed;
   const elsewhere = chosen.filter(({ code }) => draft.has(code) && !articles.nodes.some((one) => one.code === code));
-  return { draft, place, articles, sections, elsewhere, ...(await quoteDraft(visit, id, draft)) };
+  return {
+    draft,
+    usual,
+    isNew: saved.length === 0,
+    place,
+    articles,
+    sections,
+    elsewhere,
+    ...(await quoteDraft(visit, id, draft)),
+  };
 }

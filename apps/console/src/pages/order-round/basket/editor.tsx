@@ -1,7 +1,7 @@
-// The form in which a member fills its basket, or a coordinator copies one from paper.
+// The form in which a member fills its basket, or an officer enters one from a paper or a phone call.
 import { groupBy } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
-import { Card, EmptyState, Field, Hidden, Input, MutationForm, Row, Stack, Alert } from '../../../components';
+import { Card, EmptyState, Expected, Field, Hidden, Input, MutationForm, Row, Stack, Alert } from '../../../components';
 import { Checkout, Product, updateButtonId } from '../../../components/checkout';
 import { useVisit, VisitContext, useMemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
@@ -9,12 +9,19 @@ import { describeTiers } from '../prices/changes';
 import { comesInCases, isPositive, getListPrice, describePack } from '../words';
 import { joinWithDots } from '../../../texts/join';
 import { priced } from '../../../parts/money/amounts';
+import { checkBefore } from '../../../forms/checks';
+import { toForm } from '../../../forms/requests';
+import { unclear } from '../../../texts/typed';
+import { readDraft } from './draft';
 import type { Editing } from './editor.query';
 
 type Props = { readonly editing: Editing };
 
+/** Up to this many steps, a member is not asked about a quantity that is far from its usual one. */
+const usualSteps = 20;
+
 function Line({
-  editing: { draft, errors, quote },
+  editing: { draft, errors, quote, usual },
   article,
   row,
 }: Props & { readonly article: Article; readonly row: number }) {
@@ -23,17 +30,26 @@ function Line({
   const { code, name, priceAlone, step, unit } = article;
   const [line, price, at] = [draft.get(code), getListPrice(article), `lines.${row}`];
   const saving = priceAlone && new Decimal(priceAlone.amount).minus(price.amount).toFixed();
-  const amount = quote?.lines.find((one) => one.article.code === code)?.amount;
+  const quoted = quote?.lines.find((one) => one.article.code === code);
   return (
     <Product
       id={code}
       title={name}
       name={`${at}.quantity`}
       quantity={line?.quantity ?? ''}
-      amount={amount && format.money(amount)}
+      figure={quoted?.quantity}
+      step={step}
+      amount={quoted && format.money(quoted.amount)}
       error={errors.get(code)}
     >
       <Hidden values={{ [`${at}.article`]: code, [`else.${at}.quantity`]: line && '0' }} />
+      <Expected
+        name={`${at}.quantity`}
+        label={name}
+        unit={unit}
+        figure={usual.get(code)}
+        usualUpTo={Number(step) * usualSteps}
+      />
       <small>
         {joinWithDots(
           describePack(visit, article),
@@ -58,6 +74,7 @@ function Line({
             text={line.most}
             size={4}
             data-now={updateButtonId}
+            data-most
           />
         </VisitContext.Provider>
       )}
@@ -135,6 +152,22 @@ interface EditorProps extends Props {
   readonly isFromPaper?: boolean;
 }
 
+const hasPaper = (form: FormData): boolean => Boolean((form.get('evidence') as File | null)?.size);
+
+/** Somebody who sees their last basket may take "Save basket" for the button that orders it again. */
+checkBefore('setBasket', (form) =>
+  form.has('isNew') && readDraft(form).size === 0 && !hasPaper(form) ? unclear('BASKET_EMPTY', {}) : form,
+);
+
+const phoneMutation = 'recordPhoneOrder';
+
+/** The officers' second button sends the same lines as an order by phone, unless a paper is attached. */
+checkBefore('setBasket', (form, { t }) => {
+  if (!form.has('byPhone') || hasPaper(form)) return form;
+  form.set('notice.done', t('round.phone.saved'));
+  return toForm([['do', phoneMutation], ...form]);
+});
+
 export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: EditorProps) {
   const { t, format, linkTo, refused } = useMemberVisit();
   const { place, quote, problem } = editing;
@@ -145,7 +178,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
   return (
     <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} {...next}>
       <Stack>
-        <Hidden values={{ searched: place.key, after: place.after }} />
+        <Hidden values={{ searched: place.key, after: place.after, isNew: editing.isNew ? 'true' : undefined }} />
         {problem && !refused && <Alert>{problem}</Alert>}
         <Search editing={editing} />
         <Articles editing={editing} />
@@ -161,6 +194,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
           }
         >
           <button class="primary">{t('round.basket.save')}</button>
+          {isFromPaper && <button name="byPhone">{t('round.phone.save')}</button>}
         </Checkout>
       </Stack>
     </MutationForm>

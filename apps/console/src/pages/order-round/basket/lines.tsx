@@ -2,7 +2,7 @@ import { Table } from '../../../components';
 import { useVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
 import { priced } from '../../../parts/money/amounts';
-import { toQuantity } from '../words';
+import { shownCode, toQuantity } from '../words';
 
 interface LinesProps {
   readonly lines: Basket['lines'];
@@ -12,7 +12,8 @@ interface LinesProps {
 
 /** What a member wants and, after the order, what it gets. */
 export function BasketLines({ lines, ...look }: LinesProps) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   const isOrdered = lines.some(({ taken }) => taken !== null);
   return (
     <Table
@@ -24,7 +25,7 @@ export function BasketLines({ lines, ...look }: LinesProps) {
         article: {
           label: t('round.article'),
           value: ({ article }) => article.name,
-          note: ({ article }) => article.code,
+          note: ({ article }) => shownCode(visit, article),
         },
         price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
         wanted: {

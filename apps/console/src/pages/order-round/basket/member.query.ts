@@ -1,4 +1,5 @@
 import { graphql, type ResultField } from '../../../api/graphql';
+import { proposalFields } from '../../../parts/approvals/decisions';
 import { basketFields, roundFields } from '../fields.query';
 
 export const memberDocument = graphql(
@@ -7,6 +8,9 @@ export const memberDocument = graphql(
       orderRound(id: $id) {
         ...RoundFields
         progress
+        proposals {
+          ...ProposalFields
+        }
         viewerActions(enterpriseId: $enterpriseId) {
           command
           refusal {
@@ -48,7 +52,7 @@ export const memberDocument = graphql(
           }
         }
         lastBasket(enterpriseId: $enterpriseId) {
-          missingArticles
+          missingArticleNames
           limitWithTax {
             amount
             currency
@@ -66,7 +70,7 @@ export const memberDocument = graphql(
       }
     }
   `,
-  [roundFields, basketFields],
+  [roundFields, basketFields, proposalFields],
 );
 
 export type MemberRound = ResultField<typeof memberDocument, 'orderRound'>;

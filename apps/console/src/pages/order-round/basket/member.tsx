@@ -3,11 +3,11 @@ import { maySend } from '../../../api/mutations';
 import { Card, Checks, Facts, Form, LinkButton, Notice, Row, Stat, Stats } from '../../../components';
 import type { Page } from '../../../page';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
+import { ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { less } from '../../../parts/money/amounts';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
 import { isPositive } from '../words';
-import { toDraft } from './draft';
 import { BasketEditor } from './editor';
 import { loadEditing } from './editor.query';
 import { BasketLines } from './lines';
@@ -43,7 +43,9 @@ function SameAsLastTime({ round }: Props) {
   return (
     <Card
       title={t('round.last.title')}
-      note={last.missingArticles.length > 0 && t('round.last.missing', { codes: format.list(last.missingArticles) })}
+      note={
+        last.missingArticleNames.length > 0 && t('round.last.missing', { names: format.list(last.missingArticleNames) })
+      }
     >
       <Facts
         of={last.lines.map((line) => [line.article.name, wanted(line)])}
@@ -130,7 +132,7 @@ function Standing({ round }: Props) {
       </Notice>
     );
   if (basket?.bill) return <Bill round={round} />;
-  if (basket?.status !== 'FILLED') return <Notice>{t('round.basket.none')}</Notice>;
+  if (basket?.status !== 'FILLED') return basket?.paperWaits ? null : <Notice>{t('round.basket.none')}</Notice>;
   const { limitWithTax, savingOnGoods, goods, isPaidAhead, credit, waived } = basket;
   const needed = { ...limitWithTax, amount: less(limitWithTax.amount, waived?.amount ?? '0') };
   return (
@@ -180,10 +182,13 @@ export const memberPage: Page = async (visit, id = '', part) => {
   if (!firm || !round) return undefined;
   const { title, basket, lastBasket } = round;
   const mayChange = round.phase === 'OPEN' && maySend(round, 'setBasket');
-  const isNew = basket?.status === 'NO_ANSWER';
+  const phoneOrders = round.proposals.filter(
+    ({ kind, enterprise }) => kind === 'PHONE_ORDER' && enterprise?.id === firm.id,
+  );
+  const isNew = basket?.status === 'NO_ANSWER' && phoneOrders.length === 0;
   const isEditing = mayChange && (isNew || part === 'basket' || part === 'again');
-  const start = toDraft((part === 'again' ? lastBasket : basket)?.lines ?? [], format);
-  const editing = isEditing ? await loadEditing(visit, id, start) : undefined;
+  const baskets = { saved: basket?.lines ?? [], last: lastBasket?.lines, isAgain: part === 'again' };
+  const editing = isEditing ? await loadEditing(visit, id, baskets) : undefined;
   const note = editing
     ? t('round.basket.orderBy', { time: format.shortDayAndTime(round.closesAt), currency: round.currency })
     : format.name(round.supplier);
@@ -195,7 +200,8 @@ export const memberPage: Page = async (visit, id = '', part) => {
   return withHeader(
     { title, note, back: [linkTo('rounds'), t('navigation.to.rounds')], actions: change, isNarrow: true },
     <>
-      {basket?.paperWaits && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
+      <ProposalsToDecide all={phoneOrders} />
+      {basket?.paperWaits && phoneOrders.length === 0 && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
       {editing ? (
         <>
           {!part && editing.draft.size === 0 && <SameAsLastTime round={round} />}

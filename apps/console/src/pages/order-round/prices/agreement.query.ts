@@ -21,6 +21,7 @@ const agreementFields = graphql(
         closesAt
         deliveryAt
         pickUp
+        deliveryAddress
         cluster {
           id
           name

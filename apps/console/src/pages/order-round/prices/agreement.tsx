@@ -9,6 +9,7 @@ import { ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { isCoordinator, roundsTable } from '../list';
 import { joinWithDots } from '../../../texts/join';
 import { agreementDocument, versionWith, type Agreement } from './agreement.query';
+import { articlePage } from './article';
 import { loadChanges, changesTable, ChangeSummary } from './changes';
 import { Interests, type AgreementProps } from './interests';
 import { openPage } from './open';
@@ -120,12 +121,16 @@ export const agreementPage: Page = async (visit, id = '', part) => {
   const answer = await visit.query(agreementDocument, { id });
   const agreement = answer.supplyAgreement;
   if (!agreement) return undefined;
+  if (part === 'article') return articlePage(visit, agreement);
   if (part) return part === 'open' ? openPage(visit, agreement) : undefined;
   const actions = isCoordinator(visit) && (
     <>
       <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>
         {t('round.import.title')}
       </LinkButton>
+      {!agreement.hasEnded && (
+        <LinkButton href={linkTo('rounds', id, 'article')}>{t('round.oneArticle.title')}</LinkButton>
+      )}
       {versionWith(agreement, 'CURRENT') && (
         <LinkButton href={linkTo('rounds', id, 'open')} look="primary">
           {t('round.open.title')}

@@ -47,7 +47,8 @@ const articlesDocument = graphql(
   [articleFields],
 );
 
-export async function articlesTable(visit: MemberVisit, id: string) {
+/** @param linkFor where the name of the article with this code leads */
+export async function articlesTable(visit: MemberVisit, id: string, linkFor?: (code: string) => string) {
   const { t, format, query } = visit;
   const rows = await loadPage(
     visit,
@@ -63,7 +64,12 @@ export async function articlesTable(visit: MemberVisit, id: string) {
       hasSearch
       hasDownload
       columns={{
-        name: { label: t('round.article'), value: (one) => one.name, note: (one) => one.section },
+        name: {
+          label: t('round.article'),
+          value: (one) => one.name,
+          href: (one) => linkFor?.(one.code),
+          note: (one) => one.section,
+        },
         code: { label: t('round.code'), value: (one) => one.code, place: 'brief' },
         unit: { label: t('round.unit'), value: (one) => one.unit, place: 'brief' },
         case: { label: t('round.case'), value: (one) => Number(one.caseSize), place: 'brief' },

@@ -2,17 +2,15 @@
 import { maySend } from '../../../api/mutations';
 import { Card, EmptyState, Form, Hidden, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { toDraft } from '../basket/draft';
 import { BasketEditor } from '../basket/editor';
 import { loadEditing } from '../basket/editor.query';
 import { BasketLines } from '../basket/lines';
 import type { Basket } from '../fields.query';
-import { isCoordinator } from '../list';
 import { isPositive } from '../words';
 import { subpage } from './head';
 import { OtherArticles } from './other-articles';
 import { basketDocument, type StaffProps, type StaffRound } from './query';
-import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 
 function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { readonly basket: Basket }) {
   const { t, linkTo } = useMemberVisit();
@@ -54,8 +52,8 @@ export async function memberPage(
   const { t, format, linkTo } = visit;
   const basket = (await visit.query(basketDocument, { id: round.id, enterpriseId })).orderRound?.basket;
   if (!basket?.enterprise) return undefined;
-  const isFromPaper = round.phase === 'OPEN' && isCoordinator(visit);
-  const editing = isFromPaper && (await loadEditing(visit, round.id, toDraft(basket.lines, format)));
+  const isFromPaper = round.phase === 'OPEN' && keepsBooks(visit);
+  const editing = isFromPaper && (await loadEditing(visit, round.id, { saved: basket.lines }));
   const note = isFromPaper ? t('round.paper.about') : t(`round.answer.${basket.status}`);
   const content = editing ? (
     <BasketEditor editing={editing} roundId={round.id} enterpriseId={enterpriseId} isFromPaper />

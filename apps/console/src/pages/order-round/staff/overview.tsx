@@ -14,6 +14,7 @@ import {
 } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
+import { CollectionFields } from '../collection';
 import { RoundDecisions } from '../decisions';
 import { comesInCases, isPositive, describePack, toQuantity } from '../words';
 import { priced } from '../../../parts/money/amounts';
@@ -100,7 +101,8 @@ function ChangeRound({ round }: StaffProps) {
   const { t } = visit;
   const [mayMove, mayCancel] = [maySend(round, 'changeRoundDeadline'), maySend(round, 'cancelOrderRound')];
   const [values, isOpen] = [{ roundId: round.id }, round.phase === 'OPEN'];
-  if (!mayMove && !mayCancel) return null;
+  const mayChangeCollection = maySend(round, 'changeRoundCollection');
+  if (!mayMove && !mayCancel && !mayChangeCollection) return null;
   return (
     <Card title={t('round.edit.title')}>
       {mayMove && isOpen && (
@@ -120,6 +122,16 @@ function ChangeRound({ round }: StaffProps) {
           submit={t('round.edit.saveDeadline')}
         >
           <Input name="closesAt" value={isOpen ? round.closesAt : undefined} required />
+        </FoldedForm>
+      )}
+      {mayChangeCollection && (
+        <FoldedForm
+          title={t('round.edit.collection')}
+          mutation="changeRoundCollection"
+          values={values}
+          submit={t('round.edit.saveCollection')}
+        >
+          <CollectionFields of={round} />
         </FoldedForm>
       )}
       {mayCancel && <FormWithReason title={t('round.edit.cancel')} mutation="cancelOrderRound" values={values} />}

@@ -20,13 +20,13 @@ import {
   type RoundRule,
 } from './round-command';
 
-const basket = {
+export const basketInput = {
   lines: described(
     basketLinesSchema,
     'All lines of the basket, 200 at most. They replace the earlier ones. Without lines, the member orders nothing.',
   ),
 };
-type BasketRule = RoundRule<
+export type BasketRule = RoundRule<
   OnBehalf & { readonly enterpriseId: EnterpriseId; readonly lines: readonly BasketLine[] },
   MemberLookups
 >;
@@ -42,13 +42,13 @@ function lineRefusal(
   article: Article,
   linePath: string,
 ): Refusal | undefined {
-  const { code, unit, step, priceAlone } = article;
+  const { code, name, unit, step, priceAlone } = article;
   const [wanted, accepted, stepSize] = [millionths(quantity), millionths(most), millionths(step)];
   if (wanted % stepSize !== 0n || accepted % stepSize !== 0n) {
     const field = `${linePath}.${wanted % stepSize === 0n ? 'most' : 'quantity'}`;
-    return refusal('NOT_WHOLE_STEPS', { code, step: { value: step, unit }, field });
+    return refusal('NOT_WHOLE_STEPS', { code, name, step: { value: step, unit }, field });
   }
-  if (accepted < wanted) return refusal('MOST_BELOW_QUANTITY', { code, field: `${linePath}.most` });
+  if (accepted < wanted) return refusal('MOST_BELOW_QUANTITY', { code, name, field: `${linePath}.most` });
   return (
     largeQuantityRefusal({ value: most, unit }, `${linePath}.quantity`) ??
     (priceAlone && partRefusal(minorAt(priceAlone, most), `${linePath}.quantity`))
@@ -71,28 +71,35 @@ const isCoveredByMandate: BasketRule = (round, command, known) => {
   return isWithinMandate('COMMIT', limit)(round, command, known);
 };
 
-export const SetBasket = memberRoundCommand<RoundLookups & MemberLookups, typeof basket>({
+/** What every basket has to meet, whoever enters it. */
+export const basketRules: readonly BasketRule[] = [
+  (round, command, known) => requiresMembership(command, round, known),
+  basketsAreOpen,
+  hasRoom,
+  hasValidLines,
+];
+
+/** The lines as events store them, with their value and the most that they can cost. */
+export function pricedBasket(round: Round, articles: Articles, given: readonly BasketLine[]) {
+  const lines = wantedLines(given);
+  const { goods, limit } = basketValue(round, articles, lines);
+  return { lines, goods: money(goods, round.currency), limit: money(limit, round.currency) };
+}
+
+export const SetBasket = memberRoundCommand<RoundLookups & MemberLookups, typeof basketInput>({
   type: 'SetBasket',
   description:
     'A member fills, changes or empties its basket. From the deadline on, it is bound to take anything from nothing to the most that it accepts, at no more than list prices.',
-  fields: basket,
+  fields: basketInput,
   mandate: 'COMMIT',
   binds: true,
   replacesUnconfirmed: true,
   lookups: withRoundMember,
   lookupsOf: (round, association, data) =>
     isWaivedByRecord(round) ? withAccount(association, round.roundId, data) : {},
-  rules: [
-    (round, command, known) => requiresMembership(command, round, known),
-    basketsAreOpen,
-    hasRoom,
-    hasValidLines,
-    isCoveredByMandate,
-  ],
+  rules: [...basketRules, isCoveredByMandate],
   decide: ({ now, data }, round, known) => {
-    const lines = wantedLines(data.lines);
-    const { goods, limit } = basketValue(round, articlesOf(known), lines);
-    const value = { goods: money(goods, round.currency), limit: money(limit, round.currency) };
+    const { lines, ...value } = pricedBasket(round, articlesOf(known), data.lines);
     const waiver =
       isWaivedByRecord(round) && waiverFields(limitWithTax(round, articlesOf(known), lines), round.roundId, now, known);
     return accept({ type: 'BasketSet', data: { ...data, lines, ...value, ...waiver } });

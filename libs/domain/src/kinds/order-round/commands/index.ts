@@ -7,3 +7,4 @@ export * from './hand-out';
 export * from './invoice';
 export * from './open';
 export * from './order';
+export * from './phone-order';

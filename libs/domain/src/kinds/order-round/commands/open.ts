@@ -1,5 +1,6 @@
-// Opens a round, moves its deadline, and cancels it.
+// Opens a round, changes its deadline and its collection, and cancels it.
 import type { Static } from '@sinclair/typebox';
+import { pickBy } from 'es-toolkit';
 import {
   accept,
   defineCommand,
@@ -19,7 +20,7 @@ import { orderRoundStream, supplyAgreementStream } from '../../../framework/stre
 import type { SupplyTerms } from '../agreement/events';
 import { roundIdOf, type AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';
-import { roundFields } from '../events/ordering';
+import { collectionFields, roundFields } from '../events/ordering';
 import { refusal } from '../refusals';
 import type { RoundState } from '../state';
 import { isNotBusy, isNotOrdered, roundCommand, withRound, type RoundLookups } from './round-command';
@@ -93,6 +94,20 @@ export const ChangeRoundDeadline = roundCommand<RoundLookups, typeof deadline>({
       { type: 'RoundDeadlineChanged', data: { roundId, closesAt: now } },
       { type: 'BasketsClosed', data: { roundId } },
     );
+  },
+});
+
+export const ChangeRoundCollection = roundCommand<RoundLookups, typeof collectionFields>({
+  type: 'ChangeRoundCollection',
+  description:
+    'A coordinator changes when the goods come, or where members collect them. Members with a basket are told. A field that is left out stays as it is.',
+  fields: collectionFields,
+  lookups: withRound,
+  allowed: [requiresRole('COORDINATOR')],
+  decide: ({ data }, round) => {
+    const changed = pickBy(data, (value, field) => value !== round[field]);
+    if (Object.keys(changed).length === 0) return accept();
+    return accept({ type: 'RoundCollectionChanged', data: { ...changed, roundId: data.roundId } });
   },
 });
 

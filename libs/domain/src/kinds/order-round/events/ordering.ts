@@ -10,6 +10,7 @@ import {
   instantSchema,
   nameSchema,
   objectSchema,
+  personIdSchema,
   reasonSchema,
   shareSchema,
 } from '../../../framework/schemas';
@@ -27,13 +28,18 @@ export const ofMember = { ...ofRound, enterpriseId: enterpriseIdSchema };
 /** Set on the last event of an append if the members' parts need another append. */
 export const goesOn = optional(Type.Literal(true));
 
+export const collectionFields = {
+  deliveryAt: optional(instantSchema, 'When the goods are expected.'),
+  pickUp: optional(nameSchema, 'Where and when members collect their goods.'),
+  deliveryAddress: optional(nameSchema, 'Where the supplier delivers, if that is not the place in `pickUp`.'),
+};
+
 export const roundFields = {
   agreementId: described(idSchema, 'The agreement, as `supplyAgreements` lists it.'),
   number: described(Type.Integer({ minimum: 1, maximum: 1_000_000 }), 'Its number within the agreement, from 1.'),
   clusterId: described(clusterIdSchema, 'The cluster in whose figures it counts.'),
   closesAt: described(instantSchema, 'The deadline for baskets.'),
-  deliveryAt: optional(instantSchema, 'When the goods are expected.'),
-  pickUp: optional(nameSchema, 'Where and when members collect their goods.'),
+  ...collectionFields,
 };
 
 /** What a round takes over from its agreement and from the association's rules. It never changes. */
@@ -65,6 +71,12 @@ export const RoundDeadlineChanged = defineEvent('RoundDeadlineChanged', 'The dea
   closesAt: instantSchema,
 });
 
+export const RoundCollectionChanged = defineEvent(
+  'RoundCollectionChanged',
+  'The day or the place for the goods of a round was changed.',
+  { ...ofRound, ...collectionFields },
+);
+
 export const basketLineSchema = named(
   'BasketLine',
   'What a member wants of one article.',
@@ -78,16 +90,34 @@ export type BasketLine = Static<typeof basketLineSchema>;
 
 export const basketLinesSchema = Type.Array(basketLineSchema, { maxItems: 200 });
 
-export const BasketSet = defineEvent('BasketSet', 'A member filled, changed or emptied its basket.', {
+const basketFields = {
   ...ofMember,
   lines: basketLinesSchema,
   /** The quantities at list prices. */
   goods: amountSchema,
   /** The most that the basket can cost without tax. */
   limit: amountSchema,
+};
+
+export const BasketSet = defineEvent('BasketSet', 'A member filled, changed or emptied its basket.', {
+  ...basketFields,
   waiver: waiverField,
   consent: consentSchema,
+  /** Set if it was an order by phone. The system is its actor if the member was told and did not object. */
+  byPhone: optional(Type.Literal(true)),
 });
+
+export const PhoneOrderRecorded = defineEvent(
+  'PhoneOrderRecorded',
+  'An officer entered a basket that a member ordered by phone. It does not bind yet.',
+  { wordId: idSchema, ...basketFields },
+);
+
+export const PhoneOrderTold = defineEvent(
+  'PhoneOrderTold',
+  'A member was sent a message about its order by phone, which binds a day later unless somebody rejects it.',
+  { wordId: idSchema, ...ofRound, personId: personIdSchema },
+);
 
 export const BasketDropped = defineEvent(
   'BasketDropped',

@@ -14,6 +14,7 @@ import {
   type Money,
   type Quantity,
   type Refusal,
+  withUnit,
 } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -56,7 +57,7 @@ export function joiningRefusal(run: Run, enterpriseId: EnterpriseId, quantity: Q
   if (!participants.has(enterpriseId) && participants.size >= mostParticipants)
     return refusal('RUN_FULL', { most: `${mostParticipants} members` });
   if (quantityToDecimal(capacity).gte(quantity.value)) return undefined;
-  return refusal('RUN_FULL', { most: `${capacity.value} ${capacity.unit}`, field: 'quantity' });
+  return refusal('RUN_FULL', { most: withUnit(capacity.value, capacity.unit), field: 'quantity' });
 }
 
 /** The event at the end of the time to join: the run takes place, or is cancelled because the quantity is too small. */

@@ -1,0 +1,166 @@
+// Adds, changes or withdraws one article of an agreement, without a new file.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../../api/graphql';
+import { FieldGroup, Form, Hidden, Input, LinkButton } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { formPage, withHeader } from '../../../parts/page-content';
+import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
+import { articleFields } from '../fields.query';
+import { versionWith, type Agreement } from './agreement.query';
+import { articlesTable } from './price-list';
+
+const wholeArticle = graphql(
+  `
+    fragment WholeArticle on Article {
+      ...ArticleFields
+      unitDecimals
+      weight
+      depositTaxRate
+      deposit {
+        amount
+      }
+    }
+  `,
+  [articleFields],
+);
+
+const document = graphql(
+  `
+    query ListedArticle($id: ID!, $code: String!) {
+      priceList(id: $id) {
+        article(code: $code) {
+          ...WholeArticle
+        }
+      }
+    }
+  `,
+  [wholeArticle],
+);
+type Article = ResultOf<typeof wholeArticle>;
+
+const mostTiers = 5;
+
+function PriceFields({ article }: { readonly article: Article | null | undefined }) {
+  const { t, who } = useMemberVisit();
+  const { currency } = who.association!;
+  const [first, ...lower] = article?.tiers ?? [];
+  return (
+    <>
+      <Hidden values={{ 'article.tiers.0.from': '0' }} />
+      <Input
+        name="article.tiers.0.unitPrice"
+        label={t('common.price')}
+        hint={t('round.withoutTax')}
+        currency={currency}
+        value={first?.unitPrice}
+        required
+      />
+      <Input name="article.taxRate" value={article?.taxRate} required />
+      {[...lower, undefined].slice(0, mostTiers - 1).map((tier, row) => (
+        <FieldGroup label={t('purchase.fields.furtherTier')}>
+          <Input name={`article.tiers.${row + 1}.from`} label={t('round.oneArticle.from')} value={tier?.from} />
+          <Input
+            name={`article.tiers.${row + 1}.unitPrice`}
+            label={t('round.oneArticle.lowerPrice')}
+            currency={currency}
+            value={tier?.unitPrice}
+          />
+        </FieldGroup>
+      ))}
+      <FieldGroup label={t('round.terms.optional')}>
+        <Input name="article.section" label={t('round.basket.section')} value={article?.section} />
+        <Input name="article.priceAlone" label={t('round.shopPrice')} currency={currency} value={article?.priceAlone} />
+        <Input name="article.weight" label={t('round.oneArticle.weight')} value={article?.weight} />
+        <Input
+          name="article.deposit"
+          label={t('round.oneArticle.deposit')}
+          currency={currency}
+          value={article?.deposit}
+        />
+        <Input name="article.depositTaxRate" label={t('round.oneArticle.depositTax')} value={article?.depositTaxRate} />
+      </FieldGroup>
+    </>
+  );
+}
+
+function ArticleFields({ article }: { readonly article: Article | null | undefined }) {
+  const { t } = useMemberVisit();
+  // An article whose quantities have fewer decimals than weighed goods keeps them.
+  const kinds = { 0: t('round.oneArticle.counted'), [article?.unitDecimals || 3]: t('round.oneArticle.weighed') };
+  return (
+    <>
+      {!article && (
+        <Input name="article.code" label={t('round.code')} hint={t('round.oneArticle.codeHint')} size={12} required />
+      )}
+      <Input name="article.name" label={t('common.name')} value={article?.name} required />
+      <FieldGroup label={t('common.quantity')}>
+        <Input name="article.unit" label={t('round.unit')} value={article?.unit} size={10} required />
+        <Input
+          name="article.unitDecimals"
+          label={t('common.type')}
+          options={kinds}
+          value={String(article?.unitDecimals ?? 0)}
+        />
+        <Input
+          name="article.step"
+          label={t('round.oneArticle.step')}
+          value={article?.step ?? '1'}
+          expected={null}
+          required
+        />
+        <Input
+          name="article.caseSize"
+          label={t('round.case')}
+          value={article?.caseSize ?? '1'}
+          expected={article?.caseSize ?? null}
+          required
+        />
+      </FieldGroup>
+      <PriceFields article={article} />
+    </>
+  );
+}
+
+/** The address has the `code` of the article to change. An empty one adds an article, and without one the list is shown. */
+export async function articlePage(visit: MemberVisit, agreement: Agreement): Promise<PageContent | undefined> {
+  const { t, format, linkTo, address } = visit;
+  const id = (versionWith(agreement, 'PROPOSED') ?? versionWith(agreement, 'CURRENT'))?.priceList?.id;
+  if (!id) return undefined;
+  const [code, then] = [address.searchParams.get('code'), linkTo('rounds', agreement.id)];
+  const header = {
+    title: t('round.oneArticle.title'),
+    note: t('round.oneArticle.about'),
+    back: [then, format.name(agreement.supplier)],
+  } as const;
+  const linkFor = (one: string) => withParameter(visit, 'code', one);
+  const add = (
+    <LinkButton href={linkFor('')} icon="add">
+      {t('round.oneArticle.add')}
+    </LinkButton>
+  );
+  if (code === null) return withHeader({ ...header, actions: add }, await articlesTable(visit, id, linkFor));
+  const article = code ? (await visit.query(document, { id, code })).priceList?.article : undefined;
+  const form = { mutation: 'proposeArticleChange', then } as const;
+  const agreementId = agreement.id;
+  return formPage(
+    { ...header, title: article?.name ?? t('round.oneArticle.add') },
+    <>
+      <Form
+        {...form}
+        values={{ agreementId, 'article.code': article?.code }}
+        submit={t('round.propose.submit')}
+        cancel={then}
+      >
+        <ArticleFields article={article} />
+      </Form>
+      {article && (
+        <Form
+          {...form}
+          values={{ agreementId, withdraws: article.code }}
+          submit={t('round.oneArticle.withdraw')}
+          look="danger"
+        />
+      )}
+    </>,
+  );
+}

@@ -1,0 +1,109 @@
+// The purchase order of a round: to print, to download, and as a message.
+import { graphql } from '../../../api/graphql';
+import { unlessWithheld } from '../../../api/withheld';
+import { Facts, PrintSheet, Table } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { isDownload, type MemberVisit } from '../../../visit';
+import { Party } from '../../../parts/print/party';
+import { Send } from '../../../parts/members/send';
+import { isCalledOff } from '../progress';
+import { comesInCases, isPositive, toQuantity } from '../words';
+import { priced } from '../../../parts/money/amounts';
+import { subpage } from './head';
+import { OrderSums } from './place-order';
+import type { OrderLine, StaffRound } from './query';
+
+const sellerDocument = graphql(`
+  query BuyerOfOrder {
+    sellerDetails {
+      name
+      address
+      taxNumber
+    }
+  }
+`);
+
+function orderAsText(
+  { t, format, who }: MemberVisit,
+  { reference, order, deliveryAt }: StaffRound,
+  lines: readonly OrderLine[],
+  place: string | null,
+) {
+  const subject = t('round.purchaseOrder.subject', { reference, association: who.association!.name });
+  const rows = lines.map(
+    ({ article: { code, name, unit }, quantity, unitPrice }) =>
+      `${code} ${name}: ${format.quantity({ value: quantity, unit })} @ ${format.exact(priced(unitPrice))}`,
+  );
+  const sums = (['freight', 'tax', 'total'] as const).map(
+    (part) => `${t(`round.sum.${part}`)}: ${format.money(order![part])}`,
+  );
+  const delivery = deliveryAt ? [`${t('round.delivery')}: ${format.dayAndYear(deliveryAt)}`] : [];
+  const address = place ? [`${t('round.deliveryAddress')}: ${place}`] : [];
+  return { subject, text: [subject, ...rows, ...sums, ...delivery, ...address].join('\n') };
+}
+
+/** It goes to the supplier, so it has no members, shop prices or savings. */
+export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
+  const { t, format, who } = visit;
+  const { order, orderedAt, deliveryAt, reference, supplier, terms } = round;
+  if (!order || !orderedAt || isCalledOff(round)) return undefined;
+  const answer = await visit.query(sellerDocument);
+  const buyer = unlessWithheld(() => answer.sellerDetails) ?? {
+    name: who.association!.name,
+    address: null,
+    taxNumber: null,
+  };
+  const [title, lines] = [t('round.purchaseOrder.title'), order.lines.filter(({ quantity }) => isPositive(quantity))];
+  const contact = unlessWithheld(() => supplier && { phone: supplier.phone, email: supplier.email }) ?? null;
+  const place = round.deliveryAddress ?? round.pickUp ?? buyer.address;
+  const facts = [
+    [t('common.supplier'), format.name(supplier)],
+    [t('round.delivery'), deliveryAt && format.dayAndYear(deliveryAt)],
+    [t('round.deliveryAddress'), place],
+    [t('common.paymentTerms'), t(`round.terms.pay.${terms.payment}`)],
+  ] as const;
+  return subpage(
+    visit,
+    round,
+    {
+      title,
+      note: t('round.purchaseOrder.about'),
+      actions: <Send to={contact} {...orderAsText(visit, round, lines, place)} />,
+    },
+    <PrintSheet
+      from={<Party of={buyer} />}
+      title={`${title} ${reference}`}
+      details={format.dayAndYear(orderedAt)}
+      signatures={[t('round.signature')]}
+    >
+      <Facts of={facts} />
+      <Table
+        name={`${title} ${reference}`}
+        rows={lines}
+        pageSize={Infinity}
+        isBare
+        hasDownload
+        columns={{
+          article: { label: t('round.article'), value: (one) => one.article.name },
+          code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief' },
+          quantity: {
+            label: t('common.quantity'),
+            value: (one) => toQuantity(one.quantity, one.article),
+            place: 'brief',
+          },
+          cases: {
+            label: t('round.cases.title'),
+            value: (one) => (comesInCases(one.article) ? Number(one.cases) : null),
+            place: 'brief',
+          },
+          price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
+          amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
+          // A supplier's program can't calculate with "8 bags".
+          unit: isDownload(visit) && { label: t('round.unit'), value: (one) => one.article.unit },
+          number: isDownload(visit) && { label: t('round.purchaseOrder.number'), value: (one) => Number(one.quantity) },
+        }}
+      />
+      <OrderSums order={order} />
+    </PrintSheet>,
+  );
+}

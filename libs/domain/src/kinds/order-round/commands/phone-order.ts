@@ -1,0 +1,76 @@
+// An officer enters a basket without a paper. It binds once the member or a second person confirms it, or a day after
+// the member was sent a message about it.
+import { accept, described, type Deadline } from '@jointly/kernel';
+import {
+  consentIn,
+  isNotClusterAgent,
+  newWordId,
+  rejectReplacedPapers,
+  requiresRole,
+  type MemberLookups,
+  type PaperEvent,
+  type UnconfirmedCommand,
+} from '../../../authority';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { enterpriseIdSchema, idSchema, personIdSchema } from '../../../framework/schemas';
+import { systemOnly } from '../../../framework/system-only';
+import { actsFor } from '../../../parties/enterprise/state';
+import type { RoundData, RoundEvent } from '../events';
+import { articlesOf } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import type { Round } from '../state';
+import { basketInput, basketRules, pricedBasket, type BasketRule } from './basket';
+import { roundCommand, withRoundMember, type RoundLookups } from './round-command';
+
+export const isByPhone = ({ said }: UnconfirmedCommand): boolean => said['byPhone'] === true;
+
+/** What the member entered or signed stands, also if it is empty or still waits for a second person. */
+const leavesOwnBasket: BasketRule = ({ baskets, words }, { data: { enterpriseId } }) => {
+  const hasPaper = words.some((word) => word.enterpriseId === enterpriseId && !isByPhone(word));
+  const basket = baskets.get(enterpriseId);
+  return hasPaper || (basket && !basket.byPhone) ? refusal('MEMBER_HAS_ANSWERED') : undefined;
+};
+
+const order = { enterpriseId: described(enterpriseIdSchema, 'The member that ordered.'), ...basketInput };
+
+export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeof order>({
+  type: 'RecordPhoneOrder',
+  description:
+    'A coordinator or a treasurer enters a basket without a paper. It binds once the member or another officer confirms it with `decide`, or a day after the member was sent a message. It never replaces the member’s own basket.',
+  fields: order,
+  lookups: withRoundMember,
+  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  rules: [...basketRules, leavesOwnBasket],
+  decide: ({ id, data }, round, known) =>
+    accept<RoundEvent | PaperEvent>(...rejectReplacedPapers(round, data.enterpriseId, undefined), {
+      type: 'PhoneOrderRecorded',
+      data: { wordId: newWordId(id), ...data, ...pricedBasket(round, articlesOf(known), data.lines) },
+    }),
+});
+
+const told = { wordId: idSchema, enterpriseId: enterpriseIdSchema, personId: personIdSchema };
+
+export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typeof told>({
+  type: 'NotePhoneOrderTold',
+  description: 'A server records that it sent a member’s delegate a message about an order by phone.',
+  fields: told,
+  lookups: withRoundMember,
+  allowed: [systemOnly],
+  decide: ({ data: { enterpriseId, ...data }, now }, { words, phoneOrdersBindAt }, { enterprise }) => {
+    const word = words.get(data.wordId);
+    const isUntold = word?.enterpriseId === enterpriseId && isByPhone(word) && !phoneOrdersBindAt?.has(data.wordId);
+    // A message to the officer who entered the order shows it to nobody else.
+    const counts = isUntold && word.recordedBy !== data.personId && actsFor(enterprise.state, data.personId, now);
+    return counts ? accept({ type: 'PhoneOrderTold', data }) : accept();
+  },
+});
+
+/** Each has the id of its order as its name. */
+export const phoneOrderDeadlines = ({ words, phoneOrdersBindAt }: Round): Deadline[] =>
+  [...(phoneOrdersBindAt ?? [])].flatMap(([name, due]) => (words.has(name) ? { name, due } : []));
+
+/** The order that nobody has rejected in time becomes the member's basket. */
+export function unopposedOrder({ words }: Round, wordId: string): RoundEvent {
+  const word = getOrThrow(words, wordId);
+  return { type: 'BasketSet', data: { ...(word.said as RoundData<'BasketSet'>), consent: consentIn(word) } };
+}

@@ -1,0 +1,102 @@
+import { days, later, systemActor, type PersonId } from '@jointly/kernel';
+import { ChangeRoundCollection, NotePhoneOrderTold, PlaceRoundOrder, RecordPhoneOrder, SetBasket } from '.';
+import { allCommands } from '../../catalogue/catalogue';
+import { article, basketLines, coordinator, delegateOf, memberId, RoundStory, treasurer } from '../../testing';
+
+const enterpriseId = memberId(1);
+const delegate = delegateOf(enterpriseId);
+const commandOf = (type: string) => allCommands.find((one) => one.type === type)!;
+
+class PhoneStory extends RoundStory {
+  phones = (SOAP: number) => this.tries(RecordPhoneOrder, { enterpriseId, lines: basketLines({ SOAP }) });
+
+  get word() {
+    return { enterpriseId, wordId: this.round.words.keySeq().first('word_none') };
+  }
+
+  get quantity() {
+    return this.round.baskets.get(enterpriseId)?.lines[0]?.quantity;
+  }
+
+  confirms = (by: PersonId) => this.tries(commandOf('ConfirmOrderRoundWord'), this.word, by);
+
+  told = (personId = delegate) => this.does(NotePhoneOrderTold, { ...this.word, personId }, systemActor);
+
+  waits(time: number) {
+    this.world.now = later(this.world.now, time);
+    this.world.tick(this.stream);
+  }
+}
+
+function phoned(): PhoneStory {
+  const story = new PhoneStory().agreed([article('SOAP', '10')]).opened();
+  story.phones(3);
+  return story;
+}
+
+describe('An order by phone', () => {
+  it.each([delegate, treasurer])('binds once %s confirms it, but not by the officer who entered it', (person) => {
+    const story = phoned();
+    expect([story.confirms(coordinator).refusal?.code, story.quantity]).toEqual(['SAME_PERSON', undefined]);
+    story.confirms(person);
+    expect(story.quantity).toBe('3');
+  });
+
+  it('binds a day after the first message to the member', () => {
+    const story = phoned();
+    story.waits(days(1));
+    story.told();
+    story.waits(days(1) - 1);
+    story.told();
+    expect(story.quantity).toBeUndefined();
+    story.waits(1);
+    expect([story.quantity, story.round.words.size]).toEqual(['3', 0]);
+  });
+
+  it('holds up the order if the message went to nobody who acts for the member', () => {
+    const story = phoned();
+    story.told(delegateOf(memberId(2)));
+    story.waits(days(5));
+    expect(story.tries(PlaceRoundOrder, {}).refusal?.code).toBe('PAPER_BASKETS_WAIT');
+  });
+
+  it.each<[string, (story: PhoneStory) => unknown, string?]>([
+    ['rejects it', (one) => one.does(commandOf('TurnDownOrderRoundWord'), { ...one.word, reason: 'No' }, delegate)],
+    ['fills its own basket', (one) => one.fill(enterpriseId, { SOAP: 1 }), '1'],
+    ['phones again', (one) => one.phones(9)],
+  ])('does not bind by its message if the member then %s', (_what, answer, quantity = undefined) => {
+    const story = phoned();
+    story.told();
+    answer(story);
+    story.waits(days(2));
+    expect(story.quantity).toBe(quantity);
+  });
+
+  it.each<[string, (story: PhoneStory) => unknown]>([
+    ['basket', (one) => one.fill(enterpriseId, { SOAP: 1 })],
+    ['empty basket', (one) => one.fill(enterpriseId, {})],
+    ['paper', (one) => one.does(SetBasket, { enterpriseId, lines: basketLines({ SOAP: 1 }), evidence: one.paper })],
+  ])('never replaces the member’s own %s', (_what, answer) => {
+    const story = phoned();
+    answer(story);
+    expect(story.phones(9).refusal?.code).toBe('MEMBER_HAS_ANSWERED');
+  });
+
+  it('replaces an earlier order by phone', () => {
+    const story = phoned();
+    story.confirms(treasurer);
+    story.phones(9);
+    story.confirms(treasurer);
+    expect(story.quantity).toBe('9');
+  });
+});
+
+it('ChangeRoundCollection records only what changes, so that members are told of nothing else', () => {
+  const story = phoned();
+  const change = (data: object) => story.does(ChangeRoundCollection, data).events.map((event) => event.data);
+  const [{ roundId }, deliveryAt] = [story.named, later(story.world.now, days(5))];
+  change({ pickUp: 'The hall' });
+  expect(change({ pickUp: 'The hall', deliveryAt })).toEqual([{ roundId, deliveryAt }]);
+  expect(change({ deliveryAt })).toEqual([]);
+  expect(story.round).toMatchObject({ pickUp: 'The hall', deliveryAt });
+});
