@@ -29,7 +29,7 @@ export interface FieldProps {
   readonly required?: boolean | undefined;
   /** They make it a list to choose from. With the type `radio`, all are in view. */
   readonly options?: Options;
-  readonly type?: 'decimal' | 'textarea' | 'radio' | 'date' | 'datetime-local' | 'file' | 'tel' | undefined;
+  readonly type?: 'decimal' | 'text' | 'textarea' | 'radio' | 'date' | 'datetime-local' | 'file' | 'tel' | undefined;
   readonly size?: number;
   readonly max?: string;
   readonly class?: string;
