@@ -1,4 +1,5 @@
 import { translatorFor } from '@jointly/languages';
+import { readList } from '@jointly/tables';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Sheet } from './download';
@@ -22,6 +23,7 @@ export const visitBy = (
     linkTo: (...path: string[]) => path.join('/'),
     linkAs: (_firm: string, ...path: string[]) => path.join('/'),
     query: (_document: unknown, asked: Asked = {}) => Promise.resolve(answer(asked)),
+    readList,
     ...more,
   }) as unknown as MemberVisit;
 

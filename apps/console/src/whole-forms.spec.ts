@@ -86,10 +86,10 @@ it.each([
     const items = [{ id: 'grant_1', party: null, action: { title: 'Fair' }, open: etb('500.00') }];
     const row = { day: '2026-02-01', text: 'Ministry', reference: 'Ministry', direction: 'IN', certainty: 'SURE' };
     const none = { nodes: [], pageInfo: noMore };
-    const bankRows = [{ ...row, amount: etb('500.00'), isMessage, items, notRead: [] }];
-    const visit = visitBy(['TREASURER'], () => ({ bankRows, enterprises: none, suppliers: none }), {
-      form: new FormData(),
-    });
+    const bankRows = [{ ...row, amount: etb('500.00'), items }];
+    const form = new FormData();
+    form.set('text', isMessage ? 'You have received ETB 500 from Ministry on 2026-02-01' : '2026-02-01;Ministry;500');
+    const visit = visitBy(['TREASURER'], () => ({ bankRows, enterprises: none, suppliers: none }), { form });
     const html = await shown(visit, 'money', 'bank');
     expect(html).not.toContain('erased');
     expect(sent(html)).toMatchObject({ 'payments.0.through': through, 'payments.0.party.id': 'association' });

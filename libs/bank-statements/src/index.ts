@@ -1,9 +1,6 @@
 export * from './comparison';
+export * from './kind';
+export type { BankRow, BankSummary } from './list';
 export * from './matching/entered';
-export { bankMeanings } from './table/headings';
 export * from './matching/known-data';
-export * from './list';
 export * from './matching/matching';
-export { bankColumns } from './read-list';
-export * from './thread';
-export { dayReader, figureReader } from './table/cells';

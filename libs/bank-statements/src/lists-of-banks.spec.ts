@@ -1,4 +1,4 @@
-import { readBankList } from './read-list';
+import { readBankList } from './read.fixture';
 
 /** The signed amounts that are read, and how many rows are not. */
 async function read(lines: readonly string[], currency = 'EUR', decimals = 2): Promise<(string | number)[]> {
@@ -48,14 +48,14 @@ describe('Statements from banks and mobile money providers', () => {
     await expect(daysIn(days('26-01-18'))).rejects.toThrow('DAY_ORDER');
   });
 
-  it('may give the direction as "N/C", "Af" or "Bij", and the columns are asked for if a word is unknown', async () => {
+  it('may give the direction as "N/C", "Af" or "Bij", and an unknown word is asked about', async () => {
     expect(await read(['Fecha;Tipo;Concepto;Monto', '18/01/2026;N/C;A;5,00', '19/01/2026;N/D;B;6,00'])).toEqual([
       '01-18 +5',
       '01-19 -6',
     ]);
     expect(await read(['18.01.2026;A;5,00;Bij', '19.01.2026;B;6,00;Af'])).toEqual(['01-18 +5', '01-19 -6']);
     await expect(read(['Date;Type;Text;Amount', '18/01/2026;Deposit;A;5,00', '19/01/2026;ZZ;B;6,00'])).rejects.toThrow(
-      'COLUMNS',
+      'MONEY_IN',
     );
   });
 

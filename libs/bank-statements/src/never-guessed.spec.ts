@@ -1,6 +1,5 @@
 import { enteredAmong } from './matching/entered';
-import type { Answers } from './list';
-import { bankColumns, readBankList } from './read-list';
+import { readBankList, type Answers } from './read.fixture';
 
 const books = { currency: 'EUR', decimals: 2 };
 
@@ -75,9 +74,9 @@ describe('A bank statement', () => {
       { column: 'D', meaning: 'in' },
     ];
     const choices = { columns, cells: [{ cell: 'D2', text: '52,00' }] };
-    await expect(read(text, { cells: choices.cells })).rejects.toMatchObject({ question: 'COLUMNS' });
+    await expect(read(text, { cells: choices.cells })).rejects.toMatchObject({ question: 'NO_COLUMN' });
     expect(await read(text, choices)).toEqual(both);
-    const shown = await bankColumns(text, books, choices);
+    const { columns: shown } = await readBankList(text, books, choices);
     expect(shown.map(({ heading, meaning }) => `${heading} ${meaning}`)).toEqual([
       'Siku day',
       'Nani text',

@@ -1,5 +1,4 @@
-import type { Answers } from './list';
-import { readBankList } from './read-list';
+import { readBankList, type Answers } from './read.fixture';
 
 const birr = { currency: 'ETB', decimals: 2 };
 const read = async (text: string, books = birr, answers: Answers = {}): Promise<string[]> => {
@@ -66,10 +65,10 @@ describe('readBankList: a bank statement', () => {
     const signed = ['2026-01-14 -5 A', '2026-01-15 +10 B'];
     expect(await read([head, ...rows].join('\n'))).toEqual(signed);
     expect(await read([head, ...[...rows].reverse()].join('\n'))).toEqual([...signed].reverse());
-    await expect(read([head, ...rows.slice(1), '16/01/2026,C,5.00,100.00'].join('\n'))).rejects.toThrow('COLUMNS');
+    expect(await read([head, ...rows.slice(1), '16/01/2026,C,5.00,100.00'].join('\n'))).toContain('2 NO_DIRECTION');
   });
 
-  it('without signs gets its directions from occasional balances, and the columns are asked for if these are ambiguous', async () => {
+  it('without signs gets its directions from occasional balances, and names the rows that these leave open', async () => {
     const listed = (...rows: string[]): string =>
       ['Date,Text,Amount,Balance', '13/01/2026,OPENING BALANCE,,100.00', ...rows].join('\n');
     const days = ['14/01/2026,A,5.00,', '15/01/2026,B,10.00,95.00', '16/01/2026,C,7.00,', '17/01/2026,D,2.00,100.00'];
@@ -82,7 +81,7 @@ describe('readBankList: a bank statement', () => {
       ['14/01/2026,A,5.00,95.00', '15/01/2026,B,5.00,'],
       ['14/01/2026,A,5.00,180.00'],
     ])
-      await expect(read(listed(...rows))).rejects.toThrow('COLUMNS');
+      expect((await read(listed(...rows))).at(-1)).toMatch('NO_DIRECTION');
   });
 
   it('without headings tells amounts from balances, also where "950" and "1.250" are whole amounts', async () => {
@@ -131,7 +130,7 @@ describe('readBankList: a bank statement', () => {
 });
 
 describe('Pasted mobile money messages', () => {
-  it('are read as payments, without their fees and balances', async () => {
+  it('are read as payments and their fees, without the balances', async () => {
     const messages = [
       'UBC1DE23FG Confirmed. You have received Ksh2,300.00 from AMANI WEAVERS 0700000201 on 3/2/26 at 9:05 AM New M-PESA balance is Ksh2,700.00.',
       'UBC1DE23FH Confirmed. Ksh150.00 paid to POSTA on 14/2/26 at 9:05 AM. New M-PESA balance is Ksh2,550.00. Transaction cost, Ksh5.00.',
@@ -141,6 +140,7 @@ describe('Pasted mobile money messages', () => {
     expect(rows).toMatchObject([
       { day: '2026-02-03', amount: '2300', direction: 'IN', reference: 'UBC1DE23FG' },
       { day: '2026-02-14', amount: '150', direction: 'OUT', reference: 'UBC1DE23FH' },
+      { day: '2026-02-14', amount: '5.00', direction: 'OUT', isFee: true },
     ]);
     expect(rows[0]!.text).not.toContain('balance');
   });
@@ -148,7 +148,20 @@ describe('Pasted mobile money messages', () => {
   it('are read in French, with francs that have no decimals', async () => {
     const francs = { currency: 'XOF', decimals: 0 };
     const message = 'Vous avez envoyé 7.500F à Awa le 18 févr. 2026. Frais: 75F. Nouveau solde: 22.425F';
-    expect(await read(message, francs)).toEqual(['2026-02-18 -7500 Vous avez envoyé 7.500F à Awa le 18 févr. 2026']);
+    expect(await read(message, francs)).toEqual([
+      '2026-02-18 -7500 Vous avez envoyé 7.500F à Awa le 18 févr. 2026',
+      '2026-02-18 -75 Frais: Vous avez envoyé 7.500F à Awa le 18 févr. 2026',
+    ]);
+  });
+
+  it('are all read if only some have an empty line between them', async () => {
+    const [one, two, three] = [1, 2, 3].map((birr) => `You have received ETB ${birr}.00 from Awa on 2026-02-18.`);
+    expect(await read(`${one}\n${two}\n\n${three}`)).toHaveLength(3);
+  });
+
+  it('are not mistaken for the rows of a table', async () => {
+    const table = 'Date;Text;Balance;Amount\n2026-02-18;Received from Awa;900 ETB;5 ETB';
+    expect(await read(table)).toEqual(['2026-02-18 +5 Received from Awa']);
   });
 });
 
@@ -179,7 +192,7 @@ describe('Standard formats of bank statements', () => {
     const { rows, unread } = await readBankList([':20:X', ':60F:C251230EUR10,00', ...bookings].join('\r\n'), euros);
     expect(rows.map(({ reference }) => reference)).toEqual(['8821', undefined]);
     expect(unread).toMatchObject([
-      { row: 5, text: 'many MILL', reason: 'NO_AMOUNT' },
+      { row: 5, reason: 'NO_AMOUNT' },
       { row: 7, reason: 'NO_DAY' },
     ]);
   });

@@ -2,6 +2,7 @@
 export * from './cell';
 export * from './choices';
 export * from './day';
+export { decodeText } from './decoded';
 export * from './figure';
 export * from './headings';
 export { dayReader } from './list/days';
@@ -20,4 +21,4 @@ export * from './thread/run-in-thread';
 export * from './typed-figure';
 export * from './units';
 export * from './unreadable';
-export type { Hidden } from './workbook';
+export { isWorkbook, type Hidden } from './workbook';

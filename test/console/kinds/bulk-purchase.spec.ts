@@ -188,11 +188,12 @@ test('A whole purchase from the console alone', async () => {
     const rows = [0, 1, 2].map((n) => `12 Feb 2026\t${Number(owed.replace(',', '')) * (n + 1)}\tPRESSER ${n}`);
     // Dated a year ahead, the last is refused alone: what was entered beside it is not offered again.
     await cashier.getByLabel('Paste').fill([...rows.slice(0, 2), rows[2]!.replace('2026', '2027')].join('\n'));
-    await cashier.getByRole('button', { name: 'Match payments' }).click();
+    await cashier.getByRole('button', { name: 'Preview' }).click();
     await cashier.getByRole('button', { name: 'Enter 3' }).click();
     await cashier.getByText('2 entered already').waitFor();
-    await cashier.getByLabel('Paste').fill(rows.join('\n'));
-    await cashier.getByRole('button', { name: 'Match again' }).click();
+    await cashier.getByText('Edit row 3').click();
+    await cashier.getByLabel('Cell A3').fill('12 Feb 2026');
+    await cashier.getByRole('button', { name: 'Update preview' }).first().click();
     await send(cashier, 'Enter 1 payment');
     await cashier.goto(`${server.url}/village/money/pay`);
     await cashier.getByRole('link', { name: 'Record payment' }).click();

@@ -110,7 +110,8 @@ test('A whole joint sale from the console alone', async () => {
     await eventually(
       () =>
         cashier
-          .getByRole('button', { name: /^Match/ })
+          .getByRole('button', { name: /preview$/i })
+          .first()
           .click()
           .then(() => isSure.count()),
       (count) => count > 0,

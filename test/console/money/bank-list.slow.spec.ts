@@ -13,23 +13,25 @@ test('A bank’s list in the console', async () => {
   const village = await found(server, 'village', 2);
   const [treasurer, coordinator] = await signIn(server, village, [village.by.treasurer, village.by.coordinator]);
 
-  const payments = (page: Page) => page.getByRole('table', { name: 'Bank payments' });
+  const payments = (page: Page) => page.getByRole('table', { name: 'Rows as they will be saved' });
+  const update = (page = treasurer) => page.getByRole('button', { name: 'Update preview' }).first().click();
 
   const bring = async (name: string, text: string | Buffer, page = treasurer): Promise<void> => {
     await page.goto(`${server.url}/village/money/bank`);
     const buffer = Buffer.from(text);
     await page.getByLabel(/^Choose the bank’s list/).setInputFiles({ name, mimeType: 'text/csv', buffer });
-    await page.getByRole('button', { name: /^Match/ }).click();
+    await page.getByRole('button', { name: 'Preview' }).click();
   };
 
   await step('is uploaded as a file, and the preview shows how each row will be booked', async () => {
     const rows = ['18/12/2025;PRESSER 1;250,00', '19/12/2025;CHARGE;-3,50', '20/12/2025;PRESSER 0;many'];
     await bring('list.csv', Buffer.from(['Date;Libellé;Montant', ...rows].join('\r\n'), 'latin1'));
-    await treasurer.getByText('1 not read').waitFor();
-    expect(await payments(treasurer).locator('tbody').allInnerTexts()).toEqual([
-      expect.stringMatching(/^1 unknown[^]*PRESSER 1[^]*250[^]*Presser 1\s+advance payment/),
-      expect.stringMatching(/^1 paid out[^]*CHARGE[^]*−3\.50/),
-      expect.stringMatching(/^1 not read[^]*PRESSER 0 many[^]*no clear amount/),
+    await treasurer.getByText('This row has no clear amount').waitFor();
+    expect(await treasurer.getByRole('button', { name: /^Enter/ }).count()).toBe(0);
+    await treasurer.getByRole('button', { name: 'Leave out this row' }).click();
+    expect(await payments(treasurer).locator('tbody tr').allInnerTexts()).toEqual([
+      expect.stringMatching(/PRESSER 1[^]*250[^]*Presser 1\s+advance payment/),
+      expect.stringMatching(/CHARGE[^]*−3\.50/),
     ]);
     expect(await flawsOf(treasurer)).toEqual([]);
   });
@@ -49,38 +51,58 @@ test('A bank’s list in the console', async () => {
   await step('makes the page ask which date is meant if its dates are ambiguous', async () => {
     const page = await withScript(treasurer);
     await bring('list.csv', 'Date,Text,Amount\n02/03/2026,PRESSER 1,5.00', page);
-    await page.getByRole('button', { name: '3 February' }).click();
+    await page.getByLabel('The month').check();
+    await update(page);
     await page.getByText('1 unknown').waitFor();
-    expect(await payments(page).locator('td').first().innerText()).toBe('3 February');
+    expect(await payments(page).innerText()).toContain('3 February 2026');
   });
 
   await step('is read with the columns that the treasurer chooses, also the next time', async () => {
     const list = (amount: string) => `Siku;Nani;Toka;Ingia\n2025-12-21;PRESSER 1;;${amount}\n2025-12-22;FEE;3,50;`;
     await bring('list.csv', list('70,00'));
-    await treasurer.getByText('The columns are not clear').waitFor();
+    await treasurer.getByText('The column “Amount” was not found').waitFor();
     await treasurer.getByLabel('Column C: Toka contains').selectOption('Money paid out');
     await treasurer.getByLabel('Column D: Ingia contains').selectOption('Money received');
-    await treasurer.getByRole('button', { name: 'Update preview' }).first().click();
-    await treasurer.getByText('1 paid out').waitFor();
-    await bring('list.csv', list('80,00'));
-    expect(await payments(treasurer).locator('.num').allInnerTexts()).toEqual(['80.00', '−3.50']);
+    await update();
+    await treasurer.getByLabel('Another member').first().fill('Presser 1');
+    await treasurer.getByRole('button', { name: /^Enter/ }).click();
+    await bring('list.csv', list('80,00'), coordinator);
+    expect(await payments(coordinator).locator('td.num').allInnerTexts()).toEqual(['80.00', '−3.50']);
+  });
+
+  await step('enters a fee as an expense, and a corrected row without the list as its evidence', async () => {
+    const rows = ['2025-12-27;SERVICE A;120.00;-3.34;116.66', '2025-12-28;SERVICE B;61.00;0.00;61.00'];
+    await bring('list.csv', ['Date;Name;Gross;Fee;Net', ...rows].join('\n'));
+    for (const field of [0, 1]) await treasurer.getByLabel('Another member').nth(field).fill('Presser 0');
+    await treasurer.getByText('Edit row 3').click();
+    await treasurer.getByLabel('Cell A3').fill('2025-12-01');
+    await treasurer.getByRole('button', { name: /^Enter/ }).click();
+    await treasurer.getByText('Nothing is imported yet').waitFor();
+    await treasurer.getByLabel('Another member').first().fill('Presser 0');
+    await treasurer.getByRole('button', { name: /^Enter/ }).click();
+    const entry = (amount: string) => coordinator.getByRole('row').filter({ hasText: amount });
+    const entries = () => coordinator.goto(`${server.url}/village/money/confirm`).then(() => entry('SERVICE').count());
+    await eventually(entries, (count) => count === 3);
+    expect(await entry('−3.34').innerText()).toContain('Bank fees');
+    expect(await entry('61.00').innerText()).toMatch(/The bank’s list says\W+2025-12-28/);
+    expect(await entry('250.00').innerText()).toMatch(/Rows left out of the bank’s list\W+4/);
+    const papers = ['120.00', '61.00'].map((amount) => entry(amount).getByRole('link', { name: /^View/ }).count());
+    expect(await Promise.all(papers)).toEqual([1, 0]);
   });
 
   await step('is shown 200 rows at a time, and only the page that is shown is entered', async () => {
-    const rows = Array.from({ length: 450 }, (_, row) => `2025-12-23;PAYER ${row};${row + 1}.00`);
+    const rows = Array.from({ length: 210 }, (_, row) => `2025-12-23;PAYER ${row};${row + 1}.00`);
     await bring('list.csv', ['Date;Text;Amount', ...rows].join('\n'));
-    expect(await payments(treasurer).locator('.num').count()).toBe(200);
+    expect(await payments(treasurer).locator('td.num').count()).toBe(200);
     await treasurer.getByLabel('Another member').first().fill('Presser 1');
-    for (const range of ['201–400 of 450', '401–450 of 450']) {
-      await treasurer.getByRole('button', { name: 'Next' }).click();
-      await treasurer.getByText(range).waitFor();
-    }
+    await treasurer.getByRole('button', { name: 'Next' }).click();
+    await treasurer.getByText('201–210 of 210').waitFor();
     await treasurer.getByLabel('Another member').first().fill('Presser 1');
     await treasurer.getByRole('button', { name: /^Enter/ }).click();
-    await bring('list.csv', ['Date;Text;Amount', rows[0], rows[400]].join('\n'));
-    expect(await payments(treasurer).locator('tbody').allInnerTexts()).toEqual([
-      expect.stringMatching(/^1 unknown[^]*PAYER 0/),
-      expect.stringMatching(/^1 entered already[^]*PAYER 400/),
+    await bring('list.csv', ['Date;Text;Amount', rows[0], rows[200]].join('\n'));
+    expect(await payments(treasurer).locator('tbody tr').allInnerTexts()).toEqual([
+      expect.stringMatching(/PAYER 0[^]*Or record as income/),
+      expect.stringMatching(/PAYER 200[^]*Entered already/),
     ]);
   });
 

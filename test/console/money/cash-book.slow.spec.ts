@@ -25,8 +25,8 @@ test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => 
   };
   const bring = async (...lines: string[]) => {
     await open(treasurer, 'money/bank');
-    await treasurer.locator('textarea[name=rows]').fill(['Date,Details,Amount,Balance', ...lines].join('\n'));
-    await treasurer.getByRole('button', { name: /^Match/ }).click();
+    await treasurer.locator('textarea[name=text]').fill(['Date,Details,Amount,Balance', ...lines].join('\n'));
+    await treasurer.getByRole('button', { name: 'Preview' }).click();
   };
   const billsOf = (count: number) =>
     eventually(

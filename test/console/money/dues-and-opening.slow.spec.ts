@@ -144,7 +144,7 @@ test('A treasurer who starts to keep the books here', async () => {
       await treasurer
         .getByLabel(/^Choose the bank’s/)
         .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer });
-      await press(treasurer, /^Match/);
+      await press(treasurer, /^Preview/);
     };
     await bring();
     await treasurer.getByLabel('Or record as an expense').selectOption('Bank fees');

@@ -90,7 +90,7 @@ test('A member’s record in the pages', async () => {
       await on('2026-04-20');
       const list = 'Date;Text;Amount\n2026-03-20;PRESSER 0;500.00';
       await open(treasurer, 'money/bank');
-      await send(treasurer, 'Match payments', { 'Or paste its rows': list });
+      await send(treasurer, 'Preview', { 'Or paste its rows': list });
       await treasurer.getByRole('button', { name: /^Enter/ }).click();
       await village.by.cashier.does('decide', verdict(await village.by.cashier.ask(`{ ${proposals} }`)));
       const { countedAt, evidence: kept } = await latestPayment();

@@ -86,7 +86,7 @@ test('A purchase of bags that members pay for before the order, in the console',
     await moveClock(server, '2026-02-11T08:00:00Z');
     await cashier.goto(`${server.url}/village/money/bank`);
     await cashier.getByLabel('Paste').fill('11 Feb 2026\t4750\tPRESSER 0\n11 Feb 2026\t9500\tPRESSER 1');
-    await cashier.getByRole('button', { name: 'Match payments' }).click();
+    await cashier.getByRole('button', { name: 'Preview' }).click();
     await send(cashier, 'Enter 2 payments');
     await treasurer.goto(`${server.url}/village/money/confirm`);
     await send(treasurer, 'Approve selected');

@@ -900,6 +900,7 @@ export const forms = {
     { name: 'through', type: 'MoneyPlace', codes: MoneyPlace },
   ] as Fields,
   enterPayments: [
+    { name: 'bankFile', type: 'String' },
     { name: 'bankList', type: 'String' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'leftOutRows', type: 'String' },

@@ -1,6 +1,5 @@
 import { sumBy } from 'es-toolkit';
-import { pickClosingBalance, type StatedBalance } from '../table/closing-balance';
-import type { BankRow, UncheckedList } from '../list';
+import { pickClosingBalance, type BankRow, type ClosingBalance, type UncheckedList } from '../list';
 import { elementsAt, elementsNamed, parsedXml, textAt, type Element } from './xml';
 
 /**
@@ -9,24 +8,18 @@ import { elementsAt, elementsNamed, parsedXml, textAt, type Element } from './xm
  */
 export function readCamt(text: string): UncheckedList {
   const file = parsedXml(text);
-  const entries = elementsNamed(file, 'Ntry').map((entry, index) => ({ entry, row: index + 1 }));
   // An entry without a status counts as booked.
-  const isBooked = ({ entry }: (typeof entries)[number]) => ['BOOK', ''].includes(textAt(entry, 'Sts/Cd', 'Sts'));
+  const isPending = (entry: Element) => !['BOOK', ''].includes(textAt(entry, 'Sts/Cd', 'Sts'));
   return {
     ...pickClosingBalance(['Stmt', 'Rpt'].flatMap((name) => elementsNamed(file, name)).flatMap(readClosingBalances)),
-    rows: entries.filter(isBooked).flatMap(({ entry, row }) => readEntry(entry).map((one) => ({ ...one, row }))),
-    unread: entries
-      .filter((one) => !isBooked(one))
-      .map(({ entry, row }) => ({
-        row,
-        text: describeEntry(entry, elementsAt(entry, details)),
-        reason: 'NOT_COMPLETED',
-      })),
+    rows: elementsNamed(file, 'Ntry').flatMap((entry, index) =>
+      readEntry(entry).map((one) => ({ ...one, row: index + 1, isPending: isPending(entry) })),
+    ),
   };
 }
 
 /** CLBD is the code of the closing balance of what is booked. */
-const readClosingBalances = (statement: Element): StatedBalance[] =>
+const readClosingBalances = (statement: Element): ClosingBalance[] =>
   elementsAt(statement, 'Bal')
     .filter((balance) => textAt(balance, 'Tp/CdOrPrtry/Cd') === 'CLBD')
     .map((balance) => ({

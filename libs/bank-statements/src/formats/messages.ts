@@ -1,11 +1,16 @@
-import { namesMeasure } from '@jointly/tables';
-import { dayReader, figureReader } from '../table/cells';
-import type { Answers, Direction, PlacedRow, UncheckedList, Unread, Books } from '../list';
+import { sumBy } from 'es-toolkit';
+import { dayReader, figureReader, namesMeasure, textIn, type Report } from '@jointly/tables';
+import { noBooking, type Books, type Direction, type PlacedRow, type UncheckedList } from '../list';
 import { directionInSentence } from '../table/sides';
 
 /** The end of a message, about balances and fees. It is left out of the payment's text. */
 const balancesAndFees =
   /[.,;]?\s*\b((the|new|nouveau|your|votre|current|available|nuevo|su|tu|ton|le)\s+)*((m-?pesa|account|e-?money|telebirr|wave|mobile money|compte)\s+)*(balance|solde|saldo|transaction cost|service fee|frais|fee)\b.*$/is;
+
+const feeWord =
+  /\b((transaction )?cost|fees?|charge[ds]?|levy|tax|vat|frais|taxe|commission|comisi[oó]n|costo|makato)\b/i;
+/** The words before a fee, or a tax on it, with no other figure and no balance between. */
+const beforeFee = new RegExp(`${feeWord.source}(?!\\D*(balance|solde|saldo|salio))\\D{0,20}$`, 'i');
 
 /** A day, as in "2026-01-18", "18/01/26" or "18 January 2026". */
 const dayText =
@@ -21,6 +26,7 @@ interface Message {
   readonly text: string;
   readonly direction: Direction;
   readonly amount: string;
+  readonly fees: readonly string[];
   readonly day: string;
 }
 
@@ -28,51 +34,70 @@ interface Message {
  * Reads confirmation messages of mobile money that were pasted one below the other. Returns undefined for any other
  * text.
  */
-export function readMessages(text: string, books: Books, answers: Answers): UncheckedList | undefined {
-  // Messages are separated by empty lines or, if there are none, by line breaks.
-  const parts = text.split(/\r?\n\s*\n/).length > 1 ? text.split(/\r?\n\s*\n/) : text.split(/\r?\n/);
-  const lines = parts.map((part, index) => ({ row: index + 1, text: part.replace(/\s+/g, ' ').trim() }));
-  const filled = lines.filter((line) => line.text !== '');
-  const isMessage = (line: { readonly text: string }): boolean => parseMessage(line.text, books) !== undefined;
-  if (!filled.slice(0, 10).some(isMessage)) return undefined;
-  const found = filled.map((line) => ({ ...line, message: parseMessage(line.text, books) }));
-  const messages = found.flatMap(({ message }) => message ?? []);
+export function readMessages(text: string, books: Books, report: Report): UncheckedList | undefined {
+  if (
+    text
+      .slice(0, 4_000)
+      .split(/[\r\n]/)
+      .some(isHeadingRow)
+  )
+    return undefined;
+  const parts = splitMessages(text, books).flatMap((part, index) =>
+    textIn(part) ? { row: index + 1, text: textIn(part) } : [],
+  );
+  if (!parts.slice(0, 10).some((part) => parseMessage(part.text, books))) return undefined;
+  const found = parts.map((part) => parseMessage(part.text, books));
+  const messages = found.filter((message) => message !== undefined);
   // It is a list of messages only if at least half of its parts are messages.
-  if (messages.length * 2 < filled.length || messages.length === 0) return undefined;
+  if (messages.length * 2 < parts.length) return undefined;
+  // Messages have no title whose dates could help, and no headings that show their language.
   const readDay = dayReader(
     messages.map(({ day }) => day),
-    '', // messages have no title whose dates could help
-    answers.dayOrder,
+    '',
+    report,
   );
   const readFigure = figureReader(
-    messages.map(({ amount }) => amount),
+    messages.flatMap(({ amount, fees }) => [amount, ...fees]),
     books.decimals,
-    undefined, // the language is known only for lists with headings
-    answers.decimalMark,
+    undefined,
+    report,
   );
-  const rows: PlacedRow[] = [];
-  const unread: Unread[] = [];
-  for (const { row, text: content, message } of found) {
-    const day = message && readDay(message.day);
-    const amount = message && readFigure(message.amount)?.value;
-    if (!message || !day || !amount) unread.push({ row, text: content, reason: amount ? 'NO_DAY' : 'NO_AMOUNT' });
-    else rows.push({ row, day, amount, direction: message.direction, ...textAndReference(message) });
-  }
-  return { rows, unread };
+  const rows = parts.map((part, index): PlacedRow => {
+    const message = found[index];
+    const fee = sumBy(message?.fees ?? [], (one) => Number(readFigure(one)?.value)).toFixed(books.decimals);
+    if (!message || fee === 'NaN') return { ...noBooking, ...part };
+    const [day = '', amount = ''] = [readDay(message.day), readFigure(message.amount)?.value];
+    return { row: part.row, day, amount, direction: message.direction, ...describe(message, fee) };
+  });
+  return { rows, isOfMessages: true };
+}
+
+/** The rows of a table can sound like messages, such as "Received from Awa;500 KES". */
+const isHeadingRow = (line: string): boolean =>
+  !/\d/.test(line) && line.split(/[;,\t]/).length > 2 && /amount|montant|importe|monto|cr[eé]dit|paid in/i.test(line);
+
+/** Empty lines separate messages. So do line breaks, if there are no empty lines or several lines are whole messages. */
+function splitMessages(text: string, books: Books): string[] {
+  const parts = text.split(/\r?\n\s*\n/);
+  return parts.flatMap((part) => {
+    const lines = part.split(/\r?\n/);
+    return parts.length === 1 || lines.filter((line) => parseMessage(line, books)?.day).length > 1 ? lines : part;
+  });
 }
 
 /** The first amount in the account's currency is that of the payment. Fees and balances come after it. */
 function parseMessage(text: string, { currency }: Books): Message | undefined {
   const direction = directionInSentence(text);
   const isOwnCurrency = (word: string | undefined): boolean => Boolean(word) && namesMeasure(word!, { currency });
-  const amount = [...text.matchAll(figure)].find(({ index, 0: { length } }) => {
+  // A message is short. The limit keeps a long text from taking long.
+  const [amount, ...others] = [...text.slice(0, 1_000).matchAll(figure)].filter(({ index, 0: { length } }) => {
     const before = /([\p{L}\p{Sc}]+)\.?\s?$/u.exec(text.slice(0, index))?.[1];
     const after = /^\s?([\p{L}\p{Sc}]+)/u.exec(text.slice(index + length))?.[1];
-    return isOwnCurrency(before) || isOwnCurrency(after);
+    return isOwnCurrency(before) || isOwnCurrency(after) || /\b(fee|frais):\s*$/i.test(text.slice(0, index));
   });
-  return (
-    direction && amount && { text, direction, amount: amount[0], day: dayText.exec(text)?.[0] ?? dayInNumber(text) }
-  );
+  const fees = others.filter(({ index }) => beforeFee.test(text.slice(0, index).slice(-60))).map(([fee]) => fee);
+  const day = dayText.exec(text)?.[0] ?? dayInNumber(text);
+  return direction && amount && { text, direction, amount: amount[0], fees, day };
 }
 
 function dayInNumber(text: string): string {
@@ -80,8 +105,8 @@ function dayInNumber(text: string): string {
   return year ? `20${year}-${month}-${day}` : '';
 }
 
-function textAndReference({ text }: Message): Pick<PlacedRow, 'text' | 'reference'> {
+function describe({ text }: Message, fee: string): Pick<PlacedRow, 'text' | 'reference' | 'fee'> {
   const reference = text.match(code)?.find(({ length }) => length >= 8);
   const content = text.replace(/^dear \S+ /i, '').replace(balancesAndFees, '');
-  return { text: content, ...(reference && { reference }) };
+  return { text: content, reference, fee: { amount: fee, name: feeWord.exec(text)?.[0] ?? '' } };
 }

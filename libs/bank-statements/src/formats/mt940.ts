@@ -1,5 +1,11 @@
-import { pickClosingBalance, type StatedBalance } from '../table/closing-balance';
-import type { BankRow, PlacedRow, UncheckedList, Unread } from '../list';
+import {
+  noBooking,
+  pickClosingBalance,
+  type BankRow,
+  type ClosingBalance,
+  type PlacedRow,
+  type UncheckedList,
+} from '../list';
 
 /**
  * Value date, booking date, direction, amount, type, the customer's reference and the bank's reference. The customer's
@@ -15,7 +21,6 @@ export function readMt940(text: string): UncheckedList {
   // Field 60 is the opening balance: C or D, the date in six digits, the currency and the amount.
   const currency = fields.map(([, tag, value]) => (tag!.startsWith('60') ? value!.slice(7, 10) : '')).find(Boolean);
   const rows: PlacedRow[] = [];
-  const unread: Unread[] = [];
   let line = 1;
   let end = 0;
   for (const [index, { index: start, 1: tag, 2: value }] of fields.entries()) {
@@ -24,11 +29,9 @@ export function readMt940(text: string): UncheckedList {
     if (tag !== '61') continue;
     const [, nextTag, description] = fields[index + 1] ?? [];
     const words = nextTag === '86' ? readDescription(withinMessage(description!, fields[index + 2]?.[1])) : '';
-    const row = readBooking(value!, words, currency);
-    if (row) rows.push({ ...row, row: line });
-    else unread.push({ row: line, text: `${value} ${words}`, reason: 'NO_AMOUNT' });
+    rows.push({ ...(readBooking(value!, words, currency) ?? { ...noBooking, text: `${value} ${words}` }), row: line });
   }
-  return { rows, unread, ...pickClosingBalance(readClosingBalances(fields)) };
+  return { rows, ...pickClosingBalance(readClosingBalances(fields)) };
 }
 
 /** A hyphen on a line of its own ends a message. Before another booking or a closing balance, it is wrapped text. */
@@ -36,7 +39,7 @@ const withinMessage = (field: string, nextTag = ''): string =>
   /^6[1-5]/.test(nextTag) ? field : field.split(/\n-[ \t]*(?:\n|$)/, 1)[0]!;
 
 /** Field 25 names the account. Field 62F is its closing balance, in the same form as the opening balance. */
-function readClosingBalances(fields: readonly RegExpMatchArray[]): StatedBalance[] {
+function readClosingBalances(fields: readonly RegExpMatchArray[]): ClosingBalance[] {
   let account = '';
   return fields.flatMap(([, tag, value = '']) => {
     if (tag === '25') account = value.trim();

@@ -1,5 +1,4 @@
-import { pickClosingBalance, type StatedBalance } from '../table/closing-balance';
-import type { BankRow, UncheckedList } from '../list';
+import { pickClosingBalance, type BankRow, type ClosingBalance, type UncheckedList } from '../list';
 import { elementsNamed, parsedXml, textAt, type Element } from './xml';
 
 /** Reads both versions of OFX. In version 1, fields have no closing tags. */
@@ -14,12 +13,12 @@ export function readOfx(text: string): UncheckedList {
     elementsNamed(statement, 'STMTTRN').map((booking) => readBooking(booking, textAt(statement, 'CURDEF'))),
   );
   const closing = pickClosingBalance(statements.flatMap(readClosingBalances));
-  return { rows: rows.map((row, index) => ({ ...row, row: index + 1 })), unread: [], ...closing };
+  return { rows: rows.map((row, index) => ({ ...row, row: index + 1 })), ...closing };
 }
 
 const toDay = (time: string): string => time.replace(/^(\d{4})(\d\d)(\d\d).*/, '$1-$2-$3');
 
-const readClosingBalances = (statement: Element): StatedBalance[] =>
+const readClosingBalances = (statement: Element): ClosingBalance[] =>
   elementsNamed(statement, 'LEDGERBAL').map((balance) => ({
     day: toDay(textAt(balance, 'DTASOF')),
     amount: textAt(balance, 'BALAMT').replace(',', '.').replace('+', ''),

@@ -32,7 +32,9 @@ export function matchBankRows(rows: readonly BankRow[], known: Known): Match[] {
   const firstMatches = rows.map((row): Match | undefined => {
     // Only rows in a foreign currency have one. The items are in the currency of the books.
     if (row.currency) return { certainty: 'UNKNOWN', itemIds: [] };
-    return isEntered(row) ? { certainty: 'ENTERED', itemIds: [] } : byReference(row);
+    if (isEntered(row)) return { certainty: 'ENTERED', itemIds: [] };
+    // A fee has the text of its payment, and is no payment of that party.
+    return row.isFee ? { certainty: 'UNKNOWN', itemIds: [] } : byReference(row);
   });
   return rows.map((row, index) => firstMatches[index] ?? byName(row));
 }

@@ -7,7 +7,7 @@ const balance = 'balance|solde|saldo|kontostand';
 const before =
   'opening|closing|beginning|starting|ending|previous|ancien|nouveau|anfangs|end|schluss|alter|neuer|saldo inicial|saldo final';
 const behind =
-  'b f|c f|bf|cf|brought forward|carried forward|forward|crediteur|debiteur|initial|final|precedent|anterior|inicial|acreedor|deudor|contable|as of|at|on|au|al|per|vom|le';
+  'b f|c f|bf|cf|brought forward|carried forward|forward|crediteur|debiteur|initial|final|precedent|anterior|inicial|acreedor|deudor|contable|en debut de periode|en fin de periode|as of|at|on|au|al|per|vom|le';
 const balanceRow = new RegExp(
   `^(((${before}) ?)+(ledger )?(${balance})|(${balance})(?= (${behind})\\b))( (${behind}))*\\b`,
 );

@@ -1,3 +1,5 @@
+import { parseMoney } from '@jointly/kernel';
+
 const codes = new Set(Intl.supportedValuesOf('currency'));
 const signs: Readonly<Record<string, string>> = {
   '€': 'EUR',
@@ -17,3 +19,12 @@ export const findCurrency = (text: string): string | undefined =>
 /** In a title, only a code beside a word for "currency" counts. */
 export const findCurrencyInTitle = (title: string): string | undefined =>
   findCurrency(/(?:currency|devise|moneda|monnaie|w[äa]hrung)[\s:]*([A-Z]{3})\b/i.exec(title)?.[1] ?? '');
+
+/** Whether a decimal text is an amount that this currency can have. */
+export function isMoney(amount: string, currency: string): boolean {
+  try {
+    return Boolean(parseMoney(amount, currency));
+  } catch {
+    return false;
+  }
+}

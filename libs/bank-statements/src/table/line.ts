@@ -1,63 +1,107 @@
-// Finds out what one line of a table is: a booking, a balance, more text for the line above, or nothing.
-import type { Cell } from '@jointly/tables';
-import type { Unread } from '../list';
-import { readAmount, type AmountFormat } from './amount';
+// Finds out what one line of a table is: a payment, a balance, more text for the line above, or nothing.
+import { sumBy } from 'es-toolkit';
+import { namesMeasure, type Cell, type Figure } from '@jointly/tables';
+import type { Books, Direction } from '../list';
 import { isBalance, isCompleted, isIgnorable, isNotCompleted, isTotal } from './beside-bookings';
-import type { Columns, Line } from './columns';
 import { findCurrency } from './currency';
-import type { Step } from './directions';
+import type { BankLine, Meaning } from './meanings';
+import { isBlank } from './sample';
 import { directionInCell } from './sides';
 
 /** What was found out from the whole table, and is needed to read each line. */
-export interface TableFormat extends AmountFormat {
-  readonly columns: Columns;
+export interface TableFormat {
+  readonly books: Books;
   /** The currency of the whole list, if it names one. */
   readonly currency: string | undefined;
   readonly readDay: (cell: Cell) => string | undefined;
+  readonly readFigure: (cell: Cell) => Figure | undefined;
 }
 
-/** A long text continues in the next line, which has neither a day nor an amount. */
-type Continuation = { readonly moreText: string };
-
-/** Returns the reason if the line can't be read, and undefined for a line to ignore. */
-export function readLine(line: Line, format: TableFormat): Step | Continuation | Unread['reason'] | undefined {
-  const { columns, books } = format;
-  const cell = (column: number | undefined): Cell => (column === undefined ? '' : (line.cells[column] ?? ''));
-  const text = columns.text.map(cell).join(' ').replace(/\s+/g, ' ').trim();
-  const day = format.readDay(cell(columns.day));
-  const amount = readAmount(
-    { amount: cell(columns.amount), in: cell(columns.in), out: cell(columns.out), side: cell(columns.side) },
-    format,
-  );
-  if (amount === 'UNCLEAR') return 'NO_AMOUNT';
-  const balance = readBalance(cell(columns.balance), format);
-  if (!amount && isIgnorable(day, text, cell(columns.balance))) return balance;
-  if (!amount) return day ? 'NO_AMOUNT' : { moreText: text };
-  if (isTotal(text) && !day) return undefined;
-  if (isBalance(text)) return balance;
-  if (!day) return 'NO_DAY';
-  const status = String(cell(columns.status));
-  if (isNotCompleted(status)) return 'NOT_COMPLETED';
-  if (status !== '' && !isCompleted(status)) return 'UNKNOWN_STATUS';
-  const currency = findCurrency(String(cell(columns.currency))) ?? amount.currency ?? format.currency;
-  const reference = String(cell(columns.reference)).trim();
-  return {
-    row: line.row,
-    day,
-    amount: amount.value,
-    direction: amount.direction,
-    isNegative: amount.isNegative,
-    text,
-    ...(currency && currency !== books.currency && { currency }),
-    ...(reference && { reference }),
-    ...balance,
-  };
+/** An amount in minor units, with the sign that it is written with. */
+interface Amount {
+  readonly minor: number;
+  /** The direction that stands beside it, as in "250 ETB CR". */
+  readonly mark: Direction | undefined;
+  readonly currency: string | undefined;
 }
 
-function readBalance(cell: Cell, { readFigure }: TableFormat): { readonly balance: number } | undefined {
-  const figure = readFigure(cell);
-  if (!figure) return undefined;
-  // "120.00 DR" is an overdraft.
-  const isOverdraft = figure.isNegative || directionInCell(figure.words) === 'OUT';
-  return { balance: Number(figure.value) * (isOverdraft ? -1 : 1) };
+/** A payment as its line has it. */
+export interface Written extends Amount {
+  readonly day: string;
+  readonly column: 'amount' | 'net' | 'in' | 'out';
+  readonly fee: number;
+  /** The amount after fees, if the line has both. */
+  readonly net: number | undefined;
+}
+
+/** Why a line is no payment. */
+export interface NoPayment {
+  readonly code:
+    | 'NO_DAY'
+    | 'NO_AMOUNT'
+    | 'NO_CURRENCY'
+    | 'UNKNOWN_STATUS'
+    | 'NOT_COMPLETED'
+    | 'NO_PAYMENT'
+    | 'MORE_TEXT';
+  readonly at?: Meaning | number | undefined;
+}
+
+export const textOf = (line: BankLine): string =>
+  (line.table.columns.text ?? []).flatMap((column) => line.text(column) || []).join(' ');
+
+export function readLine(line: BankLine, format: TableFormat): Written | NoPayment {
+  const [day, text] = [format.readDay(line.cell('day')), textOf(line)];
+  // With a day, "Total Repairs" is a payer.
+  const isSum = day ? line.isTotal && !text.includes(' ') : line.isTotal || isTotal(text);
+  if (isSum || isBalance(text)) return { code: 'NO_PAYMENT' };
+  const amounts = readAmounts(line, format);
+  if ('code' in amounts) return amounts;
+  if (amounts.minor === 0 && amounts.fee === 0) {
+    if (isIgnorable(day, text, line.cell('balance'))) return { code: 'NO_PAYMENT' };
+    return day || line.text('day') ? { code: 'NO_AMOUNT', at: amounts.column } : { code: 'MORE_TEXT' };
+  }
+  if (isBlank(line.cell(amounts.column))) return { code: 'NO_AMOUNT', at: amounts.column };
+  if (!day) return { code: 'NO_DAY', at: 'day' };
+  const status = line.text('status');
+  if (isNotCompleted(status)) return { code: 'NOT_COMPLETED', at: 'status' };
+  if (status !== '' && !isCompleted(status)) return { code: 'UNKNOWN_STATUS', at: 'status' };
+  const currency = currencyIn(line.text('currency').toUpperCase(), format.books);
+  if (currency === 'UNKNOWN') return { code: 'NO_CURRENCY', at: 'currency' };
+  return { ...amounts, day, currency: currency ?? amounts.currency ?? format.currency };
+}
+
+/** A line has one amount that is not zero, perhaps with fees and the amount after them. */
+function readAmounts(line: BankLine, format: TableFormat): Omit<Written, 'day'> | NoPayment {
+  const { columns } = line.table;
+  const read = (at: Meaning | number) => readAmount(line.cell(at), format);
+  const gross = (['amount', 'in', 'out'] as const).filter((meaning) => columns[meaning]);
+  const unreadable = [...gross, 'net' as const, ...(columns.fee ?? [])].find((at) => !read(at));
+  if (unreadable !== undefined) return { code: 'NO_AMOUNT', at: unreadable };
+  const [column = gross[0] ?? 'net', another] = gross.filter((meaning) => read(meaning)!.minor !== 0);
+  if (another) return { code: 'NO_AMOUNT', at: another };
+  const net = column === 'net' || isBlank(line.cell('net')) ? undefined : read('net')!.minor;
+  return { ...read(column)!, column, net, fee: sumBy(columns.fee ?? [], (at) => read(at)!.minor) };
+}
+
+/** An empty cell is zero. Undefined if the cell has something else than an amount. */
+function readAmount(cell: Cell, { readFigure, books }: TableFormat): Amount | undefined {
+  const figure = readFigure(isBlank(cell) ? 0 : cell);
+  if (!figure || (figure.value.split('.')[1]?.length ?? 0) > books.decimals) return undefined;
+  const mark = directionInCell(figure.words.replace(/^.*\s/, ''));
+  const currency = currencyIn(mark ? figure.words.replace(/\S+$/, '') : figure.words.replace('+', ''), books);
+  const minor = Math.round(Number(figure.value) * 10 ** books.decimals) * (figure.isNegative ? -1 : 1);
+  return currency === 'UNKNOWN' || !Number.isSafeInteger(minor) ? undefined : { minor, mark, currency };
+}
+
+/** Undefined if the words are empty. */
+function currencyIn(words: string, { currency }: Books): string | undefined {
+  if (words.trim() === '') return undefined;
+  return namesMeasure(words, { currency }) ? currency : (findCurrency(words) ?? 'UNKNOWN');
+}
+
+/** In minor units. "120.00 DR" is an overdraft. */
+export function readBalance(line: BankLine, format: TableFormat): number | undefined {
+  const amount = isBlank(line.cell('balance')) ? undefined : readAmount(line.cell('balance'), format);
+  return amount?.mark === 'OUT' ? -Math.abs(amount.minor) : amount?.minor;
 }

@@ -1,12 +1,13 @@
 // Finds out from words whether money came in or went out.
-import { sortBy } from 'es-toolkit';
+import { sortBy, sumBy } from 'es-toolkit';
+import { groupBy } from '@jointly/kernel';
 import { wordsOf } from '@jointly/tables';
 import type { Direction } from '../list';
 
 /** Texts in a column for the direction, or after an amount. */
 const marks: Readonly<Record<Direction, string>> = {
-  IN: '+|c|cr|credit|h|haben|gutschrift|in|entree|credito|abono|haber|ingreso|entrada|deposit|deposito|dep|received|recu|recibido|n c|nc|nota de credito|cash in|money in|alacak|bij|кредит|приход',
-  OUT: '-|−|–|d|dr|debit|s|soll|lastschrift|belastung|out|sortie|debito|cargo|debe|egreso|salida|withdrawal|sent|envoye|enviado|db|n d|nd|nota de debito|cash out|money out|borc|af|дебет|расход',
+  IN: '+|c|cr|credit|h|haben|gutschrift|in|entree|credito|abono|haber|ingreso|entrada|deposit|deposito|dep|received|recu|recibido|n c|nc|nota de credito|cash in|money in|alacak|bij|inflow|income|avere|accredito|кредит|приход',
+  OUT: '-|−|–|d|dr|debit|s|soll|lastschrift|belastung|out|sortie|debito|cargo|debe|egreso|salida|withdrawal|sent|envoye|enviado|db|n d|nd|nota de debito|cash out|money out|borc|af|debet|outflow|expense|dare|addebito|saida|дебет|расход',
 };
 
 export function directionInCell(text: string): Direction | undefined {
@@ -30,4 +31,15 @@ export function directionInSentence(text: string): Direction | undefined {
     .filter(({ at }) => at >= 0);
   const [first] = sortBy(found, ['at']);
   return first?.direction;
+}
+
+/** The direction in a column that is meant for it: a mark, or words such as "Payment received". */
+export const directionInSide = (text: string): Direction | undefined =>
+  directionInCell(text) ?? directionInSentence(text);
+
+/** The two texts of a column that has hardly any others. Empty for any other column. */
+export function findPair(texts: readonly string[]): string[] {
+  const groups = sortBy([...groupBy(texts, (text) => text).values()], [({ length }) => -length]).slice(0, 2);
+  const pair = groups.flatMap(([text]) => text || []);
+  return pair.length === 2 && sumBy(groups, ({ length }) => length) >= texts.length * 0.8 ? pair : [];
 }

@@ -1,61 +1,112 @@
-// Reads the bookings of a bank's list that is a table.
-import { ifSet } from '@jointly/kernel';
-import { wordsOf, type Cell } from '@jointly/tables';
-import type { Answers, Books, UncheckedList, Unread } from '../list';
-import { dayReader, figureReader } from './cells';
-import { findClosingBalance } from './closing-balance';
-import { findColumns, type Line } from './columns';
-import { findCurrency, findCurrencyInTitle } from './currency';
-import { withDirections, type Step } from './directions';
-import { languageOfHeadings } from './headings';
-import { findTable } from './layout';
-import { readLine, type TableFormat } from './line';
+// Reads the bookings of a bank's list that is a table. All lines are looked at together, since they explain each other.
+import { sortBy } from 'es-toolkit';
+import { groupBy, indexBy } from '@jointly/kernel';
+import { columnName, dayReader, figureReader } from '@jointly/tables';
+import type { Booking, Books, ClosingBalance } from '../list';
+import { findBreaks, findLastBalance } from './balance';
+import { findCurrency, findCurrencyInTitle, isMoney } from './currency';
+import { setOtherSigns, setWrittenSigns } from './directions';
+import { isPayment, type Entry } from './entry';
+import { chargeAsBalanced, grossOf, setFees } from './fees';
+import { readBalance, readLine, textOf, type TableFormat } from './line';
+import type { BankLine, BankTable } from './meanings';
 
-type Rows = readonly (readonly Cell[])[];
+export function bookingReader(table: BankTable, books: Books): (line: BankLine) => Booking | undefined {
+  const format = findFormat(table, books);
+  // The running balance also counts the lines that are left out.
+  const entries = sortBy([...table.lines, ...table.leftOut], ['row']).map((line) => toEntry(line, format));
+  const byCurrency = groupBy(joinTexts(entries), ({ currency }) => currency);
+  settle(table, entries, [...byCurrency.values()]);
+  for (const column of table.columns.unexplained ?? [])
+    table.report.note('UNUSED_AMOUNTS', { column: columnName(column), heading: table.headingOf(column) });
+  const closing = findClosing(byCurrency.get(books.currency) ?? [], books);
+  const byLine = indexBy(entries, 'line');
+  return (line) => toBooking(byLine.get(line)!, books, closing);
+}
 
-/**
- * Finds out how the table writes days and amounts, and then reads its lines. The headings, if any, may be below a title.
- * @param rowsAbove the rows of the list before this table
- */
-export function readOneTable(rows: Rows, books: Books, answers: Answers, rowsAbove: Rows): UncheckedList {
-  const { heading, headed, lines } = findTable(rows, answers.columns);
-  const columns = findColumns(headed, lines, books.currency);
-  if (!columns) return { rows: [], unread: lines.map((line) => toUnread(line, 'NO_DAY')) };
-  const title = heading.row > 0 ? [...rowsAbove, ...rows.slice(0, heading.row - 1)].flat().join(' \n ') : '';
-  const language = languageOfHeadings(heading.cells.map((cell) => wordsOf(String(cell))));
-  const moneyColumns = [columns.amount, columns.in, columns.out, columns.balance].filter((one) => one !== undefined);
-  const cellsBelow = (some: readonly number[]) => lines.flatMap(({ cells }) => some.map((one) => cells[one] ?? ''));
-  const readFigure = figureReader(cellsBelow(moneyColumns), books.decimals, language, answers.decimalMark);
-  const paidOut = columns.out === undefined ? [] : cellsBelow([columns.out]).map(readFigure);
-  return readLines(lines, {
-    columns,
+function findFormat(table: BankTable, books: Books): TableFormat {
+  const { columns, title, language, report } = table;
+  const money = (['amount', 'in', 'out', 'net', 'balance', 'fee'] as const).flatMap(
+    (meaning) => columns[meaning] ?? [],
+  );
+  return {
     books,
-    currency: findCurrency(moneyColumns.map((column) => heading.cells[column]).join(' ')) ?? findCurrencyInTitle(title),
-    readDay: dayReader(cellsBelow([columns.day]), title, answers.dayOrder),
-    readFigure,
-    hasPlainOut: paidOut.some((figure) => figure && !figure.isNegative && Number(figure.value) > 0),
-  });
+    currency: findCurrency(money.map((column) => table.headingOf(column)).join(' ')) ?? findCurrencyInTitle(title),
+    readDay: dayReader(table.cells('day'), title, report),
+    readFigure: figureReader(table.cells(...money), books.decimals, language, report),
+  };
 }
 
-/** Reads all lines, joins texts that continue in the next line, and adds the directions. */
-function readLines(lines: readonly Line[], format: TableFormat): UncheckedList {
-  const steps: Step[] = [];
-  const unread: Unread[] = [];
-  for (const line of lines) {
-    const content = readLine(line, format);
-    if (content === undefined) continue;
-    const last = steps.at(-1);
-    if (typeof content === 'string') unread.push(toUnread(line, content));
-    else if (!('moreText' in content)) steps.push(content);
-    else if (last && 'day' in last) steps.splice(-1, 1, { ...last, text: `${last.text} ${content.moreText}` });
+function toEntry(line: BankLine, format: TableFormat): Entry {
+  const [written, balance] = [readLine(line, format), readBalance(line, format)];
+  const currency = findCurrency(line.text('currency').toUpperCase()) ?? format.currency ?? format.books.currency;
+  const entry = { line, written, balance, currency, text: textOf(line), fee: 0, charged: 0, doubts: [] };
+  if ('code' in written) {
+    const movesNothing = ['NO_PAYMENT', 'MORE_TEXT'].includes(written.code);
+    return { ...entry, day: undefined, sign: 1, amount: movesNothing ? 0 : NaN };
   }
-  const rows = withDirections(steps);
-  const closing = findClosingBalance(steps, rows);
-  return { rows, unread, ...ifSet({ closing }) };
+  const { day, minor } = written;
+  return { ...entry, day, currency: written.currency ?? currency, sign: undefined, amount: Math.abs(minor) };
 }
 
-const toUnread = ({ row, cells }: Line, reason: Unread['reason']): Unread => ({
-  row,
-  text: cells.filter((cell) => cell !== '').join(' '),
-  reason,
-});
+/** A long text continues in the next line, which has neither a day nor an amount. */
+function joinTexts(entries: readonly Entry[]): Entry[] {
+  const joined: Entry[] = [];
+  for (const entry of entries) {
+    const last = joined.at(-1);
+    const goesOn = last && isPayment(last) && 'code' in entry.written && entry.written.code === 'MORE_TEXT';
+    if (goesOn) [last.text, entry.text] = [`${last.text} ${entry.text}`, ''];
+    else joined.push(entry);
+  }
+  return joined;
+}
+
+/** Finds the directions and the fees, and checks them by the running balance of each currency. */
+function settle(table: BankTable, entries: readonly Entry[], currencies: readonly (readonly Entry[])[]): void {
+  const payments = entries.filter(isPayment);
+  const isSigned = setWrittenSigns(payments, table);
+  const showsNoDirection = !payments.some(({ sign }) => sign) && entries.every(({ balance }) => balance === undefined);
+  if (showsNoDirection && payments.length > 0) table.report.note('ALL_RECEIVED');
+  setFees(payments);
+  for (const some of currencies) {
+    chargeAsBalanced(some);
+    setOtherSigns(some, isSigned || showsNoDirection);
+    if (some.every(({ sign }) => sign)) for (const entry of findBreaks(some)) entry.doubts.push('BALANCE');
+  }
+}
+
+function findClosing(entries: readonly Entry[], { decimals }: Books): ClosingBalance | undefined {
+  const balance = entries.every(({ sign }) => sign) ? findLastBalance(entries) : undefined;
+  const day = entries
+    .flatMap((entry) => entry.day ?? [])
+    .sort()
+    .at(-1);
+  return balance === undefined || !day ? undefined : { day, amount: `${balance / 10 ** decimals}` };
+}
+
+/** Undefined for a text that was joined to the line above. @throws the line's refusal */
+function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefined): Booking | undefined {
+  const { line, text, currency, written } = entry;
+  if ('code' in written) {
+    if (written.code === 'MORE_TEXT' && text === '') return undefined;
+    if (written.code === 'MORE_TEXT' || written.code === 'NO_PAYMENT') throw line.skip('NO_PAYMENT');
+    throw written.code === 'NOT_COMPLETED'
+      ? line.skip(written.code, written.at)
+      : line.refuse(written.code, written.at);
+  }
+  const [gross, toText] = [grossOf(entry), (minor: number) => `${minor / 10 ** books.decimals}`];
+  const [amount, fee] = [toText(Math.abs(gross)), toText(entry.fee)];
+  if (!entry.sign) throw line.refuse('NO_DIRECTION', written.column);
+  if (![amount, fee].every((one) => isMoney(one, currency))) throw line.refuse('NO_AMOUNT', written.column);
+  for (const code of entry.doubts) line.doubt(code, code === 'BALANCE' ? 'balance' : written.column);
+  return {
+    day: written.day,
+    amount,
+    direction: gross < 0 ? 'OUT' : 'IN',
+    text,
+    currency: currency === books.currency ? undefined : currency,
+    reference: line.text('reference') || undefined,
+    fee: { amount: fee, name: line.table.headingOf(line.table.columns.fee?.[0] ?? -1) || 'Fee' },
+    closing,
+  };
+}

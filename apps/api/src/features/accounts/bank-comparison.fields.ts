@@ -4,14 +4,14 @@ import { Type } from '@sinclair/typebox';
 import { idSchema } from '@jointly/domain';
 import { described, InvalidMoney, money, moneySchema, nullable, parseMoney } from '@jointly/kernel';
 import { accounts, defineDocument, directory, moneyAccountSchema, type MoneyAccount } from '@jointly/read-models';
-import { compare, referenceOf, withoutPairs, type BankList } from '@jointly/bank-statements';
+import { compare, referenceOf, withoutPairs, type BankRow } from '@jointly/bank-statements';
 import { sumBy } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DecimalText } from '../../core/graphql/types/scalars';
 import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { readBookedMovements } from './booked-movements';
-import { requireBookCurrency, readBankList } from './read-bank-list';
+import { readBankList, requirePayments } from './read-bank-list';
 import { BankRowsArgs } from './bank-list.args';
 import { inBook } from './book.args';
 
@@ -83,7 +83,7 @@ function parseBalance(text: string | undefined, currency: string): number | unde
   }
 }
 
-const toMovements = ({ rows }: BankList, currency: string) =>
+const toMovements = (rows: readonly BankRow[], currency: string) =>
   rows.map((row) => {
     const { minor } = parseMoney(row.amount, currency);
     return {
@@ -102,15 +102,16 @@ export const bankComparison = defineField('Query', 'bankComparison', {
   cost: 2_000,
   waitsFor: [accounts, directory],
   async answer(viewer, args, models) {
-    const currency = await requireBookCurrency(viewer, args.book, models);
-    const list = await readBankList(args, currency);
-    if (list.rows.length === 0 || list.rows.some((row) => row.currency)) return null;
-    const rows = toMovements(list, currency);
+    const list = await readBankList(viewer, args, models);
+    const [payments, { currency }] = [requirePayments(list), list];
+    const { closing, isOfMessages } = list.summary ?? {};
+    if (payments.length === 0 || payments.some((row) => row.currency)) return null;
+    const rows = toMovements(payments, currency);
     const days = rows.map((row) => row.day).sort();
     const [firstDay, lastRowDay] = [days[0]!, days.at(-1)!];
     // A balance from before the last row is not the closing one.
-    const stated = !args.closingBalance && list.closing && list.closing.day >= lastRowDay ? list.closing : undefined;
-    const account = args.account ?? (list.isOfMessages ? 'MOBILE' : 'BANK');
+    const stated = !args.closingBalance && closing && closing.day >= lastRowDay ? closing : undefined;
+    const account = args.account ?? (isOfMessages ? 'MOBILE' : 'BANK');
     const period = { account, firstDay, lastDay: stated?.day ?? lastRowDay };
     const booked = await readBookedMovements(models, { ...inBook(args), ...period });
     const listBalance = parseBalance(args.closingBalance ?? stated?.amount, currency);

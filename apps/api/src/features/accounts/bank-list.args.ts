@@ -2,7 +2,7 @@ import { ArgsType } from '@nestjs/graphql';
 import { MaxLength } from 'class-validator';
 import { enumSchema } from '@jointly/kernel';
 import { limits } from '@jointly/tables';
-import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
+import { OptionalArg } from '../../core/fields/arg-decorators';
 import { ChoicesArg } from '../../core/fields/list-choices';
 import { BookArg } from './book.args';
 
@@ -20,9 +20,16 @@ const tooLongMessage = 'must have 20 million characters at most';
 
 @ArgsType()
 export class BankListArgs {
-  @Arg(String, 'The bank statement: a copied or saved table, messages about mobile money, CAMT.053, MT940 or OFX.')
+  @OptionalArg(
+    String,
+    'The bank statement: a copied or saved table, messages about mobile money, CAMT.053, MT940 or OFX.',
+  )
   @MaxLength(limits.bytes, { message: tooLongMessage })
-  text!: string;
+  text?: string | null;
+
+  @OptionalArg(String, 'In place of `text`: the bank’s file, which may be a workbook, as Base64.')
+  @MaxLength(limits.bytes * 1.4, { message: 'must be a file of 20 MB at most' })
+  file?: string | null;
 
   @BookArg()
   book?: string | null;

@@ -1,15 +1,15 @@
 // The API’s query that reads a bank statement and suggests what each payment is for.
 import { Type } from '@sinclair/typebox';
 import { idSchema, paymentDirectionSchema } from '@jointly/domain';
-import { currencyDigits, moneySchema, nullable, parseMoney, described, enumSchema } from '@jointly/kernel';
+import { moneySchema, nullable, parseMoney, described, enumSchema } from '@jointly/kernel';
 import { accounts, directory, itemShape, defineDocument } from '@jointly/read-models';
-import { UnreadableTable } from '@jointly/tables';
-import { bankColumns, bankMeanings, matchBankRows, referenceOf } from '@jointly/bank-statements';
+import { textIn, type Reading } from '@jointly/tables';
+import { bank, matchBankRows, referenceOf } from '@jointly/bank-statements';
 import { readKnownForRows } from './known-for-rows';
-import { checkedChoices, listColumnShape } from '../../core/fields/list-choices';
-import { badInput } from '../../core/http/fault';
+import { listColumnShape } from '../../core/fields/list-choices';
+import { badInput, Fault } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { requireBookCurrency, readBankList } from './read-bank-list';
+import { readBankList, requirePayments } from './read-bank-list';
 import { BankListArgs, BankRowsArgs } from './bank-list.args';
 import { inBook } from './book.args';
 import { itemAt } from './item.queries';
@@ -23,7 +23,7 @@ const unreadRow = defineDocument('UnreadBankRow', 'A row of a bank statement tha
   reason: described(
     enumSchema('UnreadBankRowReason', 'Why a row is not read.', {
       NO_DAY: 'It has no date, or none that is clear.',
-      NO_AMOUNT: 'It has no amount, or more than one.',
+      NO_AMOUNT: 'It has no amount, or more than one, or its direction or currency is not clear.',
       NOT_COMPLETED: 'The bank reports that it was not carried out.',
       UNKNOWN_STATUS:
         'Its status is not known to mean that it is booked. If it is, leave that column out in `choices`.',
@@ -42,6 +42,14 @@ const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the i
     Type.Boolean(),
     'Whether it was read from a text message. If that is about mobile money, enter the payment `through` MOBILE.',
   ),
+  isFee: described(
+    Type.Boolean(),
+    'Whether it is the provider’s fee for the row before it, which has the gross amount. Enter it with the category BANK_FEES.',
+  ),
+  doubts: described(
+    Type.Array(Type.String()),
+    'The codes of what a person should check in the row or its list, such as BALANCE if the balance does not follow.',
+  ),
   certainty: described(
     enumSchema('Certainty', 'How certain a match is.', {
       SURE: 'Its payment reference, or name and amount, fit one open item and no other, or several of one party together.',
@@ -59,6 +67,21 @@ const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the i
   notRead: described(Type.Array(unreadRow), 'The rows that were not read. They are listed in the first entry only.'),
 });
 
+/** The rows that are no balances or totals and yet give no payment, and the tables that were not read. */
+function listUnread({ rows, notes }: Pick<Reading<unknown>, 'rows' | 'notes'>) {
+  const reasonFor = (code: string) =>
+    ['NO_DAY', 'NOT_COMPLETED', 'UNKNOWN_STATUS'].includes(code) ? code : 'NO_AMOUNT';
+  const unread = rows.flatMap(({ place, value, cells, remarks: [remark] }) => {
+    if (value || !remark || remark.code === 'NO_PAYMENT') return [];
+    return { row: Number(place.split('!').at(-1)), text: textIn(cells.join(' ')), reason: reasonFor(remark.code) };
+  });
+  const tables = notes.filter(({ code }) => code === 'OTHER_TABLE');
+  return [
+    ...unread,
+    ...tables.map(({ values }) => ({ row: values['row'], text: 'A table with other columns', reason: 'NO_AMOUNT' })),
+  ];
+}
+
 export const readBankRows = defineField('Query', 'bankRows', {
   description: 'Suggests what each payment on a bank statement is for. This query enters nothing.',
   type: [bankRow],
@@ -66,8 +89,9 @@ export const readBankRows = defineField('Query', 'bankRows', {
   cost: 1_000,
   waitsFor: [accounts, directory],
   async answer(viewer, args, models): Promise<object[]> {
-    const currency = await requireBookCurrency(viewer, args.book, models);
-    const { rows, unread, isOfMessages: isMessage = false } = await readBankList(args, currency);
+    const list = await readBankList(viewer, args, models);
+    const [rows, unread] = [requirePayments(list), listUnread(list)];
+    const notes = list.notes.filter(({ code }) => code !== 'TITLE').slice(0, 20);
     if (rows.length === 0 && unread.length > 0)
       throw badInput(
         `No row of the list can be read. The first one says: ${unread[0]!.text.slice(0, 200)}`,
@@ -83,10 +107,12 @@ export const readBankRows = defineField('Query', 'bankRows', {
         day,
         direction,
         text,
-        isMessage,
+        isMessage: list.summary?.isOfMessages ?? false,
+        isFee: row.isFee ?? false,
+        doubts: [...row.remarks, ...notes].map(({ code }) => code),
         certainty,
         partyId,
-        amount: parseMoney(row.amount, row.currency ?? currency),
+        amount: parseMoney(row.amount, row.currency ?? list.currency),
         reference: referenceOf(row),
         items: itemIds.map((id) => itemAsOfNow(items.get(id)!)),
         notRead: index === 0 ? unread : [],
@@ -96,18 +122,18 @@ export const readBankRows = defineField('Query', 'bankRows', {
 });
 
 export const readBankColumns = defineField('Query', 'bankColumns', {
-  description: `What each column of a bank statement is taken for: ${bankMeanings.join(', ')}. Empty if it is no table.`,
+  description: `What each column of a bank statement is taken for: ${bank.meanings.join(', ')}. Empty if it is no table.`,
   type: [listColumnShape],
   args: BankListArgs,
   cost: 1_000,
   waitsFor: [directory],
-  async answer(viewer, { text, choices, book }, models) {
-    const currency = await requireBookCurrency(viewer, book, models);
-    const books = { currency, decimals: currencyDigits(currency) };
-    // `bankRows` says why a list can't be read.
-    return bankColumns(text, books, checkedChoices(choices, bankMeanings)).catch((error: unknown) => {
-      if (error instanceof UnreadableTable) return [];
-      throw error;
-    });
-  },
+  answer: (viewer, args, models) =>
+    readBankList(viewer, args, models).then(
+      ({ columns }) => [...columns],
+      (error: unknown) => {
+        // `bankRows` says why a list can't be read.
+        if (error instanceof Fault && error.extensions['reason']) return [];
+        throw error;
+      },
+    ),
 });

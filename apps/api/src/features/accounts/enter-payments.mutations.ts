@@ -16,6 +16,7 @@ import {
 import { named, described, inputRefusal, optional, type JsonObject } from '@jointly/kernel';
 import { asSignedList } from '@jointly/papers';
 import { proposalOn } from '@jointly/read-models';
+import { decodeText, isWorkbook } from '@jointly/tables';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { carryOutEach } from '../../core/commands/each';
 import type { Answer, MutationHandler } from '../../core/commands/handler';
@@ -75,6 +76,7 @@ interface Input {
   readonly payments: readonly PaymentInput[];
   readonly evidence?: Evidence | null;
   readonly bankList?: string | null;
+  readonly bankFile?: string | null;
   readonly leftOutRows?: string | null;
 }
 
@@ -91,6 +93,7 @@ const input = Type.Object({
     Type.String({ minLength: 1 }),
     'The text of the bank’s list that the payments are from, as `bankRows` read it. Without `evidence`, it is stored and takes its place, except for a payment with `correctedFrom`.',
   ),
+  bankFile: optional(Type.String({ minLength: 1 }), 'In place of `bankList`: the bank’s file, as Base64.'),
   leftOutRows: EnterPayment.input.properties['leftOutRows']!,
 });
 
@@ -132,14 +135,18 @@ export const enterPayments = defineMutation(
   },
 );
 
+/** A text is shown as UTF-8, whatever encoding it came in. */
+const readableFile = (bytes: Buffer) => (isWorkbook(bytes) ? bytes : decodeText(bytes));
+
 /** It shows what many members paid, so it is marked as a list. Whoever may upload a paper may store one. */
 async function storeCommonEvidence(
-  { evidence, bankList }: Pick<Input, 'evidence' | 'bankList'>,
+  { evidence, bankList, bankFile }: Pick<Input, 'evidence' | 'bankList' | 'bankFile'>,
   { ask, context }: FieldRequest,
   papers: EvidenceFiles,
 ) {
   if (evidence) return asSignedList(evidence);
-  if (!bankList) return undefined;
+  const list = bankFile ? readableFile(Buffer.from(bankFile, 'base64')) : bankList;
+  if (!list) return undefined;
   const { reader } = await ask(evidenceAccess, {});
-  return papers.keepList(context.holder, reader.association, bankList);
+  return papers.keepList(context.holder, reader.association, list);
 }

@@ -1,8 +1,8 @@
 // Reads the bank statement in the arguments of a query.
 import { currencyDigits } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import { UnreadableTable } from '@jointly/tables';
-import { AmbiguousList, bankMeanings, readList, type BankList } from '@jointly/bank-statements';
+import { readListInThread, UnreadableTable } from '@jointly/tables';
+import { bank, withFeeRows } from '@jointly/bank-statements';
 import { checkedChoices } from '../../core/fields/list-choices';
 import { badInput, forbidden } from '../../core/http/fault';
 import { association } from '../parties/association.fields';
@@ -10,40 +10,50 @@ import type { Viewer } from '../../core/rights/viewer';
 import type { BankRowsArgs } from './bank-list.args';
 import { keepsBook } from './book-rights';
 
-/** What to answer if a list can be read in several ways. */
-const questions = {
-  DAY_ORDER: 'The list does not show whether the day or the month comes first. Set `dayOrder`.',
-  DECIMAL_MARK: 'The list does not show its decimal mark. Set `decimalMark`.',
-  COLUMNS:
-    'It is not clear which column has the day of booking, the amounts received or those paid out. Say so in `choices`.',
-} as const;
-
-/** Reads the list. @throws Fault BAD_USER_INPUT if it can't be read, or can be read in several ways */
-export async function readBankList(
-  { text, dayOrder, decimalMark, choices }: BankRowsArgs,
-  currency: string,
-): Promise<BankList> {
-  const answers = {
-    ...checkedChoices(choices, bankMeanings),
-    dayOrder: dayOrder ?? undefined,
-    decimalMark: decimalMark ? ({ DOT: '.', COMMA: ',' } as const)[decimalMark] : undefined,
-  };
-  try {
-    return await readList({ text, books: { currency, decimals: currencyDigits(currency) }, answers });
-  } catch (error) {
-    if (error instanceof UnreadableTable) throw badInput(error.message, { reason: error.reason });
-    if (!(error instanceof AmbiguousList)) throw error;
-    const { question, example } = error;
-    throw badInput(`${questions[question]} The list says: ${example}`, { question, example });
-  }
+/** Reads the list for those who keep the books. @throws Fault FORBIDDEN, BAD_USER_INPUT */
+export async function readBankList(viewer: Viewer, args: BankRowsArgs, models: ReadModels) {
+  const { text, file, book, dayOrder, decimalMark } = args;
+  if (!(await keepsBook(viewer, book))) throw forbidden('Only people who keep the books can use bank statements.');
+  if ((typeof text === 'string') === (typeof file === 'string')) throw badInput('Send either `text` or `file`.');
+  const { currency } = await association.answer(viewer, {}, models);
+  const { answers = [], ...choices } = checkedChoices(args.choices, bank.meanings);
+  const byArgument = Object.entries({ DAY_ORDER: dayOrder, DECIMAL_MARK: decimalMark }).flatMap(([question, answer]) =>
+    answer ? { question, answer } : [],
+  );
+  const list = await readListInThread(bank, {
+    content: text ?? Buffer.from(file!, 'base64'),
+    known: { currency, decimals: currencyDigits(currency) },
+    choices: { ...choices, answers: [...byArgument, ...answers] },
+  }).catch((error: unknown) => {
+    throw error instanceof UnreadableTable ? badInput(error.message, { reason: error.reason }) : error;
+  });
+  return { ...list, currency, rows: withFeeRows(list.rows) };
 }
 
-/** The currency of the books, for those who keep them. @throws Fault FORBIDDEN */
-export async function requireBookCurrency(
-  viewer: Viewer,
-  book: string | null | undefined,
-  models: ReadModels,
-): Promise<string> {
-  if (!(await keepsBook(viewer, book))) throw forbidden('Only people who keep the books can use bank statements.');
-  return (await association.answer(viewer, {}, models)).currency;
+type BankList = Awaited<ReturnType<typeof readBankList>>;
+
+const columns =
+  'It is not clear which column has the day of booking, the amounts received or those paid out. Say so in `choices`.';
+
+/** The questions without whose answers nothing is read: the name in `extensions.question`, and what to do. */
+const questions: Readonly<Record<string, readonly [question: string, message: string]>> = {
+  DAY_ORDER: ['DAY_ORDER', 'The list does not show whether the day or the month comes first. Set `dayOrder`.'],
+  DECIMAL_MARK: ['DECIMAL_MARK', 'The list does not show its decimal mark. Set `decimalMark`.'],
+  MONEY_IN: ['COLUMNS', 'It is not clear which mark stands for money received. Answer MONEY_IN in `choices`.'],
+  NO_COLUMN: ['COLUMNS', columns],
+  NO_DIRECTION: ['COLUMNS', columns],
+};
+
+/** The payments of a list, each with its remarks. @throws Fault BAD_USER_INPUT if it can be read in several ways */
+export function requirePayments(list: BankList) {
+  const payments = list.rows.flatMap(({ value, remarks }) => (value ? { ...value, remarks } : []));
+  const firstRow = list.columns.flatMap(({ examples }) => examples.slice(0, 1)).join(' / ');
+  const open = [
+    ...(firstRow ? list.faults : []),
+    ...list.questions.filter(({ answer }) => !answer),
+    ...(payments.length === 0 ? list.rows.flatMap(({ remarks }) => remarks) : []),
+  ].find(({ code }) => code in questions);
+  if (!open) return payments;
+  const [[question, message], example] = [questions[open.code]!, open.values['text'] ?? firstRow];
+  throw badInput(`${message} The list says: ${example}`, { question, example });
 }

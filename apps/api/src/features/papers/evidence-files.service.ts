@@ -69,9 +69,9 @@ export class EvidenceFiles {
     return storeEvidence(this.files, association, bytes);
   }
 
-  /** Stores the text of a bank's list as a paper. @throws Fault RATE_LIMITED */
-  async keepList(holder: TokenHolder, association: AssociationId, text: string): Promise<Evidence> {
-    const bytes = Buffer.from(text);
+  /** Stores a bank's list as a paper. @throws Fault RATE_LIMITED */
+  async keepList(holder: TokenHolder, association: AssociationId, list: string | Uint8Array): Promise<Evidence> {
+    const bytes = Buffer.from(list);
     this.budget.spend(holder, uploadCost(bytes));
     return storeList(this.files, association, bytes);
   }

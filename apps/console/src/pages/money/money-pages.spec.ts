@@ -65,7 +65,7 @@ describe('The money pages', () => {
 
   it('show the net total of a bank list, and other currencies apart', async () => {
     const form = new FormData();
-    form.set('rows', 'a list');
+    form.set('text', '2026-02-01;X;100.00\n2026-02-01;X;-30.00\n2026-02-01;X;7.00 USD');
     const row = (value: string, direction: string, certainty: string, currency = 'ETB') => ({
       ...{ day: '2026-02-01', text: 'X', reference: 'X', direction, certainty, notRead: [], party: null },
       amount: { amount: value, currency },

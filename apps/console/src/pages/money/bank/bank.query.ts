@@ -1,20 +1,19 @@
-// Reads a bank's list through the API.
-import type { Hidden } from '@jointly/tables';
+// Asks the API what the payments of a bank's list are for.
+import { withFeeRows, type BankRow } from '@jointly/bank-statements';
+import type { ListRow } from '@jointly/tables';
 import { loadAll } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
-import { readText } from '../../../forms/form-text';
-import { understandList, type Understood } from '../../../parts/lists/choices';
 import { QueryFailed, type MemberVisit } from '../../../visit';
 import { loadSuppliers } from '../../../parts/pickers/parties';
 
 const document = graphql(`
-  query Bank($text: String!, $book: ID, $dayOrder: DayOrder, $decimalMark: DecimalMark, $choices: ListChoicesInput) {
-    bankRows(text: $text, book: $book, choices: $choices, dayOrder: $dayOrder, decimalMark: $decimalMark) {
+  query Bank($text: String, $file: String, $book: ID, $choices: ListChoicesInput) {
+    bankRows(text: $text, file: $file, book: $book, choices: $choices) {
       day
       text
       direction
       reference
-      isMessage
+      isFee
       certainty
       amount {
         amount
@@ -49,89 +48,28 @@ const document = graphql(`
           currency
         }
       }
-      notRead {
-        row
-        text
-        reason
-      }
     }
   }
 `);
 
-export type Row = ResultRow<typeof document, 'bankRows'>;
+/** A payment with its place among all payments of the list. */
+export type Match = ResultRow<typeof document, 'bankRows'> & { readonly index: number };
 
-/** What the person has to answer before the list can be read. */
-export interface Question {
-  readonly question: 'DAY_ORDER' | 'DECIMAL_MARK' | 'COLUMNS';
-  readonly example: string;
-}
+/** Undefined if the API can't read the list, as while a question is open. */
+export const unlessUnreadable = (error: unknown): undefined => {
+  if (error instanceof QueryFailed && error.errors[0]?.extensions?.['code'] === 'BAD_USER_INPUT') return undefined;
+  throw error;
+};
 
-/** A bank's list as text, with its rows, a question about it, or the reason why it can't be read. */
-export interface BankList {
-  readonly text: string;
-  readonly rows?: readonly Row[];
-  readonly question?: Question;
-  readonly reason?: string;
-  readonly hidden?: Hidden;
-  readonly chosen?: Understood;
-}
-
-const columnsDocument = graphql(`
-  query BankColumns($text: String!, $book: ID, $choices: ListChoicesInput) {
-    bankColumns(text: $text, book: $book, choices: $choices) {
-      column
-      heading
-      examples
-      meaning
-    }
-  }
-`);
-
-export const meanings = [
-  'day',
-  'text',
-  'amount',
-  'in',
-  'out',
-  'side',
-  'balance',
-  'currency',
-  'status',
-  'reference',
-] as const;
-
-/** The API finds the columns in this many characters at the beginning. */
-const startOfList = 40_000;
-
-/** Reads the list in a form: an uploaded file, or pasted text. */
-export async function readList(visit: MemberVisit, form: FormData, book: string | null): Promise<BankList> {
-  const file = form.get('list');
-  const read = file instanceof File && file.size > 0 ? await visit.textOf(file) : { text: readText(form, 'rows') };
-  if ('reason' in read) return { text: '', ...read };
-  const text = read.text.slice(0, startOfList);
-  const columnsWith = async (choices: Understood['choices']) =>
-    (await visit.query(columnsDocument, { text, choices, book })).bankColumns ?? [];
-  const chosen = await understandList(visit, meanings, columnsWith);
-  return { ...read, chosen, ...(await loadRows(visit, toArguments(form, read.text, chosen, book))) };
-}
-
-/** The list with what the person said about it, as the API takes them. */
-export function toArguments(form: FormData, text: string, { choices }: Understood, book: string | null) {
-  const [dayOrder, decimalMark] = ['dayOrder', 'decimalMark'].map((name) => readText(form, name) || null);
-  return { text, choices, dayOrder, decimalMark, book };
-}
-
-async function loadRows({ query }: MemberVisit, asked: ReturnType<typeof toArguments>) {
-  try {
-    const { bankRows } = await query(document, asked as never);
-    return bankRows?.length ? { rows: bankRows } : { reason: 'NO_ROWS' };
-  } catch (error) {
-    const { code, question, example, reason } = (error instanceof QueryFailed && error.errors[0]?.extensions) || {};
-    if (code !== 'BAD_USER_INPUT') throw error;
-    return question
-      ? { question: { question, example } as Question }
-      : { reason: (reason as string | undefined) ?? 'NO_ROWS' };
-  }
+/** The rows of the list. The API reads it in the same way, so its payments are those of these rows, in their order. */
+export async function loadMatches({ query }: MemberVisit, rows: readonly ListRow<BankRow>[], asked: object) {
+  const matches = (await query(document, asked).catch(unlessUnreadable))?.bankRows ?? [];
+  let index = -1;
+  return withFeeRows(rows).flatMap<ListRow<Match>>((row) => {
+    if (!row.value) return { ...row, value: undefined };
+    const match = matches[++index];
+    return match ? { ...row, value: { ...match, index } } : [];
+  });
 }
 
 const membersDocument = graphql(`

@@ -1,28 +1,26 @@
 // Compares a bank's list with the cash book, through the API.
 import { graphql, type ResultField } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
-import { QueryFailed, type MemberVisit } from '../../../visit';
-import type { toArguments } from './bank.query';
+import type { MemberVisit } from '../../../visit';
+import { unlessUnreadable } from './bank.query';
 import { itemFields } from '../items/items.query';
 import { tills } from '../till';
 
 const document = graphql(
   `
     query BankComparison(
-      $text: String!
+      $text: String
+      $file: String
       $book: ID
-      $dayOrder: DayOrder
-      $decimalMark: DecimalMark
       $choices: ListChoicesInput
       $account: MoneyAccount
       $closingBalance: Decimal
     ) {
       bankComparison(
         text: $text
+        file: $file
         book: $book
         choices: $choices
-        dayOrder: $dayOrder
-        decimalMark: $decimalMark
         account: $account
         closingBalance: $closingBalance
       ) {
@@ -81,7 +79,7 @@ const document = graphql(
 export type Compared = ResultField<typeof document, 'bankComparison'>;
 
 /** The comparison, and why a closing balance that the person typed was not used. Undefined if there is none. */
-export async function loadComparison(visit: MemberVisit, list: ReturnType<typeof toArguments>) {
+export async function loadComparison(visit: MemberVisit, list: object) {
   const { t, format, query, form, who } = visit;
   const typed = readText(form!, 'closingBalance').trim();
   // `format.read` refuses negative numbers, so the sign is taken off and put back.
@@ -89,12 +87,7 @@ export async function loadComparison(visit: MemberVisit, list: ReturnType<typeof
   const closingBalance =
     unsigned && typeof unsigned === 'string' ? `${/^[-−]/.test(typed) ? '-' : ''}${unsigned}` : null;
   const account = tills.find((till) => till === form!.get('account')) ?? null;
-  try {
-    const { bankComparison: of } = await query(document, { ...list, account, closingBalance } as never);
-    return of ? { of, typed, problem: typeof unsigned === 'string' ? undefined : t.refusal(unsigned) } : undefined;
-  } catch (error) {
-    // The rows can be entered also if the list is too long to compare.
-    if (error instanceof QueryFailed && error.errors[0]?.extensions?.['code'] === 'BAD_USER_INPUT') return undefined;
-    throw error;
-  }
+  // The rows can be entered also if the list is too long to compare.
+  const of = (await query(document, { ...list, account, closingBalance }).catch(unlessUnreadable))?.bankComparison;
+  return of ? { of, typed, problem: typeof unsigned === 'string' ? undefined : t.refusal(unsigned) } : undefined;
 }

@@ -1,6 +1,5 @@
 // A bank list's closing balance beside the cash book's, and the rows that explain a difference.
-import { Card, Facts, Field, FieldGroup, Notice, Row as Buttons, Table, Alert } from '../../../components';
-import { PreviewForm } from '../../../parts/lists/preview';
+import { Card, Facts, Field, FieldGroup, Hidden, Notice, Row as Buttons, Table, Alert } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import type { Compared } from './comparison.query';
 import type { Book } from '../book';
@@ -41,7 +40,8 @@ export function Comparison({ book, of, values, typed, problem }: ComparisonProps
           ]}
           total={of.listBalance ? [t('money.compare.listBalance'), format.money(of.listBalance)] : undefined}
         />
-        <PreviewForm values={values}>
+        <form method="post" encType="multipart/form-data" class="stack">
+          <Hidden values={values} />
           <Alert>{problem}</Alert>
           <FieldGroup label={t('money.compare.again')}>
             <Field name="closingBalance" type="decimal" label={t('money.cashBook.closing')} value={typed} size={14} />
@@ -50,7 +50,7 @@ export function Comparison({ book, of, values, typed, problem }: ComparisonProps
           <Buttons>
             <button>{t('common.compare')}</button>
           </Buttons>
-        </PreviewForm>
+        </form>
       </Card>
       <Explanation book={book} of={of} />
     </>

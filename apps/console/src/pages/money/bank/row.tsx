@@ -1,64 +1,119 @@
-import { ifSet } from '@jointly/kernel';
-import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
-import { joinWithCommas } from '../../../texts/join';
-import type { Row } from './bank.query';
-import type { Book } from '../book';
-import { billFor } from '../../../parts/money/bill';
-import { listCategories } from '../payments/own-entries';
-import { getPartyKind } from '../payments/pay';
-
-// The form has many rows. `splitIntoRequests` makes payments of them from these fields of a row:
+// A payment of a bank's list in the preview. `splitIntoRequests` makes a payment from these fields of its row:
 // - `with`: the payment without its party.
 // - the field without a name: the chosen party, and the item that is paid.
 // - `who`: the name of another party, if somebody typed one.
 // A row without a party is not entered.
+import { ifSet } from '@jointly/kernel';
+import { rowText } from '@jointly/tables';
+import type { TableColumns } from '../../../components';
+import type { TakenRow } from '../../../parts/lists/list-preview';
+import { billFor } from '../../../parts/money/bill';
+import { joinWithCommas } from '../../../texts/join';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { listCategories } from '../payments/own-entries';
+import { getPartyKind } from '../payments/pay';
+import type { Match } from './bank.query';
 
-interface BankRowProps {
-  readonly book: Book;
-  readonly index: number;
-  readonly row: Row;
+type Row = TakenRow<Match>;
+
+/** A payment can't settle an item in another currency. */
+const canBeEntered = ({ who }: MemberVisit, { certainty, amount, items }: Match): boolean =>
+  certainty !== 'ENTERED' &&
+  [amount, ...items.map(({ open }) => open)].every(({ currency }) => currency === who.association?.currency);
+
+/** Whether the row is entered without a choice: a sure match or a fee, if nothing about it is in doubt. */
+export const isReady = (visit: MemberVisit, { value, remarks }: Row): boolean =>
+  canBeEntered(visit, value) &&
+  remarks.length === 0 &&
+  (value.certainty === 'SURE' || (value.isFee && value.direction === 'OUT'));
+
+export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row> {
+  const { t, format, who } = visit;
+  const signed = ({ direction, amount }: Match) =>
+    `${direction === 'OUT' ? '−' : ''}${format.exact(amount)}${amount.currency === who.association?.currency ? '' : ` ${amount.currency}`}`;
+  return {
+    text: { label: t('common.details'), value: ({ value }) => value.text },
+    day: { label: t('common.date'), cell: ({ value }) => format.dayAndYear(format.noonOf(value.day)), place: 'brief' },
+    amount: {
+      label: t('common.amount'),
+      value: ({ value }) => value.amount,
+      cell: ({ value }) => signed(value),
+      place: 'key',
+    },
+    party: { label: t('money.bank.choosePayer'), cell: (row) => <Party book={book} row={row} />, place: 'full' },
+  };
 }
 
-/** A row of the bank's list, with the party that it is from or for, or a choice of parties. */
-export function BankRow({ book, index, row }: BankRowProps) {
-  const { t, format, who } = useMemberVisit();
-  const { day, text, amount, direction, certainty, items } = row;
-  // A payment can't settle an item in another currency.
-  const canBeEntered = certainty !== 'ENTERED' && items.every(({ open }) => open.currency === amount.currency);
+/** The party that a row is from or for, or a choice of parties. */
+function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
+  const visit = useMemberVisit();
+  const { t, format, form } = visit;
+  const { value: match } = row;
+  if (!canBeEntered(visit, match))
+    return <>{t(match.certainty === 'ENTERED' ? 'money.bank.isEntered' : 'money.bank.isForeign')}</>;
+  const [name, payment] = [`each.payments.${match.index}.`, encodePayment(row, visit, book)];
+  // A choice stays when the preview is updated, unless the row has changed.
+  const asksWho = match.certainty !== 'SURE' && !match.isFee;
+  const isSame = form?.get(`${name}with`) === payment && form.has(`${name}who`) === asksWho;
+  const earlier = (field = '') => (isSame ? (form.getAll(name + field) as string[]) : undefined);
+  const chosen =
+    earlier() ??
+    (isReady(visit, row)
+      ? [match.isFee ? ownEntry(book, 'expense', 'BANK_FEES') : partyAndItem(book, match, ...match.items)]
+      : []);
+  const categories = categoriesFor(visit, book, match);
   return (
-    <tr>
-      <td class="date brief">{format.day(format.noonOf(day))}</td>
-      <th scope="row" class="lead">
-        {text}
-      </th>
-      <td class="num key">
-        {direction === 'OUT' && '−'}
-        {format.exact(amount)} {amount.currency !== who.association?.currency && amount.currency}
-      </td>
-      <td class="full">
-        {canBeEntered && (
-          <input type="hidden" name={getFieldName(index, 'with')} value={encodePayment(row, format, book)} />
+    <>
+      <input type="hidden" name={`${name}with`} value={payment} />
+      <input type="hidden" name={`same.${name}through`} value="through" />
+      <fieldset>
+        <legend class="hide">{t('money.bank.choosePayer')}</legend>
+        {optionsFor(visit, book, match).map(({ value, party, note }) => (
+          <label class="choice">
+            <input
+              type={match.certainty === 'SURE' ? 'checkbox' : 'radio'}
+              name={name}
+              value={value}
+              checked={chosen.includes(value)}
+            />
+            <span>
+              {format.name(party)} <small>{note}</small>
+            </span>
+          </label>
+        ))}
+        {asksWho && (
+          <input
+            name={`${name}who`}
+            value={earlier('who')?.[0]}
+            list="parties"
+            placeholder={t('money.bank.otherMember')}
+            aria-label={t('money.bank.otherMember')}
+          />
         )}
-        {canBeEntered && <input type="hidden" name={`same.${getFieldName(index, 'through')}`} value="through" />}
-        {certainty === 'SURE' && (
-          <>
-            <input type="hidden" name={getFieldName(index, '')} value={partyAndItem(book, row, ...items)} />
-            {describeItem(items[0]!, format)}
-            {items.length > 1 && <small>{t('money.bank.paysBills', { count: items.length })}</small>}
-          </>
+        {match.certainty !== 'SURE' && (
+          <select name={name} aria-label={categories[0]![1]}>
+            {categories.map(([value, label]) => (
+              <option value={value} selected={value !== '' && chosen.includes(value)}>
+                {label}
+              </option>
+            ))}
+          </select>
         )}
-        {certainty !== 'SURE' && canBeEntered && <PartyChoice book={book} index={index} row={row} />}
-      </td>
-    </tr>
+      </fieldset>
+    </>
   );
 }
 
-const getFieldName = (index: number, name: string): string => `each.payments.${index}.${name}`;
-
 /** The fields of the payment, without its party. */
-const encodePayment = ({ day, amount, direction, reference }: Row, format: MemberVisit['format'], book: Book): string =>
+const encodePayment = (
+  { value: { day, amount, direction, reference }, original }: Row,
+  { format }: MemberVisit,
+  book: Book,
+): string =>
   new URLSearchParams({
     ...(book.consortium && { book: book.consortium }),
+    ...(original && { correctedFrom: rowText(original).slice(0, 1_000) || '–' }),
     direction,
     reference,
     'paidAt.start': day,
@@ -66,102 +121,47 @@ const encodePayment = ({ day, amount, direction, reference }: Row, format: Membe
     'amount.currency': amount.currency,
   }).toString();
 
-type Item = Row['items'][number];
+type Item = Match['items'][number];
 
-/** An item on the association's own account has no party, and is known by its joint action. */
-const describeItem = ({ party, action }: Item, format: MemberVisit['format']): string =>
-  format.name(party ?? action?.title);
+/** What a payment may be for. An item on the association's own account has no party, and is known by its joint action. */
+function optionsFor({ t, format }: MemberVisit, book: Book, match: Match) {
+  const { items, party, certainty } = match;
+  const paying = (item: Item, ...further: readonly Item[]) => ({
+    value: partyAndItem(book, match, item, ...further),
+    party: item.party ?? item.action?.title,
+    note:
+      further.length > 0
+        ? t('money.bank.paysBills', { count: items.length })
+        : joinWithCommas(format.exact(item.open), billFor({ t, format }, item)),
+  });
+  if (certainty === 'SURE') return [paying(items[0]!, ...items.slice(1))];
+  const advance = party ? [{ value: partyAndItem(book, match), party, note: t('money.bank.advancePayment') }] : [];
+  return [...items.map((item) => paying(item)), ...advance];
+}
 
 /** The party of the payment, and the items that it pays. Without an item, it is an advance payment. */
-function partyAndItem(book: Book, row: Row, ...[item, ...further]: readonly Item[]): string {
-  const party = item ? item.party : row.party;
+function partyAndItem(book: Book, match: Match, ...[item, ...further]: readonly Item[]): string {
+  const party = item ? item.party : match.party;
   return new URLSearchParams({
     'party.kind': getPartyKind(party),
-    'party.id': party?.id ?? (row.direction === 'OUT' ? book.id : 'association'),
+    'party.id': party?.id ?? (match.direction === 'OUT' ? book.id : 'association'),
     ...ifSet({ obligationId: item?.id }),
     ...Object.fromEntries(further.map(({ id }, place) => [`furtherObligationIds.${place}`, id])),
   }).toString();
 }
 
-/** A choice between the items that the payment may be for, and a field for the name of another party. */
-function PartyChoice({ book, index, row }: BankRowProps) {
-  const { t, format } = useVisit();
-  const { items, party } = row;
-  return (
-    <fieldset>
-      <legend class="hide">{t('money.bank.choosePayer')}</legend>
-      {items.map((item) => (
-        <label class="choice">
-          <input type="radio" name={getFieldName(index, '')} value={partyAndItem(book, row, item)} />
-          <span>
-            {describeItem(item, format)}{' '}
-            <small>{joinWithCommas(format.exact(item.open), billFor({ t, format }, item))}</small>
-          </span>
-        </label>
-      ))}
-      {party && (
-        <label class="choice">
-          <input type="radio" name={getFieldName(index, '')} value={partyAndItem(book, row)} />
-          <span>
-            {format.name(party)} <small>{t('money.bank.advancePayment')}</small>
-          </span>
-        </label>
-      )}
-      <input
-        name={getFieldName(index, 'who')}
-        list="parties"
-        placeholder={t('money.bank.otherMember')}
-        aria-label={t('money.bank.otherMember')}
-      />
-      <CategoryChoice book={book} index={index} row={row} />
-    </fieldset>
-  );
-}
+const ownEntry = (book: Book, kind: 'income' | 'expense', category: string): string =>
+  new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, [`${kind}Category`]: category }).toString();
 
 /** A row that is no party's payment, such as a fee of the bank, is the book's own expense or income. */
-function CategoryChoice({ book, index, row }: BankRowProps) {
-  const { t } = useVisit();
-  const kind = row.direction === 'IN' ? 'income' : 'expense';
-  const label = t(kind === 'income' ? 'money.bank.asIncome' : 'money.bank.asExpense');
-  const choiceOf = (category: string) =>
-    new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, [`${kind}Category`]: category }).toString();
-  return (
-    <select name={getFieldName(index, '')} aria-label={label}>
-      <option value="">{label}</option>
-      {Object.entries(listCategories(t, kind)).map(([category, name]) => (
-        <option value={choiceOf(category)}>{name}</option>
-      ))}
-    </select>
+function categoriesFor(
+  { t }: MemberVisit,
+  book: Book,
+  { direction }: Match,
+): (readonly [value: string, label: string])[] {
+  const kind = direction === 'IN' ? 'income' : 'expense';
+  const categories = Object.entries(listCategories(t, kind)).map(
+    ([code, name]) => [ownEntry(book, kind, code), name] as const,
   );
-}
-
-interface NotReadProps {
-  readonly rows: Row['notRead'];
-  /** The number of rows that are listed. The heading counts all. */
-  readonly most: number;
-}
-
-/** Rows that were not read as payments, each with the reason, so that none is left out unnoticed. */
-export function NotRead({ rows, most }: NotReadProps) {
-  const { t } = useVisit();
-  if (rows.length === 0) return null;
-  return (
-    <tbody>
-      <tr>
-        <th colSpan={4} scope="rowgroup" class="lead">
-          {t('money.bank.skippedCount', { count: rows.length })}
-        </th>
-      </tr>
-      {rows.slice(0, most).map(({ row, text, reason }) => (
-        <tr>
-          <td class="date brief">{row}</td>
-          <th scope="row" class="lead">
-            {text}
-          </th>
-          <td />
-          <td class="full">{t(`money.bank.skipReasons.${reason}`)}</td>
-        </tr>
-      ))}
-    </tbody>
-  );
+  return [['', t(kind === 'income' ? 'money.bank.asIncome' : 'money.bank.asExpense')], ...categories];
 }

@@ -1,0 +1,95 @@
+// The preview of a bank's list, whose form enters the payments of the page that is shown.
+import { countBy, sortBy, sumBy, uniq } from 'es-toolkit';
+import type { BankSummary } from '@jointly/bank-statements';
+import { Input } from '../../../components';
+import { checkBefore } from '../../../forms/checks';
+import { parsedField, readText } from '../../../forms/form-text';
+import { toForm } from '../../../forms/requests';
+import { ListPreview, takenRows } from '../../../parts/lists/list-preview';
+import type { LoadedList } from '../../../parts/lists/load-list';
+import { joinWithCommas } from '../../../texts/join';
+import { useMemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { TillField } from '../till';
+import type { Match } from './bank.query';
+import { isReady, paymentColumns } from './row';
+
+const pageSize = 200;
+
+/** The order of the rows. Money that went out and matches nothing is usually a charge of the bank, and needs no party. */
+const groups = ['CHOOSE', 'UNKNOWN', 'SURE', 'FEE', 'OUT', 'ENTERED'] as const;
+
+function groupOf({ certainty, direction, isFee }: Match): (typeof groups)[number] {
+  if (certainty !== 'UNKNOWN' || direction === 'IN') return certainty;
+  return isFee ? 'FEE' : 'OUT';
+}
+
+interface Props {
+  readonly book: Book;
+  readonly list: LoadedList<Match, BankSummary>;
+  /** What the form sends for each party that somebody can type, by its name. */
+  readonly parties: Readonly<Record<string, string>>;
+}
+
+/** A name that is not in the list. The API refuses it. */
+const unknownParty = 'party.kind=MEMBER&party.id=unknown';
+
+/** A name that was typed into a row's field `who` is the choice for that row. It is looked up in the field `parties`. */
+checkBefore('enterPayments', (form) => {
+  if (!form.has('parties')) return form;
+  const parties = parsedField(readText(form, 'parties')) as Props['parties'];
+  const choose = (name: string) => name && (parties[name.trim()] ?? unknownParty);
+  return toForm(
+    [...form].map(([name, value]) =>
+      name.endsWith('.who') ? [name.replace(/who$/, ''), choose(value as string)] : [name, value],
+    ),
+  );
+});
+
+export function Payments({ book, list, parties }: Props) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const taken = takenRows(list);
+  const counts = countBy(taken, ({ value }) => groupOf(value));
+  const isOnePage = taken.length <= pageSize;
+  // The button counts the rows that need no choice, unless they are on several pages.
+  const ready = isOnePage ? taken.filter((row) => isReady(visit, row)) : [];
+  const canChoose =
+    !isOnePage || taken.length > ready.length + (counts.ENTERED ?? 0) + (ready.length && (counts.OUT ?? 0));
+  const total = sumBy(ready, ({ value }) => Number(value.amount.amount) * (value.direction === 'OUT' ? -1 : 1));
+  const submit = ready.length === 0 ? 'submitChosen' : canChoose ? 'submitMatchedAndChosen' : 'submitMatched';
+  const leftOut = uniq(list.rows.filter(({ status }) => status === 'LEFT_OUT').map(({ place }) => place));
+  return (
+    <ListPreview
+      of={{ ...list, rows: sortBy(list.rows, [({ value }) => (value ? groups.indexOf(groupOf(value)) : 0)]) }}
+      mutation="enterPayments"
+      then={book.linkTo()}
+      values={{
+        parties: JSON.stringify(parties),
+        leftOutRows: leftOut.join(', ').replace(/(?<=^.{990}).+/, '…'),
+        ...('file' in list.content ? { 'same.bankFile': 'file' } : { 'same.bankList': 'text' }),
+      }}
+      columns={paymentColumns(visit, book)}
+      pageSize={pageSize}
+      title={t('money.bank.matchedCount', { sure: counts.SURE ?? 0, count: taken.length })}
+      submit={(ready.length > 0 || canChoose) && t(`money.bank.${submit}`, { count: ready.length })}
+    >
+      <p>
+        {joinWithCommas(
+          ...groups.map((group) => counts[group] > 0 && t(`money.bank.groups.${group}`, { count: counts[group] })),
+        )}
+      </p>
+      <TillField name="through" value={list.summary?.isOfMessages ? 'MOBILE' : 'BANK'} />
+      <Input name="evidence" label={t('money.evidence.sheet')} hint={t('money.evidence.sheetHelp')} />
+      <p>
+        {ready.length > 0 && <b>{format.number(total.toFixed(2), { minimumFractionDigits: 2 })}</b>}{' '}
+        {!isOnePage && t('money.bank.onlyThisPage')} {t('money.bank.approvalHelp')}
+      </p>
+      <datalist id="parties">
+        {Object.keys(parties).map((name) => (
+          <option value={name} />
+        ))}
+      </datalist>
+    </ListPreview>
+  );
+}

@@ -1,0 +1,88 @@
+import { readBankList, type Answers } from './read.fixture';
+
+/** The signed amounts of a list whose rows get a day each, and then all that is said about it. */
+async function read(headings: string, lines: readonly string[], answers?: Answers): Promise<string[]> {
+  const text = [`Date,${headings}`, ...lines.map((line, index) => `2026-04-1${index},${line}`)].join('\n');
+  const { rows, unread, doubts, notes } = await readBankList(text, { currency: 'EUR', decimals: 2 }, answers);
+  return [
+    ...rows.map(
+      (row) => `${row.direction === 'IN' ? '+' : '-'}${row.amount}${row.currency ?? ''}${row.isFee ? ' fee' : ''}`,
+    ),
+    ...[...unread, ...doubts].map(({ row, reason }) => `${row} ${reason}`),
+    ...notes,
+  ];
+}
+
+describe('The direction of a payment', () => {
+  it.each(['Dr/Cr', 'Kolom', 'Details'])(
+    'is in the column with DR and CR, also below "%s" and beside "Type"',
+    async (heading) => {
+      const lines = ['Deposit,120.00,CR,Mill', 'Cheque,300.00,DR,Shop'];
+      expect(await read(`Type,Amount,${heading},Name`, lines)).toEqual(['+120', '-300']);
+    },
+  );
+
+  it('is asked for if a column has two unknown marks', async () => {
+    const list = ['Name,Amount,Kolom', ['Mill,120.00,I', 'Shop,300.00,O']] as const;
+    await expect(read(...list)).rejects.toThrow('MONEY_IN');
+    expect(await read(...list, { answers: [{ question: 'MONEY_IN', answer: 'I' }] })).toEqual(['+120', '-300']);
+  });
+
+  it('is said to be "received" if nothing shows it', async () => {
+    expect(await read('Name,Amount', ['Mill,120.00'])).toEqual(['+120', 'ALL_RECEIVED']);
+  });
+
+  it('is doubted where a word contradicts the sign', async () => {
+    const lines = ['Debit,-5.00', 'Debit,-6.00', 'Debit,70.00'];
+    expect(await read('Type,Amount', lines)).toEqual(['-5', '-6', '+70', '4 DIRECTION']);
+  });
+
+  it('follows from a running balance below an unknown heading', async () => {
+    const lines = ['Mill,120.00,120.00', 'Shop,20.00,100.00', 'Mill,5.00,105.00'];
+    expect(await read('Name,Amount,Kolom', lines)).toEqual(['-20', '+5', '2 NO_DIRECTION']);
+  });
+});
+
+describe('A running balance', () => {
+  const lines = ['Mill,120.00,220.00', 'Shop,-20.00,200.00', 'Mill,5.00,205.00'];
+
+  it('puts a doubt on the row from which it does not follow', async () => {
+    expect(await read('Name,Amount,Balance', lines.with(2, 'Mill,50.00,205.00'))).toContain('4 BALANCE');
+  });
+
+  it('still counts a row that is left out', async () => {
+    expect(await read('Name,Amount,Balance', lines, { leftOut: ['3'] })).toEqual(['+120', '+5']);
+  });
+});
+
+describe('A fee is a row of its own, and the payment keeps its gross amount', () => {
+  it.each([
+    ['gross and net amounts', 'Gross,Fee,Net', ['120.00,-3.00,117.00', '-50.00,-1.00,-51.00']],
+    ['net amounts only', 'Net,Fee', ['117.00,3.00', '-51.00,1.00']],
+    ['a balance that falls by both', 'Amount,Fee,Balance', ['120.00,3.00,217.00', '-50.00,1.00,166.00']],
+    ['a balance that shows net amounts', 'Amount,Fee,Balance', ['117.00,3.00,217.00', '-51.00,1.00,166.00']],
+    ['two columns of fees', 'Paid in,Paid out,Fee,Commission', ['120.00,,2.00,1.00', ',50.00,1.00,']],
+  ])('with %s', async (_trait, headings, lines) => {
+    expect(await read(headings, lines)).toEqual(['+120', '-3 fee', '-50', '-1 fee']);
+  });
+
+  it('also if it is given back with a refund', async () => {
+    expect(await read('Gross,Fee,Net', ['-120.00,3.00,-117.00'])).toEqual(['-120', '+3 fee']);
+  });
+
+  it('and is doubted if it does not explain the net amount', async () => {
+    expect(await read('Gross,Fee,Net', ['-120.00,-3.00,-130.00'])).toContain('2 FEE');
+  });
+});
+
+it.each([
+  ['a cell too many', 'Name,Amount', ['Mill,1,280.06', 'Shop,-5.00'], '2 EXTRA_CELL'],
+  ['a cell too many behind two texts', 'Name,Memo,Amount', ['Mill,Dues,1,280.06', 'Shop,Salt,-5.00'], '2 EXTRA_CELL'],
+  ['a failed formula as the fee', 'Amount,Fee', ['9.00,#DIV/0!', '-5.00,0'], '2 FAILED_FORMULA'],
+  ['a fee without its amount', 'Amount,Fee', [',0.25', '-5.00,0'], '2 NO_AMOUNT'],
+  ['amounts below an unknown heading', 'Amount,Kolom', ['9.00,0.25', '-5.00,0.10'], 'UNUSED_AMOUNTS'],
+  ['a currency below an unknown heading', 'Amount,Kolom', ['9.00,USD', '-5.00,EUR'], '+9USD'],
+  ['an unknown currency', 'Amount,Currency', ['9.00,Miles', '-5.00,eur'], '2 NO_CURRENCY'],
+])('A bank statement with %s says so', async (_trait, headings, lines, said) => {
+  expect(await read(headings, lines)).toContain(said);
+});

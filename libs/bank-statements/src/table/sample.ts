@@ -1,0 +1,49 @@
+import { range } from 'es-toolkit';
+import { withDayForNumber, writtenDay, type Cell } from '@jointly/tables';
+import type { BankLine, BankTable, Meaning } from './meanings';
+
+export const isDay = (cell: Cell): boolean => typeof cell === 'string' && writtenDay(cell) !== undefined;
+
+/** Banks write a dash in the column that a payment is not in. */
+export const isBlank = (cell: Cell): boolean => /^[-–—]?$/.test(`${cell}`);
+
+/** The first bookings of a table, whose cells show what each column contains. */
+export class Sample {
+  readonly lines: readonly BankLine[];
+  /** The columns that the person has not left out. */
+  readonly columns: readonly number[];
+  /** Those whose heading says nothing, and that the person did not explain. */
+  readonly unknown: readonly number[];
+
+  constructor(readonly table: BankTable) {
+    const days = this.headed('bookingDay', 'day', 'valueDay');
+    // Titles, totals and notes between the bookings have no day.
+    const hasDay = ({ cells }: BankLine) =>
+      cells.some((cell, column) => isDay(days.includes(column) ? withDayForNumber(cell) : cell));
+    const dated = [...table.lines, ...table.leftOut].slice(0, 1_000).filter(hasDay);
+    const widths = dated.map(({ cells }) => cells.length).sort((one, other) => one - other);
+    const width = Math.max(table.heading.cells.length, widths[(widths.length - 1) >> 1] ?? 0);
+    // In a row with a cell too many, the cells are not below their headings.
+    this.lines = dated.filter(({ cells }) => cells.length <= width);
+    this.columns = range(Math.min(200, width)).filter((column) => table.chosen.get(column) !== 'none');
+    const known = Object.values(table.columns).flat();
+    this.unknown = this.columns.filter((column) => !known.includes(column));
+  }
+
+  /** The columns that headings or the person propose for these meanings. */
+  headed(...meanings: readonly Meaning[]): number[] {
+    return meanings.flatMap((meaning) => this.table.columns[meaning] ?? []);
+  }
+
+  isChosen(...meanings: readonly Meaning[]): boolean {
+    return this.headed(...meanings).some((column) => this.table.chosen.has(column));
+  }
+
+  /** The columns in which at least this share of the filled cells meet a condition. */
+  columnsWith(test: (cell: Cell) => boolean, among = this.columns, share = 0.5): number[] {
+    return among.filter((column) => {
+      const cells = this.lines.map((line) => line.cell(column)).filter((cell) => !isBlank(cell));
+      return cells.length > 0 && cells.filter(test).length >= cells.length * share;
+    });
+  }
+}
