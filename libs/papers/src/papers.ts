@@ -54,9 +54,21 @@ export const listType = 'text/plain; charset=utf-8';
 
 /** Stores the text of a list, such as a bank's. It is about many members, so only those who run the association see it. */
 export async function storeList(files: SharedFiles, association: AssociationId, bytes: Buffer): Promise<Evidence> {
+  return asSignedList(await storeFile(files, association, bytes));
+}
+
+/** Stores a file of any type that the server has read, such as a price list. */
+export async function storeFile(files: SharedFiles, association: AssociationId, bytes: Buffer): Promise<Evidence> {
   const sha256 = createHash('sha256').update(bytes).digest('hex');
   await files.write(paperFileName(association, sha256), bytes);
-  return { uri: `${listScheme}${sha256}`, sha256 };
+  return { uri: `${paperScheme}${sha256}`, sha256 };
+}
+
+/** The ending under which a stored workbook is downloaded; undefined for other papers. */
+export function workbookEndingOf(bytes: Buffer): string | undefined {
+  const start = bytes.toString('latin1', 0, 100);
+  if (start.startsWith('PK\x03\x04')) return bytes.includes('xl/workbook.xml') ? 'xlsx' : 'ods';
+  return start.startsWith('\xd0\xcf\x11\xe0') ? 'xls' : undefined;
 }
 
 export const paperFileName = (association: AssociationId, sha256: string): string => `${association}/${sha256}`;

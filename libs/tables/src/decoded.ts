@@ -24,7 +24,8 @@ function decodeWindows(bytes: Uint8Array): string {
   const latin = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');
   const letters = count(latin, /[À-ÿ]/g);
   // These codes are accented letters in DOS. In Windows they are signs that stand in no word. "á" is "ß" in DOS.
-  if (count(latin, /(?<=[a-z])[\x81-\x84\x87-\x89\x94\xa1\xa2\xa4](?=[a-z])/gi) > count(latin, /[À-àâ-ÿ]/g))
+  const isDos = count(latin, /(?<=[a-z])[\x81-\x84\x87-\x89\x94\xa1\xa2\xa4](?=[a-z])/gi) > count(latin, /[À-àâ-ÿ]/g);
+  if (isDos || latin.startsWith('BNN;3;0;'))
     return latin.replace(/[\x80-\xff]/g, (sign) => codePage850[sign.charCodeAt(0) - 0x80]!);
   if (count(latin, /[À-ÿ](?=[À-ÿ])/g) > letters / 2) return new TextDecoder('windows-1251').decode(bytes);
   if (/[ÐÝÞðýþ]/.test(latin)) return new TextDecoder('windows-1254').decode(bytes);

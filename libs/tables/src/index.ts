@@ -13,7 +13,7 @@ export type { At, ListLine } from './list/line';
 export * from './list/read-list';
 export type { Report } from './list/report';
 export type { ListTable } from './list/table';
-export * from './price-list/read';
+export { prices, type ListedArticle } from './price-list/kind';
 export { limits, readTable, type Rows } from './read-table';
 export * from './text-of';
 export * from './thread/read';

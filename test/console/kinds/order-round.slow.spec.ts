@@ -37,38 +37,43 @@ const csv = (content: string) => ({ name: 'prices.csv', mimeType: 'text/csv', bu
 
 const spices = Array.from({ length: 40 }, (_, place) => `P${place}\tSpice ${place}\tpiece\t1\t2.00\t\t`);
 const prices = [millPrices, 'Spices\t\t\t\t\t\t', ...spices].join('\n');
+const file = prices.replace('Name', 'Bidhaa').replace('White flour', 'White flor');
 
 // Each test continues where the one before it ended.
 test('Order rounds in the pages', async () => {
   await step('a coordinator imports a price list, and adds a missing tax rate without uploading it again', async () => {
     await open(coordinator, 'rounds');
     await link(coordinator, 'Import a price list').click();
-    await coordinator
-      .getByLabel('Excel or CSV file')
-      .setInputFiles(csv(prices.replace('Name', 'Bidhaa').replace('White flour', 'White flor')));
+    await coordinator.getByLabel('Excel or CSV file').setInputFiles(csv(file));
     await button(coordinator, 'Preview').click();
     await coordinator.getByLabel(/Bidhaa contains/).selectOption({ label: 'Name' });
-    await coordinator.getByText('Correct another cell').first().click();
-    await coordinator.getByLabel('Cell, such as C6').fill('B4');
-    await coordinator.getByLabel('New content').fill('White flour');
-    await button(coordinator, 'Update preview').first().click();
-    await button(coordinator, 'Import price list').click();
-    expect(await alert(coordinator)).toContain('has no rate of tax');
-    await send(coordinator, 'Import price list', { 'Tax rate': '0%' });
+    await button(coordinator, 'Update preview').click();
+    await coordinator.getByLabel('Tax rate in % for rows').fill('0');
+    await button(coordinator, 'Update preview').click();
+    expect(await row(coordinator, 'White flor')).toMatch(/bag\s+4\s+100.00.*\s+400.00.*\s+10%\s+120.00/);
+    expect(await row(coordinator, 'Teff')).toContain('in steps of 0.1');
+    await coordinator
+      .getByText(/row 4$/)
+      .first()
+      .click();
+    await coordinator.getByLabel('Cell B4', { exact: true }).fill('White flour');
+    await button(coordinator, 'Update preview').click();
+    await send(coordinator, 'Import price list');
     expect(await text(coordinator)).toContain('43 articles');
-    expect(await row(coordinator, 'White flour')).toMatch(/10%\s+120.00\s+100.00/);
+    expect(await text(coordinator)).toMatch(/10%\s+120.00\s+100.00/);
   });
 
-  await step('an approver sees the articles and approves the terms', async () => {
+  await step('an approver sees the articles, the corrected row and the file, and approves the terms', async () => {
     await link(coordinator, 'Propose these prices').click();
-    await send(coordinator, 'Send for approval', {
-      'Short code': 'MILL',
-      'Yearly limit': '50000',
-      'Freight for one': '30',
-    });
+    const terms = { 'Short code': 'MILL', 'Yearly limit': '50000', 'Freight for one': '30' };
+    for (const [label, value] of Object.entries(terms)) await coordinator.getByLabel(label).fill(value);
+    await button(coordinator, 'Send for approval').click();
     expect(await text(coordinator)).toContain('Another officer has to approve them');
     await approver.goto(coordinator.url());
     expect(await approver.getByRole('row').filter({ hasText: 'Salt' }).last().innerText()).toContain('5.00');
+    expect(await row(approver, 'White flor')).toContain('White flour');
+    const offer = await link(approver, 'Supplier’s offer').getAttribute('href');
+    expect(await (await fetch(`${server.url}${offer}`)).text()).toBe(file);
     await send(approver, 'Approve');
     expect(await text(approver)).toContain('Valid until');
   });
@@ -237,9 +242,11 @@ test('Order rounds in the pages', async () => {
 
   await step('a coordinator sees what a new list changes, and compares it with the old one', async () => {
     await open(coordinator, 'rounds/import');
-    await coordinator.getByLabel('Or paste the cells').fill(prices.replace('100.00', '110.00'));
+    await coordinator.getByLabel('paste them here').fill(prices.replace('100.00', '110.00'));
     await button(coordinator, 'Preview').click();
-    await send(coordinator, 'Import price list', { 'Tax rate': '0' });
+    await coordinator.getByLabel('Tax rate in % for rows').fill('0');
+    await button(coordinator, 'Update preview').click();
+    await send(coordinator, 'Import price list');
     expect(await text(coordinator)).toMatch(/882.00 ETB[^]*962.00 ETB[^]*Higher prices: 1\./);
     await open(coordinator, 'rounds/prices');
     await link(coordinator, 'Compare price lists').click();

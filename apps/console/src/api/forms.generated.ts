@@ -1185,7 +1185,7 @@ export const forms = {
   ] as Fields,
   proposeSupplyTerms: [
     { name: 'code', type: 'String', isRequired: true },
-    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'priceListId', type: 'ID', isRequired: true },
     { name: 'pricesAlone', type: 'PricesAloneSourceInput', fields: PricesAloneSourceInput },
     { name: 'reason', type: 'String' },

@@ -22,14 +22,16 @@ const withoutCurrent = ({ versions }: SupplyAgreementDocument) => ({
 });
 
 export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEvent> = {
-  ArticlesListed: ({ data, sequence: since, occurredAt: importedAt }, { priceLists }) => {
-    const { priceListId: id, supplierId, articles, isLast: isComplete } = data;
+  ArticlesListed: (event, { priceLists }) => {
+    const { sequence: since, occurredAt: importedAt } = event;
+    const { priceListId: id, supplierId, articles, isLast: isComplete, file } = withSealPlaces(event.data, event);
     const known = priceLists.get(id) ?? {
       id,
       supplierId,
       since,
       importedAt,
       articleCount: 0,
+      ...(file && { file }),
     };
     priceLists.put(id, {
       ...known,

@@ -35,6 +35,7 @@ export const priceListShape = defineDocument('PriceList', 'A supplier’s price 
   articleCount: described(Type.Integer(), 'The number of its articles.'),
   isComplete: described(Type.Boolean(), 'Whether its import was finished. Only then can terms name it.'),
   importedAt: described(instantSchema, 'When its import began.'),
+  file: optional(evidence, 'The unchanged file that it was imported from. Null if it was not imported from a file.'),
 });
 
 const versionShape = defineDocument('SupplyVersion', 'A price list with terms, as one version of an agreement.', {

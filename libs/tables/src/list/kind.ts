@@ -2,6 +2,7 @@
 import type { Cell } from '../cell';
 import type { ListChoices, ListColumn } from '../choices';
 import type { Columns } from '../headings';
+import type { Hidden } from '../workbook';
 import type { ListLine } from './line';
 import type { Report } from './report';
 import type { ListTable } from './table';
@@ -80,6 +81,8 @@ export interface Reading<Value, Summary = undefined> {
   readonly summary: Summary | undefined;
   /** The columns of the first table. */
   readonly columns: readonly ListColumn[];
+  /** What a workbook hides. `notes` names it too. */
+  readonly hidden?: Hidden;
   /** Why no row can be read. */
   readonly faults: readonly Remark[];
   readonly notes: readonly Remark[];

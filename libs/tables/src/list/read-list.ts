@@ -93,6 +93,7 @@ class TablesReader<Meaning extends string, Value, Known, Summary> {
       rows: tables.flatMap((table) => this.rowsOf(table, sheets.find(({ name }) => name === table.sheet)!.rows)),
       summary,
       columns: describeColumns(first, (index) => kind.meanings.find((one) => first.columns[one]?.includes(index))),
+      hidden,
       layout,
       remembered,
     };

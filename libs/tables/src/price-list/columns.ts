@@ -1,102 +1,156 @@
-// Finds the columns of a supplier's price list.
-import { mapValues, uniq } from 'es-toolkit';
-import { wordsOf, type Headings, type Table } from '../headings';
+// Corrects by the cells what the headings of a price list propose.
+import { sortBy } from 'es-toolkit';
+import { wordsOf, type Columns } from '../headings';
+import { isContainer } from '../units';
+import { holdsMostly, roughly } from './figures';
+import type { Meaning, PriceLine, PriceTable } from './kind';
+import { amountIn, packOf } from './packs';
+import { includesTax, means, mentions, pricedPer } from './words';
 
-const names = (text: string): string[] => text.split(', ');
+/** The meaning of each column, by its index. */
+type Meanings = Map<number, Meaning>;
 
-export const headings = {
-  code: names(
-    'code, ref, reference, sku, art no, article no, article number, article code, item no, item number, item code, product code, code article, code produit, código, codigo articulo, cod, referencia',
-  ),
-  // This may only count the rows, so it is the code only if no other column is.
-  number: names('no, nr, number, n'),
-  name: names(
-    'name, description, designation, product name, item name, article name, nom, libellé, nombre, descripción, denominación',
-  ),
-  // This is the name, or the code if another column has the name.
-  article: names('article, item, product, produit, artículo, producto'),
-  section: names('section, category, group, product group, catégorie, famille, rayon, categoría, familia, sección'),
-  unit: names('unit, uom, size, sold by, unité, format, unidad, formato, medida'),
-  decimals: names('decimals, unit decimals, décimales, decimales'),
-  step: names('step, multiple, pas, paso, múltiplo'),
-  pack: names(
-    'case, case size, pack, pack size, packing, packaging, per case, units per case, carton, colisage, conditionnement, pcb, caja, unidades por caja, embalaje, presentación',
-  ),
-  weight: names('weight, unit weight, poids, peso'),
-  tax: names('tax, tax rate, vat, gst, tva, taxe, iva, igv, impuesto'),
-  price: names(
-    'price, cost, net, excl vat, excl tax, ex vat, without tax, without vat, prix, tarif, ht, precio, coste, sin iva',
-  ),
-  unitPrice: names(
-    'unit price, unit cost, price per unit, price each, prix unitaire, pu, pu ht, precio unitario, precio por unidad, precio unidad',
-  ),
-  casePrice: names(
-    'case price, price per case, pack price, price per pack, prix du colis, prix colis, prix par carton, precio por caja, precio caja',
-  ),
-  grossPrice: names(
-    'gross price, price incl vat, price inc vat, incl vat, incl tax, with tax, with vat, ttc, prix ttc, prix unitaire ttc, con iva, precio con iva, iva incluido',
-  ),
-  priceAlone: names(
-    'price alone, shop price, retail price, retail, rrp, prix seul, prix public, prix magasin, precio solo, precio en tienda, pvp',
-  ),
-  from: names('from, from quantity, à partir de, dès, desde, a partir de'),
-} satisfies Headings<string>;
-export type Column = keyof typeof headings;
+export const listPrices = ['unitPrice', 'price', 'casePrice', 'grossPrice'] as const;
 
-/** A lower price. Its quantity stands in a column of its own, or in its heading, as in "Price from 12". */
-interface TierColumns {
-  readonly from: number | { readonly quantity: string };
-  readonly price: number;
-}
+const having = (meanings: Meanings, ...wanted: readonly Meaning[]): number[] =>
+  [...meanings.keys()].filter((index) => wanted.includes(meanings.get(index)!));
 
-export interface Layout {
-  readonly at: Readonly<Partial<Record<Column, number>>>;
-  readonly price: number;
-  readonly priceHeading: string;
-  /** What the price is for, if its heading says so. */
-  readonly pricePer: 'UNIT' | 'CASE' | undefined;
-  readonly tiers: readonly TierColumns[];
-}
-
-const tierInHeading = /\b(?:from|partir de|des|desde) (\d+)\b/;
-const withTax = /\b(?:incl?|including|ttc|con iva|incluido|gross)\b/;
-
-/** The columns of the table, or the reason why its prices can't be told. */
-export function layoutOf({
-  heading: { cells },
-  columns,
-}: Table<Column>): Layout | 'NO_PRICES' | 'PRICES_WITH_TAX' | 'SEVERAL_PRICES' {
-  const text = (index: number): string => String(cells[index] ?? '');
-  const quantityIn = (index: number) =>
-    /(\d+) ?\+/.exec(text(index))?.[1] ?? tierInHeading.exec(wordsOf(text(index)))?.[1];
-  const priceColumns = [...(columns.unitPrice ?? []), ...(columns.price ?? [])].sort((one, other) => one - other);
-  const netPriceColumns = priceColumns.filter((index) => !withTax.test(wordsOf(text(index))));
-  const fromColumns = columns.from ?? [];
-  // A lower price is a "from" column with a price beside it, or a later price with a quantity in its heading.
-  const tiers = uniq([...fromColumns, ...netPriceColumns.slice(1)])
-    .sort((one, other) => one - other)
-    .flatMap((index): TierColumns[] => {
-      if (fromColumns.includes(index) && netPriceColumns.slice(1).includes(index + 1) && !quantityIn(index + 1))
-        return [{ from: index, price: index + 1 }];
-      const quantity = quantityIn(index);
-      return quantity === undefined ? [] : [{ from: { quantity }, price: index }];
-    });
-  const [price = columns.casePrice?.[0], ...others] = netPriceColumns.filter(
-    (index) => !tiers.some((tier) => tier.price === index),
-  );
-  if (price === undefined) return columns.grossPrice || priceColumns.length > 0 ? 'PRICES_WITH_TAX' : 'NO_PRICES';
-  if (others.length > 0) return 'SEVERAL_PRICES';
-  if (withTax.test(wordsOf(text(price)))) return 'PRICES_WITH_TAX';
-  const first = mapValues(columns, (places) => places![0]) as Layout['at'];
-  const at = {
-    ...(first.number !== undefined && { code: first.number }),
-    ...(first.article !== undefined && { [first.name === undefined ? 'name' : 'code']: first.article }),
-    ...first,
+/** Gives the function that applies these steps to the columns of a table. */
+const deciding =
+  (...steps: readonly ((table: PriceTable, meanings: Meanings) => void)[]) =>
+  (table: PriceTable): Columns<Meaning> => {
+    const meanings: Meanings = new Map();
+    for (const [meaning, indexes = []] of Object.entries(table.columns))
+      for (const index of indexes) meanings.set(index, meaning as Meaning);
+    for (const decide of steps) decide(table, meanings);
+    const columns: Partial<Record<Meaning, number[]>> = {};
+    for (const [index, meaning] of meanings) (columns[meaning] ??= []).push(index);
+    return columns;
   };
-  const pricePer = columns.unitPrice?.includes(price)
-    ? 'UNIT'
-    : columns.casePrice?.includes(price)
-      ? 'CASE'
-      : undefined;
-  return at.name === undefined ? 'NO_PRICES' : { at, price, priceHeading: text(price), pricePer, tiers };
+
+export const decideColumns = deciding(
+  decideNames,
+  decideUnit,
+  decidePrices,
+  decideTiers,
+  keepOnePrice,
+  decideCasePrice,
+);
+
+/** Applies to what a person chose, who may call a lower price just a price, and name prices with and without tax. */
+export const decideChosenPrices = deciding(decideTiers, (_table, meanings) => {
+  if (having(meanings, 'price', 'unitPrice').length > 0)
+    for (const index of having(meanings, 'grossPrice')) meanings.set(index, 'other');
+});
+
+function decideNames(table: PriceTable, meanings: Meanings): void {
+  for (const index of having(meanings, 'code', 'number', 'article'))
+    if (countsRows(table, index)) meanings.set(index, 'other');
+  const [[name], [article]] = [having(meanings, 'name'), having(meanings, 'article')];
+  if (name === undefined || article === undefined || table.chosen.has(name)) return;
+  // Beside "Description", the column "Product" has the names if it has words.
+  const hasWords = table.hasMostly(article, (text) => /\p{Ll}{3}/u.test(text) && !/^\S*\d\S*$/.test(text));
+  if (hasWords && mentions(table.headingOf(name), 'description')) meanings.set(name, 'other');
 }
+
+/** Units are known by their cells, whatever the heading says. */
+function decideUnit(table: PriceTable, meanings: Meanings): void {
+  if (having(meanings, 'unit', 'content').length > 0) return;
+  const isUnit = (text: string) =>
+    text.length <= 20 && (means(text, 'piece') || isContainer(text) || !!amountIn(text, roughly));
+  const isFree = (index: number) => (meanings.get(index) ?? 'priceUnit') === 'priceUnit' && !table.chosen.has(index);
+  const index = [...table.heading.cells.keys()].find((one) => isFree(one) && table.hasMostly(one, isUnit));
+  if (index !== undefined && !(meanings.has(index) && having(meanings, 'pack', 'caseName').length > 0))
+    meanings.set(index, 'unit');
+}
+
+/** Whether a column counts 1, 2, 3. Next month, the same number would be another article. */
+function countsRows({ lines, leftOut }: PriceTable, index: number): boolean {
+  const texts = sortBy([...lines, ...leftOut], ['row']).map((line) => line.text(index));
+  const numbers = texts.filter((text) => /^[1-9]\d*\.?$/.test(text)).map(Number);
+  const steps = numbers.slice(1).filter((number, at) => number === numbers[at]! + 1 || number === 1);
+  return numbers[0] === 1 && numbers.includes(2) && steps.length >= (numbers.length - 1) * 0.75;
+}
+
+/** A heading such as "Case price incl. VAT" has the words of several meanings. */
+function decidePrices(table: PriceTable, meanings: Meanings): void {
+  for (const index of table.heading.cells.keys()) {
+    const [heading, meaning] = [table.headingOf(index), meanings.get(index)!];
+    const isPrice = mentions(heading, 'price') || (listPrices as readonly string[]).includes(meaning);
+    if (!isPrice || table.chosen.has(index) || ['other', 'from', 'deposit', 'discount', 'currency'].includes(meaning))
+      continue;
+    // "Price unit" can have "kg" or 100, and "Price/unit" has prices.
+    if (
+      meaning === 'priceUnit' &&
+      !table.hasMostly(index, (text) => /\d/.test(text) && !/^10*( ?\p{L}+)?$/u.test(text))
+    )
+      continue;
+    const byHeading = priceMeaningOf(heading);
+    if (table.cells(index).length > 0 && !table.cells(index).some((cell) => /\d/.test(`${cell}`)))
+      meanings.set(index, 'other');
+    else if (byHeading !== 'price' || !/Price/.test(meaning)) meanings.set(index, byHeading);
+  }
+}
+
+function priceMeaningOf(heading: string): Meaning {
+  if (mentions(heading, 'shop')) return 'priceAlone';
+  if (mentions(heading, 'case')) return 'casePrice';
+  if (mentions(heading, 'piece')) return 'unitPrice';
+  return includesTax(heading) ? 'grossPrice' : 'price';
+}
+
+/** The quantity from which a price applies, as in "Price from 12" and "12+". */
+export const quantityIn = (heading: string): string | undefined =>
+  /(\d+) ?\+/.exec(heading)?.[1] ?? /\b(?:from|partir de|des|desde|ab|vanaf) (\d+)\b/.exec(wordsOf(heading))?.[1];
+
+/** A lower price has its quantity in its heading, or in a column before it. */
+function decideTiers(table: PriceTable, meanings: Meanings): void {
+  const first = Math.min(...having(meanings, ...listPrices));
+  const hasOtherPrice = having(meanings, ...listPrices).some((index) => !Number(quantityIn(table.headingOf(index))));
+  for (const index of having(meanings, 'from', ...listPrices)) {
+    const quantity = Number(quantityIn(table.headingOf(index)));
+    const isTier =
+      quantity > 1 ? hasOtherPrice || index !== first : meanings.get(index - 1) === 'from' && index !== first;
+    if (isTier) meanings.set(index, 'tierPrice');
+  }
+}
+
+/** Of several prices, one that a person chose counts, and else one without tax that is for the article itself. */
+function keepOnePrice(table: PriceTable, meanings: Meanings): void {
+  const dropsFor = (isWorse: (index: number) => boolean): void => {
+    const all = having(meanings, ...listPrices);
+    if (!all.every(isWorse)) for (const index of all.filter(isWorse)) meanings.set(index, 'other');
+  };
+  dropsFor((index) => !table.chosen.has(index) && table.cells(index).length === 0);
+  dropsFor((index) => !table.chosen.has(index) && includesTax(table.headingOf(index)));
+  const ofOne = having(meanings, 'unitPrice', 'price', 'grossPrice');
+  const isWorse = ofOne.some((index) => table.chosen.has(index))
+    ? (index: number) => !table.chosen.has(index)
+    : (index: number) => meanings.get(index) === 'price' && pricedPer.test(table.headingOf(index));
+  if (!ofOne.every(isWorse)) for (const index of ofOne.filter(isWorse)) meanings.set(index, 'other');
+}
+
+/** A case price is units × unit price, and a shop price is rarely below our price. */
+function decideCasePrice(table: PriceTable, meanings: Meanings): void {
+  const [[one, other, third], [shop]] = [having(meanings, ...listPrices), having(meanings, 'priceAlone')];
+  const compare = (test: (ratio: number, count: number) => boolean, price?: number, base?: number) =>
+    holdsMostly(table, (line) => {
+      const [ratio, count] = [roughly(line.cell(price)) / roughly(line.cell(base)), countIn(line)];
+      return count > 1 && ratio > 0 && ratio < Infinity ? test(ratio, count) : undefined;
+    });
+  if (other === undefined) {
+    const isOfCase =
+      meanings.get(one!) === 'price' && compare((ratio, count) => ratio > 1.2 && ratio <= count, one, shop);
+    if (isOfCase) meanings.set(one!, 'casePrice');
+  } else if (third === undefined)
+    for (const [ofCase, ofUnit] of [
+      [one!, other],
+      [other, one!],
+    ] as const)
+      if (compare((ratio, count) => Math.abs(ratio / count - 1) < 0.1, ofCase, ofUnit))
+        meanings.set(ofCase, 'casePrice').set(ofUnit, 'unitPrice');
+}
+
+/** The units in a row's case, to compare columns by. */
+export const countIn = (line: PriceLine): number =>
+  roughly(packOf(line.text('unit'), line.text('content'), line.text('pack'))?.count ?? 1);

@@ -1,55 +1,91 @@
 // Reads units and packs as suppliers write them: "kg", "25 kg bag", "6 x 1 l", "case of 12".
-import { isMeasured, namesMeasure } from '../units';
+import { means } from './words';
 
-/** How an article is sold. Figures are text as it was written. */
-export interface Packing {
+/** How an article is packed. */
+export interface Pack {
+  /** Empty if the list names none. */
   readonly unit: string;
-  readonly caseSize?: string;
+  /** The units in a case, as it was written. */
+  readonly count?: string | undefined;
   /** Whether a bare price could be for one unit or for the whole case. */
-  readonly isMultipack?: true;
+  readonly isMultipack?: boolean;
 }
+
+/** A weight in kilograms, a volume in litres, or a length in metres. */
+export interface Amount {
+  readonly size: number;
+  readonly unit: string;
+}
+
+const sizesOfMeasures: readonly (readonly [names: string, size: number, unit: string])[] = [
+  ['kgs?|kilos?|kilogram(?:me?|o)?s?', 1, 'kg'],
+  ['gr?s?|gms?|gram(?:me?|o)?s?', 0.001, 'kg'],
+  ['mg', 0.000_001, 'kg'],
+  ['t|ton(?:ne|elada)?s?', 1000, 'kg'],
+  ['lbs?', 0.453_592, 'kg'],
+  ['oz', 0.028_35, 'kg'],
+  ['l|ltr?s?|lit(?:re|er|ro)s?', 1, 'l'],
+  ['cl', 0.01, 'l'],
+  ['ml|millilit(?:re|er)s?', 0.001, 'l'],
+  ['gal(?:lon)?s?', 1, 'gal'],
+  ['m|m[eè]t(?:re|er|ro)s?', 1, 'm'],
+  ['cm', 0.01, 'm'],
+  ['mm', 0.001, 'm'],
+];
+const measures = sizesOfMeasures.map(([names, size, unit]) => ({
+  names: new RegExp(`^(?:${names})\\.?$`, 'i'),
+  size,
+  unit,
+}));
+
+/** What one of a measure is, such as 0.001 kg for "g". Undefined for any other text. */
+export const measureOf = (text: string): Amount | undefined => measures.find(({ names }) => names.test(text));
 
 const figure = String.raw`\d+(?:[.,]\d+)?`;
-const multipack = new RegExp(String.raw`^(?:\p{L}+ (?:(?:of|de) )?)?(\d+) ?[x×*] ?(.+)$`, 'iu');
 const oneFigure = new RegExp(String.raw`^\D*?(${figure}) ?(\p{L}*)\D*$`, 'u');
+const countFirst = new RegExp(String.raw`^(?:\p{L}+ (?:(?:of|de) )?)?(${figure}) ?[x×*] ?(.+)$`, 'iu');
+const countLast = new RegExp(String.raw`^(${figure} ?\p{L}+?) ?[x×*] ?(\d+)$`, 'iu');
+/** Other ways to write "12 x 500 g": "12 jars, 500 g", "12 Gläser à 500 g" and "12/500 g". "1/2 kg" is none. */
+const countAndSize = new RegExp(String.raw`^(\d+)(?: \p{L}+(?:,| à| of| de) |(?<!^[13])\/)(${figure} ?\p{L}+)$`, 'iu');
 
-/** What a spreadsheet writes for a formula that failed. */
-const noFigure = /^(?:#|nan$|inf(?:inity)?$)/i;
-
-const isSameUnit = (one: string, unit: string): boolean =>
-  isMeasured(one) && isMeasured(unit) && namesMeasure(one, { unit });
-
-/**
- * The unit and the case from the cells of both. Undefined if the pack can't be read.
- * @param pricedBy the unit that the price names, such as "kg" in "4.00/kg"
- */
-export function packingOf(unit: string, pack: string, pricedBy = ''): Packing | undefined {
-  const multipackMatch = multipack.exec(pack) ?? multipack.exec(unit);
-  const packing = multipackMatch
-    ? { unit: multipackMatch[2]!, caseSize: multipackMatch[1]!, isMultipack: true as const }
-    : singlePacking(unit, pack);
-  if (!packing || !isMeasured(pricedBy) || isSameUnit(pricedBy, packing.unit)) return packing;
-  // A sack of 25 kg with a price for each kilogram is sold by the kilogram, in cases of 25.
-  const [, size, sizeUnit = ''] = oneFigure.exec(packing.unit) ?? [];
-  if (size !== undefined && isSameUnit(sizeUnit, pricedBy) && packing.caseSize === undefined)
-    return { unit: pricedBy, caseSize: size };
-  return unit === '' && packing.unit === 'piece' ? { ...packing, unit: pricedBy } : undefined;
+/** The amount that a text such as "kg", "25 kg bag" or "4 x 250 ml" names. */
+export function amountIn(text: string, read: (figure: string) => number): Amount | undefined {
+  const [, count, inner = text] = countFirst.exec(text) ?? [];
+  const [, size = '1', name = inner] = oneFigure.exec(inner) ?? [];
+  const measure = measureOf(name);
+  return measure && { unit: measure.unit, size: read(size) * measure.size * (count ? read(count) : 1) };
 }
 
-function singlePacking(unit: string, pack: string): Packing | undefined {
-  if (noFigure.test(pack)) return undefined;
-  if (/^[\p{L} .]*$/u.test(pack)) return { unit: unit || pack || 'piece' };
-  const [, size, sizeUnit = ''] = oneFigure.exec(pack) ?? [];
-  if (size === undefined) return undefined;
+function multipackIn(text: string): Pack | undefined {
+  const [, count, unit] =
+    countFirst.exec(text) ?? countAndSize.exec(text) ?? countLast.exec(text)?.slice(1).concat('').reverse() ?? [];
+  return unit
+    ? { unit: unit.replace(/^1 ?(?=kg$|l$)/i, (one) => (/[.,]/.test(count!) ? '' : one)), count, isMultipack: true }
+    : undefined;
+}
+
+/** The unit and the case from the cells of unit, content and pack. Undefined if they can't be read. */
+export function packOf(unit: string, content: string, pack: string): Pack | undefined {
+  const isFigure = (text: string) => /^[\d.,]+$/.test(text);
+  // Nothing is sold by the single gram, so "450" beside "g" is the content of a packet.
+  if (!content && isFigure(pack) && (measureOf(unit)?.size ?? 1) < 0.1) return { unit: `${pack} ${unit}` };
+  if (!content || content === unit) return unitInPack(unit, pack);
+  if (!pack && (/\d/.test(unit) || multipackIn(content))) return unitInPack(unit, content);
+  if (isFigure(content)) return unitInPack(`${content} ${unit}`.trim(), pack);
+  return unitInPack(measureOf(unit) || means(unit, 'piece') ? content : `${unit} ${content}`.trim(), pack);
+}
+
+function unitInPack(unit: string, pack: string): Pack | undefined {
+  const ofPack = multipackIn(pack);
+  if (ofPack) return ofPack;
+  const ofUnit = multipackIn(unit);
+  if (/^[\p{L} .]*$/u.test(pack) && !/^(?:nan|inf(?:inity)?)$/i.test(pack)) return ofUnit ?? { unit: unit || pack };
+  const [, count, word = ''] = oneFigure.exec(pack) ?? [];
+  if (count === undefined || pack.startsWith('-')) return undefined;
+  // Beside "10", "4 x 250 ml" is one unit. Beside "4", it says the same.
+  if (ofUnit && (measureOf(word) || ['0', '1', ofUnit.count].includes(count))) return ofUnit;
   // "25 kg" beside "bag" says what one bag is. Beside "kg", it is the case.
-  if (isMeasured(sizeUnit) && !isSameUnit(sizeUnit, unit)) return { unit: `${unit} ${pack}`.trim() };
-  return { unit: unit || 'piece', caseSize: size, ...(unit === '' && /\p{L}/u.test(pack) && { isMultipack: true }) };
-}
-
-/** The weight in a text such as "25 kg bag" or "500 g": its figure, and whether that is in grams. */
-export function weightIn(text: string): { readonly size: string; readonly inGrams: boolean } | undefined {
-  if (isSameUnit(text, 'kg')) return { size: '1', inGrams: false };
-  const [, size, sizeUnit = ''] = oneFigure.exec(text) ?? [];
-  const unit = ['kg', 'g'].find((each) => isSameUnit(sizeUnit, each));
-  return size === undefined || unit === undefined ? undefined : { size, inGrams: unit === 'g' };
+  if (measureOf(word) && measureOf(word) !== measureOf(unit))
+    return { unit: measureOf(unit) || (/\d/.test(unit) && pack.includes(unit)) ? pack : `${unit} ${pack}`.trim() };
+  return { unit, count, isMultipack: unit === '' && /\p{L}/u.test(pack) };
 }

@@ -1,25 +1,15 @@
-// Reads files, tables and price lists without blocking the main thread. Each function may throw `UnreadableTable`.
+// Reads files and lists without blocking the main thread. Each function may throw `UnreadableTable`.
 import { join } from 'node:path';
-import type { ListChoices } from '../choices';
 import type { ListKind } from '../list/kind';
 import { readList, type ListToRead } from '../list/read-list';
-import type { PriceListColumns, PriceListOptions, ReadPriceList } from '../price-list/read';
 import { readTable, type Rows } from '../read-table';
 import type { FileText } from '../text-of';
 import { runInThread, shortText } from './run-in-thread';
 
 export type AnyKind = ListKind<string, unknown, unknown, unknown>;
 
-interface Prices {
-  readonly prices: Uint8Array | string;
-  readonly choices: ListChoices;
-  /** Without them, only the columns are read. */
-  readonly options?: PriceListOptions;
-}
-
 export type Task =
   | { readonly kind: Pick<AnyKind, 'name' | 'file'>; readonly list: ListToRead<unknown> }
-  | Prices
   | { readonly file: Uint8Array }
   | { readonly table: Uint8Array | string };
 
@@ -37,8 +27,3 @@ export const readTextInThread = (file: Uint8Array): Promise<FileText> => read({ 
 /** The rows of a list that somebody brings as a file or pasted. */
 export const readTableInThread = (table: Uint8Array | string): Promise<Rows> =>
   typeof table === 'string' && table.length < shortText ? readTable(table) : read({ table });
-
-/** The articles of a supplier's price list. */
-export const readPriceListInThread = (task: Required<Prices>): Promise<ReadPriceList> => read(task);
-
-export const readPriceColumnsInThread = (task: Omit<Prices, 'options'>): Promise<PriceListColumns> => read(task);

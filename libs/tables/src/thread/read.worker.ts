@@ -1,7 +1,6 @@
 import { createRequire } from 'node:module';
 import { workerData } from 'node:worker_threads';
 import { readList } from '../list/read-list';
-import { priceListColumns, readPriceList } from '../price-list/read';
 import { readTable } from '../read-table';
 import { textOf } from '../text-of';
 import type { AnyKind, Task } from './read';
@@ -13,9 +12,7 @@ function read(task: Task): Promise<unknown> {
     return readList(kinds[task.kind.name]!, task.list);
   }
   if ('file' in task) return textOf(task.file);
-  if ('table' in task) return readTable(task.table);
-  const { prices, options, choices } = task;
-  return options ? readPriceList(prices, options, choices) : priceListColumns(prices, choices);
+  return readTable(task.table);
 }
 
 void answerFromThread(read(workerData as Task));

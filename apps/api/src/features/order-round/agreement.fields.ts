@@ -1,6 +1,7 @@
 // Finds supply agreements and price lists, for officers.
 import { Type } from '@sinclair/typebox';
 import {
+  editedRowsSchema,
   idSchema,
   instantSchema,
   nameSchema,
@@ -32,7 +33,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
 import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
 import { PriceListsArgs, CodeArgs } from './round.args';
-import { articlePage, countSections, loadArticles, seesAgreements } from './reading';
+import { articlePage, countSections, loadArticles, loadPriceList, pageOfAll, seesAgreements } from './reading';
 import { articlesField, sectionsField } from './article-list';
 
 const waitsFor = [orderRounds];
@@ -84,6 +85,15 @@ export const listedSections = defineField(priceListShape, 'sections', {
   ...sectionsField,
   waitsFor: [],
   answer: async (_viewer, { id }, models) => countSections(await loadArticles(id, models)),
+});
+
+export const editedRows = defineField(priceListShape, 'editedRows', {
+  description: 'The rows of its file that were corrected or left out.',
+  type: connectionType(editedRowsSchema.items),
+  args: PageArgs,
+  cost: 200,
+  waitsFor: [],
+  answer: async (_viewer, args, models) => pageOfAll((await loadPriceList(args.id, models)).editedRows ?? [], args),
 });
 
 const agreementState = async (id: string, { association, load }: ReadModels) =>

@@ -19,10 +19,12 @@ import * as papersFields from './papers.fields';
 import { agreementReturns, returns, roundMutations } from './round.mutations';
 import * as roundFields from './round.fields';
 import { roundsShownTo } from './round.fields';
-import * as priceListColumnsFields from './price-list-columns.fields';
+import * as priceListColumnsFields from './price-import/price-list-columns.fields';
+import { PapersModule } from '../papers/papers.module';
 
 /** Members order many articles from a supplier's price list, again and again. */
 @Module({
+  imports: [PapersModule],
   providers: [
     ...roundMutations,
     ...collectFields(

@@ -1,15 +1,18 @@
-// Gives each agreement a code of its own, since the code is part of its purchase orders' numbers.
+// Gives each agreement a code of its own, since the code is part of its purchase orders' numbers. Without other
+// evidence, the offer is the file that the list was imported from.
 import { ProposeSupplyTerms, roundRefusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
+import { ifSet } from '@jointly/kernel';
+import { paperScheme } from '@jointly/papers';
 import { orderRounds } from '@jointly/read-models';
 import type { MutationHandler } from '../../core/commands/handler';
 import { defineQuery } from '../../core/queries/query';
 
-type Proposed = { readonly code: string; readonly supplierId: string };
+type Proposed = { readonly code: string; readonly supplierId: string; readonly priceListId: string };
 
 const isCodeTaken = defineQuery({
   waitsFor: [orderRounds],
-  async answer(viewer, { code, supplierId }: Proposed, models) {
+  async answer(viewer, { code, supplierId }: Omit<Proposed, 'priceListId'>, models) {
     // Only coordinators learn that a code is taken. The command itself refuses everybody else.
     if (!viewer.holds('COORDINATOR')) return false;
     const found = await models.orderRounds.agreementsWithCode(code);
@@ -17,9 +20,19 @@ const isCodeTaken = defineQuery({
   },
 });
 
+const fileOfList = defineQuery({
+  waitsFor: [orderRounds],
+  latest: true,
+  async answer(viewer, { priceListId }: Proposed, models) {
+    const [list] = viewer.holds('COORDINATOR') ? await models.orderRounds.priceListsById([priceListId]) : [];
+    return list?.file && { uri: `${paperScheme}${list.file.sha256}`, sha256: list.file.sha256 };
+  },
+});
+
 export const proposeTerms: MutationHandler = async ({ ask, send }, data) => {
   const { code, supplierId } = data as Proposed;
   if (await ask(isCodeTaken, { code, supplierId }))
     throw new MalformedCommand([roundRefusal('AGREEMENT_CODE_TAKEN', { code })]);
-  return send(ProposeSupplyTerms, data);
+  const evidence = data['evidence'] ?? (await ask(fileOfList, data as Proposed));
+  return send(ProposeSupplyTerms, { ...data, ...ifSet({ evidence }) });
 };

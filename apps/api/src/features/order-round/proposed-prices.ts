@@ -1,11 +1,20 @@
 // The prices that a proposed version of a supply agreement changes, as changes of its proposal.
 import { Type } from '@sinclair/typebox';
-import { listChanges, listPriceOf, shareSchema, type Article, type FieldChange } from '@jointly/domain';
+import {
+  editedRowsSchema,
+  editedRowsShown,
+  listChanges,
+  listPriceOf,
+  shareSchema,
+  type Article,
+  type FieldChange,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
 import { findListChanges } from './list-changes.fields';
+import { loadPriceList } from './reading';
 
-/** A list can have 10,000 articles. `PriceList.changedArticles` has all that changed. */
+/** A list can have 10,000 articles. `PriceList.changedArticles` and `editedRows` have all. */
 const mostArticles = 20;
 
 const toRow = (article: Article | null) =>
@@ -21,10 +30,11 @@ const toRow = (article: Article | null) =>
 
 const text = Type.String({ format: 'visible' });
 const schemas = {
+  editedRows: editedRowsSchema,
   changedArticles: Type.Array(Type.Object({ article: text, name: text, unit: text, taxRate: shareSchema })),
 };
 
-/** The number of articles that differ from the approved list, and the first of them, higher prices first. */
+/** The number of articles that differ from the approved list, and the first of them, higher prices first. Then the same for the rows that differ from the file. */
 export async function proposedPrices({ type, data }: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {
   if (type !== 'SupplyTermsProposed') return [];
   const { changes } = await findListChanges(data['priceListId'] as string, models);
@@ -33,5 +43,11 @@ export async function proposedPrices({ type, data }: RecordedEvent, models: Read
     .flatMap(({ before, after }) =>
       listChanges({ changedArticles: [toRow(before)] }, { changedArticles: [toRow(after)] }, schemas),
     );
-  return [...listChanges({}, { changedArticleCount: changes.length }, {}), ...rows];
+  const { editedRows } = await loadPriceList(data['priceListId'] as string, models);
+  const edited = editedRows && { editedRowCount: editedRows.length, editedRows: editedRowsShown(editedRows.slice(0, mostArticles)) };
+  return [
+    ...listChanges({}, { changedArticleCount: changes.length }, {}),
+    ...rows,
+    ...listChanges({}, edited ?? {}, schemas),
+  ];
 }

@@ -24,9 +24,11 @@ export interface LoadedRound {
   readonly articles: Articles;
 }
 
-export async function loadArticles(id: string, { association, load }: ReadModels): Promise<Articles> {
-  return requireExisting((await load<PriceListState>(priceListStream(association, id))).state).articles;
-}
+export const loadPriceList = async (id: string, { association, load }: ReadModels) =>
+  requireExisting((await load<PriceListState>(priceListStream(association, id))).state);
+
+export const loadArticles = async (id: string, models: ReadModels): Promise<Articles> =>
+  (await loadPriceList(id, models)).articles;
 
 export async function loadRound(id: string, models: ReadModels): Promise<LoadedRound> {
   const round = requireExisting((await models.load<RoundState>(orderRoundStream(models.association, id))).state);

@@ -1,4 +1,5 @@
 import {
+  evidenceSchema,
   ImportPriceList,
   newRoundInvoiceId,
   OpenOrderRound,
@@ -6,12 +7,13 @@ import {
   RecordRoundInvoice,
   VoidRoundInvoice,
 } from '@jointly/domain';
+import { optional } from '@jointly/kernel';
 import { orderRoundShape, priceListShape, supplyAgreementShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
 import { changeArticle, ProposeArticleChange } from './change-article';
-import { hiddenRows, importFile, ImportPriceListFile } from './import-file';
 import { otherRoundsField, recordInvoice } from './invoice-rounds';
+import { importPriceListFile } from './price-import/import-file.mutations';
 import { proposeTerms } from './propose-terms';
 import { SetBaskets, setEachBasket } from './set-baskets';
 
@@ -21,11 +23,18 @@ export const agreementReturns = [changedEntity(supplyAgreementShape)];
 export const returns = [changedEntity(orderRoundShape)];
 
 export const roundMutations = [
-  mutation(ImportPriceList, listOptions),
-  mutation(ImportPriceListFile, { ...listOptions, returns: [...listOptions.returns, hiddenRows], handle: importFile }),
+  // Only the server says which file a list was read from.
+  mutation(ImportPriceList, { ...listOptions, omit: ['file', 'editedRows'] }),
+  importPriceListFile,
   mutation(ProposeSupplyTerms, {
     returns: agreementReturns,
     creates: ['agreementId', idOfStream],
+    add: {
+      evidence: optional(
+        evidenceSchema,
+        'The supplier’s offer as it was received. Absent for the file that the list was imported from.',
+      ),
+    },
     handle: proposeTerms,
   }),
   mutation(ProposeArticleChange, { returns: agreementReturns, handle: changeArticle }),

@@ -10,6 +10,7 @@ import {
   paperScheme,
   paperTypeOf,
   storeEvidence,
+  storeFile,
   storeList,
 } from '@jointly/papers';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
@@ -74,6 +75,12 @@ export class EvidenceFiles {
     const bytes = Buffer.from(list);
     this.budget.spend(holder, uploadCost(bytes));
     return storeList(this.files, association, bytes);
+  }
+
+  /** Stores the file of a price list as it came. @throws Fault RATE_LIMITED */
+  async keepFile(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
+    this.budget.spend(holder, uploadCost(bytes));
+    return storeFile(this.files, association, bytes);
   }
 
   /** Whether it was recorded as a list about many members. */

@@ -1,5 +1,6 @@
 import { Controller, Get, Param, Post, Req, Res, UseFilters } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { workbookEndingOf } from '@jointly/papers';
 import { requestContext } from '../../core/graphql/context';
 import { Fault } from '../../core/http/fault';
 import { Queries } from '../../core/queries/queries.service';
@@ -37,6 +38,11 @@ export class EvidenceController {
         404,
       );
     const headers = { 'cache-control': 'private, max-age=3600', 'x-content-type-options': 'nosniff' };
-    await reply.headers(headers).type(paper.type).send(paper.bytes);
+    const ending = workbookEndingOf(paper.bytes);
+    if (ending) reply.header('content-disposition', `attachment; filename="list.${ending}"`);
+    await reply
+      .headers(headers)
+      .type(ending ? 'application/octet-stream' : paper.type)
+      .send(paper.bytes);
   }
 }

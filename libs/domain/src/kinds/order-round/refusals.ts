@@ -14,7 +14,13 @@ export const roundRefusals = {
   PRICE_FILE_UNREADABLE:
     'This file can’t be read. Save the list as .xlsx or .csv, without a password, and bring that file.',
   NO_PRICE_TABLE: 'No articles were found. The list needs a row of headings, with at least Name and Price.',
-  PRICES_WITH_TAX: 'The heading in row {row} says that the prices include tax. Bring a list with prices without tax.',
+  PRICES_WITH_TAX: 'The list says “{text}”. Answer WITH_TAX with YES or NO to say whether its prices include tax.',
+  TABLES_SIDE_BY_SIDE:
+    'Row {row} has the headings of two tables side by side. Put one table below the other in the file.',
+  LIST_QUESTION_OPEN: [
+    'In row {row}, “{text}” can be read in several ways. Answer {question} with one of these: {options}.',
+    'choices.answers',
+  ],
   SEVERAL_PRICE_COLUMNS: 'Row {row} has several headings for prices. Remove the columns that don’t apply.',
   PRICE_HEADING_UNFIT:
     'The heading “{text}” in row {row} names another currency, or several units. Bring prices for one unit in the association’s currency.',

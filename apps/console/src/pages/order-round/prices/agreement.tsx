@@ -11,6 +11,7 @@ import { joinWithDots } from '../../../texts/join';
 import { agreementDocument, versionWith, type Agreement } from './agreement.query';
 import { articlePage } from './article';
 import { loadChanges, changesTable, ChangeSummary } from './changes';
+import { editedRowsTable } from './edited-rows';
 import { Interests, type AgreementProps } from './interests';
 import { openPage } from './open';
 import { articlesTable } from './price-list';
@@ -56,6 +57,7 @@ async function proposedVersion(
           {t('round.agreement.waits')}
         </Notice>
       )}
+      {await editedRowsTable(visit, priceListId)}
       {await (changes ? changesTable : articlesTable)(visit, priceListId)}
     </>
   );

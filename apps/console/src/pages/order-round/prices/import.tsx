@@ -1,49 +1,107 @@
 // Imports a supplier's price list from a file or from pasted cells.
-import { priceListMeanings } from '@jointly/tables';
-import { Card, EmptyState, Field, Form, Hidden, Input, LinkButton, Row, Alert } from '../../../components';
+import { prices, type ListedArticle } from '@jointly/tables';
+import { Card, EmptyState, Field, LinkButton, type TableColumns } from '../../../components';
 import { readText } from '../../../forms/form-text';
-import { toFields } from '../../../parts/lists/choices';
-import { ListCells, ListColumns, NotRead, PreviewForm } from '../../../parts/lists/preview';
 import type { Page } from '../../../page';
-import { toInputFields, loadPreview, type Preview } from './preview';
-import { useVisit, useMemberVisit } from '../../../visit';
-import { loadActiveSuppliers } from '../../../parts/pickers/parties';
+import { ListForm } from '../../../parts/lists/list-form';
+import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list-preview';
+import { choicesAsInput, loadList } from '../../../parts/lists/load-list';
+import { priced } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
+import { loadActiveSuppliers } from '../../../parts/pickers/parties';
+import { joinWithDots } from '../../../texts/join';
+import type { MemberVisit } from '../../../visit';
 
-/** What the list does not show is asked once the import needs it. Answers stay in the form. */
-function Questions() {
-  const { t, refused } = useVisit();
-  const isAsked = (name: string) =>
-    refused && (refused.reasons.some(({ path }) => path === name) || readText(refused.form, name));
+const mostArticles = 10_000;
+
+/** An article as it will be stored. */
+function articleColumns({ t, format }: MemberVisit, currency: string): TableColumns<TakenRow<ListedArticle>> {
+  const money = (amount: string) => format.exact(priced({ amount, currency }));
+  const times = (amount: string, quantity: string) =>
+    money(`${Number((Number(amount) * Number(quantity)).toFixed(4))}`);
+  const column = (label: string, value: (one: ListedArticle) => string | undefined, note?: typeof value) => ({
+    label,
+    value: (row: TakenRow<ListedArticle>) => value(row.value),
+    note: (row: TakenRow<ListedArticle>) => note?.(row.value),
+  });
+  const priceNote = ({ tiers, deposit }: ListedArticle) =>
+    joinWithDots(
+      ...tiers.slice(1).map(({ from, price }) => t('round.tier', { from: format.number(from), price: money(price) })),
+      deposit && t('round.import.deposit', { amount: money(deposit) }),
+    );
+  return {
+    name: column(
+      t('round.article'),
+      (one) => one.name,
+      (one) => joinWithDots(!one.code.startsWith(one.name.slice(0, 30)) && one.code, one.section),
+    ),
+    unit: {
+      ...column(
+        t('round.unit'),
+        (one) => one.unit,
+        ({ step }) => (step === '1' ? undefined : t('round.import.step', { step: format.number(step) })),
+      ),
+      place: 'brief',
+    },
+    case: { ...column(t('round.case'), (one) => format.number(one.caseSize)), place: 'brief' },
+    price: {
+      ...column(t('list.meanings.prices.unitPrice'), (one) => money(one.tiers[0]!.price), priceNote),
+      place: 'key',
+    },
+    casePrice: {
+      ...column(t('list.meanings.prices.casePrice'), (one) => times(one.tiers[0]!.price, one.caseSize)),
+      place: 'brief',
+    },
+    tax: { ...column(t('round.sum.tax'), (one) => format.percent(one.taxRate)), place: 'brief' },
+    alone: { ...column(t('round.shopPrice'), (one) => one.priceAlone && money(one.priceAlone)), place: 'brief' },
+  };
+}
+
+async function importForm(visit: MemberVisit, suppliers: Awaited<ReturnType<typeof loadActiveSuppliers>>) {
+  const { t, format, linkTo, form, address, who } = visit;
+  const wanted = (form && readText(form, 'supplierId')) || address.searchParams.get('supplier');
+  const supplier = suppliers.find(({ id }) => id === wanted) ?? (suppliers.length === 1 ? suppliers[0] : undefined);
+  const { currency } = who.association!;
+  const list = supplier && (await loadList(visit, prices, { currency, isPreview: true }, { owner: supplier.id }));
+  if (!supplier || typeof list !== 'object') {
+    const options = {
+      ...(!supplier && { '': '' }),
+      ...Object.fromEntries(suppliers.map((one) => [one.id, format.name(one)])),
+    };
+    return (
+      <ListForm
+        label={t('round.import.file')}
+        hint={t('round.import.columns')}
+        accept=",.bnn"
+        fault={list as string | undefined}
+      >
+        <Field name="supplierId" label={t('common.supplier')} options={options} value={supplier?.id} required />
+      </ListForm>
+    );
+  }
+  const count = takenRows(list).length;
   return (
-    <>
-      <Input name="taxRate" hint={t('round.import.taxRateHint')} />
-      {isAsked('decimalMark') && (
-        <Input
-          name="decimalMark"
-          type="radio"
-          label={t('round.import.decimalMark')}
-          options={{ DOT: '1,250.50', COMMA: '1.250,50' }}
-          required
-        />
-      )}
-      {isAsked('pricePer') && (
-        <Input
-          name="pricePer"
-          type="radio"
-          label={t('round.import.pricePer')}
-          options={t.labels('round.import.per', ['UNIT', 'CASE'])}
-          required
-        />
-      )}
-    </>
+    <ListPreview
+      of={list}
+      mutation="importPriceListFile"
+      values={{ supplierId: supplier.id, ...choicesAsInput(list) }}
+      then={linkTo('rounds', '{id}')}
+      columns={articleColumns(visit, currency)}
+      title={t('round.prices.of', { supplier: format.name(supplier) })}
+      submit={count > 0 && count <= mostArticles && t('round.import.submit')}
+    >
+      <p>
+        {count > mostArticles
+          ? t('refusal.PRICE_LIST_TOO_LONG', { most: mostArticles })
+          : joinWithDots(t('round.articleCount', { count }), t('round.withoutTax'))}
+      </p>
+    </ListPreview>
   );
 }
 
 export const importPage: Page = async (visit) => {
   const { t, linkTo } = visit;
   const suppliers = await loadActiveSuppliers(visit);
-  const [title, preview] = [t('round.import.title'), await loadPreview(visit)];
   const addSupplier = (
     <LinkButton href={linkTo('people', 'suppliers')} look="primary">
       {t('common.addSupplier')}
@@ -51,70 +109,17 @@ export const importPage: Page = async (visit) => {
   );
   return withHeader(
     {
-      title,
+      title: t('round.import.title'),
       back: [linkTo('rounds', 'prices'), t('round.prices.title')],
       note: t('round.import.about'),
-      isNarrow: true,
+      isNarrow: !visit.form,
     },
     suppliers.length === 0 ? (
       <Card>
         <EmptyState icon="truck" title={t('round.import.noSupplier')} action={addSupplier} />
       </Card>
-    ) : typeof preview === 'object' ? (
-      <ImportForm suppliers={suppliers} {...preview} />
     ) : (
-      <ListForm fault={preview} />
+      await importForm(visit, suppliers)
     ),
   );
 };
-
-function ListForm({ fault }: { readonly fault: string | undefined }) {
-  const { t } = useVisit();
-  return (
-    <Card>
-      {fault && <Alert>{t.optional(`list.unreadable.${fault}`)}</Alert>}
-      <PreviewForm>
-        <Field
-          type="file"
-          name="file"
-          accept=".xlsx,.xls,.csv,.tsv,.txt"
-          label={t('round.import.file')}
-          hint={t('round.import.columns')}
-        />
-        <Field name="text" type="textarea" label={t('round.import.text')} />
-        <Row>
-          <button class="primary">{t('common.preview')}</button>
-        </Row>
-      </PreviewForm>
-    </Card>
-  );
-}
-
-interface ImportProps extends Preview {
-  readonly suppliers: readonly { readonly id: string; readonly name: string | null }[];
-}
-
-function ImportForm({ suppliers, content, chosen, hidden }: ImportProps) {
-  const { t, linkTo, address } = useMemberVisit();
-  return (
-    <>
-      <NotRead hidden={hidden} />
-      <PreviewForm values={content}>
-        <ListColumns of={chosen} meanings={t.labels('round.import.meanings', priceListMeanings)} />
-        <ListCells of={chosen} />
-      </PreviewForm>
-      <Card>
-        <Form
-          mutation="importPriceListFile"
-          submit={t('round.import.submit')}
-          then={linkTo('rounds', '{id}')}
-          cancel={linkTo('rounds', 'prices')}
-        >
-          <Hidden values={{ ...content, ...toFields(chosen), ...toInputFields(chosen) }} />
-          <Input name="supplierId" options={suppliers} value={address.searchParams.get('supplier')} />
-          <Questions />
-        </Form>
-      </Card>
-    </>
-  );
-}

@@ -10,6 +10,7 @@ import { getListPrice } from '../words';
 import { priced } from '../../../parts/money/amounts';
 import { allAgreements } from './agreement.query';
 import { loadChanges, changesTable, ChangeSummary, describeTiers } from './changes';
+import { editedRowsTable } from './edited-rows';
 import { proposePage } from './terms';
 import { withHeader } from '../../../parts/page-content';
 
@@ -19,6 +20,9 @@ const document = graphql(`
       id
       importedAt
       articleCount
+      file {
+        path
+      }
       supplier {
         id
         name
@@ -94,12 +98,14 @@ export const priceListPage: Page = async (visit, id = '', part) => {
   const { t, format, linkTo } = visit;
   const { priceList } = await visit.query(document, { id });
   if (!priceList?.supplier) return undefined;
-  const { supplier, articleCount, importedAt } = priceList;
+  const { supplier, articleCount, importedAt, file } = priceList;
   const agreement = (await allAgreements(visit)).find((one) => one.supplier?.id === supplier.id);
-  if (part) return part === 'propose' ? proposePage(visit, id, supplier, agreement) : undefined;
+  if (part)
+    return part === 'propose' ? proposePage(visit, { id, hasFile: file !== null }, supplier, agreement) : undefined;
   const changes = await loadChanges(visit, id);
   const actions = (
     <>
+      {file?.path && <LinkButton href={file.path}>{t('round.import.original')}</LinkButton>}
       {agreement && <LinkButton href={linkTo('rounds', agreement.id)}>{t('round.agreement.title')}</LinkButton>}
       {isCoordinator(visit) && (
         <LinkButton href={linkTo('rounds', id, 'propose')} look="primary">
@@ -125,6 +131,7 @@ export const priceListPage: Page = async (visit, id = '', part) => {
           <ChangeSummary of={changes} />
         </Card>
       )}
+      {await editedRowsTable(visit, id)}
       {changes && (await changesTable(visit, id))}
       {await articlesTable(visit, id)}
     </>,

@@ -120,7 +120,7 @@ const codeFor = (name: string): string | undefined =>
 
 export async function proposePage(
   visit: MemberVisit,
-  priceListId: string,
+  { id: priceListId, hasFile }: { readonly id: string; readonly hasFile: boolean },
   supplier: { readonly id: string; readonly name: string | null },
   agreement: Agreement | undefined,
 ): Promise<PageContent> {
@@ -152,7 +152,11 @@ export async function proposePage(
         />
       )}
       <TermsFields terms={version?.terms} slipFrom={await suggestSlipFrom(visit, priceListId)} />
-      <Input name="evidence" label={t('round.propose.offer')} />
+      <Input
+        name="evidence"
+        label={t('round.propose.offer')}
+        {...(hasFile ? { hint: t('round.propose.offerIsFile') } : { required: true })}
+      />
       <Input name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
       <FieldGroup label={t('round.propose.shopPrices')}>
         <Input

@@ -21,6 +21,8 @@ import { withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, objectSchema, supplierIdSchema } from '../../../framework/schemas';
 import { priceListStream } from '../../../framework/streams';
+import { editedRowsSchema } from '../../../lists/edited-rows';
+import { evidenceAbout, evidenceSchema } from '../../../parts/evidence';
 import { refusal } from '../refusals';
 import { articleRefusal, articleSchema, trimArticle, type Article } from './article';
 
@@ -33,11 +35,13 @@ const partFields = {
     'The next articles, 500 at most. A list can have 10,000.',
   ),
   isLast: described(Type.Boolean({ default: true }), 'Whether the list is complete with them.'),
+  editedRows: optional(editedRowsSchema),
 };
 
 export const ArticlesListed = defineEvent('ArticlesListed', 'Articles were added to a supplier’s price list.', {
   priceListId: idSchema,
   ...partFields,
+  file: optional(evidenceAbout('supplierId'), 'The unchanged file that the list was read from.'),
 });
 export type PriceListEvent = EventOf<typeof ArticlesListed>;
 
@@ -48,6 +52,8 @@ export interface SupplierPriceList {
   readonly status: 'IMPORTING' | 'COMPLETE';
   readonly supplierId: string;
   readonly articles: Articles;
+  /** Absent if nobody corrected or left out a row of its file. */
+  readonly editedRows?: Static<typeof editedRowsSchema>;
 }
 export type PriceListState = SupplierPriceList | { readonly status: 'ABSENT' };
 export type PriceListLookups = { readonly priceList: StreamState<PriceListState> };
@@ -59,6 +65,7 @@ const articlesSoFar = (state: PriceListState): Articles => (state.status === 'AB
 const part = objectSchema({
   priceListId: optional(idSchema, 'The list that an earlier request began. Absent for a new one.'),
   ...partFields,
+  file: optional(evidenceSchema),
 });
 type Lookups = AssociationLookups & SupplierLookups;
 type Rule = Policy<Static<typeof part>, PriceListState, Lookups>;
@@ -104,10 +111,11 @@ export const priceList: Aggregate<PriceListState, PriceListEvent> = {
   initial: { status: 'ABSENT' },
   evolve: evolveByType<PriceListState, PriceListEvent>({
     ArticlesListed: {
-      creates: ({ data: { supplierId, articles, isLast } }, state) => ({
+      creates: ({ data: { supplierId, articles, isLast, editedRows } }, state) => ({
         status: isLast ? 'COMPLETE' : 'IMPORTING',
         supplierId,
         articles: articlesSoFar(state).merge(articles.map((article) => [article.code, article] as [string, Article])),
+        ...(editedRows && { editedRows: [...((state as SupplierPriceList).editedRows ?? []), ...editedRows] }),
       }),
     },
   }),

@@ -1,0 +1,167 @@
+// Imports a price list from a file or from pasted cells: all of it, or nothing.
+import { Type, type Static } from '@sinclair/typebox';
+import { range } from 'es-toolkit';
+import {
+  articleLimits,
+  associationStream,
+  ImportPriceList,
+  newPriceListId,
+  objectSchema,
+  priceListStream,
+  requireExisting,
+  roundRefusal,
+  shareSchema,
+  supplierIdSchema,
+  type AssociationState,
+  type Evidence,
+} from '@jointly/domain';
+import { MalformedCommand, type Outcome } from '@jointly/event-store';
+import { described, enumSchema, ifSet, inputRefusals, optional } from '@jointly/kernel';
+import { defineDocument, priceListShape } from '@jointly/read-models';
+import { editedRows, prices, readListInThread, UnreadableTable } from '@jointly/tables';
+import { defineMutation } from '../../../core/commands/define-mutation';
+import type { MutationContext } from '../../../core/commands/handler';
+import { idOfStream } from '../../../core/commands/mutation';
+import { changedEntity, payloadType, type PayloadField } from '../../../core/commands/payload';
+import { listChoicesSchema } from '../../../core/fields/list-choices';
+import { domainData } from '../../../core/graphql/types/input';
+import type { Envelope } from '../../../core/graphql/types/mutation-payload';
+import { defineQuery } from '../../../core/queries/query';
+import { refusalNow } from '../../../core/queries/refusal';
+import { EvidenceFiles } from '../../papers/evidence-files.service';
+import { decodeContent, hiddenShape, mostCharacters } from './price-list-columns.fields';
+import { refusalsOf, toArticle, tooLong, type PriceReading } from './refusals';
+
+const mostProblems = 50;
+
+const input = objectSchema({
+  supplierId: supplierIdSchema,
+  text: optional(
+    Type.String({ maxLength: mostCharacters, must: 'have 10 million characters at most' }),
+    'Pasted cells, or the text of a .csv file.',
+  ),
+  file: optional(
+    Type.String({ maxLength: mostCharacters, must: 'be a file of 7 MB at most, as Base64' }),
+    'In place of `text`: an .xlsx, .xls, .ods, .csv or BNN file of 7 MB at most, as Base64. It is kept as the supplier’s offer.',
+  ),
+  choices: optional(listChoicesSchema, 'What the person says about columns and cells. See `priceListColumns`.'),
+  taxRate: optional(shareSchema, 'The rate of tax of rows that have none: "0.06" is 6 %.'),
+  decimalMark: optional(
+    enumSchema('PriceListMark', 'The decimal mark of a price list.', { DOT: '1.25', COMMA: '1,25' }),
+    'Required only if the list does not show it.',
+  ),
+  pricePer: optional(
+    enumSchema('PricePer', 'What a listed price is for.', { UNIT: 'One unit.', CASE: 'The whole case.' }),
+    'Required only for packs such as "6 x 1 l", if the list does not say it.',
+  ),
+});
+type Input = Static<typeof input>;
+
+/** The person's rights are checked before the file is read. */
+const checkImport = defineQuery({
+  waitsFor: [],
+  async answer(viewer, { supplierId }: Pick<Input, 'supplierId'>, models) {
+    const { state } = await models.load<AssociationState>(associationStream(viewer.association));
+    // Without an id, the command names no stream. Any id that no list has will do.
+    const draft = { ...ImportPriceList, stream: () => priceListStream(viewer.association, 'new') };
+    return {
+      currency: requireExisting(state).currency,
+      refused: await refusalNow(draft, { supplierId }, viewer, models),
+    };
+  },
+});
+
+/** @throws MalformedCommand with all that is wrong */
+async function readArticles({ text, file, taxRate, decimalMark, pricePer, choices }: Input, currency: string) {
+  const field = file === undefined ? 'text' : 'file';
+  const given = Object.entries(ifSet({ DECIMAL_MARK: decimalMark, PRICE_PER: pricePer }));
+  const answers = [...given.map(([question, answer]) => ({ question, answer })), ...(choices?.answers ?? [])];
+  const list = {
+    content: decodeContent({ text, file }),
+    known: { currency, taxRate },
+    choices: { ...choices, answers },
+  };
+  const reading = await readListInThread(prices, list).catch((error: unknown) => {
+    if (!(error instanceof UnreadableTable)) throw error;
+    const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
+    throw new MalformedCommand([isTooLong ? tooLong(field) : roundRefusal('PRICE_FILE_UNREADABLE', { field })]);
+  });
+  const refusals = refusalsOf(reading, currency, field);
+  if (refusals.length > 0) throw new MalformedCommand(refusals.slice(0, mostProblems));
+  return reading;
+}
+
+async function importList({ ask, send }: MutationContext, data: Input, keep: (file: Buffer) => Promise<Evidence>) {
+  const { supplierId } = data;
+  const wrong = inputRefusals(input, data);
+  if (wrong.length > 0) throw new MalformedCommand(wrong);
+  const { currency, refused } = await ask(checkImport, { supplierId });
+  if (refused) throw new MalformedCommand([refused]);
+  const reading = await readArticles(data, currency);
+  const articles = reading.rows.flatMap(({ value }) => (value ? toArticle(value, currency) : []));
+  const [edited, file] = [editedRows(reading.rows), data.file && (await keep(Buffer.from(data.file, 'base64')))];
+  // A command takes as many edited rows as articles, and needs at least one article.
+  const count = Math.min(
+    articles.length,
+    Math.ceil(Math.max(articles.length, edited.length) / articleLimits.inRequest),
+  );
+  const partOf = (index: number) => {
+    const slice = <Item>(all: readonly Item[]) =>
+      all.slice((all.length * index) / count, (all.length * (index + 1)) / count);
+    const source = { ...(file && index === 0 && { file }), ...(edited.length > 0 && { editedRows: slice(edited) }) };
+    return { supplierId, articles: slice(articles), isLast: index === count - 1, ...source };
+  };
+  let outcome: Outcome = await send(ImportPriceList, partOf(0));
+  const priceListId = newPriceListId(outcome.commandId);
+  for (const index of range(1, count))
+    outcome = await send(ImportPriceList, { priceListId, ...partOf(index) }, String(index * articleLimits.inRequest));
+  // The payload's fields read this state.
+  return { ...outcome, state: reading };
+}
+
+const fromReading =
+  (read: (reading: PriceReading) => readonly object[]): PayloadField['read'] =>
+  ({ refusal, state }) =>
+    refusal ? [] : read(state as PriceReading);
+
+const hidden: PayloadField = {
+  field: 'hidden',
+  type: hiddenShape,
+  listDescription:
+    'The sheets and rows that the workbook hides. They were not imported. Empty if the list was refused.',
+  read: fromReading((reading) => reading.hidden ?? []),
+};
+
+const remarks: PayloadField = {
+  field: 'remarks',
+  type: defineDocument('PriceListRemark', 'A row of a price list that was not imported, or should be checked.', {
+    row: described(Type.String(), 'Its number in the file, such as "6", or "Seed!6" in another sheet.'),
+    isImported: described(Type.Boolean(), 'Whether it became an article.'),
+    reason: described(Type.String(), 'Why it is named, such as NO_PRICE, NOT_AVAILABLE or SHOP_PRICE_LOW.'),
+  }),
+  listDescription: 'The rows that were skipped, or are doubtful. Empty if the list was refused.',
+  read: fromReading(({ rows }) =>
+    rows.flatMap(({ place: row, value, remarks: all }) =>
+      all.map(({ code: reason }) => ({ row, isImported: !!value, reason })),
+    ),
+  ),
+};
+
+const name = 'ImportPriceListFile';
+const description =
+  'A coordinator imports a supplier’s price list as the supplier wrote it. If rows are wrong or unclear, `userErrors` names up to 50 of them, and nothing is imported.';
+
+export const importPriceListFile = defineMutation(
+  { type: name, description, input },
+  {
+    type: payloadType({ name, returns: [changedEntity(priceListShape), hidden, remarks], created: 'priceListId' }),
+    inject: [EvidenceFiles],
+    resolve: (given: Envelope, { run }, papers) =>
+      run(
+        given,
+        domainData(input, given),
+        (work, data) => importList(work, data as Input, (file) => papers.keepFile(work.holder, work.association, file)),
+        { created: idOfStream },
+      ),
+  },
+);

@@ -1,0 +1,65 @@
+// Shows how a price list is understood, before it is imported.
+import { ArgsType } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { MaxLength } from 'class-validator';
+import { described } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
+import { prices, readListInThread, UnreadableTable } from '@jointly/tables';
+import { OptionalArg } from '../../../core/fields/arg-decorators';
+import { checkedChoices, ChoicesArg, listColumnShape } from '../../../core/fields/list-choices';
+import { badInput, forbidden } from '../../../core/http/fault';
+import { defineField } from '../../../core/fields/define-field';
+
+export const mostCharacters = 10_000_000;
+const tooLong = { message: 'must have 10 million characters at most' };
+
+export const decodeContent = ({
+  text,
+  file,
+}: Record<'text' | 'file', string | null | undefined>): Uint8Array | string =>
+  typeof file === 'string' ? Buffer.from(file, 'base64') : (text ?? '');
+
+export const hiddenShape = defineDocument('HiddenRows', 'What a workbook hides. It is left out.', {
+  sheet: described(Type.String(), 'The name of the sheet.'),
+  rows: described(Type.Array(Type.Integer()), 'The numbers of its hidden rows. Empty if the whole sheet is hidden.'),
+});
+
+@ArgsType()
+class PriceListColumnsArgs {
+  @OptionalArg(String, 'Pasted cells, or the text of a .csv file.')
+  @MaxLength(mostCharacters, tooLong)
+  text?: string | null;
+
+  @OptionalArg(String, 'In place of `text`: an .xlsx, .xls, .ods, .csv or BNN file, as Base64.')
+  @MaxLength(mostCharacters, tooLong)
+  file?: string | null;
+
+  @ChoicesArg()
+  choices?: object | null;
+}
+
+const shape = defineDocument('PriceListColumns', 'How a price list is understood.', {
+  columns: described(Type.Array(listColumnShape), 'The columns of its first table.'),
+  hidden: described(Type.Array(hiddenShape), 'The sheets and rows that are hidden.'),
+});
+
+export const columns = defineField('Query', 'priceListColumns', {
+  description: `What each column of a price list is taken for: ${prices.meanings.join(', ')}. This query imports nothing.`,
+  type: shape,
+  args: PriceListColumnsArgs,
+  cost: 3_000,
+  waitsFor: [],
+  async answer(viewer, { text, file, choices }) {
+    if (!viewer.roles.includes('COORDINATOR')) throw forbidden('Only coordinators can import price lists.');
+    // The currency has no effect on the columns.
+    const list = {
+      content: decodeContent({ text, file }),
+      known: { currency: 'EUR' },
+      choices: checkedChoices(choices, prices.meanings),
+    };
+    return readListInThread(prices, list).catch((error: unknown) => {
+      if (!(error instanceof UnreadableTable)) throw error;
+      throw badInput(error.message, { reason: error.reason });
+    });
+  },
+});

@@ -1,0 +1,46 @@
+// Where a price list differs from the supplier's file.
+import { graphql } from '../../../api/graphql';
+import { loadPage, Table } from '../../../components';
+import type { MemberVisit } from '../../../visit';
+
+const document = graphql(`
+  query EditedPriceRows($id: ID!, $first: Int!, $after: String) {
+    priceList(id: $id) {
+      editedRows(first: $first, after: $after) {
+        totalCount
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          row
+          inFile
+          corrected
+        }
+      }
+    }
+  }
+`);
+
+/** Null if nobody corrected or left out a row. */
+export async function editedRowsTable(visit: MemberVisit, id: string) {
+  const { t, query } = visit;
+  const rows = await loadPage(
+    visit,
+    async ({ first, after }) => (await query(document, { id, first, after })).priceList?.editedRows,
+    'edited',
+  );
+  if (rows.nodes.length === 0) return null;
+  return (
+    <Table
+      id="edited"
+      title={t('change.field.editedRows')}
+      rows={rows}
+      columns={{
+        row: { label: t('change.field.row'), value: (one) => one.row },
+        inFile: { label: t('change.field.inFile'), value: (one) => one.inFile },
+        corrected: { label: t('round.import.imported'), value: (one) => one.corrected ?? t('round.import.leftOut') },
+      }}
+    />
+  );
+}

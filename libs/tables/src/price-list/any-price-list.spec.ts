@@ -1,0 +1,122 @@
+// Renders known price lists with random traits.
+import { readList } from '../list/read-list';
+import { checkAnyList, type Dice, type KnownList, type Value } from '../testing';
+import { prices } from './kind';
+
+const meanings = 'code name unit pack price casePrice grossPrice tax priceAlone deposit available'.split(' ');
+const headingsByLanguage = [
+  'Code,Name,Unit,Case,Price,Case price,Price incl. VAT,VAT,Shop price,Deposit,Available',
+  'Réf.,Désignation,Unité,Colisage,Prix HT,Prix du colis,Prix TTC,TVA,Prix public,Consigne,Disponible',
+  'Código,Descripción,Unidad,Unidades por caja,Precio,Precio por caja,Precio con IVA,IVA,PVP,Depósito,Disponible',
+  'Art.-Nr.,Bezeichnung,Einheit,Gebinde,Preis,Gebindepreis,Preis brutto,MwSt.,UVP,Pfand,Lieferbar',
+  'Artikelcode,Omschrijving,Eenheid,Colli,Prijs,Prijs per colli,Prijs incl. btw,Btw,Adviesprijs,Statiegeld,Leverbaar',
+].map((all) => all.split(','));
+const names = [
+  'Oats',
+  'Beans, black',
+  'Crème fraîche',
+  'Olive oil "extra"',
+  'Total Greek yogurt',
+  'Rye flour 1150',
+  'Möhren',
+];
+const units = ['kg', '500 g', 'bottle', '1 l', 'piece'];
+
+const figure = (cents: number): Value => ({ figure: (cents / 100).toFixed(2) });
+
+function drawMeanings(dice: Dice): string[] {
+  const ofPrices = dice.pick([
+    ['price'],
+    ['casePrice'],
+    ['price', 'casePrice'],
+    ['grossPrice'],
+    ['price', 'grossPrice'],
+  ]);
+  const hasDeposit = ofPrices[0] !== 'casePrice' && dice.has('a deposit');
+  const more = [dice.has('codes') && 'code', dice.has('shop prices') && 'priceAlone', hasDeposit && 'deposit'];
+  return ['name', 'unit', 'pack', 'tax', ...ofPrices, ...more, dice.hasUnclear('availability') && 'available'].filter(
+    (one) => one !== false,
+  );
+}
+
+function draw(dice: Dice): KnownList {
+  const [used, headings] = [drawMeanings(dice), dice.pick(headingsByLanguage)];
+  const [counts, spellsTax] = [
+    dice.has('codes that count the rows'),
+    dice.pick(['percent', 'sign', 'fraction'] as const),
+  ];
+  const [hasKeys, hasZero] = [dice.hasUnclear('keys for tax'), dice.hasUnclear('a row priced 0')];
+  const titleSaysTax =
+    used.join().includes('tax,price') &&
+    !/casePrice|gross|Alone/.test(used.join()) &&
+    dice.hasUnclear('a title about tax');
+  const lines = names.slice(0, dice.whole(3, names.length)).map((name, index): KnownList['lines'][number] => {
+    // Whole multiples of 0.20 have whole cents with tax.
+    const cents = hasZero && index === 1 ? 0 : dice.whole(2, 9_000) * 20;
+    const [rate, count, unit] = [[10, 20][index] ?? dice.pick([10, 20]), dice.pick([6, 1, 12]), dice.pick(units)];
+    const [code, isOffered] = [
+      counts ? `${index + 1}` : `A${index * 7 + 10}`,
+      !used.includes('available') || index !== 2,
+    ];
+    const tax = { percent: `${rate}`, sign: `${rate} %`, fraction: figure(rate) }[spellsTax];
+    const gross = (cents * (100 + rate)) / 100;
+    const cells: Readonly<Record<string, Value>> = {
+      ...{ code, name, unit, pack: { figure: `${count}` }, tax: hasKeys ? `${rate / 10}` : tax },
+      ...{ price: figure(titleSaysTax ? gross : cents), casePrice: figure(cents * count), grossPrice: figure(gross) },
+      ...{ priceAlone: figure(cents * 1.5), deposit: figure(25), available: isOffered ? 'yes' : 'no' },
+    };
+    // In a list with tax, the shop prices have it too.
+    const alone = used.includes('priceAlone')
+      ? (cents * 1.5) / (used.includes('grossPrice') && !used.includes('price') ? 1 + rate / 100 : 1)
+      : 0;
+    const stored = [
+      used.includes('code') && !counts ? code : `${name} ${unit}`,
+      name,
+      unit,
+      count,
+      cents,
+      rate,
+      Math.round(alone),
+      used.includes('deposit') ? 25 : 0,
+    ];
+    return { cells: used.map((meaning) => cells[meaning]!), gives: cents > 0 && isOffered ? [stored.join('|')] : [] };
+  });
+  const section = { cells: used.map((meaning) => (meaning === 'name' ? 'DRY GOODS' : '')), gives: [] };
+  return {
+    columns: used.map((meaning) => ({ meaning, heading: headings[meanings.indexOf(meaning)]! })),
+    lines: dice.has('a section') ? [section, ...lines] : lines,
+    title: titleSaysTax ? ['All prices include VAT'] : [],
+  };
+}
+
+const inCents = (amount = '0'): number => Math.round(Number(amount) * 100);
+const trueAnswers = { 'TAX_KEY:1': '10', 'TAX_KEY:2': '20', WITH_TAX: 'YES' };
+
+it('A price list is read right, or a question or a problem names the place', () =>
+  checkAnyList({
+    draw,
+    async read(content, list, given) {
+      const all = { ...trueAnswers, DECIMAL_MARK: given?.decimalMark === ',' ? 'COMMA' : 'DOT' };
+      const answers = Object.entries(all).map(([question, answer]) => ({ question, answer }));
+      // The person who names the columns leaves out one that only counts the rows.
+      const columns = given?.columns.map((one) =>
+        one.meaning === 'code' && list.lines.some(({ cells }) => cells.includes('3'))
+          ? { ...one, meaning: 'none' }
+          : one,
+      );
+      const { rows, faults, questions, notes } = await readList(prices, {
+        content,
+        known: { currency: 'EUR' },
+        choices: given ? { columns, answers } : {},
+      });
+      const open = questions.filter(({ answer, code }) => !answer && code !== 'EXTRA_CELL');
+      const [asked] = [...faults, ...open, ...notes.filter(({ code }) => code === 'UNUSED_COLUMNS')];
+      if (asked) return { asksAbout: Object.values(asked.values).join(' ') };
+      const results = rows.flatMap(({ value: one, remarks }) => {
+        if (!one || remarks.length > 0) return [];
+        const figures = [one.tiers[0]!.price, one.taxRate, one.priceAlone, one.deposit].map(inCents);
+        return [one.code, one.name, one.unit, one.caseSize, ...figures].join('|');
+      });
+      return { results, named: rows.filter(({ remarks }) => remarks.length > 0).map(({ place }) => Number(place)) };
+    },
+  }));

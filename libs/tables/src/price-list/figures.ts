@@ -1,0 +1,80 @@
+// Reads the figures of a price list.
+import type { Cell } from '../cell';
+import { writtenFigure } from '../figure';
+import { figureReader } from '../list/figures';
+import type { At } from '../list/line';
+import { namesMeasure, type Measure } from '../units';
+import type { Meaning, PriceLine, PriceTable } from './kind';
+import { pricedPer } from './words';
+
+/** Decimal text with at most six decimals. */
+export const decimal = (value: number): string => value.toFixed(6).replace(/\.?0+$/, '');
+
+export const isBlank = (text: string): boolean => /^(?:[-–—]*|n\/?a)$/i.test(text);
+
+/** A figure to compare columns by. It asks nothing, and is NaN if the cell has none. */
+export const roughly = (cell: Cell): number =>
+  typeof cell === 'number' ? cell : Number(writtenFigure(cell)?.values.at(-1)?.value);
+
+/** Whether most of the lines that have an opinion pass the test. */
+export function holdsMostly({ lines }: PriceTable, test: (line: PriceLine) => boolean | undefined): boolean {
+  const results = lines.slice(0, 500).flatMap((line) => test(line) ?? []);
+  return results.filter(Boolean).length * 2 > results.length;
+}
+
+const withFigures: Meaning[] = [
+  'price',
+  'unitPrice',
+  'casePrice',
+  'grossPrice',
+  'tierPrice',
+  'priceAlone',
+  'deposit',
+  'tax',
+  'weight',
+  'step',
+  'pack',
+  'content',
+];
+
+/** Each method throws if the row has to be corrected, or if the decimal mark has to be asked for. */
+export class Figures {
+  private readonly read;
+  private readonly readMoney;
+
+  constructor(
+    table: PriceTable,
+    private readonly currency: string,
+  ) {
+    const cells = table.cells(...withFigures.flatMap((meaning) => table.columns[meaning] ?? []));
+    const { maximumFractionDigits } = new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions();
+    // A price for one unit can have more decimals than its currency.
+    this.read = figureReader(cells, 3, undefined, table.report);
+    const groupsAll = maximumFractionDigits === 0 && !table.report.answerTo('DECIMAL_MARK');
+    this.readMoney =
+      groupsAll && !cells.some((cell) => /[.,]\d\d?\b/.test(`${cell}`))
+        ? figureReader([], 0, undefined, table.report)
+        : this.read;
+  }
+
+  /** A figure within a text, such as "1,5" of "1,5 kg". */
+  readonly inText = (figure: string): number => Number(this.read(figure)?.value);
+
+  /** Undefined for an empty cell. */
+  in(line: PriceLine, at: At<Meaning>, measure?: Measure): number | undefined {
+    const cell = line.cell(at);
+    const isMoney = measure && 'currency' in measure;
+    const text = isMoney ? line.text(at).split(pricedPer)[0]! : line.text(at).replace('%', '');
+    if (isBlank(text) || (isMoney && /^\p{Sc} ?-$/u.test(text))) return undefined;
+    const figure = (isMoney ? this.readMoney : this.read)(typeof cell === 'number' ? cell : text);
+    if (!figure || figure.isNegative || Number(figure.value) >= 1e12) throw line.refuse('NOT_A_FIGURE', at);
+    if (!namesMeasure(figure.words, measure))
+      throw line.refuse(isMoney ? 'NOT_OWN_CURRENCY' : 'NOT_A_FIGURE', at, { currency: this.currency });
+    return Number(figure.value);
+  }
+
+  /** Undefined for an empty cell, and for 0. */
+  moneyIn(line: PriceLine, at: At<Meaning>): number | undefined {
+    return this.in(line, at, { currency: this.currency }) || undefined;
+  }
+}

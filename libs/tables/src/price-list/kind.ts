@@ -1,0 +1,162 @@
+// A supplier's price list, as a kind of list.
+import { join } from 'node:path';
+import { isEqual, omit } from 'es-toolkit';
+import { columnName } from '../choices';
+import type { ListKind, TakenLine } from '../list/kind';
+import type { ListLine } from '../list/line';
+import type { ListTable } from '../list/table';
+import { namesMeasure } from '../units';
+import { ArticleReader, codeFrom, loneTextIn } from './article';
+import { withBnnHeadings } from './bnn';
+import { decideColumns, listPrices, decideChosenPrices } from './columns';
+import { withOneHeadingRow } from './heading-rows';
+import { means, mentions } from './words';
+
+/** "number" is the code if no other column is. "article" is the name, or the code if another column has the name. */
+const meanings = [
+  'code',
+  'number',
+  'name',
+  'article',
+  'section',
+  'unit',
+  'content',
+  'decimals',
+  'step',
+  'pack',
+  'caseName',
+  'weight',
+  'tax',
+  'price',
+  'unitPrice',
+  'casePrice',
+  'grossPrice',
+  'priceUnit',
+  'from',
+  'tierPrice',
+  'discount',
+  'priceAlone',
+  'deposit',
+  'currency',
+  'available',
+  'unavailable',
+] as const;
+
+export type Meaning = (typeof meanings)[number] | 'other';
+export type PriceTable = ListTable<Meaning>;
+export type PriceLine = ListLine<Meaning>;
+
+export interface PriceListKnown {
+  readonly currency: string;
+  /** The rate of tax of rows that have none, such as "0.06". */
+  readonly taxRate?: string | undefined;
+  /** Whether a person sees the result. Then loose goods are proposed in tenths. */
+  readonly isPreview?: boolean;
+}
+
+/** An article as a list states it. All figures are decimal text. Prices are for one unit, and without tax. */
+export interface ListedArticle {
+  readonly code: string;
+  readonly name: string;
+  readonly section?: string;
+  readonly unit: string;
+  readonly unitDecimals: number;
+  readonly step: string;
+  readonly caseSize: string;
+  readonly weight?: string;
+  readonly taxRate: string;
+  readonly tiers: readonly { readonly from: string; readonly price: string }[];
+  readonly priceAlone?: string;
+  readonly deposit?: string;
+}
+
+export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
+  name: 'prices',
+  file: join(__dirname, 'kind.js'),
+  meanings,
+  several: ['from', 'tierPrice'],
+  needs: [
+    ['name', 'article'],
+    ['price', 'unitPrice', 'casePrice', 'grossPrice'],
+  ],
+  readsAllSheets: true,
+  reshape: (rows) => withOneHeadingRow(withBnnHeadings(rows)),
+  decide: decideColumns,
+  rowReader,
+  check(lines) {
+    if (new Set(lines.map(({ table }) => table.sheet)).size > 1)
+      for (const line of lines) line.value = { section: line.table.sheet.slice(0, 60), ...line.value };
+    refuseRepeated(lines);
+  },
+};
+
+function rowReader(table: PriceTable, known: PriceListKnown) {
+  if (table.chosen.size > 0) table.columns = decideChosenPrices(table);
+  const loneTexts = new Map(table.lines.map((line) => [line.row, loneTextIn(line)]));
+  const remarks = [...table.title.split(' \n '), ...loneTexts.values()].filter((text) => text !== undefined);
+  if (!hasClearPrices(table, known, remarks)) return () => undefined;
+  noteUnusedColumns(table);
+  const reader = new ArticleReader(table, known, remarks);
+  let section = '';
+  return (line: PriceLine): ListedArticle | undefined => {
+    const text = loneTexts.get(line.row);
+    if (text === undefined) return reader.read(line, section);
+    // A text with an amount in it may be a row whose cells were not told apart.
+    if (/\d[.,]\d\d\b/.test(text)) throw line.skip('NO_PRICE');
+    if (text) section = text;
+    return undefined;
+  };
+}
+
+/** Figures, or yes and no, under an unknown heading may change what is offered. */
+function noteUnusedColumns(table: PriceTable): void {
+  const known = new Set([...Object.values(table.columns).flat(), ...table.chosen.keys()]);
+  const mayMatter = (index: number) =>
+    table.hasMostly(
+      index,
+      (text) => (/[1-9]/.test(text) && text.length < 20) || means(text, 'yes') || means(text, 'no'),
+    );
+  const unused = [...table.heading.cells.keys()].filter((index) => !known.has(index) && mayMatter(index));
+  const text = unused.map((index) => table.headingOf(index) || columnName(index)).join(', ');
+  if (text) table.report.note('UNUSED_COLUMNS', { text });
+}
+
+/** Otherwise it reports why no row can be read. */
+function hasClearPrices(table: PriceTable, { currency }: PriceListKnown, remarks: readonly string[]): boolean {
+  const { columns, report, heading, prefix } = table;
+  const all = listPrices.flatMap((meaning) => columns[meaning] ?? []);
+  const [headings, place] = [all.map((index) => table.headingOf(index)), prefix + heading.row];
+  const codes = Intl.supportedValuesOf('currency');
+  const namesOther = (text: string, pattern: RegExp) =>
+    text.match(pattern)?.some((word) => (word.length < 3 || codes.includes(word)) && !namesMeasure(word, { currency }));
+  const foreign = headings.find((text) => namesOther(text, /\p{Sc}|\b[A-Z]{3}\b/gu));
+  const faults = report.faults.length;
+  if (headings.some((text, at) => text && headings.indexOf(text) < at)) report.fail('SIDE_BY_SIDE', { place });
+  else if (all.length > (columns.casePrice?.length === 1 ? 2 : 1))
+    report.fail('SEVERAL_PRICES', { place, text: headings.join(', ') });
+  else if (foreign) report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreign, currency });
+  const text = remarks.find(
+    (one) => mentions(one, 'price') && namesOther(one, /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu),
+  );
+  if (text) report.require('CURRENCY', ['OWN'], { text: text.slice(0, 120), currency });
+  return report.faults.length === faults;
+}
+
+/** Catalogues list some articles twice, such as under "New". Without codes, one name can come in several cases. */
+function refuseRepeated(lines: readonly TakenLine<Meaning, ListedArticle>[]): void {
+  const seen = new Map<string, (typeof lines)[number]>();
+  for (const line of lines) {
+    const { code, caseSize, unit } = line.value;
+    const first = seen.get(code);
+    const isOtherPack =
+      first &&
+      (first.value.caseSize !== caseSize || first.value.unit !== unit) &&
+      !line.cells.some((cell) => `${cell}` === code && cell !== line.value.name);
+    if (isOtherPack) line.value = { ...line.value, code: codeFrom(`${code} ${caseSize} x ${unit}`) };
+    const same = seen.get(line.value.code);
+    if (!same) seen.set(line.value.code, line);
+    else if (isEqual(omit(same.value, ['section']), omit(line.value, ['section'])))
+      line.skip('SAME_ARTICLE', undefined, { first: same.place });
+    else line.refuse('CODE_REPEATED', undefined, { code, first: same.place });
+  }
+}

@@ -1,0 +1,38 @@
+// The words in the headings and cells of price lists, in all languages.
+import { memoize } from 'es-toolkit';
+import { headingsOf } from '@jointly/languages';
+import { wordsOf } from '../headings';
+
+type Word =
+  | 'price'
+  | 'shop'
+  | 'case'
+  | 'piece'
+  | 'description'
+  | 'about'
+  | 'tax'
+  | 'including'
+  | 'gross'
+  | 'net'
+  | 'exempt'
+  | 'yes'
+  | 'no'
+  | 'soldOut';
+
+const patternsOf = memoize((word: Word) => {
+  const names = Object.values(headingsOf('price-words')).flatMap((words) => words[word]?.map(wordsOf) ?? []);
+  return { whole: new Set(names), part: new RegExp(`\\b(?:${names.join('|')})\\b`) };
+});
+
+/** Whether the whole text is such a word. */
+export const means = (text: string, word: Word): boolean => patternsOf(word).whole.has(wordsOf(text));
+
+export const mentions = (text: string, word: Word): boolean => patternsOf(word).part.test(wordsOf(text));
+
+/** Whether a heading or a sentence says that tax is included. */
+export const includesTax = (text: string): boolean =>
+  (mentions(text, 'gross') || (mentions(text, 'including') && mentions(text, 'tax'))) && !mentions(text, 'net');
+
+/** Splits "4.00 €/kg" and "Price per 100 g (net)" before what the price is for. */
+export const pricedPer =
+  /(?: ?\/ ?| (?:per|par|pour|por|pro|je|au|le|al) )((?:\d+ ?)?\p{L}+|\d+(?![\d/]))(?=$|[\s.,)])/iu;
