@@ -3,13 +3,14 @@ import { createHash } from 'node:crypto';
 import { uniq } from 'es-toolkit';
 import { textIn } from '../cell';
 import { isMeasured, namesMeasure } from '../units';
+import { unusedColumns } from './columns';
 import { decimal, Figures, isBlank, roughly } from './figures';
 import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './kind';
 import { amountIn, measureOf } from './packs';
 import { Prices } from './prices';
 import type { Sale } from './sale';
 import { taxReader } from './tax';
-import { means } from './words';
+import { means, mentions } from './words';
 
 const longest = { code: 40, name: 120, section: 60, unit: 20 };
 
@@ -49,6 +50,7 @@ export class ArticleReader {
   private readonly taxRateIn;
   private readonly nameAt;
   private readonly codeAt;
+  private readonly unused;
 
   constructor(
     table: PriceTable,
@@ -59,12 +61,14 @@ export class ArticleReader {
     this.figures = new Figures(table, known.currency);
     this.prices = new Prices(table, this.figures, known, remarks);
     this.taxRateIn = taxReader(table, this.figures, this.prices.column, known.taxRate);
+    this.unused = unusedColumns(table);
     this.nameAt = columns.name ? ('name' as const) : ('article' as const);
     this.codeAt = (columns.code ?? (columns.name && columns.article) ?? columns.number)?.[0];
   }
 
   read(line: PriceLine, heading: string): ListedArticle {
     this.requireOffered(line);
+    this.doubtNotes(line);
     const column = this.prices.columnIn(line);
     const [name, code] = [line.text(this.nameAt), line.text(this.codeAt)];
     if (!/[\p{L}\p{N}]/u.test(name)) throw line.refuse('NOT_FILLED', this.nameAt);
@@ -92,12 +96,25 @@ export class ArticleReader {
     if (!isBlank(unavailable) && !means(unavailable, 'no')) throw line.skip('NOT_AVAILABLE', 'unavailable');
     // Foodsoft marks an article that is no longer listed with an x under "Status".
     const isCrossedOut = available === 'x' && /status/i.test(line.table.headingOf(line.table.columns.available![0]!));
-    if (isCrossedOut || means(available, 'no') || means(available, 'soldOut') || roughly(available) === 0)
+    if (
+      isCrossedOut ||
+      means(available, 'no') ||
+      means(available, 'soldOut') ||
+      /^n\/?a$/i.test(available) ||
+      roughly(available) === 0
+    )
       throw line.skip('NOT_AVAILABLE', 'available');
     if (!namesMeasure(line.text('currency'), this.known))
       throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: this.known.currency });
     const isClear = available ? means(available, 'yes') || /^[\d.,]+$/.test(available) : !this.marksAvailable(line);
     if (!isClear) line.doubt('AVAILABILITY_UNCLEAR', 'available');
+  }
+
+  /** A column that is not used may still say "sold out" or "per 100 g". */
+  private doubtNotes(line: PriceLine): void {
+    const changesOffer = (text: string) => mentions(text, 'soldOut') || /^(?:per|par|por|pro|je) (?:\d|k)/i.test(text);
+    const note = this.unused.find((index) => changesOffer(line.text(index)));
+    if (note !== undefined) line.doubt('UNUSED_NOTE', note);
   }
 
   private marksAvailable({ table }: PriceLine): boolean {

@@ -154,3 +154,9 @@ function decideCasePrice(table: PriceTable, meanings: Meanings): void {
 /** The units in a row's case, to compare columns by. */
 export const countIn = (line: PriceLine): number =>
   roughly(packOf(line.text('unit'), line.text('content'), line.text('pack'))?.count ?? 1);
+
+/** The columns that nothing is known of, neither by their headings nor from the person. */
+export function unusedColumns({ columns, chosen, heading }: PriceTable): number[] {
+  const known = new Set([...Object.values(columns).flat(), ...chosen.keys()]);
+  return [...heading.cells.keys()].filter((index) => !known.has(index));
+}

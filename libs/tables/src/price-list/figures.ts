@@ -1,4 +1,5 @@
 // Reads the figures of a price list.
+import { memoize, uniq } from 'es-toolkit';
 import type { Cell } from '../cell';
 import { writtenFigure } from '../figure';
 import { figureReader } from '../list/figures';
@@ -14,7 +15,9 @@ export const isBlank = (text: string): boolean => /^(?:[-–—]*|n\/?a)$/i.test
 
 /** A figure to compare columns by. It asks nothing, and is NaN if the cell has none. */
 export const roughly = (cell: Cell): number =>
-  typeof cell === 'number' ? cell : Number(writtenFigure(cell)?.values.at(-1)?.value);
+  /^\d+(?:[.,]\d+)?$/.test(`${cell}`)
+    ? Number(`${cell}`.replace(',', '.'))
+    : Number(writtenFigure(`${cell}`)?.values.at(-1)?.value);
 
 /** Whether most of the lines that have an opinion pass the test. */
 export function holdsMostly({ lines }: PriceTable, test: (line: PriceLine) => boolean | undefined): boolean {
@@ -46,10 +49,10 @@ export class Figures {
     table: PriceTable,
     private readonly currency: string,
   ) {
-    const cells = table.cells(...withFigures.flatMap((meaning) => table.columns[meaning] ?? []));
+    const cells = uniq(table.cells(...withFigures.flatMap((meaning) => table.columns[meaning] ?? [])));
     const { maximumFractionDigits } = new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions();
     // A price for one unit can have more decimals than its currency.
-    this.read = figureReader(cells, 3, undefined, table.report);
+    this.read = memoize(figureReader(cells, 3, undefined, table.report));
     const groupsAll = maximumFractionDigits === 0 && !table.report.answerTo('DECIMAL_MARK');
     this.readMoney =
       groupsAll && !cells.some((cell) => /[.,]\d\d?\b/.test(`${cell}`))

@@ -172,7 +172,7 @@ describe('reading a price list', () => {
     [['Name;Unit;Price;VAT', 'Ham;ca. 1.8 kg;9;0'], 'PRICE_OF_PIECE', 'KILOGRAM', { unit: 'kg', step: '1.8' }],
   ])('asks about %j, and uses the answer', async (list, question, answer, article) => {
     expect((await remarks(list, { isPreview: true }))[0]).toBe(question);
-    expect(await articles(list, { isPreview: true, answers: { [question]: answer } })).toMatchObject([article]);
+    expect(await taken(list, { isPreview: true, answers: { [question]: answer } })).toMatchObject([article]);
   });
 
   it('proposes steps of a tenth for loose goods in a preview only', async () => {
@@ -205,10 +205,16 @@ describe('reading a price list', () => {
   it.each([
     ['Name,Price 2026,Price 2027,VAT', 'SEVERAL_PRICES'],
     ['Name,Price (USD),Case,VAT', 'PRICES_IN_OTHER_CURRENCY'],
+    ['Name,Price (cents),Case,VAT', 'PRICES_IN_OTHER_CURRENCY'],
     ['Product,Price,Product,Price', 'SIDE_BY_SIDE'],
     ['Name,Village,Town,Street', 'NO_COLUMN'],
   ])('reads nothing under the headings "%s"', async (headings, fault) => {
     expect(await remarks([headings, 'Oil,4,5,6'])).toEqual([fault]);
+  });
+
+  it('names a row whose note changes the offer', async () => {
+    const list = ['Name,Price,Note', 'Figs,2,sold out', 'Tea,3,per 100 g', 'Oats,1,new harvest', 'Plums,,'];
+    expect(await remarks(list, untaxed)).toEqual(['2 TAKEN UNUSED_NOTE', '3 TAKEN UNUSED_NOTE', '5 SKIPPED NO_PRICE']);
   });
 
   it('takes no column that counts the rows for the code, and tells long names apart', async () => {

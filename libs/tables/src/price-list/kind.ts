@@ -8,7 +8,7 @@ import type { ListTable } from '../list/table';
 import { namesMeasure } from '../units';
 import { ArticleReader, codeFrom, loneTextIn } from './article';
 import { withBnnHeadings } from './bnn';
-import { decideColumns, listPrices, decideChosenPrices } from './columns';
+import { decideColumns, listPrices, decideChosenPrices, unusedColumns } from './columns';
 import { withOneHeadingRow } from './heading-rows';
 import { means, mentions } from './words';
 
@@ -97,12 +97,13 @@ function rowReader(table: PriceTable, known: PriceListKnown) {
   if (!hasClearPrices(table, known, remarks)) return () => undefined;
   noteUnusedColumns(table);
   const reader = new ArticleReader(table, known, remarks);
+  const lastArticle = table.lines.findLast(({ row }) => loneTexts.get(row) === undefined)?.row ?? 0;
   let section = '';
   return (line: PriceLine): ListedArticle | undefined => {
     const text = loneTexts.get(line.row);
     if (text === undefined) return reader.read(line, section);
-    // A text with an amount in it may be a row whose cells were not told apart.
-    if (/\d[.,]\d\d\b/.test(text)) throw line.skip('NO_PRICE');
+    // A text with an amount in it may be a row whose cells were not told apart. One below all articles is no section.
+    if (/\d[.,]\d\d\b/.test(text) || (text && line.row > lastArticle)) throw line.skip('NO_PRICE');
     if (text) section = text;
     return undefined;
   };
@@ -110,13 +111,12 @@ function rowReader(table: PriceTable, known: PriceListKnown) {
 
 /** Figures, or yes and no, under an unknown heading may change what is offered. */
 function noteUnusedColumns(table: PriceTable): void {
-  const known = new Set([...Object.values(table.columns).flat(), ...table.chosen.keys()]);
   const mayMatter = (index: number) =>
     table.hasMostly(
       index,
       (text) => (/[1-9]/.test(text) && text.length < 20) || means(text, 'yes') || means(text, 'no'),
     );
-  const unused = [...table.heading.cells.keys()].filter((index) => !known.has(index) && mayMatter(index));
+  const unused = unusedColumns(table).filter(mayMatter);
   const text = unused.map((index) => table.headingOf(index) || columnName(index)).join(', ');
   if (text) table.report.note('UNUSED_COLUMNS', { text });
 }
@@ -129,7 +129,9 @@ function hasClearPrices(table: PriceTable, { currency }: PriceListKnown, remarks
   const codes = Intl.supportedValuesOf('currency');
   const namesOther = (text: string, pattern: RegExp) =>
     text.match(pattern)?.some((word) => (word.length < 3 || codes.includes(word)) && !namesMeasure(word, { currency }));
-  const foreign = headings.find((text) => namesOther(text, /\p{Sc}|\b[A-Z]{3}\b/gu));
+  const isScaled = (text: string) =>
+    /\b(?:cents?|centimes|céntimos|pence)\b|\(p\)|[('’] ?(?:in )?1?[.,]?000\b/i.test(text);
+  const foreign = headings.find((text) => isScaled(text) || namesOther(text, /\p{Sc}|\b[A-Z]{3}\b/gu));
   const faults = report.faults.length;
   if (headings.some((text, at) => text && headings.indexOf(text) < at)) report.fail('SIDE_BY_SIDE', { place });
   else if (all.length > (columns.casePrice?.length === 1 ? 2 : 1))

@@ -51,7 +51,9 @@ export class Prices {
       return true;
     const isAboutThese = (text: string) =>
       !mentions(text, 'shop') && (mentions(text, 'price') || !mentions(heading, 'net'));
-    const text = [heading, ...remarks].find((one) => includesTax(one) && isAboutThese(one));
+    const text = [heading, this.table.headingOf(columns.tax?.[0] ?? -1), ...remarks].find(
+      (one) => includesTax(one) && isAboutThese(one),
+    );
     return text !== undefined && report.require('WITH_TAX', ['YES', 'NO'], { text: text.slice(0, 120) }) === 'YES';
   }
 
@@ -98,7 +100,8 @@ export class Prices {
   /** The list states what the case costs, so a reading that contradicts it is wrong. */
   private fitToCasePrice(line: PriceLine, price: number, sale: PricedSale): PricedSale {
     const stated = this.figures.moneyIn(line, 'casePrice');
-    if (stated === undefined) return sale;
+    const costOf = ({ caseSize = 1, factor }: PricedSale) => price * factor * caseSize;
+    if (stated === undefined || Math.abs(costOf(sale) - stated) < 0.005) return sale;
     const size = stated / price;
     const named = amountIn(sale.unit ? '' : line.text('name') || line.text('article'), roughly);
     const readings = [
@@ -110,7 +113,6 @@ export class Prices {
         caseSize: Math.round(size * (measureOf(sale.unit) ? 10 : 1)) / (measureOf(sale.unit) ? 10 : 1),
       },
     ].filter(Boolean) as PricedSale[];
-    const costOf = ({ caseSize = 1, factor }: PricedSale) => price * factor * caseSize;
     // The price for one unit is rounded to the cent.
     const fitting = readings.find((one) => Math.abs(costOf(one) - stated) <= 0.0051 * (1 + costOf(one) / price));
     if (!fitting) {

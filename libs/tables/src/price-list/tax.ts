@@ -59,7 +59,7 @@ const fits = (line: PriceLine, price: number, rate: number): boolean =>
   Math.abs(roughly(line.cell(price)) * rate - roughly(line.cell('tax'))) < 0.0051;
 
 /**
- * The rates, if the column has amounts: then they follow the prices, or a total stands beside them. Amounts are
+ * The rates, if the column has amounts: then they follow the prices, a total stands beside them, or they are above any country's rate. Amounts are
  * rounded, so the highest prices show the rates best.
  */
 function findRatesOfAmounts({ lines }: PriceTable, price: number, texts: readonly string[]): number[] | undefined {
@@ -76,7 +76,10 @@ function findRatesOfAmounts({ lines }: PriceTable, price: number, texts: readonl
   }
   const hasTotal = (line: PriceLine) =>
     line.cells.some((cell) => Math.abs(roughly(cell) - roughly(line.cell(price)) - roughly(line.cell('tax'))) < 0.0051);
-  return taxed.every(hasTotal) || (rates.length - 1) * 2 <= uniq(taxed.map((line) => line.text('tax'))).length - 1
+  const isNoRate = (line: PriceLine) => roughly(line.cell('tax')) > 0.27 && roughly(line.cell('tax')) < 1;
+  return taxed.every(hasTotal) ||
+    taxed.some(isNoRate) ||
+    (rates.length - 1) * 2 <= uniq(taxed.map((line) => line.text('tax'))).length - 1
     ? rates
     : undefined;
 }

@@ -44,7 +44,10 @@ export async function proposedPrices({ type, data }: RecordedEvent, models: Read
       listChanges({ changedArticles: [toRow(before)] }, { changedArticles: [toRow(after)] }, schemas),
     );
   const { editedRows } = await loadPriceList(data['priceListId'] as string, models);
-  const edited = editedRows && { editedRowCount: editedRows.length, editedRows: editedRowsShown(editedRows.slice(0, mostArticles)) };
+  const edited = editedRows && {
+    editedRowCount: editedRows.length,
+    editedRows: editedRowsShown(editedRows.slice(0, mostArticles)),
+  };
   return [
     ...listChanges({}, { changedArticleCount: changes.length }, {}),
     ...rows,
