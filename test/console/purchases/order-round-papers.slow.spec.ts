@@ -63,6 +63,7 @@ test('Suppliers’ papers, deposits and members’ invoices in the pages of an o
     await record('44.10');
     expect(await textAt(biller, url)).toMatch(/will lack the seller’s address[^]*will not say where to pay/);
     expect(await billed(url, 'Bill 44.10 ETB')).toEqual(['29.40', '14.70']);
+    expect(await textAt(ama, url)).toMatch(/Deposits and other lines\s+3.00/);
     await receiver.goto(`${url}/empties`);
     await receiver.getByLabel('Member', { exact: true }).selectOption({ label: 'Presser 0' });
     await send(receiver, 'Record empties', { Quantity: '8' });

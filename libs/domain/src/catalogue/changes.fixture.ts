@@ -83,7 +83,8 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
   'a supply agreement, and an invoice of a round above the agreed price'() {
     const story = new RoundStory().agreed([article('FLOUR', '100')]).opened();
     story.closedWith({ FLOUR: 2 }, { FLOUR: 3 }).ordered().received();
-    story.invoice({ lines: [{ article: 'FLOUR', unitPrice: price('110') }], total: etb(550) });
+    const freeLines = [{ name: 'Pallet', amount: etb(7), taxRate: '0', borneBy: 'MEMBERS' as const }];
+    story.invoice({ lines: [{ article: 'FLOUR', unitPrice: price('110') }], freeLines, total: etb(557) });
     return story;
   },
   'an order by phone'() {

@@ -10,7 +10,7 @@ import {
   type FieldChange,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { RecordedEvent } from '@jointly/kernel';
+import { ifSet, type RecordedEvent } from '@jointly/kernel';
 import { findListChanges } from './list-changes.fields';
 import { loadPriceList } from './reading';
 
@@ -25,6 +25,7 @@ const toRow = (article: Article | null) =>
         unit: article.unit,
         unitPrice: listPriceOf(article),
         taxRate: article.taxRate,
+        ...ifSet({ deposit: article.deposit }),
       }
     : {};
 

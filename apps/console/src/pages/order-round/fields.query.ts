@@ -11,6 +11,10 @@ export const articleFields = graphql(`
     step
     caseSize
     taxRate
+    deposit {
+      amount
+      currency
+    }
     priceAlone {
       amount
       currency

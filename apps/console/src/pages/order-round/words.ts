@@ -12,7 +12,7 @@ export const toQuantity = (value: string | null, { unit }: Pick<Article, 'unit'>
 
 export const isPositive = (value: string | null | undefined): boolean => Number(value) > 0;
 
-type Packed = Pick<Article, 'code' | 'unit' | 'step' | 'caseSize'>;
+type Packed = Pick<Article, 'code' | 'unit' | 'step' | 'caseSize'> & Partial<Pick<Article, 'deposit'>>;
 export const comesInCases = ({ step, caseSize }: Packed): boolean => Number(caseSize) > Number(step);
 
 /** Codes are for officers, who deal with the supplier. Members read names. */
@@ -24,6 +24,7 @@ export const describePack = (visit: Visit, article: Packed): string =>
     shownCode(visit, article),
     article.unit,
     comesInCases(article) && visit.t('round.caseOf', { size: visit.format.number(article.caseSize) }),
+    article.deposit && `${visit.t('invoices.line.DEPOSIT')} ${visit.format.exact(priced(article.deposit))}`,
   );
 
 /** The parts of a total with their labels. Those that few rounds have are left out if they are zero. */

@@ -6,7 +6,7 @@ import { withWaiver } from '../../accounts/rules/waiver';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { noProgress, withChangedPart } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
-import { plannedFor } from './rules/allotment';
+import { isPlanFixed, plannedFor } from './rules/allotment';
 import { afterCorrection } from './rules/correction';
 import { withLeftOut, withPaper, type Basket, type HandedOut, type Round, type RoundState } from './state';
 
@@ -144,7 +144,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
       differences: byArticle(lines).map(({ quantity }) => quantity),
     },
     allotting: pendingAllotment('RECEIPT', replanned),
-    ...(round.billing && replanned.length > 0 && { hasLateGoods: true }),
+    ...(isPlanFixed(round) && replanned.length > 0 && (round.billing ?? round.invoices[0]) && { hasLateGoods: true }),
     isUnbilled: true,
   }),
   RoundGoodsHandedOut: (round, { data, metadata }) =>

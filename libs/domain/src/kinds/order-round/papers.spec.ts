@@ -197,6 +197,12 @@ describe('Goods that come late', () => {
     expectSettled(story);
   });
 
+  it('are no gain for the association if they come between a hand-out and the first billing', () => {
+    const story = ordered([article('RICE', '10')], [{ RICE: 8 }, { RICE: 4 }]).received({ RICE: 6 });
+    story.handedOut(ama, { RICE: 4 }).invoice();
+    expect([owed(story.received().billed()), story.round.billing!.borne]).toEqual([[80, 40], etb(0)]);
+  });
+
   it('get the discount of their own invoice', () => {
     const story = flourBilled().received();
     story.invoice({ number: 'Second', freeLines: free('Late', etb(-4)), total: etb(36) });

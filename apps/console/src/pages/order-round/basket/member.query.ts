@@ -33,6 +33,10 @@ export const memberDocument = graphql(
               amount
               currency
             }
+            other {
+              amount
+              currency
+            }
             fee {
               amount
               currency

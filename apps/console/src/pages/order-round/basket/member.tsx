@@ -7,7 +7,7 @@ import { ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { less } from '../../../parts/money/amounts';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
-import { isPositive } from '../words';
+import { describeSums, isPositive } from '../words';
 import { BasketEditor } from './editor';
 import { loadEditing } from './editor.query';
 import { BasketLines } from './lines';
@@ -95,7 +95,8 @@ function WhatHappensNext({ round }: Props) {
 }
 
 function Bill({ round: { id, basket } }: Props) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
   const { total, saving, ...parts } = basket!.bill!;
   return (
     <>
@@ -104,12 +105,7 @@ function Bill({ round: { id, basket } }: Props) {
         {saving && <Stat label={t('common.youSaved')} value={saving} isSaved />}
       </Stats>
       <Card>
-        <Facts
-          of={(['goods', 'freight', 'fee', 'tax'] as const).map((part) => [
-            t(`round.sum.${part}`),
-            format.money(parts[part]),
-          ])}
-        />
+        <Facts of={describeSums(visit, parts, ['goods', 'freight', 'other', 'fee', 'tax'])} />
         <Row>
           <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">
             {t('round.basket.viewInvoice')}

@@ -7,7 +7,7 @@ import { isDownload, type MemberVisit } from '../../../visit';
 import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
 import { isCalledOff } from '../progress';
-import { comesInCases, isPositive, toQuantity } from '../words';
+import { describeSums, comesInCases, isPositive, toQuantity } from '../words';
 import { priced } from '../../../parts/money/amounts';
 import { subpage } from './head';
 import { OrderSums } from './place-order';
@@ -34,8 +34,8 @@ function orderAsText(
     ({ article: { code, name, unit }, quantity, unitPrice }) =>
       `${code} ${name}: ${format.quantity({ value: quantity, unit })} @ ${format.exact(priced(unitPrice))}`,
   );
-  const sums = (['freight', 'tax', 'total'] as const).map(
-    (part) => `${t(`round.sum.${part}`)}: ${format.money(order![part])}`,
+  const sums = describeSums({ t, format }, order!, ['deposits', 'freight', 'tax', 'total']).map((sum) =>
+    sum.join(': '),
   );
   const delivery = deliveryAt ? [`${t('round.delivery')}: ${format.dayAndYear(deliveryAt)}`] : [];
   const address = place ? [`${t('round.deliveryAddress')}: ${place}`] : [];
