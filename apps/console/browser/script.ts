@@ -190,6 +190,16 @@
     if ((event.target as Element).closest?.('[data-print]')) print();
   });
 
+  // In a long form of figures, Enter goes on to the next field, as in a spreadsheet. In the last one it sends the form.
+  document.addEventListener('keydown', (event) => {
+    if (event.key !== 'Enter') return;
+    const fields = [...document.querySelectorAll<HTMLElement>('[enterkeyhint=next]')];
+    const next = fields.find((_field, index) => fields[index - 1] === event.target);
+    if (!next) return;
+    event.preventDefault();
+    next.focus();
+  });
+
   // A changed field presses the button that its `data-now` names. If the person presses another button first, this does
   // not happen.
   document.addEventListener('input', () => ++latestNumber);

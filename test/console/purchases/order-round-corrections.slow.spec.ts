@@ -1,7 +1,9 @@
 import { agreed, millPrices, opened } from '../../scenes/mill';
+import { proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { step } from '../../harness/story';
 import { birr, evidence, found } from '../../scenes/village';
+import { lookAt } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 
 let server: SpawnedServer;
@@ -151,6 +153,12 @@ test('Weighed goods, a full case and leftovers in the pages of an order round', 
     );
     expect((await guest.goto(`${url}/sheet`))!.status()).toBe(404);
     await weigher.goto(`${url}/sheet`);
+    await lookAt(weigher, async (shown) => {
+      await shown.getByLabel('Presser 1: Carrots').press('Enter');
+      expect(await shown.locator(':focus').getAttribute('name')).toBe('members.0.lines.1.quantity');
+    });
+    await weigher.getByRole('button', { name: 'Record hand-out' }).click();
+    expect(await weigher.getByRole('main').innerText()).toContain('no quantity is filled in');
     await weigher.getByLabel('Presser 1: Oil').fill('4');
     await weigher.getByLabel('Presser 0: Carrots').fill('3.18');
     await weigher.getByRole('button', { name: 'Record hand-out' }).click();
@@ -168,6 +176,20 @@ test('Weighed goods, a full case and leftovers in the pages of an order round', 
     expect(await weigher.getByRole('main').innerText()).toMatch(/Oil\s+4.00\s+1 bottle/);
     await biller.goto(url);
     await send(biller, 'Bill the differences');
-    expect(await textAt(guest, url)).toMatch(/Your bill\s+4.00/);
+    expect(await textAt(guest, url)).toMatch(/Your bill\s+4.00[^]*1 bottle more than your basket/);
+  });
+
+  await step('members see how much more fills a case only under OPEN', async () => {
+    const basketIn = async (number: number) => {
+      const next = await opened(village, agreementId, number);
+      await members[0]!.by.does('setBasket', { roundId: next, enterpriseId: members[0]!.enterpriseId, lines });
+      return textAt(guest, `${server.url}/farm/rounds/${next}`);
+    };
+    expect(await basketIn(2)).not.toContain('fills the case');
+    await by.treasurer.does(
+      'decide',
+      verdict(await by.coordinator.does('changeRules', { disclosure: 'OPEN' }, proposals)),
+    );
+    expect(await basketIn(3)).toContain('4 more fills the case');
   });
 });

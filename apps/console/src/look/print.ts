@@ -12,6 +12,8 @@ export const print = `
 .print .table tr { break-inside: avoid }
 .print .goods { display: grid; grid-template-columns: repeat(auto-fill, minmax(9.75rem, 1fr)); gap: .125rem .5rem }
 .print td .goods li::before { content: ""; display: inline-block; inline-size: .75rem; block-size: .75rem; margin-inline-end: .375rem; border: 1px solid; vertical-align: -.125rem }
+/* Room to write a weight. */
+.print .weighed li { padding-block-end: 1.25rem; border-block-end: 1px dotted var(--line) }
 .print > footer .goods { grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr)) }
 .print > footer { display: grid; gap: .5rem; padding-block-start: .625rem; border-block-start: 2px solid; break-inside: avoid }
 .signs { display: flex; gap: 1.5rem; margin-block-start: 2rem }

@@ -71,6 +71,7 @@ export const basketFields = graphql(`
         code
         name
         unit
+        unitDecimals
       }
       unitPrice {
         amount

@@ -4,6 +4,9 @@ import { loadAll } from '../../api/all';
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Hidden, Input, LinkButton, PrintSheet, Table, type Column } from '../../components';
+import { checkBefore } from '../../forms/checks';
+import { readText } from '../../forms/form-text';
+import { unclear } from '../../texts/typed';
 import type { Page } from '../../page';
 import { isStaff, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
 import { sumValues, writeValue } from '../../components/table/columns';
@@ -50,6 +53,7 @@ const basketsDocument = graphql(`
               code
               name
               unit
+              unitDecimals
             }
           }
         }
@@ -99,7 +103,7 @@ function Printed({ round, articles }: SheetProps) {
   const visit = useMemberVisit();
   const { t, format, who } = visit;
   const list = (shares: Shares) => (
-    <ul class="goods">
+    <ul class={shares[0]!.article.unitDecimals > 0 ? 'goods weighed' : 'goods'}>
       {shares.map(({ name, quantity }) => (
         <li>
           {name}: <b>{format.quantity(quantity)}</b>
@@ -119,6 +123,12 @@ function Printed({ round, articles }: SheetProps) {
     </PrintSheet>
   );
 }
+
+checkBefore('recordRoundHandOut', (form) =>
+  [...form.keys()].some((name) => name.endsWith('.quantity') && readText(form, name).trim())
+    ? form
+    : unclear('NO_QUANTITY', {}),
+);
 
 /** About the most fields on one page. */
 const mostFields = 1500;
@@ -162,8 +172,8 @@ function Weights({ round, articles }: SheetProps) {
       buttons={
         <>
           <Hidden values={Object.fromEntries(members)} />
-          <button class="primary">{t('round.handOut.submit')}</button>
           <Input name="evidence" label={t('round.handOut.slip')} hint={t('round.handOut.slipHint')} />
+          <button class="primary">{t('round.handOut.submit')}</button>
         </>
       }
     />

@@ -14,6 +14,7 @@ import { toForm } from '../../../forms/requests';
 import { unclear } from '../../../texts/typed';
 import { readDraft } from './draft';
 import type { Editing } from './editor.query';
+import { ToFill } from './to-fill';
 
 type Props = { readonly editing: Editing };
 
@@ -65,6 +66,7 @@ function Line({
           describeTiers(visit, article),
         )}
       </small>
+      <ToFill article={article} />
       {line && (comesInCases(article) || line.most) && (
         // Rows are numbered anew each time, so the field must not take its text from a refused form.
         <VisitContext.Provider value={{ ...visit, refused: undefined }}>

@@ -1,8 +1,9 @@
 import { Table } from '../../../components';
 import { useVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
+import { ToFill } from './to-fill';
 import { priced } from '../../../parts/money/amounts';
-import { shownCode, toQuantity } from '../words';
+import { isPositive, shownCode, toQuantity } from '../words';
 
 interface LinesProps {
   readonly lines: Basket['lines'];
@@ -25,6 +26,12 @@ export function BasketLines({ lines, ...look }: LinesProps) {
         article: {
           label: t('round.article'),
           value: ({ article }) => article.name,
+          cell: ({ article }) => (
+            <>
+              {article.name}
+              <ToFill article={article} />
+            </>
+          ),
           note: ({ article }) => shownCode(visit, article),
         },
         price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
@@ -37,6 +44,9 @@ export function BasketLines({ lines, ...look }: LinesProps) {
         taken: isOrdered && {
           label: t('round.toCollect'),
           value: (one) => toQuantity(one.taken, one.article),
+          note: ({ unsigned, article: { unit } }) =>
+            isPositive(unsigned) &&
+            t('round.basket.unsigned', { quantity: format.quantity({ value: unsigned!, unit }) }),
           place: 'brief',
         },
         amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },

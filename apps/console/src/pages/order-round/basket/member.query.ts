@@ -8,6 +8,7 @@ export const memberDocument = graphql(
       orderRound(id: $id) {
         ...RoundFields
         progress
+        disclosure
         proposals {
           ...ProposalFields
         }

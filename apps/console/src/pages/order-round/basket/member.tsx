@@ -2,7 +2,7 @@
 import { maySend } from '../../../api/mutations';
 import { Card, Checks, Facts, Form, LinkButton, Notice, Row, Stat, Stats } from '../../../components';
 import type { Page } from '../../../page';
-import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { less } from '../../../parts/money/amounts';
 import { isCalledOff, Progress } from '../progress';
@@ -12,6 +12,7 @@ import { BasketEditor } from './editor';
 import { loadEditing } from './editor.query';
 import { BasketLines } from './lines';
 import { memberDocument, type MemberRound } from './member.query';
+import { loadToFill, ToFillContext } from './to-fill';
 import { withHeader } from '../../../parts/page-content';
 
 interface Props {
@@ -79,6 +80,7 @@ function WhatHappensNext({ round }: Props) {
             text: t(terms.paidAhead && (isOpen || phase === 'CLOSED') ? 'round.next.payAhead' : 'round.next.invoice'),
           },
           (isOpen || phase === 'CLOSED') && { text: t('round.next.cases') },
+          basket?.lines.some(({ article }) => article.unitDecimals > 0) && { text: t('round.next.weighed') },
           isBelowMinimum && { text: t('round.next.minimum', { amount: format.money(terms.minimumOrder!) }) },
         ]}
       />
@@ -121,13 +123,13 @@ function Bill({ round: { id, basket } }: Props) {
 function Standing({ round }: Props) {
   const { t, format, linkTo } = useMemberVisit();
   const { basket, orderedAt } = round;
+  if (basket?.bill) return <Bill round={round} />;
   if (basket?.status === 'LEFT_OUT')
     return (
       <Notice tone="bad" title={t('round.basket.leftOut')}>
         {basket.leftOutReason}
       </Notice>
     );
-  if (basket?.bill) return <Bill round={round} />;
   if (basket?.status !== 'FILLED') return basket?.paperWaits ? null : <Notice>{t('round.basket.none')}</Notice>;
   const { limitWithTax, savingOnGoods, goods, isPaidAhead, credit, waived } = basket;
   const needed = { ...limitWithTax, amount: less(limitWithTax.amount, waived?.amount ?? '0') };
@@ -155,8 +157,8 @@ function Standing({ round }: Props) {
 }
 
 function Summary({ round }: Props) {
-  const { t } = useVisit();
-  const { basket, phase } = round;
+  const { t, linkTo } = useMemberVisit();
+  const { id, basket, phase, orderedAt, disclosure } = round;
   const refusal = phase === 'OPEN' && round.viewerActions.find(({ command }) => command === 'setBasket')?.refusal;
   if (isCalledOff(round)) return <Progress round={round} />;
   const isFilled = basket?.status === 'FILLED';
@@ -165,7 +167,15 @@ function Summary({ round }: Props) {
       {refusal && <Notice>{t.refusal(refusal)}</Notice>}
       <Standing round={round} />
       {phase !== 'BILLED' && <Progress round={round} />}
-      {isFilled && <BasketLines lines={basket.lines} title={t('round.basket.yours')} />}
+      {basket && (isFilled || basket.lines.some(({ taken }) => taken !== null)) && (
+        <BasketLines lines={basket.lines} title={t('round.basket.yours')} />
+      )}
+      {basket?.lines.some(({ unsigned }) => isPositive(unsigned)) && (
+        <Notice>
+          {t('message.disputeTaken')} <a href={linkTo('money')}>{t('round.basket.viewAccount')}</a>
+        </Notice>
+      )}
+      {orderedAt && disclosure === 'OPEN' && <a href={linkTo('rounds', id, 'sheet')}>{t('round.sheet.title')}</a>}
       {isFilled && phase !== 'BILLED' && <WhatHappensNext round={round} />}
     </>
   );
@@ -195,7 +205,7 @@ export const memberPage: Page = async (visit, id = '', part) => {
   );
   return withHeader(
     { title, note, back: [linkTo('rounds'), t('navigation.to.rounds')], actions: change, isNarrow: true },
-    <>
+    <ToFillContext.Provider value={await loadToFill(visit, round)}>
       <ProposalsToDecide all={phoneOrders} />
       {basket?.paperWaits && phoneOrders.length === 0 && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
       {editing ? (
@@ -207,6 +217,6 @@ export const memberPage: Page = async (visit, id = '', part) => {
       ) : (
         <Summary round={round} />
       )}
-    </>,
+    </ToFillContext.Provider>,
   );
 };

@@ -50,7 +50,7 @@ export async function leftoversPage(visit: MemberVisit, round: StaffRound): Prom
         article: { label: t('round.article'), value: (one) => one.article.name },
         price: { label: t('common.price'), value: (one) => priced(one.membersPrice!), place: 'brief' },
         left: { label: t('round.leftovers.left'), value: (one) => toQuantity(one.left, one.article), place: 'brief' },
-        taken: mayGive && { label: t('round.taken'), cell: (one) => field(one), place: 'key' },
+        taken: mayGive && { label: t('round.taken'), cell: (one) => field(one), place: 'full' },
       }}
       empty={<EmptyState icon="check" title={t('round.leftovers.none')} />}
     />,

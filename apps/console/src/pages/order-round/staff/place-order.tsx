@@ -55,11 +55,6 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
       }
     >
       {names && <Notice>{t('round.place.without', { names })}</Notice>}
-      {order.lines
-        .filter((line) => isRoundedUp(line) || (line.fullCase && !names))
-        .map((line) => (
-          <FullCase line={line} mayChange={!names} />
-        ))}
       <OrderSums order={order} />
       {order.refusal ? (
         <Notice tone="bad">{format.withMoments(t.refusal(order.refusal))}</Notice>
@@ -81,6 +76,11 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
           {names && <Field name="reason" label={t('common.reason')} size={32} required />}
         </Form>
       )}
+      {order.lines
+        .filter((line) => isRoundedUp(line) || (line.fullCase && !names))
+        .map((line) => (
+          <FullCase line={line} mayChange={!names} />
+        ))}
     </Card>
   );
 }
