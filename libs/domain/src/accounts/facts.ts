@@ -1,4 +1,4 @@
-import { sumBy } from 'es-toolkit';
+import { sortBy, sumBy } from 'es-toolkit';
 import type { Discharge, ObligationFact } from '@jointly/indicators';
 import {
   days,
@@ -61,17 +61,19 @@ export function factsAboutItem(account: OpenAccount, item: Item, association: st
   const action = item.action ?? { kind: 'enterprise', id: party.id };
   const about = { obligation, enterprise: party.id as EnterpriseId, action };
   const value = money(left === 0 ? minor : left, account.currency);
-  const unpaid = unpaidAmount(account, item);
+  const unpaid = Math.max(0, unpaidAmount(account, item) - (observed?.unsigned ?? 0));
   // Only debts that count for a member's reliability have `observed`.
   if (!observed) return [{ fact: 'otherDebt', ...about, dueAt, value, unpaid }];
   const { graceDays } = observed;
   const due = { of: 'PAYMENT', counterparty: association, dueAt, graceDays, value } as const;
   return [
     { fact: 'obligationDue', ...about, ...due, ...(unpaid > 0 && { unpaid }) },
-    ...observedParts(account, item, due).map(({ minor: part, ...observation }): ObligationFact => {
-      const share = shareOfValue(money(part, account.currency), value);
-      return { fact: 'obligationDischarged', ...about, share, ...observation };
-    }),
+    ...withoutUnsigned(observedParts(account, item, due), item, dueAt).map(
+      ({ minor: part, ...observation }): ObligationFact => {
+        const share = shareOfValue(money(part, account.currency), value);
+        return { fact: 'obligationDischarged', ...about, share, ...observation };
+      },
+    ),
   ];
 }
 
@@ -97,6 +99,24 @@ function observedParts(account: OpenAccount, { itemId, minor, left, open, lapsed
   // If the due date was changed after the grace period of the old one had ended, the member has time again.
   if (lapsed !== dueAt || open === 0) return settled;
   return [...settled, { minor: open, outcome: '0', observedAt: later(dueAt, days(graceDays)), unpaid: true }];
+}
+
+/**
+ * Makes as much of a debt neutral as the member did not sign for. That is taken from what is not observed yet, and then
+ * from the worst parts, since a member pays first for what it agreed to.
+ */
+function withoutUnsigned(parts: ObservedPart[], { observed, left }: Item, dueAt: Instant): ObservedPart[] {
+  if (!observed?.unsigned) return parts;
+  let unsigned = Math.max(0, observed.unsigned - left + sumBy(parts, ({ minor }) => minor));
+  return sortBy(parts, ['outcome', ({ unpaid }) => (unpaid ? 0 : 1)]).flatMap((part) => {
+    const minor = part.outcome === '1' || part.outcome === neutral ? 0 : Math.min(unsigned, part.minor);
+    unsigned -= minor;
+    const split: ObservedPart[] = [
+      { ...part, minor: part.minor - minor },
+      { minor, outcome: neutral, observedAt: dueAt },
+    ];
+    return split.filter((one) => one.minor > 0);
+  });
 }
 
 /** An outcome goes from 0 (not paid) to 1 (paid in time); `neutral` counts neither for nor against the member. */

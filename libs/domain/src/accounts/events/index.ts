@@ -119,6 +119,8 @@ export const ItemPosted = defineEvent(
         graceDays: Type.Integer({ minimum: 0 }),
         /** Earlier formulas weighed the amount against this one. */
         reference: moneySchema,
+        /** So many minor units are for goods that the member did not sign for. They never count against it. */
+        unsigned: optional(Type.Integer({ minimum: 1 })),
       }),
     ),
     byDispute: optional(

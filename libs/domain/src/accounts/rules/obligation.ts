@@ -23,6 +23,8 @@ export const obligationFields = {
   dueAt: optional(instantSchema),
   /** Set if a guarantor pays for the party. */
   guaranteed: optional(Type.Literal(true)),
+  /** The part of the amount for goods that the member took without having agreed to them, in minor units. */
+  unsigned: optional(Type.Integer({ minimum: 1 })),
   /** What it is for, if that is no joint action. */
   purpose: optional(nameSchema),
   /** The number of the document behind it. */
@@ -55,14 +57,14 @@ export type Obligation = Static<TObject<typeof obligationFields>> & {
 
 /** A new debt in either direction. What a member owes for a joint action counts for its reliability, by the present rules. */
 export function newDebt(
-  { party, itemId, action, against, dueAt, guaranteed, foreignAmount }: Obligation,
+  { party, itemId, action, against, dueAt, guaranteed, foreignAmount, unsigned }: Obligation,
   amount: Money,
   now: Instant,
   { graceDays, paymentDueDays, paymentReference: reference }: AssociationRules,
 ): NewItem {
   const countsForReliability = party.kind === 'MEMBER' && amount.minor > 0 && isJointAction(action);
   // `reference` has no effect any more, but the event requires it.
-  const observed = countsForReliability && { observed: { graceDays, reference } };
+  const observed = countsForReliability && { observed: { graceDays, reference, ...ifSet({ unsigned }) } };
   const origin = { action, ...ifSet({ against, guaranteed }) };
   const usualDueAt = against === 'cost' && amount.minor < 0 ? later(now, days(paymentDueDays)) : now;
   return {

@@ -45,7 +45,7 @@ export interface Item {
   /** The accounting date. It is absent only while the item is being posted. */
   readonly datedAt?: Instant;
   /** Present if a member owes it, so that it counts for the member's reliability. */
-  readonly observed?: { readonly graceDays: number; readonly reference: Money };
+  readonly observed?: { readonly graceDays: number; readonly reference: Money; readonly unsigned?: number };
   /** The part of its amount that was not reversed. */
   readonly left: number;
   /** The part of that which is not matched. A transfer has no open part. */

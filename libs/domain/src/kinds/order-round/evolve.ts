@@ -66,9 +66,16 @@ function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>, by: P
 
 const asBilled = (entries: Round['handOuts']) => entries.map((lines) => lines.map(({ by: _by, ...line }) => line));
 
-function withBill(round: Round, { enterpriseId, memberInvoice, sums }: RoundData<'RoundMemberBilled'>): Round {
+function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
+  const { enterpriseId, memberInvoice, sums } = data;
+  const unsigned = (round.bills.get(enterpriseId)?.unsigned ?? 0) + (data.unsigned ?? 0);
   const { billingId, lines = [] } = round.bills.get(enterpriseId) ?? { billingId: memberInvoice.billingId };
-  const bill = { billingId, lines: afterCorrection(lines, memberInvoice.lines), sums };
+  const bill = {
+    billingId,
+    lines: afterCorrection(lines, memberInvoice.lines),
+    sums,
+    ...(unsigned > 0 && { unsigned }),
+  };
   const billing = { ...round.billing!, done: round.billing!.done + 1 };
   return { ...round, billing, bills: round.bills.set(enterpriseId, bill) };
 }

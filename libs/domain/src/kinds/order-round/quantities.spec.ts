@@ -1,8 +1,11 @@
 // Weighed goods, slips, leftovers and full cases.
 import fc from 'fast-check';
-import { Decimal, type EnterpriseId } from '@jointly/kernel';
+import { sum, sumBy } from 'es-toolkit';
+import { days, Decimal, later, type EnterpriseId } from '@jointly/kernel';
 import * as rounds from '.';
-import { article, etb, memberId, RoundStory, type Quantities } from '../../testing';
+import { listObligations } from '../../accounts/member-record/payment-record';
+import { accountStream } from '../../framework/streams';
+import { article, etb, memberId, RoundStory, testAssociation, type Quantities } from '../../testing';
 
 const [ama, bekele, chaltu] = [memberId(1), memberId(2), memberId(3)];
 const weighed = (code: string, step = '1', unitDecimals = 3) =>
@@ -97,6 +100,45 @@ describe('a slip', () => {
     expect(story.tries(rounds.RecordRoundHandOut, { members }).refusal?.field).toBe('members.1.lines.1.quantity');
     const { events } = story.does(rounds.RecordRoundHandOut, { members, evidence: story.paper });
     expect(events.map(({ data }) => data['unsigned'])).toEqual([[{ article: 'LEEK', quantity: '0.05' }], undefined]);
+  });
+});
+
+describe('an excess that a member did not sign for', () => {
+  /** What counts against Ama when its bills have lapsed after this payment, in minor units. */
+  function brokenAfter(story: RoundStory, paid: number) {
+    if (paid > 0) story.pay(ama, paid);
+    story.world.now = later(story.world.now, days(200));
+    story.world.tick(accountStream(testAssociation, ama));
+    const debts = Object.values(listObligations(story.world.state(accountStream(testAssociation, ama))));
+    const missed = debts.flatMap(({ discharges, value }) =>
+      discharges.map(({ outcome, share }) => (outcome === '0' ? Math.round(Number(share) * value!.minor) : 0)),
+    );
+    return { unpaid: sumBy(debts, ({ unpaid }) => unpaid), missed: sum(missed) };
+  }
+
+  const withExcess = (story = delivered({ slipFrom: etb(20) })) => {
+    story.does(rounds.RecordRoundHandOut, { members: [takes(ama, { SALT: 4, LEEK: 1.1 })] });
+    return story.billed();
+  };
+
+  it.each([
+    [20_00, 0],
+    [25_00, 0],
+    [15_00, 5_00],
+    [0, 20_00],
+  ])('is owed, but never counts against it: of an order of 20, %d paid leave %d', (paid, broken) => {
+    const [atOnce, afterwards] = [withExcess(), withExcess(delivered({ slipFrom: etb(20) }).billed())];
+    for (const story of [atOnce, afterwards]) {
+      expect(story.owes(ama)).toBe(31_00);
+      expect(brokenAfter(story, paid)).toEqual({ unpaid: broken, missed: broken });
+    }
+  });
+
+  it('counts like the order if the member signed for it', () => {
+    expect(brokenAfter(delivered().handedOut(ama, { SALT: 4 }).billed(), 20_00)).toEqual({
+      unpaid: 10_00,
+      missed: 10_00,
+    });
   });
 });
 

@@ -39,6 +39,7 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
   RoundBilled: ({ data }) => postOwnShare(actionOf(data), data.billingId, data.change),
   RoundMemberBilled: ({ data }) => {
     const { billingId, corrects, total: amount, dueAt } = data.memberInvoice;
+    const { unsigned = 0 } = data;
     // The debt and the invoice are two things, so each has an id of its own.
     const debtItemId = (billing: string): string => partId('item', billing, data.enterpriseId);
     const undoes = corrects !== undefined && amount.minor < 0 ? debtItemId(corrects) : undefined;
@@ -49,6 +50,7 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
       dueAt,
       undoes,
       corrects: true as const,
+      ...(unsigned > 0 && { unsigned }),
     };
     const revision = corrects !== undefined && { revises: true as const };
     return [...postDebt(memberParty(data.enterpriseId), { ...debt, ...revision }), ...continueIfUnfinished(data)];

@@ -68,6 +68,8 @@ export interface MemberBill {
   readonly billingId: string;
   readonly lines: readonly BilledLine[];
   readonly sums: Sums;
+  /** The part of its total that is for goods that it neither accepted in its basket nor signed for. */
+  readonly unsigned?: number;
 }
 
 export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {

@@ -193,6 +193,8 @@ export const RoundMemberBilled = defineEvent('RoundMemberBilled', 'A member got 
   ...ofMember,
   memberInvoice: memberInvoiceSchema,
   sums: sumsSchema,
+  /** What this document changes in the amount for goods that the member did not agree to, in minor units. */
+  unsigned: optional(Type.Integer()),
   goesOn,
 });
 

@@ -12,6 +12,7 @@ import { awaitedInvoice, grossAmountOf, invoicedIn, netAmountOf, standingInvoice
 import { billOf, basketPricer, sumOfLines, noSums } from './member-bill';
 import { invoiceWeightsIn, lineSharer } from './shared-lines';
 import { weightOf } from './weighing';
+import { unsignedAmount } from './slips';
 
 type Billed = RoundData<'RoundBilled'>;
 type Goods = ReadonlyMap<EnterpriseId, BilledLine[]>;
@@ -132,6 +133,7 @@ export function memberBillEvents(round: Round, articles: Articles, taken = 0): R
     const correctBill = billOf(round, articles, basket, { goodsLines, freight, sharedLines });
     const lines = [...correctingLines(earlier?.lines ?? [], correctBill.lines)];
     const taxes = correctingTaxes(earlier?.lines ?? [], correctBill.lines);
+    const unsigned = unsignedAmount(round, articles, enterpriseId, correctBill) - (earlier?.unsigned ?? 0);
     const isLast = index === membersThatFit.length - 1;
     const memberInvoice = {
       billingId,
@@ -146,7 +148,14 @@ export function memberBillEvents(round: Round, articles: Articles, taken = 0): R
     const goesOn = isLast && !isFinished && { goesOn: true as const };
     return {
       type: 'RoundMemberBilled',
-      data: { roundId, enterpriseId, memberInvoice, sums: correctBill.sums, ...goesOn },
+      data: {
+        roundId,
+        enterpriseId,
+        memberInvoice,
+        sums: correctBill.sums,
+        ...(unsigned !== 0 && { unsigned }),
+        ...goesOn,
+      },
     };
   });
   return isFinished ? [...events, { type: 'RoundBillingFinished', data: { roundId } }] : events;

@@ -4,7 +4,7 @@ import { Decimal, indexBy, type EnterpriseId } from '@jointly/kernel';
 import type { ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import { isInOrder, type Round } from '../state';
+import { isInOrder, type MemberBill, type Round } from '../state';
 import { plannedFor, takenOf } from './allotment';
 import { heaviestFor } from './weighing';
 
@@ -55,4 +55,26 @@ export function findLineToSign(
   return lines.find(
     (line) => excessOf(line).gt(0) && new Decimal(line.quantity).gt(takenOf(round, member, line.article)),
   );
+}
+
+/**
+ * The part of a member's whole bill that is for goods that it did not agree to, in minor units. They carry their part
+ * of all that is not billed by article, such as freight.
+ */
+export function unsignedAmount(
+  round: Round,
+  articles: Articles,
+  member: EnterpriseId,
+  { lines, sums }: Pick<MemberBill, 'lines' | 'sums'>,
+): number {
+  const agreed = agreedBy(round, member);
+  const values = lines.flatMap(({ code, quantity, minor }) => {
+    if (code === undefined || minor <= 0) return [];
+    const whole = Decimal.sum(1, articles.get(code)!.taxRate).times(minor);
+    return { whole, unsigned: whole.times(Decimal.max(0, agreed(code).negated().plus(quantity!))).div(quantity!) };
+  });
+  // Empties that the member returned don't make these goods cheaper.
+  const charged = sums.total - sumBy(lines, ({ kind, minor }) => (kind === 'EMPTIES' ? minor : 0));
+  const sumOf = (part: 'whole' | 'unsigned') => Decimal.sum(0, ...values.map((value) => value[part]));
+  return values.length === 0 ? 0 : sumOf('unsigned').times(charged).div(sumOf('whole')).round().toNumber();
 }
