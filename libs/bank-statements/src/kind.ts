@@ -26,10 +26,10 @@ export const bank: ListKind<Meaning, Booking, Books, BankSummary> = {
   },
 };
 
-/** The rows of a list, where a fee is a row of its own below its payment. */
+/** The rows of a list, where a fee is a row of its own below its payment. Only the payment has the cells to correct. */
 export const withFeeRows = (rows: readonly ListRow<Booking>[]): ListRow<BankRow>[] =>
   rows.flatMap<ListRow<BankRow>>((row) =>
-    row.value ? splitOffFee(row.value).map((value) => ({ ...row, value })) : row,
+    row.value ? splitOffFee(row.value).map((value, at) => ({ ...(at > 0 ? omit(row, ['used']) : row), value })) : row,
   );
 
 function splitOffFee(booking: Booking): BankRow[] {

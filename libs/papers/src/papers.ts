@@ -52,11 +52,6 @@ export async function storeEvidence(files: SharedFiles, association: Association
 /** The type of a paper that is neither a PDF nor a photo. */
 export const listType = 'text/plain; charset=utf-8';
 
-/** Stores the text of a list, such as a bank's. It is about many members, so only those who run the association see it. */
-export async function storeList(files: SharedFiles, association: AssociationId, bytes: Buffer): Promise<Evidence> {
-  return asSignedList(await storeFile(files, association, bytes));
-}
-
 /** Stores a file of any type that the server has read, such as a price list. */
 export async function storeFile(files: SharedFiles, association: AssociationId, bytes: Buffer): Promise<Evidence> {
   const sha256 = createHash('sha256').update(bytes).digest('hex');

@@ -54,7 +54,7 @@ test('A bank’s list in the console', async () => {
     await page.getByLabel('The month').check();
     await update(page);
     await page.getByText('1 unknown').waitFor();
-    expect(await payments(page).innerText()).toContain('3 February 2026');
+    expect(await payments(page).innerText()).toContain('3 Feb');
   });
 
   await step('is read with the columns that the treasurer chooses, also the next time', async () => {
@@ -71,22 +71,23 @@ test('A bank’s list in the console', async () => {
   });
 
   await step('enters a fee as an expense, and a corrected row without the list as its evidence', async () => {
-    const rows = ['2025-12-27;SERVICE A;120.00;-3.34;116.66', '2025-12-28;SERVICE B;61.00;0.00;61.00'];
+    const rows = ['2025-12-27;SERVICE A;120.00;-3.34;116.66', '2025-12-28;SERVICE B;61.00;-1.00;60.00'];
     await bring('list.csv', ['Date;Name;Gross;Fee;Net', ...rows].join('\n'));
     for (const field of [0, 1]) await treasurer.getByLabel('Another member').nth(field).fill('Presser 0');
-    await treasurer.getByText('Edit row 3').click();
+    await treasurer.getByText('Edit row 3').first().click();
     await treasurer.getByLabel('Cell A3').fill('2025-12-01');
     await treasurer.getByRole('button', { name: /^Enter/ }).click();
     await treasurer.getByText('Nothing is imported yet').waitFor();
     await treasurer.getByLabel('Another member').first().fill('Presser 0');
     await treasurer.getByRole('button', { name: /^Enter/ }).click();
-    const entry = (amount: string) => coordinator.getByRole('row').filter({ hasText: amount });
+    const entry = (text: string | RegExp) => coordinator.getByRole('row').filter({ hasText: text });
+    const corrected = /Presser 0[^]*SERVICE B/;
     const entries = () => coordinator.goto(`${server.url}/village/money/confirm`).then(() => entry('SERVICE').count());
-    await eventually(entries, (count) => count === 3);
+    await eventually(entries, (count) => count === 4);
     expect(await entry('−3.34').innerText()).toContain('Bank fees');
-    expect(await entry('61.00').innerText()).toMatch(/The bank’s list says\W+2025-12-28/);
+    expect(await entry(corrected).innerText()).toMatch(/The bank’s list says\W+2025-12-28/);
     expect(await entry('250.00').innerText()).toMatch(/Rows left out of the bank’s list\W+4/);
-    const papers = ['120.00', '61.00'].map((amount) => entry(amount).getByRole('link', { name: /^View/ }).count());
+    const papers = ['120.00', corrected].map((amount) => entry(amount).getByRole('link', { name: /^View/ }).count());
     expect(await Promise.all(papers)).toEqual([1, 0]);
   });
 

@@ -1,5 +1,5 @@
 // Finds out what one line of a table is: a payment, a balance, more text for the line above, or nothing.
-import { sumBy } from 'es-toolkit';
+import { memoize, sumBy } from 'es-toolkit';
 import { namesMeasure, type Cell, type Figure } from '@jointly/tables';
 import type { Books, Direction } from '../list';
 import { isBalance, isCompleted, isIgnorable, isNotCompleted, isTotal } from './beside-bookings';
@@ -54,7 +54,7 @@ export function readLine(line: BankLine, format: TableFormat): Written | NoPayme
   const [day, text] = [format.readDay(line.cell('day')), textOf(line)];
   // With a day, "Total Repairs" is a payer.
   const isSum = day ? line.isTotal && !text.includes(' ') : line.isTotal || isTotal(text);
-  if (isSum || isBalance(text)) return { code: 'NO_PAYMENT' };
+  if (isSum || isBalance(text || line.text('day'))) return { code: 'NO_PAYMENT' };
   const amounts = readAmounts(line, format);
   if ('code' in amounts) return amounts;
   if (amounts.minor === 0 && amounts.fee === 0) {
@@ -74,7 +74,7 @@ export function readLine(line: BankLine, format: TableFormat): Written | NoPayme
 /** A line has one amount that is not zero, perhaps with fees and the amount after them. */
 function readAmounts(line: BankLine, format: TableFormat): Omit<Written, 'day'> | NoPayment {
   const { columns } = line.table;
-  const read = (at: Meaning | number) => readAmount(line.cell(at), format);
+  const read = memoize((at: Meaning | number) => readAmount(line.cell(at), format));
   const gross = (['amount', 'in', 'out'] as const).filter((meaning) => columns[meaning]);
   const unreadable = [...gross, 'net' as const, ...(columns.fee ?? [])].find((at) => !read(at));
   if (unreadable !== undefined) return { code: 'NO_AMOUNT', at: unreadable };

@@ -148,5 +148,5 @@ async function storeCommonEvidence(
   const list = bankFile ? readableFile(Buffer.from(bankFile, 'base64')) : bankList;
   if (!list) return undefined;
   const { reader } = await ask(evidenceAccess, {});
-  return papers.keepList(context.holder, reader.association, list);
+  return asSignedList(await papers.keepFile(context.holder, reader.association, Buffer.from(list)));
 }

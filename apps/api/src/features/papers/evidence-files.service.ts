@@ -11,7 +11,6 @@ import {
   paperTypeOf,
   storeEvidence,
   storeFile,
-  storeList,
 } from '@jointly/papers';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import type { Viewer } from '../../core/rights/viewer';
@@ -70,14 +69,7 @@ export class EvidenceFiles {
     return storeEvidence(this.files, association, bytes);
   }
 
-  /** Stores a bank's list as a paper. @throws Fault RATE_LIMITED */
-  async keepList(holder: TokenHolder, association: AssociationId, list: string | Uint8Array): Promise<Evidence> {
-    const bytes = Buffer.from(list);
-    this.budget.spend(holder, uploadCost(bytes));
-    return storeList(this.files, association, bytes);
-  }
-
-  /** Stores the file of a price list as it came. @throws Fault RATE_LIMITED */
+  /** Stores a price list or a bank's list as it came. @throws Fault RATE_LIMITED */
   async keepFile(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
     this.budget.spend(holder, uploadCost(bytes));
     return storeFile(this.files, association, bytes);

@@ -54,8 +54,7 @@ export function Payments({ book, list, parties }: Props) {
   const isOnePage = taken.length <= pageSize;
   // The button counts the rows that need no choice, unless they are on several pages.
   const ready = isOnePage ? taken.filter((row) => isReady(visit, row)) : [];
-  const canChoose =
-    !isOnePage || taken.length > ready.length + (counts.ENTERED ?? 0) + (ready.length && (counts.OUT ?? 0));
+  const canChoose = taken.length > ready.length + (counts.ENTERED ?? 0);
   const total = sumBy(ready, ({ value }) => Number(value.amount.amount) * (value.direction === 'OUT' ? -1 : 1));
   const submit = ready.length === 0 ? 'submitChosen' : canChoose ? 'submitMatchedAndChosen' : 'submitMatched';
   const leftOut = uniq(list.rows.filter(({ status }) => status === 'LEFT_OUT').map(({ place }) => place));

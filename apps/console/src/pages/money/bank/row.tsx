@@ -34,7 +34,7 @@ export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row
     `${direction === 'OUT' ? '−' : ''}${format.exact(amount)}${amount.currency === who.association?.currency ? '' : ` ${amount.currency}`}`;
   return {
     text: { label: t('common.details'), value: ({ value }) => value.text },
-    day: { label: t('common.date'), cell: ({ value }) => format.dayAndYear(format.noonOf(value.day)), place: 'brief' },
+    day: { label: t('common.date'), value: ({ value }) => ({ at: format.noonOf(value.day) }), place: 'brief' },
     amount: {
       label: t('common.amount'),
       value: ({ value }) => value.amount,
