@@ -93,30 +93,33 @@ const inCents = (amount = '0'): number => Math.round(Number(amount) * 100);
 const trueAnswers = { 'TAX_KEY:1': '10', 'TAX_KEY:2': '20', WITH_TAX: 'YES' };
 
 it('A price list is read right, or a question or a problem names the place', () =>
-  checkAnyList({
-    draw,
-    async read(content, list, given) {
-      const all = { ...trueAnswers, DECIMAL_MARK: given?.decimalMark === ',' ? 'COMMA' : 'DOT' };
-      const answers = Object.entries(all).map(([question, answer]) => ({ question, answer }));
-      // The person who names the columns leaves out one that only counts the rows.
-      const columns = given?.columns.map((one) =>
-        one.meaning === 'code' && list.lines.some(({ cells }) => cells.includes('3'))
-          ? { ...one, meaning: 'none' }
-          : one,
-      );
-      const { rows, faults, questions, notes } = await readList(prices, {
-        content,
-        known: { currency: 'EUR' },
-        choices: given ? { columns, answers } : {},
-      });
-      const open = questions.filter(({ answer, code }) => !answer && code !== 'EXTRA_CELL');
-      const [asked] = [...faults, ...open, ...notes.filter(({ code }) => code === 'UNUSED_COLUMNS')];
-      if (asked) return { asksAbout: Object.values(asked.values).join(' ') };
-      const results = rows.flatMap(({ value: one, remarks }) => {
-        if (!one || remarks.length > 0) return [];
-        const figures = [one.tiers[0]!.price, one.taxRate, one.priceAlone, one.deposit].map(inCents);
-        return [one.code, one.name, one.unit, one.caseSize, ...figures].join('|');
-      });
-      return { results, named: rows.filter(({ remarks }) => remarks.length > 0).map(({ place }) => Number(place)) };
+  checkAnyList(
+    {
+      draw,
+      async read(content, list, given) {
+        const all = { ...trueAnswers, DECIMAL_MARK: given?.decimalMark === ',' ? 'COMMA' : 'DOT' };
+        const answers = Object.entries(all).map(([question, answer]) => ({ question, answer }));
+        // The person who names the columns leaves out one that only counts the rows.
+        const columns = given?.columns.map((one) =>
+          one.meaning === 'code' && list.lines.some(({ cells }) => cells.includes('3'))
+            ? { ...one, meaning: 'none' }
+            : one,
+        );
+        const { rows, faults, questions, notes } = await readList(prices, {
+          content,
+          known: { currency: 'EUR' },
+          choices: given ? { columns, answers } : {},
+        });
+        const open = questions.filter(({ answer, code }) => !answer && code !== 'EXTRA_CELL');
+        const [asked] = [...faults, ...open, ...notes.filter(({ code }) => code === 'UNUSED_COLUMNS')];
+        if (asked) return { asksAbout: Object.values(asked.values).join(' ') };
+        const results = rows.flatMap(({ value: one, remarks }) => {
+          if (!one || remarks.length > 0) return [];
+          const figures = [one.tiers[0]!.price, one.taxRate, one.priceAlone, one.deposit].map(inCents);
+          return [one.code, one.name, one.unit, one.caseSize, ...figures].join('|');
+        });
+        return { results, named: rows.filter(({ remarks }) => remarks.length > 0).map(({ place }) => Number(place)) };
+      },
     },
-  }));
+    150,
+  ));

@@ -227,7 +227,7 @@ describe('reading a price list', () => {
   });
 
   it('reads headings that are spread over two rows, and sections with the numbers of their groups', async () => {
-    const list = ['Nr. der;;je;Preis', 'Gruppe;Bezeichnung;;Euro', '4;GEMÜSE;;', '4;Porree;kg;6,45'];
+    const list = ['Waren-;;je;Preis', 'gruppe;Bezeichnung;;Euro', '4;GEMÜSE;;', '4;Porree;kg;6,45'];
     expect(await articles(list, untaxed)).toMatchObject([
       { name: 'Porree', section: 'GEMÜSE', unit: 'kg', ...listPrice('6.45') },
     ]);
