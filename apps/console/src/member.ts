@@ -6,7 +6,7 @@ import { QueryFailed, type MemberVisit, type Visit } from './visit';
 
 /** Loads the person who asks for a page, with their roles and firms in an association. */
 export async function loadMember(
-  server: Asker & Pick<Server, 'readList' | 'textOf' | 'tableOf'> & Partial<Pick<Server, 'keptColumns'>>,
+  server: Asker & Pick<Server, 'readList'>,
   visit: Visit,
   association: string,
 ): Promise<MemberVisit> {
@@ -28,9 +28,6 @@ export async function loadMember(
     linkTo: (...path) => linkAs(chosenId === null ? undefined : firm?.id, ...path),
     linkAs,
     readList: server.readList,
-    textOf: (file) => server.textOf(file),
-    tableOf: (list) => server.tableOf(list),
-    keptColumns: server.keptColumns,
     query: query as MemberVisit['query'],
   };
 }

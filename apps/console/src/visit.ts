@@ -61,9 +61,6 @@ export interface MemberVisit extends Visit {
   /** The path of a page for this firm, or for the person's role if it is undefined. */
   linkAs(firm: string | undefined, ...path: string[]): string;
   readList: Server['readList'];
-  textOf: Server['textOf'];
-  tableOf: Server['tableOf'];
-  readonly keptColumns?: Server['keptColumns'] | undefined;
   query<Data, Variables>(
     document: TadaDocumentNode<Data, Variables>,
     ...variables: object extends Variables ? [Variables?] : [Variables]

@@ -1,6 +1,6 @@
 // What the console can use of the API's server.
 import type { Refusal as Sentence } from '@jointly/languages';
-import type { FileText, ListKind, ListToRead, Reading, Rows } from '@jointly/tables';
+import type { ListKind, ListToRead, Reading } from '@jointly/tables';
 import type { BidLink, Invitation, Receipt } from './bids';
 
 /** A refusal as the API returns it. */
@@ -83,12 +83,6 @@ export interface Server {
     kind: ListKind<Meaning, Value, Known, Summary>,
     list: ListToRead<Known>,
   ): Promise<Reading<Value, Summary> | { readonly reason: string }>;
-  /** The text of a file with a list, or why it can't be read. */
-  textOf(file: File): Promise<FileText | { readonly reason: string }>;
-  /** The rows of a list that was uploaded or pasted, or why it can't be read. */
-  tableOf(list: File | string): Promise<Rows | { readonly reason: string }>;
-  /** What the person chose for the columns of earlier lists. Their browser keeps it. */
-  readonly keptColumns: { readonly text: string; keep(text: string): void };
   /** Signs in with a code. */
   enter(code: string): Promise<{ readonly association: string } | Refusal>;
   /** Ends the session of this browser. */

@@ -1,10 +1,10 @@
 // Each file in ../headings has the headings of one kind of list: by language, then by meaning, separated by commas.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { mapValues } from 'es-toolkit';
 
-export function headingsOf(kind: string): Record<string, Record<string, string[]>> {
-  const text = readFileSync(join(__dirname, '../headings', `${kind}.json`), 'utf8');
-  const languages = JSON.parse(text.trim()) as Record<string, Record<string, string>>;
-  return mapValues(languages, (meanings) => mapValues(meanings, (names) => names.split(',')));
+export function headingsOf(kind: string) {
+  const json = readFileSync(join(__dirname, '../headings', `${kind}.json`), 'utf8');
+  return Object.entries(JSON.parse(json.trim()) as Record<string, Record<string, string>>).flatMap(([language, all]) =>
+    Object.entries(all).flatMap(([meaning, texts]) => texts.split(',').map((text) => ({ language, meaning, text }))),
+  );
 }

@@ -4,6 +4,10 @@
  */
 export type Cell = string | number;
 
+export type Rows = readonly (readonly Cell[])[];
+
+export const isFilled = (cell: Cell): boolean => cell !== '';
+
 /** A text without blanks around it, and without the invisible marks of direction that come with copied text. */
 export const visibleText = (text: string): string =>
   text.replace(/[\u061c\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/g, '').trim();

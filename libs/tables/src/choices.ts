@@ -1,8 +1,6 @@
 // What a person says about a list that was not understood, and what they are shown to decide by.
 import { uniq } from 'es-toolkit';
-import type { Cell, Line } from './cell';
-
-type Rows = readonly (readonly Cell[])[];
+import { textIn, type Line, type Rows } from './cell';
 
 export interface ColumnChoice {
   /** Its letters in a spreadsheet, such as "C". */
@@ -42,7 +40,7 @@ export function corrected(rows: Rows, { cells = [] }: ListChoices, prefix = ''):
   for (const { cell, text } of cells) {
     const [, sheet = '', letters = '', number] = new RegExp(cellPattern).exec(cell) ?? [];
     const [row, column] = [result[Number(number) - 1], columnIndex(letters)];
-    if (!row || sheet !== prefix) continue;
+    if (!row || sheet !== prefix || textIn(row[column]) === text.trim()) continue;
     const length = Math.max(row.length, column + 1);
     result[Number(number) - 1] = Array.from({ length }, (_, at) => (at === column ? text.trim() : (row[at] ?? '')));
   }
@@ -57,11 +55,11 @@ export function describeColumns(
   meaningOf: (index: number) => string | undefined,
 ): ListColumn[] {
   const first = lines.slice(0, 200);
-  const textIn = ({ cells }: Line, index: number): string => String(cells[index] ?? '').slice(0, 60);
+  const textAt = ({ cells }: Line, index: number): string => textIn(cells[index]).slice(0, 60);
   return Array.from({ length: mostColumns }, (_, index) => ({
     column: columnName(index),
-    heading: textIn(heading, index),
-    examples: uniq(first.map((line) => textIn(line, index)).filter(Boolean)).slice(0, 3),
+    heading: textAt(heading, index),
+    examples: uniq(first.map((line) => textAt(line, index)).filter(Boolean)).slice(0, 3),
     meaning: meaningOf(index) ?? 'none',
   })).filter(({ heading: text, examples }) => text !== '' || examples.length > 0);
 }

@@ -45,11 +45,7 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
     t: input.withAmounts ? t : Object.assign((key: Key, values?: Values) => t(withoutAmounts[key] ?? key, values), t),
     format: new Formatter(t, 'UTC', server.now),
   };
-  const member = await loadMember(
-    { ...server, readList: refuseList, textOf: refuseList, tableOf: refuseList },
-    visit,
-    input.association,
-  );
+  const member = await loadMember({ ...server, readList: refuseList }, visit, input.association);
   const { lostPhones, me } = await member.query(document);
   const reports = (lostPhones ?? []).filter(({ status }) => status === 'CONFIRMED' && input.isAboutLostPhone);
   const warnings = lostPhoneToDos(member, reports).map(({ title, href }) => ({

@@ -1,49 +1,80 @@
 // Finds the tables in the sheets of a list, by their headings.
-import { mapValues, mergeWith, orderBy } from 'es-toolkit';
-import { headingsOf } from '@jointly/languages';
-import type { Cell, Line } from '../cell';
-import { chosenTable, sectionsOf, wordsOf, type Headings } from '../headings';
+import { maxBy, memoize } from 'es-toolkit';
+import { isFilled, type Cell, type Line, type Rows } from '../cell';
+import { writtenDay } from '../day';
+import { columnsOf, countMeanings, headingMatcher, languageOf, type Match } from '../headings';
 import type { FoundTable } from './table';
 
-type Rows = readonly (readonly Cell[])[];
+type MatchRow = (cells: readonly Cell[]) => readonly (Match | undefined)[];
 
 /** Gives the function that finds the tables of one sheet. There is always one, even if no heading is known. */
 export function tableFinder<Meaning extends string>(kind: string) {
-  const byLanguage = headingsOf(kind);
-  const headings = Object.values(byLanguage).reduce<object>(
-    (all, more) => mergeWith(all, more, (some: string[] = [], others: string[]) => [...some, ...others]),
-    {},
-  ) as Headings<Meaning>;
-  const words = mapValues(byLanguage, (names) => new Set(Object.values(names).flat().map(wordsOf)));
+  const match = memoize(headingMatcher(kind));
+  const matchRow: MatchRow = (cells) => (cells.some(isNumberOrDay) ? [] : cells.map(match));
   return (sheet: string, rows: Rows): FoundTable<Meaning>[] => {
+    const all = rows.map((cells, index) => ({ row: index + 1, cells }));
     const titles: Cell[] = [];
-    return sectionsOf(rows, headings).map(({ rows: own, start }) => {
-      const { heading, columns, lines, totals } = chosenTable(own, headings);
-      const inSheet = ({ row, cells }: Line): Line => ({ row: row && row + start, cells });
+    return findStarts(rows, matchRow).map((start, index, starts) => {
+      const own = all.slice(start, starts[index + 1]);
+      const at = findKnownHeadings(own, matchRow) ?? findOtherHeadings(own);
+      const heading = own[at] ?? { row: 0, cells: [] };
       titles.push(
         ...own
-          .slice(0, Math.max(0, heading.row - 1))
-          .flat()
-          .filter(Boolean),
+          .slice(0, Math.max(0, at))
+          .flatMap(({ cells }) => cells.filter(isFilled))
+          .slice(0, 200),
       );
-      return {
-        sheet,
-        title: titles.slice(0, 200).join(' \n '),
-        language: languageOf(heading, words),
-        heading: inSheet(heading),
-        columns,
-        lines: lines.map(inSheet),
-        totals: totals.map(inSheet),
-      };
+      // Headings may be repeated on each page.
+      const lines = own
+        .slice(at + 1)
+        .filter(
+          ({ cells }) => cells.some((cell, column) => cell !== (heading.cells[column] ?? '')) && cells.some(isFilled),
+        );
+      const matches = matchRow(heading.cells);
+      const title = titles.slice(0, 200).join(' \n ');
+      return { sheet, title, heading, lines, language: languageOf(matches), columns: columnsOf<Meaning>(matches) };
     });
   };
 }
 
-function languageOf({ cells }: Line, words: Readonly<Record<string, ReadonlySet<string>>>): string | undefined {
-  const counts = Object.entries(words).map(([language, known]) => ({
-    language,
-    count: cells.filter((cell) => known.has(wordsOf(`${cell}`))).length,
-  }));
-  const [most, next] = orderBy(counts, ['count'], ['desc']);
-  return most?.count === next?.count ? undefined : most?.language;
+/** A row with a telephone number, a day or another long number has no headings. */
+const isNumberOrDay = (cell: Cell) => typeof cell === 'number' || /\d(?:\D?\d){6}/.test(cell) || writtenDay(cell);
+
+const widthOf = (cells: readonly Cell[]): number => cells.filter(isFilled).length;
+
+/** Where the tables begin, such as one for each month. A row with other headings than before begins a new one. */
+function findStarts(rows: Rows, matchRow: MatchRow): number[] {
+  let lastHeadings = '';
+  const withHeadings = [...rows.keys()].filter((index) => {
+    const text = rows[index]!.join('|');
+    if (text === lastHeadings || /(^|\|)[\d+-]|\d{3}/.test(text)) return false;
+    // Below the first headings, and in a row with digits, it takes two whole ones to begin a table.
+    if (countMeanings(matchRow(rows[index]!), lastHeadings !== '' || /\d/.test(text)) < 2) return false;
+    lastHeadings = text;
+    return true;
+  });
+  // What stands alone above headings is their title.
+  const later = withHeadings.slice(1).map((start) => {
+    while (widthOf(rows[start - 1]!) < 2) start--;
+    return start;
+  });
+  return [0, ...later];
+}
+
+/** The index of the row with the most known headings, at least two, among the first 100. */
+function findKnownHeadings(lines: readonly Line[], matchRow: MatchRow): number | undefined {
+  const known = lines.slice(0, 100).flatMap(({ cells }, index) => {
+    const found = matchRow(cells);
+    // A row of names, such as "Village Mill", can contain as many known words. Whole headings count more.
+    return countMeanings(found) < 2 ? [] : { index, score: countMeanings(found) + countMeanings(found, true) / 2 };
+  });
+  return maxBy(known, ({ score }) => score)?.index;
+}
+
+/** The index of the first row that is about as wide as the table, since a letterhead is narrower. -1 if it has figures. */
+function findOtherHeadings(lines: readonly Line[]): number {
+  const widths = lines.slice(0, 200).map(({ cells }) => widthOf(cells));
+  const wide = widths.filter((width) => width > 1).sort((one, other) => one - other);
+  const first = widths.findIndex((width) => width >= Math.max(2, wide[wide.length >> 1]! * 0.7));
+  return lines[first]?.cells.some((cell) => isNumberOrDay(cell) || /^[\d.,\s-]+$/.test(`${cell}`)) ? -1 : first;
 }

@@ -1,5 +1,7 @@
 import { textIn, type Cell } from '../cell';
 import { columnName } from '../choices';
+import { writtenDay } from '../day';
+import { wordsOf } from '../headings';
 import type { ListRow, Remark } from './kind';
 import type { ListTable } from './table';
 
@@ -14,14 +16,16 @@ export class ListLine<Meaning extends string, Value = unknown> {
   status: ListRow<Value>['status'] = 'TAKEN';
   value: Value | undefined;
   remarks: Remark[] = [];
+  /** It may still be an entry, such as "Total Energy". The kind decides. */
+  readonly isTotal: boolean;
 
-  /** @param isTotal whether its only text begins like "Total". It may still be an entry, such as "Total Energy" */
   constructor(
     readonly table: ListTable<Meaning>,
     readonly row: number,
     public cells: readonly Cell[],
-    readonly isTotal: boolean,
-  ) {}
+  ) {
+    this.isTotal = looksLikeTotal(cells);
+  }
 
   get place(): string {
     return this.table.prefix + this.row;
@@ -71,4 +75,21 @@ export class ListLine<Meaning extends string, Value = unknown> {
     if (index === undefined) return { column: '', heading: '', text: '' };
     return { column: columnName(index), heading: this.table.headingOf(index), text: this.text(index).slice(0, 60) };
   }
+}
+
+const totalWords =
+  /^(?:(?:grand|sub|sous|gran) ?)?(?:total|totals|totaux|totales?|totaal|sum|summe|somme|suma|soma|gesamt)(?=$|\P{L})/u;
+
+/**
+ * Whether the only text of a row begins with one of `totalWords`. If the row also has a day, nothing may follow the word,
+ * because "Total Repairs" is then an enterprise.
+ */
+function looksLikeTotal(cells: readonly Cell[]): boolean {
+  const [text, another] = cells
+    .map(String)
+    .filter((cell) => /\p{L}/u.test(cell))
+    .slice(0, 2)
+    .map(wordsOf);
+  if (!text || another || !totalWords.test(text)) return false;
+  return text.replace(totalWords, '') === '' || !cells.some((cell) => typeof cell === 'string' && writtenDay(cell));
 }

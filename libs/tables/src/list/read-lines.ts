@@ -43,8 +43,9 @@ function widthChecker<Meaning extends string>(table: ListTable<Meaning>, used: r
   return (line: ListLine<Meaning>): void => {
     const extra = extraIn(line);
     if (extra < 0) return;
-    if (line.cells.length > width || (isRare && /^[\d.,]+$/.test(line.text(extra))))
-      line.ask('EXTRA_CELL', ['IGNORE'], extra);
+    const mayBeSplit = line.cells.length > width || (isRare && /^[\d.,]+$/.test(line.text(extra)));
+    if (mayBeSplit && line.ask('EXTRA_CELL', ['IGNORE', 'CORRECT'], extra) !== 'IGNORE')
+      throw line.refuse('EXTRA_CELL', extra);
     if (isRare || line.cells.length > width) line.doubt('UNUSED_CELL', extra);
   };
 }

@@ -61,6 +61,11 @@ describe('A list of any kind', () => {
     expect(columns.map(({ meaning }) => meaning)).toEqual(['name', 'none', 'amount']);
   });
 
+  it('tells totals from names that begin like one', async () => {
+    const list = 'Name;Amount;Day\nGrand total;2\nSomme;2\nSummit;3\nTotal Repairs;4;2026-01-19';
+    expect(await read(list)).toEqual(['2 SKIPPED TOTAL', '3 SKIPPED TOTAL', '4 Summit 3', '5 Total Repairs 4']);
+  });
+
   it('names a missing column, below a letterhead too', async () => {
     const { faults, columns } = await reading('Mill Ltd;Main Street;\nWho;What;Much\nAda;Oil;5\nBo;Oil;6');
     expect(faults).toEqual([{ code: 'NO_COLUMN', values: { meaning: 'name' } }]);

@@ -1,15 +1,13 @@
 // Reads a list of any kind: headings propose, cells decide, and nothing is dropped without a word.
-import { createHash } from 'node:crypto';
 import { sortBy } from 'es-toolkit';
-import { textIn, type Cell } from '../cell';
-import { corrected, describeColumns, type ListChoices } from '../choices';
-import { tableFinder } from './find-tables';
+import { describeColumns, type ListChoices } from '../choices';
+import { readSheets, type Sheets } from '../sheets';
 import type { ListKind, ListRow, Reading, Remembered, TakenLine } from './kind';
 import type { ListLine } from './line';
 import { readLines } from './read-lines';
 import { Report, unlessUnanswered } from './report';
-import { readSheets, type Sheets } from './sheets';
-import { ListTable, type FoundTable } from './table';
+import type { ListTable } from './table';
+import { missingIn, prepareTables } from './tables';
 
 export interface ListToRead<Known> {
   /** A file, or pasted text. */
@@ -31,124 +29,62 @@ export async function readList<Meaning extends string, Value, Known, Summary>(
     const own = unlessUnanswered(() => kind.ownFormat?.(text, known, report));
     return own ?? (report.questions.length > 0 ? { rows: [], summary: undefined } : undefined);
   });
-  if ('sheets' in sheets) return new TablesReader(kind, list).read(sheets);
+  if ('sheets' in sheets) return readTables(kind, list, sheets);
   const leftOut = new Set(choices.leftOut);
   const rows = sheets.rows.map((row) => (leftOut.has(row.place) ? { ...row, ...asLeftOut } : row));
-  return { ...reported(report), rows, summary: sheets.summary, columns: [] };
+  return { ...report.told, rows, summary: sheets.summary, columns: [] };
 }
 
 const asLeftOut = { status: 'LEFT_OUT', value: undefined, remarks: [] } as const;
-const reported = ({ faults, notes, questions }: Report) => ({ faults, notes, questions });
 
-/** Identifies the headings of a table. */
-const layoutOf = ({ heading: { cells } }: FoundTable<string>): string | undefined =>
-  cells.length > 0 ? createHash('sha256').update(cells.join('\t').trim()).digest('hex').slice(0, 16) : undefined;
+function readTables<Meaning extends string, Value, Known, Summary>(
+  kind: ListKind<Meaning, Value, Known, Summary>,
+  list: ListToRead<Known>,
+  { sheets, hidden }: Sheets,
+): Reading<Value, Summary> {
+  const { all, main, originals, layout, remembered } = prepareTables(kind, list, sheets);
+  const { report, title, columns } = main;
+  for (const { sheet, rows } of hidden)
+    report.note('HIDDEN', { sheet, count: rows.length, rows: rows.slice(0, 20).join(', ') });
+  if (title) report.note('TITLE', { text: title.replaceAll(' \n ', ' · ').slice(0, 300) });
+  const meaning = missingIn(kind, main);
+  if (meaning) report.fail('NO_COLUMN', { meaning });
+  const tables = (meaning ? [] : all).filter((table) => {
+    const isRead = !missingIn(kind, table) && (table.prefix === '' || kind.readsAllSheets);
+    if (!isRead)
+      report.note(table.prefix ? 'OTHER_SHEET' : 'OTHER_TABLE', { sheet: table.sheet, row: table.heading.row });
+    return isRead;
+  });
+  for (const table of tables) readLines(kind, table, list.known);
+  const taken = tables.flatMap(({ lines }) => lines.filter(({ value }) => value !== undefined));
+  const summary = kind.check?.(taken as TakenLine<Meaning, Value>[], list.known, report);
+  const rows = tables.flatMap((table) => rowsOf<Meaning, Value>(table, kind.meanings));
+  return {
+    ...report.told,
+    rows: rows.map((row) => ({ ...row, original: originals.get(row.place) })),
+    summary,
+    columns: describeColumns(main, (index) => kind.meanings.find((one) => columns[one]?.includes(index))),
+    hidden,
+    layout,
+    remembered,
+  };
+}
 
-class TablesReader<Meaning extends string, Value, Known, Summary> {
-  private readonly find;
-
-  constructor(
-    private readonly kind: ListKind<Meaning, Value, Known, Summary>,
-    private readonly list: ListToRead<Known>,
-  ) {
-    this.find = tableFinder<Meaning>(kind.name);
-  }
-
-  read({ sheets: given, hidden }: Sheets): Reading<Value, Summary> {
-    const { kind, list } = this;
-    const { known, choices = {} } = list;
-    const sheets = given.map(({ name, rows }) => ({ name, rows: kind.reshape?.(rows) ?? rows }));
-    const mainSheet =
-      sheets.length > 1
-        ? this.findMain(sheets.flatMap(({ name, rows }) => this.find(name, rows))).sheet
-        : sheets[0]!.name;
-    const prefixOf = (sheet: string): string => (sheet === mainSheet ? '' : `${sheet}!`);
-    const found = sheets.flatMap(({ name, rows }) => this.find(name, corrected(rows, choices, prefixOf(name))));
-    const main = this.findMain(found.filter(({ sheet }) => sheet === mainSheet));
-    const layout = layoutOf(main);
-    const remembered = list.remembered?.find((one) => one.layout === layout);
-    const report = new Report(choices.answers, remembered?.answers);
-    const [columns, leftOut] = [choices.columns ?? remembered?.columns, new Set(choices.leftOut)];
-    // The choices of columns apply to all tables with the headings of the first.
-    const all = found.map((one) =>
-      this.decide(
-        new ListTable(
-          one,
-          prefixOf(one.sheet),
-          report,
-          one === main || (layout && layoutOf(one) === layout) ? columns : [],
-          leftOut,
-        ),
-      ),
-    );
-    const first = all[found.indexOf(main)]!;
-    for (const { sheet, rows } of hidden)
-      report.note('HIDDEN', { sheet, count: rows.length, rows: rows.slice(0, 20).join(', ') });
-    const tables = this.readable(all, first);
-    for (const table of tables) readLines(kind, table, known);
-    const taken = tables.flatMap(({ lines }) => lines.filter(({ value }) => value !== undefined));
-    const summary = kind.check?.(taken as TakenLine<Meaning, Value>[], known, report);
-    return {
-      ...reported(report),
-      rows: tables.flatMap((table) => this.rowsOf(table, sheets.find(({ name }) => name === table.sheet)!.rows)),
-      summary,
-      columns: describeColumns(first, (index) => kind.meanings.find((one) => first.columns[one]?.includes(index))),
-      hidden,
-      layout,
-      remembered,
-    };
-  }
-
-  /** The first table whose headings are known, or else the first that has several rows. */
-  private findMain(found: readonly FoundTable<Meaning>[]): FoundTable<Meaning> {
-    const isKnown = (one: FoundTable<Meaning>) =>
-      one.heading.row > 0 && one.lines.length > 0 && !this.missingIn(this.decide(new ListTable(one, '', new Report())));
-    return (found.length > 1 && (found.find(isKnown) ?? found.find(({ lines }) => lines.length > 1))) || found[0]!;
-  }
-
-  private decide(table: ListTable<Meaning>): ListTable<Meaning> {
-    const { kind, list } = this;
-    table.use(table.columns, kind.several);
-    if (kind.decide) table.use(kind.decide(table, list.known), kind.several);
-    return table;
-  }
-
-  private missingIn({ columns }: ListTable<Meaning>): Meaning | undefined {
-    return this.kind.needs.find((group) => !group.some((meaning) => columns[meaning]))?.[0];
-  }
-
-  /** The tables that are read. All others are named. */
-  private readable(all: readonly ListTable<Meaning>[], first: ListTable<Meaning>): ListTable<Meaning>[] {
-    const [{ report, title }, meaning] = [first, this.missingIn(first)];
-    if (title) report.note('TITLE', { text: title.replaceAll(' \n ', ' · ').slice(0, 300) });
-    if (meaning) report.fail('NO_COLUMN', { meaning });
-    return all.filter((table) => {
-      const { sheet, prefix, heading } = table;
-      const isRead = !meaning && !this.missingIn(table) && (prefix === '' || this.kind.readsAllSheets);
-      if (!isRead && !meaning) report.note(prefix ? 'OTHER_SHEET' : 'OTHER_TABLE', { sheet, row: heading.row });
-      return isRead;
-    });
-  }
-
-  private rowsOf({ lines, leftOut, heading, columns }: ListTable<Meaning>, inFile: readonly (readonly Cell[])[]) {
-    const places = new Set(this.list.choices?.cells?.map(({ cell }) => cell.replace(/[A-Z]+(?=\d+$)/, '')));
-    const ofTable = { headings: heading.cells, used: this.kind.meanings.flatMap((one) => columns[one] ?? []) };
-    for (const line of leftOut) Object.assign(line, asLeftOut);
-    return sortBy([...lines, ...leftOut] as ListLine<Meaning, Value>[], ['row']).flatMap(
-      ({ place, row, status, value, remarks, cells }): ListRow<Value> | [] => {
-        const isCorrected =
-          places.has(place) && cells.some((cell, at) => textIn(cell) !== textIn(inFile[row - 1]![at]));
-        if (status === 'TAKEN' && value === undefined) return [];
-        return {
-          place,
-          status,
-          value,
-          remarks,
-          cells,
-          ...ofTable,
-          original: isCorrected ? inFile[row - 1] : undefined,
-        };
-      },
-    );
-  }
+function rowsOf<Meaning extends string, Value>(
+  table: ListTable<Meaning>,
+  meanings: readonly Meaning[],
+): ListRow<Value>[] {
+  const used = meanings.flatMap((one) => table.columns[one] ?? []);
+  const lines = [...table.lines, ...table.leftOut.map((line) => Object.assign(line, asLeftOut))];
+  return sortBy(lines as ListLine<Meaning, Value>[], ['row'])
+    .filter(({ status, value }) => status !== 'TAKEN' || value !== undefined)
+    .map(({ place, status, value, remarks, cells }) => ({
+      place,
+      status,
+      value,
+      remarks,
+      cells,
+      used,
+      headings: table.heading.cells,
+    }));
 }

@@ -25,6 +25,7 @@ export class Report {
   readonly faults: Remark[] = [];
   readonly notes: Remark[] = [];
   readonly questions: Question[] = [];
+  readonly told = { faults: this.faults, notes: this.notes, questions: this.questions };
 
   /** @param usual the answers for an earlier list */
   constructor(

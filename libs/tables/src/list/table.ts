@@ -1,35 +1,38 @@
-import { mapValues, pickBy, sortBy } from 'es-toolkit';
-import { textIn, type Cell, type Line } from '../cell';
+import { mapValues, partition, pickBy } from 'es-toolkit';
+import { isFilled, textIn, type Cell, type Line } from '../cell';
 import { columnIndex, type ColumnChoice } from '../choices';
 import type { Language } from '../figure';
-import type { Columns, Table } from '../headings';
+import type { Columns } from '../headings';
 import { ListLine, type At } from './line';
 import type { Report } from './report';
 
-/** A table as the headings propose it, with its place in the list. */
-export interface FoundTable<Meaning extends string> extends Table<Meaning> {
+/** A table as its headings propose it. */
+export interface FoundTable<Meaning extends string> {
   /** Empty for a text. */
   readonly sheet: string;
   /** The text of the sheet above the headings. */
   readonly title: string;
   /** The language of most headings. */
   readonly language: Language;
+  /** Row 0, without cells, if the table has no headings. */
+  readonly heading: Line;
+  readonly columns: Columns<Meaning>;
+  /** The rows below the headings, without empty ones. */
+  readonly lines: readonly Line[];
 }
 
 /** One table of a list while it is read. */
-export class ListTable<Meaning extends string> {
-  readonly sheet: string;
-  readonly title: string;
-  readonly language: Language;
-  /** Row 0, without cells, if the table has no headings. */
-  readonly heading: Line;
-  /** The lines to read, with totals. */
-  readonly lines: ListLine<Meaning>[] = [];
+export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
+  readonly sheet;
+  readonly title;
+  readonly language;
+  readonly heading;
+  columns;
+  readonly lines: ListLine<Meaning>[];
   /** The lines that the person left out. They are not read, but a running balance still counts them. */
-  readonly leftOut: ListLine<Meaning>[] = [];
+  readonly leftOut: ListLine<Meaning>[];
   /** What the person said that a column contains, by its index. "none" leaves it out. */
   readonly chosen: ReadonlyMap<number, string>;
-  columns: Columns<Meaning>;
 
   /** @param prefix what stands before the number of a row in its place, such as "Seed!" */
   constructor(
@@ -37,16 +40,16 @@ export class ListTable<Meaning extends string> {
     readonly prefix: string,
     readonly report: Report,
     choices: readonly ColumnChoice[] = [],
-    leftOut: ReadonlySet<string> = new Set(),
+    leftOut?: ReadonlySet<string>,
   ) {
-    ({ sheet: this.sheet, title: this.title, language: this.language, heading: this.heading } = found);
+    this.sheet = found.sheet;
+    this.title = found.title;
+    this.language = found.language;
+    this.heading = found.heading;
     this.columns = found.columns;
     this.chosen = new Map(choices.map(({ column, meaning }) => [columnIndex(column), meaning]));
-    const totals = new Set(found.totals);
-    for (const one of sortBy([...found.lines, ...totals], ['row']))
-      (leftOut.has(prefix + one.row) ? this.leftOut : this.lines).push(
-        new ListLine(this, one.row, one.cells, totals.has(one)),
-      );
+    const lines = found.lines.map(({ row, cells }) => new ListLine(this, row, cells));
+    [this.leftOut, this.lines] = partition(lines, ({ place }) => Boolean(leftOut?.has(place)));
   }
 
   headingOf(index: number): string {
@@ -55,9 +58,7 @@ export class ListTable<Meaning extends string> {
 
   /** The filled cells of these columns, without those of totals. */
   cells(...all: readonly At<Meaning>[]): Cell[] {
-    return this.lines
-      .flatMap((line) => (line.isTotal ? [] : all.map((at) => line.cell(at))))
-      .filter((one) => one !== '');
+    return this.lines.flatMap((line) => (line.isTotal ? [] : all.map((at) => line.cell(at)))).filter(isFilled);
   }
 
   /** Whether more than half of the filled cells of a column pass the test. */

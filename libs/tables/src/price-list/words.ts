@@ -20,7 +20,7 @@ type Word =
   | 'soldOut';
 
 const patternsOf = memoize((word: Word) => {
-  const names = Object.values(headingsOf('price-words')).flatMap((words) => words[word]?.map(wordsOf) ?? []);
+  const names = headingsOf('price-words').flatMap(({ meaning, text }) => (meaning === word ? wordsOf(text) : []));
   return { whole: new Set(names), part: new RegExp(`\\b(?:${names.join('|')})\\b`) };
 });
 

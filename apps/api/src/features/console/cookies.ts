@@ -43,10 +43,6 @@ export class Cookies {
     this.reply.setCookie(nameCopy(id), session, { ...forMonths, path: myDayPath });
   }
 
-  keepColumns(text: string): void {
-    this.reply.setCookie('columns', text, { ...this.options, maxAge: 400 * 86_400 });
-  }
-
   forget(): void {
     this.reply.clearCookie('session', this.options);
     this.reply.clearCookie(nameCopy(this.association), { ...this.options, path: myDayPath });

@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { holderOfSession } from '@jointly/installation';
 import { ifSet, type Clock } from '@jointly/kernel';
 import type { SessionGrant } from '@jointly/privacy';
-import { UnreadableTable, readListInThread, readTableInThread, readTextInThread } from '@jointly/tables';
+import { UnreadableTable, readListInThread } from '@jointly/tables';
 import type { Answer, Server } from '@jointly/console-contract';
 import { type EvidenceFiles } from '../papers/evidence-files.service';
 import { costOfList } from '../../core/graphql/limits/cost';
@@ -65,8 +65,13 @@ export async function serverFor(
     },
     ask,
     act: sendingForms(http.graphql.schema, ask, cookies, store),
-    ...readingLists(budget, grant),
-    keptColumns: { text: request.cookies['columns'] ?? '', keep: (text) => cookies.keepColumns(text) },
+    readList(kind, list) {
+      budget.spend(holderOfSession(grant!), costOfList(list.content.length));
+      return readListInThread(kind, list).catch((error: unknown) => {
+        if (error instanceof UnreadableTable) return { reason: error.reason };
+        throw error;
+      });
+    },
     async enter(code) {
       const entered = await sessions.enter(code, request.headers['user-agent']);
       if ('code' in entered) return { ...userError(entered), path: null };
@@ -82,27 +87,3 @@ export async function serverFor(
     bid: sendingBids(http.graphql.schema, (link, ...bid) => bidding.send({ ...link, address: request.ip }, ...bid)),
   };
 }
-
-/** Reads lists. The work counts against the budget of the person who sent them. */
-function readingLists(
-  budget: WorkBudget,
-  grant: SessionGrant | undefined,
-): Pick<Server, 'readList' | 'textOf' | 'tableOf'> {
-  const reading = async <Read>(size: number, read: () => Promise<Read>) => {
-    budget.spend(holderOfSession(grant!), costOfList(size));
-    return read().catch((error: unknown) => {
-      if (error instanceof UnreadableTable) return { reason: error.reason };
-      throw error;
-    });
-  };
-  return {
-    readList: (kind, list) => reading(list.content.length, () => readListInThread(kind, list)),
-    textOf: (file) => reading(file.size, async () => readTextInThread(await readBytes(file))),
-    tableOf: (list) =>
-      typeof list === 'string'
-        ? reading(list.length, () => readTableInThread(list))
-        : reading(list.size, async () => readTableInThread(await readBytes(list))),
-  };
-}
-
-const readBytes = async (file: File): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer());

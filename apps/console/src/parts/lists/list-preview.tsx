@@ -72,6 +72,7 @@ export function ListPreview<Value>({
         {!isReady && <Notice tone="wait">{t('list.notReady')}</Notice>}
         <Row>
           {isReady && submit && <button class="primary">{submit}</button>}
+          <UpdateButton />
           <a href="">{t('list.chooseAnother')}</a>
         </Row>
       </Card>

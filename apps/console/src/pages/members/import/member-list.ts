@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { uniq } from 'es-toolkit';
 import { emailPattern, ifSet } from '@jointly/kernel';
 import { phonesIn, type CountryCode } from '@jointly/contacts';
-import type { Columns, ListKind, ListLine, ListTable } from '@jointly/tables';
+import { withPlainDigits, type Columns, type ListKind, type ListLine, type ListTable } from '@jointly/tables';
 import { sexReader, type Sex } from './sex-in-list';
 
 /** What the list does not contain is absent. */
@@ -65,7 +65,10 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
       const details = {
         email: orDoubt('email', (text) => (emailRegex.test(text) ? text : undefined)),
         sex: orDoubt('sex', sexIn),
-        yearOfBirth: orDoubt('yearOfBirth', (text) => /(?<!\d)(19|20)\d\d(?!\d)/.exec(text)?.[0]),
+        yearOfBirth: orDoubt(
+          'yearOfBirth',
+          (text) => /(?<!\d)(19|20)\d\d(?!\d)/.exec(withPlainDigits(text).replace(/^(\d)[\s.,]/, '$1'))?.[0],
+        ),
         village: shortText(line, 'village') || undefined,
       };
       return { ...readNames(line), ...readNumber(line), phones, ...ifSet(details) };

@@ -9,8 +9,7 @@ export type Sex = 'FEMALE' | 'MALE';
  * woman (mujer, mulher) if other cells have "H", and man otherwise. If others have "F" too, "M" is not clear.
  */
 export function sexReader(column: readonly string[]): (text: string) => Sex | undefined {
-  const words = Object.values(headingsOf('sexes')).flatMap((language) => Object.entries(language));
-  const known = new Map(words.flatMap(([sex, ofSex]) => ofSex.map((word) => [wordsOf(word), sex as Sex])));
+  const known = new Map(headingsOf('sexes').map(({ text, meaning }) => [wordsOf(text), meaning as Sex]));
   const found = new Set(column.map(wordsOf));
   const hasHombres = ['h', 'hombre', 'homem'].some((word) => found.has(word));
   const meaningOfM = !hasHombres ? 'MALE' : found.has('f') ? undefined : 'FEMALE';

@@ -2,7 +2,6 @@
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Card, Columns, Figure, Form, Notice, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { PreviewForm } from '../../../parts/lists/preview';
 import { VisitContext, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { loadDuesRuns } from './dues';
@@ -57,12 +56,12 @@ export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageCo
   const fields = (
     <Card>
       <VisitContext.Provider value={{ ...visit, refused: typed?.refused }}>
-        <PreviewForm>
+        <form method="post" encType="multipart/form-data" class="stack">
           <DuesFields texts={texts} classes={classes} currency={book.currency} />
           <Row>
             <button class={preview ? undefined : 'primary'}>{t(preview ? 'list.update' : 'common.preview')}</button>
           </Row>
-        </PreviewForm>
+        </form>
       </VisitContext.Provider>
     </Card>
   );

@@ -4,7 +4,6 @@ import { editedRows } from '@jointly/tables';
 import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import { Facts, Field, FieldGroup, Hidden, Input, Notice, type TableColumns } from '../../../components';
-import { UpdateButton } from '../../../parts/lists/fields';
 import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list-preview';
 import { loadList } from '../../../parts/lists/load-list';
 import { VisitContext, useVisit, type MemberVisit } from '../../../visit';
@@ -125,7 +124,6 @@ export async function openingPreview(visit: MemberVisit, { currency, consortium:
     >
       <Hidden values={mapKeys(typed.fields('opening.'), (_, name) => `was.${name}`)} />
       <BalanceFields currency={currency} typed={typed} />
-      <UpdateButton />
       {lines.length > 0 ? (
         <BalanceSheet lines={lines} currency={currency} />
       ) : (

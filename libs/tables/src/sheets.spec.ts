@@ -1,12 +1,11 @@
 import { strToU8, zipSync } from 'fflate';
-import { readTable } from './read-table';
+import { readTable } from './sheets.fixture';
 import { office, workbook } from './workbook.fixture';
-import { textOf } from './text-of';
 
 const rowsIn = async (content: Uint8Array | string) => (await readTable(content)).rows;
 const latin = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 
-describe('readTable: an uploaded text table', () => {
+describe('An uploaded text table', () => {
   const rows = [
     ['Nom', 'Ville'],
     ['Élan & Fils', 'Thiès'],
@@ -90,15 +89,6 @@ describe('A workbook', () => {
       ['Élan', '2026-02-01', 140.03, '2026-02-01 18:00:00'],
     ]);
     expect(otherSheets).toEqual(['Sheet 2']);
-  });
-
-  it('is converted to text with the rows of all sheets, and with unambiguous figures', async () => {
-    const sheets = [12.125, -1250].map(
-      (value) => `<row r="1"><c r="A1"><v>${value}</v></c><c r="B1"><v>1</v></c></row>`,
-    );
-    expect((await textOf(workbook(sheets))).text).toBe('12.1250\t1\n-1250\t1');
-    expect((await textOf(workbook(['<row r="1"><c r="B1"><v>1</v></c></row>']))).text).toBe('\t1');
-    expect((await textOf(latin('é;1'))).text).toBe('é;1');
   });
 
   it('is refused as TOO_LARGE before unpacking if it would unpack to more than 100 MB', async () => {

@@ -1,0 +1,52 @@
+// Reads a list in a thread of its own, since a large one takes seconds.
+import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { UnreadableTable, type UnreadableReason } from '../unreadable';
+import type { ListKind, Reading } from './kind';
+import { readList, type ListToRead } from './read-list';
+
+/** Texts with fewer characters are read faster than a thread starts. A small file may unpack to a long list. */
+const shortText = 20_000;
+/** A thread that takes longer is stopped. */
+const maxMs = 30_000;
+
+export interface Task {
+  readonly name: string;
+  readonly file: string;
+  readonly list: ListToRead<unknown>;
+}
+
+/** Ends with the last task that was begun. Tasks are done one after another, so that they use one core only. */
+let lastTask: Promise<unknown> = Promise.resolve();
+
+/** @throws UnreadableTable */
+export function readListInThread<Meaning extends string, Value, Known, Summary>(
+  kind: ListKind<Meaning, Value, Known, Summary>,
+  list: ListToRead<Known>,
+): Promise<Reading<Value, Summary>> {
+  if (typeof list.content === 'string' && list.content.length < shortText) return readList(kind, list);
+  const reading = lastTask.then(() => runThread<Reading<Value, Summary>>({ name: kind.name, file: kind.file, list }));
+  lastTask = reading.catch(() => undefined);
+  return reading;
+}
+
+/** If the thread takes too much time or memory, the list is refused as too large. */
+async function runThread<Result>(workerData: Task): Promise<Result> {
+  const resourceLimits = { maxOldGenerationSizeMb: 512 };
+  const worker = new Worker(join(__dirname, 'read.worker.js'), { workerData, resourceLimits });
+  const timer = setTimeout(() => void worker.terminate(), maxMs);
+  try {
+    return await new Promise((answered, failed) => {
+      const refuse = (reason: UnreadableReason = 'TOO_LARGE') => failed(new UnreadableTable(reason));
+      worker.once('message', answered);
+      // An error arrives without its class, but with its fields.
+      worker.once('error', (error: Error & { code?: string; reason?: UnreadableReason }) =>
+        error.reason || error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? refuse(error.reason) : failed(error),
+      );
+      worker.once('exit', () => refuse());
+    });
+  } finally {
+    clearTimeout(timer);
+    await worker.terminate();
+  }
+}

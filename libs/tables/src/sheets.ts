@@ -1,0 +1,33 @@
+// Turns a file or a pasted text into cells.
+import { sumBy } from 'es-toolkit';
+import { isFilled } from './cell';
+import { decodeText } from './decoded';
+import { rowsOfText } from './text';
+import { UnreadableTable } from './unreadable';
+import { isWorkbook, sheetsOf } from './workbook';
+
+export const limits = { bytes: 20 * 2 ** 20, rows: 50_000 } as const;
+
+/** Empty rows are kept, so the index of a row plus 1 is its number in a spreadsheet. There is always one sheet. */
+export type Sheets = Awaited<ReturnType<typeof sheetsOf>>;
+
+/**
+ * The sheets of a workbook. A text with any separator and ordinary encoding is one sheet, unless `ownFormat` reads it.
+ * @throws UnreadableTable
+ */
+export async function readSheets<Own = never>(
+  content: Uint8Array | string,
+  ownFormat?: (text: string) => Own | undefined,
+): Promise<Sheets | Own> {
+  if (content.length > limits.bytes) throw new UnreadableTable('TOO_LARGE');
+  if (isWorkbook(content)) return withinLimit(await sheetsOf(content));
+  const text = typeof content === 'string' ? content : decodeText(content);
+  if (text.includes('\0') || text.startsWith('%PDF')) throw new UnreadableTable('OTHER_FORMAT');
+  return ownFormat?.(text) ?? withinLimit({ sheets: [{ name: '', rows: rowsOfText(text) }], hidden: [] });
+}
+
+function withinLimit({ sheets, hidden }: Sheets): Sheets {
+  for (const { rows } of sheets) rows.length = rows.findLastIndex((cells) => cells.some(isFilled)) + 1;
+  if (sumBy(sheets, ({ rows }) => rows.length) > limits.rows) throw new UnreadableTable('TOO_MANY_ROWS');
+  return { sheets: sheets.length > 0 ? sheets : [{ name: '', rows: [] }], hidden };
+}
