@@ -68,6 +68,8 @@ export async function failuresIn(
     year: '2025',
     terms: `{ title: "Dues", periodStartsAt: "2026-01-01T00:00:00Z", periodEndsAt: "2027-01-01T00:00:00Z", dueAt: "2027-02-01T00:00:00Z", rates: [{ amount: { amount: "100", currency: "${currency}" } }] }`,
     lines: '[]',
+    code: '"F1"',
+    list: '"members"',
     members: '[{ name: "Hawi" }]',
     priceListIds: '"priceList_1"',
     text: '"18/01/27;80000.00;REOP"',
