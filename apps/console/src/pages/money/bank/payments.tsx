@@ -56,7 +56,7 @@ export function Payments({ book, list, parties }: Props) {
   const ready = isOnePage ? taken.filter((row) => isReady(visit, row)) : [];
   const canChoose = taken.length > ready.length + (counts.ENTERED ?? 0);
   const total = sumBy(ready, ({ value }) => Number(value.amount.amount) * (value.direction === 'OUT' ? -1 : 1));
-  const submit = ready.length === 0 ? 'submitChosen' : canChoose ? 'submitMatchedAndChosen' : 'submitMatched';
+  const submit = ready.length === 0 ? 'Chosen' : canChoose ? 'MatchedAndChosen' : 'Matched';
   const leftOut = uniq(list.rows.filter(({ status }) => status === 'LEFT_OUT').map(({ place }) => place));
   return (
     <ListPreview
@@ -71,7 +71,7 @@ export function Payments({ book, list, parties }: Props) {
       columns={paymentColumns(visit, book)}
       pageSize={pageSize}
       title={t('money.bank.matchedCount', { sure: counts.SURE ?? 0, count: taken.length })}
-      submit={(ready.length > 0 || canChoose) && t(`money.bank.${submit}`, { count: ready.length })}
+      submit={(ready.length > 0 || canChoose) && t(`money.bank.submit${submit}`, { count: ready.length })}
     >
       <p>
         {joinWithCommas(
