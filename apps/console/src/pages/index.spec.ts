@@ -14,7 +14,7 @@ describe('The import pages for lists', () => {
 
   it('refuse more members than can be entered at once', async () => {
     const form = new FormData();
-    form.set('cells', `Name\tVillage\n${'Mill\tAmbo\n'.repeat(2_200)}`);
+    form.set('cells', ['Name\tVillage', ...Array.from({ length: 2_001 }, (_, n) => `Mill ${n}\tAmbo`)].join('\n'));
     const answer = () => ({ association: { timeZone: 'UTC', locale: null }, clusters: { totalCount: 1 } });
     expect(await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import')).toContain(
       'The list is too long.',

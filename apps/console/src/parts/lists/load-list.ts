@@ -69,21 +69,25 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
 ): Promise<LoadedList<Value, Summary> | string | undefined> {
   const content = form && (await readContent(form));
   if (!content || (content.text === '' && !isOptional)) return undefined;
-  const [given, key] = [readSaid(form, kind.several), { list: `${kind.name} ${owner}`.trim(), book }];
-  const reading = await readList(kind, {
-    content: content.text ?? Buffer.from(content.file, 'base64'),
-    known,
-    choices: toChoices(given, kind.meanings),
-    remembered: (await query(rememberedDocument, key)).rememberedListChoices ?? [],
-  });
+  const key = { list: `${kind.name} ${owner}`.trim(), book };
+  const remembered = (await query(rememberedDocument, key)).rememberedListChoices ?? [];
+  const list = { content: content.text ?? Buffer.from(content.file, 'base64'), known, remembered };
+  const readWith = (some: Said) => readList(kind, { ...list, choices: toChoices(some, kind.meanings) });
+  const given = readSaid(form, kind.several);
+  const first = await readWith(given);
+  if ('reason' in first) return first.reason;
+  const said = { ...saidEarlier(first), ...given };
+  // An answer about this very list counts for more cells than a remembered one, and the API gets it as such.
+  const reading = first.questions.some(({ code, answer }) => answer && !given[`answer.${code}`])
+    ? await readWith(said)
+    : first;
   if ('reason' in reading) return reading.reason;
-  if (reading.rows.length > mostRows) return 'TOO_MANY_ROWS';
-  const said = { ...saidEarlier(reading), ...given };
+  if (reading.rows.filter(({ value }) => value).length > mostRows) return 'TOO_MANY_ROWS';
   const choices = toChoices(said, kind.meanings);
   // A question stays once it is answered, so that the answer can be changed.
   const answered = Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
   const questions = uniqBy(
-    [...reading.questions, ...answered.filter(({ code }) => said[`answer.${code}`])],
+    [...reading.questions, ...first.questions, ...answered.filter(({ code }) => said[`answer.${code}`])],
     ({ code }) => code,
   );
   const carried = {
