@@ -1,6 +1,6 @@
 // What is accepted early is never refused late: a text that a command takes has to fit every event that later carries
 // it. `World` checks each event against its schema, and throws if a consequence is refused.
-import type { TSchema } from '@sinclair/typebox';
+import { Type, type TSchema } from '@sinclair/typebox';
 import { mapValues } from 'es-toolkit';
 import { checkOf } from '@jointly/kernel';
 import { priceListStream } from '../framework/streams';
@@ -13,11 +13,16 @@ const fixedTexts = new Set(['unit', 'meterUnit', 'timeZone']);
 
 /** The value with each free text as long as its schema allows, and with blanks around it where they are allowed. */
 function stretch(schema: TSchema, value: unknown): unknown {
-  const { items, properties, format, maxLength } = schema as Record<string, never>;
+  const { items, properties, format, maxLength } = schema as {
+    items?: TSchema;
+    properties?: Record<string, TSchema>;
+    format?: string;
+    maxLength?: number;
+  };
   if (items && Array.isArray(value)) return value.map((each) => stretch(items, each));
   if (properties && value)
     return mapValues(value as Record<string, unknown>, (each, name) =>
-      fixedTexts.has(name) ? each : stretch(properties[name] ?? {}, each),
+      fixedTexts.has(name) ? each : stretch(properties[name] ?? Type.Unknown(), each),
     );
   if (format !== 'visible' || typeof value !== 'string') return value;
   const texts = [`\uFEFF${value}`, value].map((start) => `${start.padEnd(maxLength! - 1, 'x')} `);

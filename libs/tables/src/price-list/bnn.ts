@@ -30,6 +30,7 @@ const headingsIn = (currency: Cell | undefined): Readonly<Record<number, string>
 
 function withPlainFields(cells: readonly Cell[]): readonly Cell[] {
   const field = (at: number): string => `${cells[at] ?? ''}`;
+  const deposit = [field(26), field(27)].find((number) => /[1-9]/.test(number));
   return Object.assign([...cells], {
     // X and V mark what is no longer listed, for good or for a time.
     1: /^[XV]$/.test(field(1)) ? 'nein' : 'ja',
@@ -37,7 +38,7 @@ function withPlainFields(cells: readonly Cell[]): readonly Cell[] {
     // Field 25 marks weighed goods. A factor other than 1 is left for a person to read.
     24: field(25) === 'J' ? 'kg' : /^(?:[01](?:,0+)?)?$/.test(field(24)) ? '' : `Faktor ${field(24)}`,
     // The list has only the number of a deposit, and not its amount.
-    26: /[1-9]/.test(field(26)) && field(26) !== field(27) ? `Nr. ${field(26)}` : '',
+    26: deposit ? `Nr. ${deposit}` : '',
   });
 }
 
