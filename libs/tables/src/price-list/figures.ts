@@ -68,11 +68,13 @@ export class Figures {
     const cell = line.cell(at);
     const isMoney = measure && 'currency' in measure;
     const text = isMoney ? line.text(at).split(pricedPer)[0]! : line.text(at).replace('%', '');
-    if (isBlank(text) || (isMoney && /^\p{Sc} ?-$/u.test(text))) return undefined;
+    if (isBlank(line.text(at)) || (isMoney && /^\p{Sc} ?-$/u.test(text))) return undefined;
     const figure = (isMoney ? this.readMoney : this.read)(typeof cell === 'number' ? cell : text);
     if (!figure || figure.isNegative || Number(figure.value) >= 1e12) throw line.refuse('NOT_A_FIGURE', at);
     if (!namesMeasure(figure.words, measure))
-      throw line.refuse(isMoney ? 'NOT_OWN_CURRENCY' : 'NOT_A_FIGURE', at, { currency: this.currency });
+      throw line.refuse(isMoney && /\p{Sc}|^[A-Z]{3}$/u.test(figure.words) ? 'NOT_OWN_CURRENCY' : 'NOT_A_FIGURE', at, {
+        currency: this.currency,
+      });
     return Number(figure.value);
   }
 

@@ -197,6 +197,8 @@ describe('reading a price list', () => {
       'H,Soap,2.00,60,,yes': 'WRONG NOT_A_RATE',
       'I,,2.00,6,,yes': 'WRONG NOT_FILLED',
       'J,Ham,2.00/100 ml,6,,yes': 'TAKEN',
+      'K,Rye,n/a,6,,yes': 'SKIPPED NO_PRICE',
+      'L,Malt,about 2,6,,yes': 'WRONG NOT_A_FIGURE',
     };
     const expected = Object.values(rows).flatMap((remark, at) => (remark === 'TAKEN' ? [] : `${at + 2} ${remark}`));
     expect(await remarks(['Code,Name,Price,VAT,Shop price,Available', ...Object.keys(rows)])).toEqual(expected);
