@@ -4,6 +4,7 @@ import {
   isLeafType,
   isObjectType,
   isRequiredArgument,
+  type GraphQLArgument,
   type GraphQLField,
   type GraphQLNamedType,
   type GraphQLSchema,
@@ -51,7 +52,9 @@ function selected(schema: GraphQLSchema, field: GraphQLField<unknown, unknown>, 
 
 /** @param all also those that can be left out, where there is a value */
 export function argumentsOf({ name, args }: GraphQLField<unknown, unknown>, given: Given, all = false): string {
-  const asked = args.filter((one) => isRequiredArgument(one) || one.name === 'first' || (all && one.name in given));
+  // A bank's list comes as `text` or as a file, so neither is required.
+  const isNeeded = (one: GraphQLArgument) => isRequiredArgument(one) || ['first', 'text'].includes(one.name);
+  const asked = args.filter((one) => isNeeded(one) || (all && one.name in given));
   const unknown = asked.find((one) => !(one.name in given));
   if (unknown) throw new Error(`Say in the test which ${unknown.name} ${name} is asked with.`);
   return asked.length > 0 ? `(${asked.map((one) => `${one.name}: ${given[one.name]}`).join(' ')})` : '';
