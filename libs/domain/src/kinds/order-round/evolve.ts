@@ -6,9 +6,17 @@ import { withWaiver } from '../../accounts/rules/waiver';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { noProgress, withChangedPart } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
-import { isPlanFixed, plannedFor } from './rules/allotment';
+import { isPlanFixed } from './rules/allotment';
 import { afterCorrection } from './rules/correction';
-import { withLeftOut, withPaper, type Basket, type HandedOut, type Round, type RoundState } from './state';
+import {
+  withLeftOut,
+  withoutPaper,
+  withPaper,
+  type Basket,
+  type HandedOut,
+  type Round,
+  type RoundState,
+} from './state';
 
 const byArticle = <Line extends { readonly article: string }>(lines: readonly Line[]) =>
   Map(lines.map((line) => [line.article, line]));
@@ -33,16 +41,14 @@ function withAllotment(round: Round, { article, of, shares }: RoundData<'Article
   const quantities = Map(shares.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
   const { articles, done } = round.allotting!;
   const allotting = done + 1 < articles.length ? { of, articles, done: done + 1 } : undefined;
-  const after = { ...round, [field]: round[field].set(article, quantities), allotting };
   // Late goods also go to a member whose hand-out was recorded before they came.
-  const withLateGoods = (line: HandedOut, member: EnterpriseId): HandedOut => {
-    const more = new Decimal(plannedFor(after, member, article)).minus(plannedFor(round, member, article));
-    return { ...line, quantity: more.plus(line.quantity).toFixed() };
-  };
   const handOuts = round.handOuts.map((lines, member) =>
-    lines.update(article, (line) => line && withLateGoods(line, member)),
+    lines.update(
+      article,
+      (line) => line && { ...line, quantity: Decimal.max(line.quantity, quantities.get(member) ?? 0).toFixed() },
+    ),
   );
-  return { ...after, handOuts };
+  return { ...round, [field]: round[field].set(article, quantities), allotting, handOuts };
 }
 
 /** A member that takes goods without having ordered gets an empty basket with the next number. */
@@ -172,11 +178,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     ...round,
     invoices: [...round.invoices.slice(0, -1), { ...round.invoices.at(-1)!, approval: 'GIVEN' }],
   }),
-  RoundInvoiceVoided: (round, { data }) => ({
-    ...round,
-    invoices: round.invoices.filter(({ owed }) => owed.invoiceId !== data.invoiceId),
-    isUnbilled: true,
-  }),
+  RoundInvoiceVoided: (round, { data }) => withoutPaper(round, data.invoiceId),
   RoundBilled: (round, { data }) => ({
     ...round,
     status: 'BILLED',

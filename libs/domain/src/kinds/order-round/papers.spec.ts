@@ -39,6 +39,9 @@ const free = (name: string, amount: Money, borneBy: 'MEMBERS' | 'ASSOCIATION' = 
 const groundsOf = ({ events, refusal }: Answer) => refusal?.code ?? events[0]!.data['grounds'];
 const approve = (story: RoundStory, paper: Answer) =>
   story.does(rounds.ApproveRoundInvoice, { invoiceId: idIn(paper, 'invoiceId') }, secondTreasurer);
+const voids = (story: RoundStory, paper: Answer) =>
+  story.tries(rounds.VoidRoundInvoice, { invoiceId: idIn(paper, 'invoiceId'), reason: 'Wrong.' }, treasurer).refusal
+    ?.code;
 const addDriver = ({ world }: RoundStory) =>
   idIn(world.ask(RegisterSupplier, { name: 'Driver' }, coordinator), 'supplierId');
 
@@ -125,9 +128,24 @@ describe('Another supplier’s invoice', () => {
     expect(story.tries(rounds.BillRound, {}, treasurer).refusal?.code).toBe('INVOICE_MISSING');
     approve(story, story.invoice());
     expectSettled(story.billed(), 30);
-    story.does(rounds.VoidRoundInvoice, { invoiceId: idIn(paper, 'invoiceId'), reason: 'Not ours.' }, treasurer);
+    voids(story, paper);
     expect(owed(story.billed(), [ama, driver, supplierId])).toEqual([80, 0, -120]);
     expectSettled(story);
+  });
+
+  it('can’t get past the second person behind a discount that is voided afterwards', () => {
+    const story = rice();
+    const discount = story.invoice({ freeLines: free('Bonus', etb(-100)), total: etb(20) });
+    const charge = { supplierId: addDriver(story), freeLines: free('Transport', etb(100), 'ASSOCIATION') };
+    const paper = story.invoice({ ...charge, total: etb(100) });
+    expect([discount, paper, discount].map((one) => voids(story, one))).toEqual(['RELIED_ON', undefined, undefined]);
+  });
+
+  it('leaves no freight to be assumed on the supplier’s later papers', () => {
+    const story = rice({ freight: etb(30) });
+    story.invoice({ freight: etb(0), total: etb(120) });
+    story.invoice({ supplierId: addDriver(story), freeLines: free('Transport', etb(30)), total: etb(30) });
+    expect(groundsOf(story.invoice({ number: 'Note', freeLines: free('Bonus', etb(-3)), total: etb(3) }))).toEqual([]);
   });
 });
 
@@ -165,6 +183,14 @@ describe('Free lines', () => {
     expectSettled(taxed, 12);
   });
 
+  it('need a second person if members would get more than their goods cost', () => {
+    const story = rice();
+    const papers = [-100, -100].map((amount, at) =>
+      story.invoice({ number: `N${at}`, freeLines: free('Bonus', etb(amount)), total: etb(at ? 100 : 20) }),
+    );
+    expect(papers.map(groundsOf)).toEqual([[], ['DISCOUNT_ABOVE_GOODS']]);
+  });
+
   it('count towards the tolerance and the ceiling, and a discount that the association keeps hides none', () => {
     const story = rice({ ceiling: etb(121) });
     const paper = story.invoice({ freeLines: free('Boxes', etb(2)), total: etb(122) });
@@ -174,7 +200,7 @@ describe('Free lines', () => {
         story.world.now,
       );
     expect([groundsOf(paper), counted()]).toEqual([['ABOVE_CEILING'], 122_00]);
-    story.does(rounds.VoidRoundInvoice, { invoiceId: idIn(paper, 'invoiceId'), reason: 'Wrong.' }, treasurer);
+    voids(story, paper);
     expect(counted()).toBe(120_00);
     const freeLines = [...free('Boxes', etb(20)), ...free('Bonus', etb(-20), 'ASSOCIATION')];
     expect(groundsOf(rice().invoice({ freeLines }))).toEqual(['ABOVE_AGREED']);
@@ -209,14 +235,25 @@ describe('Goods that come late', () => {
     expect(owed(story.billed())).toEqual([60, 36]);
   });
 
+  it('await their invoice again if it is voided', () => {
+    const story = flourBilled().received();
+    voids(story, story.invoice({ number: 'Second', total: etb(40) }));
+    expect([owed(story.billed()), story.round.billing!.borne]).toEqual([[60, 40], etb(0)]);
+  });
+
+  const cheese = article('CHEESE', '10', { unit: 'kg', unitDecimals: 3 });
+  const taken = ({ round }: RoundStory) =>
+    [ama, bekele].map((member) => Number(rounds.takenOf(round, member, 'CHEESE')));
+
   it('are added to what was handed out, up to each member’s part of the order', () => {
-    const cheese = article('CHEESE', '10', { unit: 'kg', unitDecimals: 3 });
     const story = ordered([cheese], [{ CHEESE: 2 }, { CHEESE: 2 }]).received({ CHEESE: 2 });
     story.handedOut(ama, { CHEESE: 1.5 }).handedOut(bekele, { CHEESE: 0.5 }).billed().received();
     story.invoice({ number: 'Second', lines: [{ article: 'CHEESE', unitPrice: price('9') }], total: etb(18) });
-    expect([ama, bekele].map((member) => rounds.takenOf(story.round, member, 'CHEESE'))).toEqual(['2', '1.5']);
-    expect(owed(story.billed())).toEqual([19, 14.25]);
-    expectSettled(story, 4.75);
+    expect([taken(story), owed(story.billed())]).toEqual([
+      [2, 2],
+      [19, 19],
+    ]);
+    expectSettled(story);
   });
 });
 

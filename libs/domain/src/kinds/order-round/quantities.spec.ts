@@ -181,3 +181,16 @@ it('rounds an article up to a full case, and gives no member more than it accept
   });
   expect([story.received().billed().owes(ama), story.round.billing!.borne]).toEqual([32_00, etb(8)]);
 });
+
+it.each([
+  { first: 18.4, inAll: 20, takes: ['10', '10'] },
+  { first: 0, inAll: 21, takes: ['10.5', '10.5'] },
+  { first: 0, inAll: 30, takes: ['11', '11'] },
+  { first: 9.7, handedOut: [9.7, 0], inAll: 19.6, takes: ['9.7', '9.9'] },
+])('Weighed goods that come after the billing go to those who lack them: %j', ({ first, handedOut, inAll, takes }) => {
+  const story = new RoundStory({ members: 2 }).agreed([article('HAM', '10', { unit: 'kg', unitDecimals: 3 })]).opened();
+  story.closedWith({ HAM: 10 }, { HAM: 10 }).ordered().received({ HAM: first });
+  handedOut?.forEach((HAM, at) => story.handedOut(story.members[at]!, { HAM }));
+  const { round } = story.billed().received({ HAM: inAll });
+  expect(story.members.map((member) => rounds.takenOf(round, member, 'HAM'))).toEqual(takes);
+});

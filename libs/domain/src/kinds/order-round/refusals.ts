@@ -108,6 +108,10 @@ export const roundRefusals = {
     'A credit note has to lower the invoice. Enter the lines as they are after it, and discounts with a minus.',
     'lines',
   ],
+  RELIED_ON: [
+    'Without this paper, the later invoices ask for more than was agreed. Void them first, and record them again.',
+    'invoiceId',
+  ],
   TOO_MANY_SHARED_LINES: ['Members can share {most} free lines in a round at most. Add some of them up.', 'freeLines'],
   NO_DEPOSIT: '{name} has no deposit in the price list of this round. Choose another article.',
   MORE_EMPTIES_THAN_TAKEN: [

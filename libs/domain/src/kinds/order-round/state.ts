@@ -1,5 +1,5 @@
 // The state of an order round. Quantities are decimal text, and amounts without a currency are in minor units.
-import { sortBy } from 'es-toolkit';
+import { partition, sortBy } from 'es-toolkit';
 import { withWaiver, type Waivers } from '../../accounts/rules/waiver';
 import type { Map } from 'immutable';
 import type { EnterpriseId, EventId, Instant, Money, PersonId } from '@jointly/kernel';
@@ -60,6 +60,7 @@ export interface SupplierInvoice {
   readonly freeLines?: readonly FreeLine[];
   readonly recordedBy: PersonId;
   readonly approval?: 'AWAITED' | 'GIVEN';
+  readonly isForLateGoods?: true;
 }
 
 /** What a member was billed so far, over its invoice and all corrections. */
@@ -145,7 +146,13 @@ export const isForGoods = ({ supplierId }: Round, { owed, lines, freeLines }: Su
 
 export const withPaper = (round: Round, paper: SupplierInvoice): Round => ({
   ...round,
-  ...(round.hasLateGoods && isForGoods(round, paper) && { hasLateGoods: undefined }),
-  invoices: [...round.invoices, paper],
+  ...(round.hasLateGoods && isForGoods(round, paper)
+    ? { invoices: [...round.invoices, { ...paper, isForLateGoods: true }], hasLateGoods: undefined }
+    : { invoices: [...round.invoices, paper] }),
   isUnbilled: true,
 });
+
+export function withoutPaper(round: Round, invoiceId: string): Round {
+  const [[voided], invoices] = partition(round.invoices, ({ owed }) => owed.invoiceId === invoiceId);
+  return { ...round, invoices, ...(voided?.isForLateGoods && { hasLateGoods: true }), isUnbilled: true };
+}

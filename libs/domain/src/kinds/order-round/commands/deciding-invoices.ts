@@ -1,12 +1,15 @@
 // Approves and voids the invoices and credit notes of a round.
+import { takeRightWhile } from 'es-toolkit';
 import { accept, described, optional } from '@jointly/kernel';
-import { isNotClusterAgent, mayKeepBooks, requiresRole } from '../../../authority';
+import { getRules, isNotClusterAgent, mayKeepBooks, requiresRole } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../framework/schemas';
+import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { standingPapers } from '../rules/invoice';
-import type { Round } from '../state';
+import { exceedsAgreed, excessIn } from '../rules/invoice-approval';
+import { withoutPaper, type Round } from '../state';
 import { isNotBusy, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
 
 const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
@@ -45,6 +48,17 @@ const isTheLastInvoice: OnInvoice = (round, { data }) => {
   return [...standingPapers(round).values()].includes(found) ? undefined : refusal('CREDITED');
 };
 
+/** Otherwise one person could hide a charge behind a discount, and then void the discount. */
+const isNotReliedOn: OnInvoice = (round, { data: { invoiceId } }, known) => {
+  const [articles, rest] = [articlesOf(known), withoutPaper(round, invoiceId)];
+  const later = takeRightWhile(round.invoices, ({ owed }) => owed.invoiceId !== invoiceId);
+  const isReliedOn =
+    later.some(({ owed, approval }) => !owed.credits && approval !== 'GIVEN') &&
+    excessIn(rest, articles) > excessIn(round, articles) &&
+    exceedsAgreed(rest, articles, getRules(known.association).invoiceTolerance);
+  return isReliedOn ? refusal('RELIED_ON') : undefined;
+};
+
 const voiding = { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') };
 
 export const VoidRoundInvoice = roundCommand<RoundLookups, typeof voiding>({
@@ -54,7 +68,7 @@ export const VoidRoundInvoice = roundCommand<RoundLookups, typeof voiding>({
   fields: voiding,
   lookups: withRound,
   allowed: [requiresRole('TREASURER'), isNotClusterAgent],
-  rules: [isTheLastInvoice, isNotBusy],
+  rules: [isTheLastInvoice, isNotReliedOn, isNotBusy],
   decide: ({ data }, round) => {
     const { owed, approval } = findInvoice(round, data.invoiceId)!;
     return accept({ type: 'RoundInvoiceVoided', data: { ...owed, ...data, wasOwed: approval !== 'AWAITED' } });

@@ -12,7 +12,7 @@ import { listPriceOf, minorAt } from '../price-list/article';
 import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { allotmentEvents, isPlanFixed, orderedOf, receivedOf } from '../rules/allotment';
-import { isWeighed, lightestFor } from '../rules/weighing';
+import { isWeighed } from '../rules/weighing';
 import type { Round } from '../state';
 import {
   decimalsRefusal,
@@ -55,8 +55,7 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
 /** The articles of which members get another quantity than before. Once the plan is fixed, those that were short and came late. */
 function articlesToReplan(before: Round, after: Round, articles: Articles): string[] {
   const cameLate = (code: string): boolean =>
-    lightestFor(articles.get(code)!, orderedOf(before, code)).gt(receivedOf(before, code)) &&
-    new Decimal(receivedOf(after, code)).gt(receivedOf(before, code));
+    Decimal.min(orderedOf(before, code), receivedOf(after, code)).gt(receivedOf(before, code));
   if (isPlanFixed(before)) return [...before.order!.lines.keys()].filter(cameLate).sort();
   const quantityToShare = (round: Round, code: string) =>
     Decimal.min(isWeighed(articles.get(code)!) ? Infinity : orderedOf(round, code), receivedOf(round, code));

@@ -95,6 +95,7 @@ export const approvalGroundSchema = enumSchema('InvoiceApprovalGround', 'Why an 
   OTHER_TAX_RATE: 'A rate of tax differs from the price list.',
   ABOVE_AGREED: 'It asks for more than was agreed.',
   ABOVE_CEILING: 'With it, the rounds of the last 365 days cost more than the agreed ceiling.',
+  DISCOUNT_ABOVE_GOODS: 'Members would get a discount that is worth more than their goods.',
 });
 export type ApprovalGround = Static<typeof approvalGroundSchema>;
 

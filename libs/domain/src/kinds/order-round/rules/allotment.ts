@@ -5,7 +5,7 @@ import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { basketsIn, takersIn, type Basket, type Round } from '../state';
-import { heaviestFor, isWeighed, stepsIn } from './weighing';
+import { heaviestFor, isWeighed, lightestFor, stepsIn } from './weighing';
 
 /** One basket's line for an article, in steps. */
 interface Claim {
@@ -64,25 +64,32 @@ function allot(round: Round, article: Article, claims: readonly Claim[]) {
 /** The first hand-out or billing fixes the plan. From then on, it only grows by goods that come late. */
 export const isPlanFixed = ({ billing, handOuts }: Round): boolean => billing !== undefined || !handOuts.isEmpty();
 
-/** Adds what is left to the plan, in proportion to what members still lack of their part of the order. */
-function allotLateGoods(round: Round, article: Article, baskets: readonly Basket[]) {
+/**
+ * Adds what is left to what members have, in proportion to what they lack of their part of the order.
+ * @param taken what all members take of the article
+ */
+function allotLateGoods(round: Round, article: Article, claims: readonly Claim[], taken: Decimal | 0) {
   const { code, step, unitDecimals } = article;
   const unit = isWeighed(article) ? Decimal.pow(10, -unitDecimals) : step;
-  const sumOver = (quantityOf: typeof plannedFor) =>
-    Decimal.sum(0, ...takersIn(round).map(({ enterpriseId }) => quantityOf(round, enterpriseId, code)));
-  const left = new Decimal(receivedOf(round, code)).minus(Decimal.max(sumOver(plannedFor), sumOver(takenOf)));
-  const claims = baskets.map((basket) => {
-    const [allotted, ...had] = [allottedTo, plannedFor, takenOf].map((of) => of(round, basket.enterpriseId, code));
-    const lacking = Decimal.max(0, new Decimal(allotted!).minus(Decimal.max(...had)));
-    return { basket, wanted: lacking.divToInt(unit), more: new Decimal(0) };
+  const ordered = orderedOf(round, code);
+  const received = Decimal.min(receivedOf(round, code), heaviestFor(article, ordered));
+  const planned = Decimal.sum(0, ...claims.map(({ basket }) => plannedFor(round, basket.enterpriseId, code)));
+  const lacks = claims.map(({ basket, basket: { enterpriseId } }) => {
+    const allotted = allottedTo(round, enterpriseId, code);
+    const due = Decimal.max(received, ordered).times(allotted).div(ordered).toNearest(unit, Decimal.ROUND_DOWN);
+    const has = Decimal.min(due, takenOf(round, enterpriseId, code));
+    const isHandedOut = round.handOuts.get(enterpriseId)?.has(code);
+    // A piece that was weighed a little light lacks nothing.
+    const lacking = isHandedOut && lightestFor(article, allotted).lte(has) ? 0 : due.minus(has);
+    const kept = isHandedOut ? has : plannedFor(round, enterpriseId, code);
+    return { basket, kept, wanted: new Decimal(lacking).divToInt(unit), more: new Decimal(0) };
   });
-  const added = shareSteps(round, code, claims, 'wanted', Decimal.max(0, left).divToInt(unit));
-  return baskets
-    .map(({ enterpriseId }, at) => ({
+  const left = Decimal.max(0, received.minus(Decimal.max(planned, taken)));
+  const added = shareSteps(round, code, lacks, 'wanted', left.divToInt(unit));
+  return lacks
+    .map(({ basket: { enterpriseId }, kept }, at) => ({
       enterpriseId,
-      quantity: added[at]!.times(unit)
-        .plus(plannedFor(round, enterpriseId, code))
-        .toFixed(),
+      quantity: added[at]!.times(unit).plus(kept).toFixed(),
     }))
     .filter((share) => share.quantity !== '0');
 }
@@ -111,6 +118,7 @@ export function allotmentEvents(round: Round, articles: Articles, taken = 0): Ro
       claimants.get(article)?.push([basket, quantity, most]);
   // Four shares are as large as one line of an invoice.
   const articlesThatFit = firstThatFit([...claimants], ([, lines]) => lines.length / 4, taken);
+  const takenSoFar = isPlanFixed(round) && articlesThatFit.length > 0 && takenInAll(round);
   return articlesThatFit.map(([code, lines], index) => {
     const article = articles.get(code)!;
     const claims = lines.map(([basket, quantity, most]) => ({
@@ -118,12 +126,8 @@ export function allotmentEvents(round: Round, articles: Articles, taken = 0): Ro
       wanted: new Decimal(quantity).divToInt(article.step),
       more: new Decimal(most).minus(quantity).divToInt(article.step),
     }));
-    const shares = isPlanFixed(round)
-      ? allotLateGoods(
-          round,
-          article,
-          lines.map(([basket]) => basket),
-        )
+    const shares = takenSoFar
+      ? allotLateGoods(round, article, claims, takenSoFar.get(code) ?? 0)
       : allot(round, article, claims);
     const goesOn = index === articlesThatFit.length - 1 &&
       articlesThatFit.length < claimants.size && { goesOn: true as const };

@@ -11,10 +11,12 @@ import {
   invoicedIn,
   isHigher,
   netAmountOf,
+  standingInvoice,
   standingPapers,
   together,
   type Invoiced,
 } from './invoice';
+import { sharedLinesOf } from './shared-lines';
 
 /**
  * By how much the papers and the goods that are not invoiced yet exceed the agreed amount. A discount that the
@@ -39,6 +41,10 @@ export function hasPlainInvoice(round: Round): boolean {
 export const amountBeyondOrder = (round: Round, articles: Articles): number =>
   hasPlainInvoice(round) ? 0 : Math.max(0, excessIn(round, articles));
 
+/** Whether the discounts that members share are worth more than the goods. */
+const isBelowZero = ({ lines, ...rest }: Invoiced): boolean =>
+  lines.length > 0 && netAmountOf({ lines, freight: 0, freeLines: sharedLinesOf(rest) }) < 0;
+
 interface Circumstances {
   readonly recorder: PersonId;
   readonly tolerance: string;
@@ -62,6 +68,9 @@ export function approvalGrounds(round: Round, articles: Articles, known: Circums
         newFreeLines.some(({ amount }) => amount.minor > 0)
       : exceedsAgreed(round, articles, tolerance),
     ABOVE_CEILING: exceedsCeiling,
+    DISCOUNT_ABOVE_GOODS:
+      sharedLinesOf({ freeLines: newFreeLines }).length > 0 &&
+      [paper, standingInvoice(round, articles)].some(isBelowZero),
   };
   return (Object.keys(grounds) as ApprovalGround[]).filter((ground) => grounds[ground]);
 }

@@ -48,7 +48,9 @@ export const invoicedIn = (round: Round): Invoiced => together(...standingPapers
 const quantityIn = (lines: readonly InvoicedLine[] = []): Decimal =>
   Decimal.sum(0, ...lines.map(({ quantity }) => quantity));
 
-/** The agreed goods and freight that no invoice has charged yet. */
+const hasInvoiceForGoods = (round: Round): boolean => round.invoices.some((paper) => isForGoods(round, paper));
+
+/** The agreed goods that no invoice has charged yet. The freight is expected on the supplier's first invoice only. */
 export function uninvoiced(round: Round, articles: Articles): Invoiced {
   const [agreed, invoiced] = [agreedInvoice(round, articles), invoicedIn(round)];
   const charged = groupBy(invoiced.lines, ({ article }) => article);
@@ -56,14 +58,14 @@ export function uninvoiced(round: Round, articles: Articles): Invoiced {
     ...line,
     quantity: new Decimal(line.quantity).minus(quantityIn(charged.get(line.article))).toFixed(),
   }));
-  return { lines: lines.filter(isInvoiced), freight: Math.max(0, agreed.freight - invoiced.freight) };
+  const freight = hasInvoiceForGoods(round) ? 0 : Math.max(0, agreed.freight - invoiced.freight);
+  return { lines: lines.filter(isInvoiced), freight };
 }
 
 /** What the supplier has still to invoice: its goods until their first invoice, and goods that came late. */
 export function awaitedInvoice(round: Round, articles: Articles): Invoiced {
-  const isFirst = !round.invoices.some((paper) => isForGoods(round, paper));
-  const { lines, freight } = isFirst || round.hasLateGoods ? uninvoiced(round, articles) : nothingInvoiced;
-  return lines.length > 0 ? { lines, freight: isFirst ? freight : 0 } : nothingInvoiced;
+  const awaited = round.hasLateGoods || !hasInvoiceForGoods(round) ? uninvoiced(round, articles) : nothingInvoiced;
+  return awaited.lines.length > 0 ? awaited : nothingInvoiced;
 }
 
 /** The cost of a round: its invoices, and the one that is awaited. */
