@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { RecordRoundEmpties } from '../kinds/order-round';
 import { CorrectMeterReading } from '../kinds/shared-asset/commands';
 import { article, AssetStory, custodian, Disputes, etb, memberId, price, RoundStory, tomorrow } from '../testing';
 
@@ -33,6 +34,20 @@ it('After a disputed round is billed again, a member owes the decided amount plu
     expect(story.world.startOver()).toEqual([]);
   });
   fc.assert(property, { numRuns: 40, seed: 48 });
+});
+
+it('After a decision on its bill, a member still gets the deposit back for its empties', () => {
+  const story = new RoundStory().agreed([article('MILK', '9', { deposit: price('1') })]).opened();
+  story.closedWith({ MILK: 10 }).ordered().received().billed();
+  const [disputes, lineId] = [new Disputes(story), Object.keys(story.openOn(ama))[0]!];
+  const action = { kind: 'orderRound', id: story.round.roundId };
+  disputes.decides(disputes.opens({ enterpriseId: ama, lineId, action }), { amount: etb(70) });
+  const returns = (quantity: string) => {
+    story.does(RecordRoundEmpties, { enterpriseId: ama, lines: [{ article: 'MILK', quantity }] });
+    return story.billed().owes(ama) / 100;
+  };
+  const takes = (MILK: number) => story.handedOut(ama, { MILK }).billed().owes(ama) / 100;
+  expect([returns('5'), takes(9), takes(5), takes(10), returns('2'), returns('0')]).toEqual([65, 65, 45, 65, 68, 70]);
 });
 
 it('After a disputed use of an asset is corrected down and back, a member owes the decided amount', () => {

@@ -38,22 +38,25 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
   },
   RoundBilled: ({ data }) => postOwnShare(actionOf(data), data.billingId, data.change),
   RoundMemberBilled: ({ data }) => {
-    const { billingId, corrects, total: amount, dueAt } = data.memberInvoice;
+    const { billingId, corrects, total: amount, dueAt, lines } = data.memberInvoice;
     const { unsigned = 0 } = data;
     // The debt and the invoice are two things, so each has an id of its own.
     const debtItemId = (billing: string): string => partId('item', billing, data.enterpriseId);
-    const undoes = corrects !== undefined && amount.minor < 0 ? debtItemId(corrects) : undefined;
     const debt = {
       itemId: debtItemId(billingId),
       action: actionOf(data),
       amount,
       dueAt,
-      undoes,
-      corrects: true as const,
       ...(unsigned > 0 && { unsigned }),
     };
-    const revision = corrects !== undefined && { revises: true as const };
-    return [...postDebt(memberParty(data.enterpriseId), { ...debt, ...revision }), ...continueIfUnfinished(data)];
+    const undoes = corrects !== undefined && amount.minor < 0 ? debtItemId(corrects) : undefined;
+    const correction = { undoes, corrects: true as const, ...(corrects !== undefined && { revises: true as const }) };
+    // Empties correct no bill, so what a dispute took off the bill does not use them up.
+    const isForEmpties =
+      lines.some(({ kind }) => kind === 'EMPTIES') &&
+      lines.every(({ kind }) => kind === 'EMPTIES' || kind === 'SUPPLIER_TAX');
+    const posting = postDebt(memberParty(data.enterpriseId), isForEmpties ? debt : { ...debt, ...correction });
+    return [...posting, ...continueIfUnfinished(data)];
   },
 });
 
