@@ -4,11 +4,12 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { step } from '../../harness/story';
 import { found } from '../../scenes/village';
 import { download } from '../browser/browser';
-import { openTask, paper, send, signIn, type Locator, type Page } from '../driver';
+import { openTask, send, signIn, type Page } from '../driver';
 import {
   alert,
   button,
   changeSingleArticles,
+  countClicks,
   link,
   quantity,
   row,
@@ -208,36 +209,16 @@ test('Order rounds in the pages', async () => {
     expect(await text(treasurer)).toMatch(/Credit note 000003[^]*Corrects invoice\s+000001/);
   });
 
-  await step('the officers repeat a round in at most 15 clicks from opening to billing', async () => {
-    // Each link, button, field and file counts as a click. Everybody begins at home.
-    let clicks = 0;
-    const click = (what: Locator) => (clicks++, what.click());
-    const task = (page: Page, title: string) => (clicks++, openTask(page, title));
-    await open(coordinator, 'home');
-    await click(link(coordinator, 'Order rounds'));
-    await click(button(coordinator, 'Open MILL-2'));
-    for (const member of [ama, bekele]) {
-      await openTask(member, 'MILL-2');
-      await button(member, 'Save basket').click();
-      expect(await alert(member)).toContain('the basket is empty');
-      expect(await text(member)).not.toContain('F1');
-      await send(member, 'Order the same as last time');
-    }
-    await click(button(coordinator, 'Close ordering now'));
-    await task(coordinator, 'Place the order');
-    await click(button(coordinator, 'Place order for 962.00 ETB'));
-    clicks += await link(coordinator, 'WhatsApp').count();
-    await task(coordinator, 'Check in the delivery');
-    await click(button(coordinator, 'Confirm delivery'));
-    await click(link(coordinator, 'Hand-out slips'));
-    await task(treasurer, 'Record the supplier’s invoice');
-    await (clicks++, treasurer.getByLabel('Invoice number').fill('A-18'));
-    await (clicks++, treasurer.getByLabel('Total with tax').fill('962'));
-    await (clicks++, treasurer.getByLabel('Photo or PDF').setInputFiles(paper));
-    await click(button(treasurer, 'Record invoice'));
-    await click(button(treasurer, 'Bill 962.00 ETB'));
-    expect(await text(treasurer)).toMatch(/Billed to members\s+962.00/);
-    expect(clicks).toBeLessThanOrEqual(15);
+  await step('a round takes the officers 15 clicks, from a new price list to the bank’s list', async () => {
+    const officers = { coordinator, approver, treasurer };
+    expect(
+      await countClicks(
+        server,
+        officers,
+        [ama, bekele],
+        csv(prices.replaceAll('\t2.00\t\t', '\t2.00\t0%\t').replace('Spice 1\t', 'Pepper\t')),
+      ),
+    ).toBeLessThanOrEqual(15);
   });
 
   await step('a coordinator sees what a new list changes, and compares it with the old one', async () => {

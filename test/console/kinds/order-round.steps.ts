@@ -1,8 +1,11 @@
 // The longer steps of the story of order rounds.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page as BrowserPage } from 'playwright-core';
+import { caughtUp } from '../../harness/caught-up';
+import { moveClock } from '../../harness/client';
+import type { SpawnedServer } from '../../harness/spawned-server';
 import { hasBrowser, withScript } from '../browser/browser';
-import { send, type Page } from '../driver';
+import { openTask, paper, send, type Locator, type Page } from '../driver';
 
 export const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true }).first();
 export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).last();
@@ -53,4 +56,69 @@ export async function changeSingleArticles(coordinator: Page, approver: Page): P
   expect(card).toMatch(/Salt[^]*55.00[^]*Yeast[^]*Spice 0/);
   expect(card).not.toMatch(/White flour|Freight/);
   await send(approver, 'Approve');
+}
+
+async function orderAsLastTime(member: Page): Promise<void> {
+  await openTask(member, 'MILL-2');
+  await button(member, 'Save basket').click();
+  expect(await alert(member)).toContain('the basket is empty');
+  expect(await text(member)).not.toContain('F1');
+  await send(member, 'Order the same as last time');
+}
+
+/**
+ * Plays a round and counts the officers' clicks: each link and each button. Typing and choosing a file are none. Each
+ * visit begins at home, and the deadline passes by itself.
+ */
+export async function countClicks(
+  server: SpawnedServer,
+  { coordinator, approver, treasurer }: Record<'coordinator' | 'approver' | 'treasurer', Page>,
+  members: readonly Page[],
+  priceList: typeof paper,
+): Promise<number> {
+  let clicks = 0;
+  const click = (what: Locator) => (clicks++, what.click());
+  const task = (page: Page, title: string) => (clicks++, openTask(page, title));
+  const home = (page: Page) => caughtUp(server).then(() => page.goto(`${server.url}/mill`));
+
+  await home(coordinator);
+  await click(link(coordinator, 'New price list'));
+  await coordinator.locator('[name=file]').setInputFiles(priceList);
+  await click(button(coordinator, 'Preview'));
+  await click(button(coordinator, 'Import and send for approval'));
+  expect(await text(coordinator)).toContain('A second person now has to approve it');
+  await task(approver, 'Approve these prices');
+  await click(button(approver, 'Approve'));
+  await home(coordinator);
+  await click(button(coordinator, 'Open MILL-2'));
+  for (const member of members) await orderAsLastTime(member);
+  await moveClock(server, '2026-01-13T09:00:00.000Z');
+
+  await task(coordinator, 'Place the order');
+  await click(button(coordinator, 'Place order for 962.00 ETB'));
+  clicks += await link(coordinator, 'WhatsApp').count();
+  await task(coordinator, 'Check in the delivery');
+  await click(button(coordinator, 'Confirm and open the sheet'));
+  expect(coordinator.url()).toMatch(/\/sheet$/);
+
+  await task(treasurer, 'Record the supplier’s invoice');
+  await treasurer.getByLabel('Invoice number').fill('A-18');
+  await treasurer.getByLabel('Total with tax').fill('962');
+  await treasurer.getByLabel('Photo or PDF').setInputFiles(paper);
+  await click(button(treasurer, 'Record and bill 962.00 ETB'));
+  expect(await text(treasurer)).toMatch(/Billed to members\s+962.00/);
+  await home(treasurer);
+  const buffer = Buffer.from(`Date;Text;Amount\n13/01/2026;${await referenceOf(members[0]!)};100.00`);
+  await treasurer.locator('[name=file]').setInputFiles({ name: 'bank.csv', mimeType: 'text/csv', buffer });
+  await click(button(treasurer, 'Preview'));
+  await click(button(treasurer, 'Enter 1 payment'));
+  expect(treasurer.url()).toMatch(/\/money$/);
+  return clicks;
+}
+
+/** The payment reference on the member's invoice for the round that it has open. */
+async function referenceOf(member: Page): Promise<string> {
+  await member.reload();
+  await link(member, 'View invoice').click();
+  return /\b[4-9]\d{3} \d{4}\b/.exec(await text(member))![0];
 }

@@ -297,21 +297,6 @@ const PromisedGradeInput: Fields = [
   { name: 'leastPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
   { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
 ];
-const ArticleInput: Fields = [
-  { name: 'caseSize', type: 'Decimal', isRequired: true },
-  { name: 'code', type: 'String', isRequired: true },
-  { name: 'deposit', type: 'UnitPriceInput', fields: UnitPriceInput },
-  { name: 'depositTaxRate', type: 'Decimal' },
-  { name: 'name', type: 'String', isRequired: true },
-  { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },
-  { name: 'section', type: 'String' },
-  { name: 'step', type: 'Decimal', isRequired: true },
-  { name: 'taxRate', type: 'Decimal', isRequired: true, isShare: true },
-  { name: 'tiers', type: 'TierInput', isRequired: true, isList: true, fields: TierInput },
-  { name: 'unit', type: 'String', isRequired: true },
-  { name: 'unitDecimals', type: 'Int', isRequired: true },
-  { name: 'weight', type: 'Decimal' },
-];
 const BudgetLineInput: Fields = [
   { name: 'alone', type: 'MoneyInput', fields: MoneyInput },
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -337,6 +322,21 @@ const OpeningLineInput: Fields = [
   { name: 'dueAt', type: 'DateTime' },
   { name: 'kind', type: 'OpeningLineKind', isRequired: true, codes: OpeningLineKind },
   { name: 'party', type: 'PartyInput', fields: PartyInput },
+];
+const ArticleInput: Fields = [
+  { name: 'caseSize', type: 'Decimal', isRequired: true },
+  { name: 'code', type: 'String', isRequired: true },
+  { name: 'deposit', type: 'UnitPriceInput', fields: UnitPriceInput },
+  { name: 'depositTaxRate', type: 'Decimal' },
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },
+  { name: 'section', type: 'String' },
+  { name: 'step', type: 'Decimal', isRequired: true },
+  { name: 'taxRate', type: 'Decimal', isRequired: true, isShare: true },
+  { name: 'tiers', type: 'TierInput', isRequired: true, isList: true, fields: TierInput },
+  { name: 'unit', type: 'String', isRequired: true },
+  { name: 'unitDecimals', type: 'Int', isRequired: true },
+  { name: 'weight', type: 'Decimal' },
 ];
 const PricesAloneSourceInput: Fields = [
   { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
@@ -1127,11 +1127,6 @@ export const forms = {
     { name: 'promised', type: 'PromisedGradeInput', isRequired: true, isList: true, fields: PromisedGradeInput },
     { name: 'saleId', type: 'ID', isRequired: true },
   ] as Fields,
-  proposeArticleChange: [
-    { name: 'agreementId', type: 'ID', isRequired: true },
-    { name: 'article', type: 'ArticleInput', fields: ArticleInput },
-    { name: 'withdraws', type: 'String' },
-  ] as Fields,
   proposeCampaignBudget: [
     { name: 'assetIds', type: 'ID', isRequired: true, isList: true },
     { name: 'campaignId', type: 'ID', isRequired: true },
@@ -1177,6 +1172,12 @@ export const forms = {
     { name: 'holder', type: 'String', isRequired: true },
     { name: 'number', type: 'String', isRequired: true },
     { name: 'provider', type: 'String', isRequired: true },
+  ] as Fields,
+  proposePriceChange: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
+    { name: 'article', type: 'ArticleInput', fields: ArticleInput },
+    { name: 'priceListId', type: 'ID' },
+    { name: 'withdraws', type: 'String' },
   ] as Fields,
   proposeSaleContract: [
     { name: 'buyerId', type: 'ID', isRequired: true },

@@ -1,5 +1,6 @@
 // Forms that send a mutation.
 import { randomUUID } from 'node:crypto';
+import { isUndefined, omitBy } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../api/mutations';
 import { leavesOutcomeOpen } from '../api/unavailable';
@@ -90,6 +91,25 @@ export const Form = ({ submit, look = 'primary', cancel, children, ...form }: Fo
     </Row>
   </MutationForm>
 );
+
+interface FollowUpProps extends Pick<MutationFormProps, 'values' | 'done' | 'children'> {
+  /** Without it, the button only leads to another page than the form's own button. */
+  readonly mutation?: Mutation;
+  readonly then: string;
+}
+
+/**
+ * A second button, which sends its form and then takes the next step too. `{id}` in a value stands for what the form
+ * creates. The step is left out if the form needs approval. If it is refused, the form's own next page says why.
+ */
+export function FollowUpButton({ mutation, values, then, done, children }: FollowUpProps) {
+  const fields = omitBy({ do: mutation, then, 'notice.done': done, ...values }, isUndefined);
+  return (
+    <button name="followUp" value={JSON.stringify(fields)}>
+      {children}
+    </button>
+  );
+}
 
 interface FoldedFormProps extends Omit<FormProps, 'submit'> {
   readonly title: string;

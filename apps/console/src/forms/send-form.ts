@@ -4,9 +4,9 @@ import { hasForm, type Mutation } from '../api/mutations';
 import { takesPart, type MemberVisit } from '../visit';
 import { runChecks } from './checks';
 import { questionsAboutFigures } from './far-off';
-import { readText } from './form-text';
+import { parsedField, readText } from './form-text';
 import { readerFor } from './reader';
-import { splitIntoRequests } from './requests';
+import { splitIntoRequests, toForm } from './requests';
 
 /** The mutation in the field `do`, if browsers may send it. People without a role can only sign out. */
 export function findMutation(member: MemberVisit, form: FormData): Mutation | undefined {
@@ -44,12 +44,27 @@ export async function sendForm(
     for (const reason of sent.refused)
       reasons.push({ ...reason, about: request === checked ? undefined : nameRow(request, reason) });
   }
-  return { reasons, awaitsApproval };
+  if (reasons.length > 0 || awaitsApproval || !form.has('followUp')) return { reasons, awaitsApproval };
+  return sendFollowUp(server, member, form);
 }
 
-/** Puts the id of what was created into the field `then`. A page with parameters also gets the counts of a list. */
+/** Takes the step of a `FollowUpButton`. The form itself is saved, so nothing is refused any more. */
+async function sendFollowUp(server: Server, member: MemberVisit, form: FormData): Promise<Outcome> {
+  const { t, format } = member;
+  const next = toForm(Object.entries(parsedField(form.get('followUp'))).map(([name, value]) => [name, String(value)]));
+  next.set('idempotencyKey', `${readText(form, 'idempotencyKey')}-next`);
+  const mutation = findMutation(member, next);
+  const sent: Outcome = mutation ? await sendForm(server, member, next, mutation) : { reasons: [] };
+  const why = sent.reasons.map((reason) => format.withMoments(t.refusal(reason))).join(' ');
+  if (why) form.set('notice.done', t('frame.followUpRefused', { why }));
+  else for (const name of ['do', 'then', 'notice.done']) if (next.has(name)) form.set(name, readText(next, name));
+  return { ...sent, reasons: [] };
+}
+
+/** Puts the id of what was created into the fields `then` and `followUp`. A page with parameters also gets the counts of a list. */
 function completeNextPage(form: FormData, { createdId, listed }: Sent): void {
-  if (createdId) form.set('then', readText(form, 'then').replace('{id}', createdId));
+  for (const name of ['then', 'followUp'])
+    if (createdId && form.has(name)) form.set(name, readText(form, name).replace('{id}', createdId));
   const then = readText(form, 'then');
   if (listed && then.includes('?')) form.set('then', `${then}&${new URLSearchParams(listed as never)}`);
 }

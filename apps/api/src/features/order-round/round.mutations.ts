@@ -11,7 +11,7 @@ import { optional } from '@jointly/kernel';
 import { orderRoundShape, priceListShape, supplyAgreementShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
-import { changeArticle, ProposeArticleChange } from './change-article';
+import { changePrices, ProposePriceChange } from './change-prices';
 import { otherRoundsField, recordInvoice } from './invoice-rounds';
 import { importPriceListFile } from './price-import/import-file.mutations';
 import { proposeTerms } from './propose-terms';
@@ -37,7 +37,7 @@ export const roundMutations = [
     },
     handle: proposeTerms,
   }),
-  mutation(ProposeArticleChange, { returns: agreementReturns, handle: changeArticle }),
+  mutation(ProposePriceChange, { returns: agreementReturns, handle: changePrices }),
   mutation(OpenOrderRound, { returns, creates: ['roundId', idOfStream] }),
   mutation(SetBaskets, { returns, handle: setEachBasket }),
   mutation(RecordRoundInvoice, {

@@ -7,6 +7,7 @@ import {
   Card,
   Columns,
   EmptyState,
+  Field,
   LinkButton,
   Notice,
   Stack,
@@ -21,6 +22,7 @@ import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../
 import { balanceFields } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
 import { loadOwnTasks } from '../../parts/tasks/own';
+import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { Achievements, loadAchievements } from './achievements';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
@@ -49,13 +51,17 @@ const document = graphql(
 type Data = ResultOf<typeof document>;
 type Running = NonNullable<Data['running']>['nodes'];
 
+/** The others are under "Order rounds". */
+const mostNextRounds = 3;
+
 export async function overview(visit: MemberVisit): Promise<PageContent> {
   const { t, format, who, linkTo } = visit;
-  const [data, { toDos }, steps, achievements] = await Promise.all([
+  const [data, { toDos }, steps, achievements, rounds] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
     loadOwnTasks(visit),
     firstSteps(visit),
     keepsBooks(visit) && loadAchievements(visit),
+    isCoordinator(visit) && loadNextRounds(visit),
   ]);
   const start = isCoordinator(visit) && steps.length === 0 && (
     <LinkButton href={linkTo('purchases', 'new')} look="primary" icon="add">
@@ -72,6 +78,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
           <OwnTasks all={toDos} />
           <RunningNow all={unlessWithheld(() => data.running?.nodes) ?? []} />
         </Columns>
+        {rounds && <NextRounds all={rounds.next.slice(0, mostNextRounds)} />}
       </Stack>
       {data.balanceSheet && <Money of={data.balanceSheet} />}
     </>,
@@ -98,8 +105,21 @@ function RunningNow({ all }: { readonly all: Running }) {
   );
 }
 
-function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
+/** While members owe something, the treasurer's next step is the bank's list. */
+function BankList() {
   const { t, linkTo } = useMemberVisit();
+  return (
+    <Card title={t('money.bank.title')}>
+      <form method="post" action={linkTo('money', 'bank')} encType="multipart/form-data" class="inline">
+        <Field type="file" name="file" label={t('money.bank.file')} required />
+        <button>{t('common.preview')}</button>
+      </form>
+    </Card>
+  );
+}
+
+function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
+  const { t, linkTo, who } = useMemberVisit();
   return (
     <>
       <Stats>
@@ -111,6 +131,7 @@ function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
           />
         ))}
       </Stats>
+      {who.me?.roles.includes('TREASURER') && Number(of.receivables.amount) > 0 && <BankList />}
       {Number(of.money.amount) < 0 && (
         <Notice tone="bad">{t('money.negativeBalance', { form: t('money.forms.surplus.title') })}</Notice>
       )}

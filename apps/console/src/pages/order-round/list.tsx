@@ -1,17 +1,16 @@
 // All order rounds, and the next one of each supplier.
 import { graphql } from '../../api/graphql';
-import { EmptyState, LinkButton, PageHeader, loadPage, Table, Tabs, Task, TaskCard } from '../../components';
+import { EmptyState, LinkButton, PageHeader, loadPage, Table, Tabs } from '../../components';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
 import { isStaff, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
-import { allAgreements } from './prices/agreement.query';
-import { OpenAsUsual } from './prices/open';
+import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { PhaseBadge } from './progress';
 import { joinWithDots } from '../../texts/join';
 
 const document = graphql(`
-  query OrderRounds($first: Int!, $after: String, $agreementId: ID, $phases: [OrderRoundPhase!]) {
-    orderRounds(first: $first, after: $after, agreementId: $agreementId, phases: $phases) {
+  query OrderRounds($first: Int!, $after: String, $agreementId: ID) {
+    orderRounds(first: $first, after: $after, agreementId: $agreementId) {
       totalCount
       pageInfo {
         hasNextPage
@@ -105,41 +104,13 @@ export function RoundsHeader({ isFirst }: { readonly isFirst?: boolean }) {
 }
 
 export async function roundList(visit: MemberVisit): Promise<PageContent> {
-  const { t, format, linkTo } = visit;
-  const agreements = isCoordinator(visit) ? await allAgreements(visit) : [];
-  const ready = agreements.filter(({ nextRound }) => !nextRound.refusal);
-  const open =
-    ready.length > 0 ? (await visit.query(document, { first: 100, phases: ['OPEN'] })).orderRounds?.nodes : [];
-  // While a supplier's round is open, a second one is seldom meant. It can be opened from the agreement.
-  const next = ready.filter(({ code }) => !open?.some(({ reference }) => reference.startsWith(`${code}-`)));
+  const { next = [], hasAgreements } = isCoordinator(visit) ? await loadNextRounds(visit) : {};
   const body = (
     <>
-      <RoundsHeader isFirst={agreements.length === 0} />
-      {next.length > 0 && (
-        <TaskCard title={t('round.list.next')}>
-          {next.map((agreement) => (
-            <Task
-              icon="basket"
-              title={format.name(agreement.supplier)}
-              note={
-                <>
-                  {joinWithDots(
-                    t('round.closes', { time: format.shortDayAndTime(agreement.nextRound.closesAt) }),
-                    agreement.nextRound.cluster?.name,
-                    agreement.nextRound.pickUp,
-                  )}
-                  {' · '}
-                  <a href={linkTo('rounds', agreement.id, 'open')}>{t('round.open.edit')}</a>
-                </>
-              }
-            >
-              <OpenAsUsual agreement={agreement} />
-            </Task>
-          ))}
-        </TaskCard>
-      )}
+      <RoundsHeader isFirst={!hasAgreements} />
+      <NextRounds all={next} />
       {await roundsTable(visit)}
     </>
   );
-  return { title: t('navigation.to.rounds'), body };
+  return { title: visit.t('navigation.to.rounds'), body };
 }

@@ -31,6 +31,8 @@ interface Props<Value> extends MutationFormProps {
   readonly title: ComponentChildren;
   /** The text of the button that imports the list. Without it, there is nothing to import. */
   readonly submit: string | false;
+  /** A `FollowUpButton` beside it. */
+  readonly followUp?: ComponentChildren;
 }
 
 export function ListPreview<Value>({
@@ -39,6 +41,7 @@ export function ListPreview<Value>({
   pageSize,
   title,
   submit,
+  followUp,
   values,
   children,
   ...form
@@ -72,6 +75,7 @@ export function ListPreview<Value>({
         {!isReady && <Notice tone="wait">{t('list.notReady')}</Notice>}
         <Row>
           {isReady && submit && <button class="primary">{submit}</button>}
+          {isReady && submit && followUp}
           <UpdateButton />
           <a href="">{t('list.chooseAnother')}</a>
         </Row>

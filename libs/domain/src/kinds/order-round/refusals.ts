@@ -42,6 +42,7 @@ export const roundRefusals = {
   MOST_BELOW_QUANTITY:
     'The most that you accept of {name} ({code}) is less than the quantity. Raise it, or leave it out.',
 
+  LIST_OR_ARTICLE: ['Give either a whole list or one article.', 'priceListId'],
   LAST_ARTICLE: ['This is the only article of the list. End the agreement instead.', 'withdraws'],
   AGREEMENT_CODE_TAKEN: ['The agreement with another supplier has the code {code}. Choose another code.', 'code'],
   AGREEMENT_CODE_FIXED: ['The agreement with this supplier has the code {code}. Use that code.', 'code'],

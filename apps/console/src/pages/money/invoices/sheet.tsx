@@ -92,7 +92,6 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
             kind === 'DEPOSIT' || kind === 'EMPTIES'
               ? `${t(`invoices.line.${kind}`)}: ${name}`
               : (name ?? t(`invoices.line.${kind}`)),
-          note: (one) => one.code,
         },
         quantity: {
           label: t('common.quantity'),

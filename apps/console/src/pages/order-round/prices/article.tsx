@@ -1,28 +1,12 @@
 // Adds, changes or withdraws one article of an agreement, without a new file.
-import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { FieldGroup, Form, Hidden, Input, LinkButton } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { formPage, withHeader } from '../../../parts/page-content';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
-import { articleFields } from '../fields.query';
 import { versionWith, type Agreement } from './agreement.query';
+import { wholeArticle, type WholeArticle } from './article.query';
 import { articlesTable } from './price-list';
-
-const wholeArticle = graphql(
-  `
-    fragment WholeArticle on Article {
-      ...ArticleFields
-      unitDecimals
-      weight
-      depositTaxRate
-      deposit {
-        amount
-      }
-    }
-  `,
-  [articleFields],
-);
 
 const document = graphql(
   `
@@ -36,11 +20,10 @@ const document = graphql(
   `,
   [wholeArticle],
 );
-type Article = ResultOf<typeof wholeArticle>;
 
 const mostTiers = 5;
 
-function PriceFields({ article }: { readonly article: Article | null | undefined }) {
+function PriceFields({ article }: { readonly article: WholeArticle | null | undefined }) {
   const { t, who } = useMemberVisit();
   const { currency } = who.association!;
   const [first, ...lower] = article?.tiers ?? [];
@@ -83,7 +66,7 @@ function PriceFields({ article }: { readonly article: Article | null | undefined
   );
 }
 
-function ArticleFields({ article }: { readonly article: Article | null | undefined }) {
+function ArticleFields({ article }: { readonly article: WholeArticle | null | undefined }) {
   const { t } = useMemberVisit();
   // An article whose quantities have fewer decimals than weighed goods keeps them.
   const kinds = { 0: t('round.oneArticle.counted'), [article?.unitDecimals || 3]: t('round.oneArticle.weighed') };
@@ -140,7 +123,7 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
   );
   if (code === null) return withHeader({ ...header, actions: add }, await articlesTable(visit, id, linkFor));
   const article = code ? (await visit.query(document, { id, code })).priceList?.article : undefined;
-  const form = { mutation: 'proposeArticleChange', then } as const;
+  const form = { mutation: 'proposePriceChange', then } as const;
   const agreementId = agreement.id;
   return formPage(
     { ...header, title: article?.name ?? t('round.oneArticle.add') },

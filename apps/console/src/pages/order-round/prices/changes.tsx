@@ -2,7 +2,8 @@
 import { graphql, type ResultField } from '../../../api/graphql';
 import { BeforeAndAfter, loadPage, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
-import { articleFields, type Article } from '../fields.query';
+import type { Article } from '../fields.query';
+import { wholeArticle, type WholeArticle } from './article.query';
 import { joinWithDots } from '../../../texts/join';
 import { getListPrice, describePack } from '../words';
 import { priced } from '../../../parts/money/amounts';
@@ -54,17 +55,17 @@ const document = graphql(
           nodes {
             kind
             before {
-              ...ArticleFields
+              ...WholeArticle
             }
             after {
-              ...ArticleFields
+              ...WholeArticle
             }
           }
         }
       }
     }
   `,
-  [articleFields],
+  [wholeArticle],
 );
 
 /** Undefined for a supplier's first list. */
@@ -104,12 +105,18 @@ export const describeTiers = ({ t, format }: Visit, { tiers }: Article): string 
   );
 
 /** All that can differ beside the list price. */
-function describeDetails(visit: Visit, article: Article | null): string | undefined {
+function describeDetails(visit: Visit, article: WholeArticle | null, newName?: string): string | undefined {
   const { t, format } = visit;
   if (!article) return undefined;
   const alone = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
+  const { name, step, weight, deposit, depositTaxRate } = article;
   return joinWithDots(
+    name !== (newName ?? name) && name,
     describePack(visit, article),
+    step !== '1' && t('round.import.step', { step: format.number(step) }),
+    weight && `${t('round.oneArticle.weight')} ${format.number(weight)}`,
+    deposit && t('round.import.deposit', { amount: format.exact(priced(deposit)) }),
+    depositTaxRate && `${t('round.oneArticle.depositTax')} ${format.percent(depositTaxRate)}`,
     `${t('round.sum.tax')} ${format.percent(article.taxRate)}`,
     describeTiers(visit, article),
     alone,
@@ -131,7 +138,7 @@ export async function changesTable(visit: MemberVisit, id: string) {
   const side = (label: string, name: 'before' | 'after') => ({
     label,
     value: (one: (typeof rows.nodes)[number]) => one[name] && getListPrice(one[name]),
-    note: (one: (typeof rows.nodes)[number]) => describeDetails(visit, one[name]),
+    note: (one: (typeof rows.nodes)[number]) => describeDetails(visit, one[name], one.after?.name),
   });
   const filters = t.labels('round.change', kinds);
   return (

@@ -1,6 +1,6 @@
 // Imports a supplier's price list from a file or from pasted cells.
 import { prices, type ListedArticle } from '@jointly/tables';
-import { Card, EmptyState, Field, LinkButton, type TableColumns } from '../../../components';
+import { Card, EmptyState, Field, FollowUpButton, LinkButton, type TableColumns } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import type { Page } from '../../../page';
 import { ListForm } from '../../../parts/lists/list-form';
@@ -11,6 +11,7 @@ import { withHeader } from '../../../parts/page-content';
 import { loadActiveSuppliers } from '../../../parts/pickers/parties';
 import { joinWithDots } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
+import { allAgreements, versionWith } from './agreement.query';
 
 const mostArticles = 10_000;
 
@@ -80,6 +81,18 @@ async function importForm(visit: MemberVisit, suppliers: Awaited<ReturnType<type
     );
   }
   const count = takenRows(list).length;
+  const agreement = (await allAgreements(visit)).find(
+    (one) => one.supplier?.id === supplier.id && versionWith(one, 'CURRENT'),
+  );
+  const propose = agreement && (
+    <FollowUpButton
+      mutation="proposePriceChange"
+      values={{ agreementId: agreement.id, priceListId: '{id}' }}
+      then={linkTo('rounds', agreement.id)}
+    >
+      {t('round.import.submitAndPropose')}
+    </FollowUpButton>
+  );
   return (
     <ListPreview
       of={list}
@@ -89,12 +102,14 @@ async function importForm(visit: MemberVisit, suppliers: Awaited<ReturnType<type
       columns={articleColumns(visit, currency)}
       title={t('round.prices.of', { supplier: format.name(supplier) })}
       submit={count > 0 && count <= mostArticles && t('round.import.submit')}
+      followUp={propose}
     >
       <p>
         {count > mostArticles
           ? t('refusal.PRICE_LIST_TOO_LONG', { most: mostArticles })
           : joinWithDots(t('round.articleCount', { count }), t('round.withoutTax'))}
       </p>
+      {agreement && <p>{t('round.import.sameTerms')}</p>}
     </ListPreview>
   );
 }

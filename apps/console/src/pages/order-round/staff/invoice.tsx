@@ -1,6 +1,7 @@
 // Records an invoice of the supplier or of somebody else, or a credit note.
-import { Card, Checkbox, CheckboxList, Form, Input, MutationForm, Row, Stack } from '../../../components';
+import { Card, Checkbox, CheckboxList, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { SellerWarning } from '../../../parts/money/seller-warning';
 import { loadActiveSuppliers } from '../../../parts/pickers/parties';
 import { subpage } from './head';
 import { ArticleLines, FreeLines } from './invoice-lines';
@@ -30,6 +31,7 @@ function DocumentFields({ round, kind }: PaperProps) {
         currency={round.currency}
         label={t(isCredit ? 'round.credit.total' : 'round.invoice.total', { currency: round.currency })}
         hint={t('round.invoice.totalHint')}
+        expected={kind === 'INVOICE' ? round.invoiceDraft?.total : null}
         size={14}
       />
       <Input name="evidence" label={t('round.invoice.paper')} />
@@ -46,6 +48,8 @@ export function InvoiceForm({ round }: StaffProps) {
   const { t, format, linkTo } = useMemberVisit();
   const { id, billing, invoiceDraft } = round;
   if (!invoiceDraft) return null;
+  // A correction, and what the association would bear, have to be seen on the card for billing first.
+  const mayBillAtOnce = billing && !round.billedAt && Number(billing.borne.amount) === 0;
   return (
     <Card
       title={t('step.recordRoundInvoice.title')}
@@ -53,9 +57,18 @@ export function InvoiceForm({ round }: StaffProps) {
       action={<a href={linkTo('rounds', id, 'invoice')}>{t('round.invoice.differs')}</a>}
       footer={!billing?.isBilled && <a href={linkTo('rounds', id, 'billing')}>{t('round.invoice.later')}</a>}
     >
-      <Form mutation="recordRoundInvoice" values={{ roundId: id }} submit={t('round.invoice.submit')}>
+      <MutationForm mutation="recordRoundInvoice" values={{ roundId: id }} class="form">
         <DocumentFields round={round} kind="INVOICE" />
-      </Form>
+        {mayBillAtOnce && <SellerWarning missing={round.missingSellerDetails} />}
+        <Row>
+          <button class="primary">{t('round.invoice.submit')}</button>
+          {mayBillAtOnce && (
+            <FollowUpButton mutation="billRound" values={{ roundId: id }} then={linkTo('rounds', id, 'billing')}>
+              {t('round.invoice.submitAndBill', { amount: format.money(billing.total) })}
+            </FollowUpButton>
+          )}
+        </Row>
+      </MutationForm>
     </Card>
   );
 }

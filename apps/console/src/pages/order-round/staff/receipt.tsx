@@ -1,5 +1,5 @@
 // Counts what arrived, or corrects the count.
-import { Card, Hidden, Input, MutationForm, Row, Stack, Table } from '../../../components';
+import { Card, FollowUpButton, Hidden, Input, MutationForm, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isPositive, describePack, toQuantity } from '../words';
 import { subpage } from './head';
@@ -39,6 +39,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
       <Input name="evidence" label={t('round.receipt.photo')} />
       <Row>
         <button class="primary">{t(receivedAt ? 'round.receipt.save' : 'round.receipt.submit')}</button>
+        <FollowUpButton then={linkTo('rounds', id, 'sheet')}>{t('round.receipt.submitAndSheet')}</FollowUpButton>
       </Row>
     </Stack>
   );

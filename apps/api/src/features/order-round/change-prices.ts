@@ -1,4 +1,4 @@
-// Adds, changes or withdraws one article, as a new price list under the same terms.
+// Proposes other prices under the same terms: a whole list, or the present one with one article changed.
 import type { Static } from '@sinclair/typebox';
 import { chunk, isEqual } from 'es-toolkit';
 import {
@@ -13,25 +13,28 @@ import {
   ProposeSupplyTerms,
   roundRefusal,
   type Article,
+  type Articles,
 } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { described, ifSet, optional } from '@jointly/kernel';
 import { orderRounds, type SupplyVersionDocument } from '@jointly/read-models';
 import type { MutationHandler, SendCommand } from '../../core/commands/handler';
 import { defineQuery } from '../../core/queries/query';
+import { proposeTerms } from './propose-terms';
 import { loadArticles } from './reading';
 
 const input = objectSchema({
   agreementId: described(idSchema, 'The agreement, as `supplyAgreements` lists it.'),
+  priceListId: optional(idSchema, 'A whole new list. The file that it was imported from is its evidence.'),
   article: optional(articleSchema, 'The article as it should be. It replaces the one with its code, or else is added.'),
   withdraws: optional(articleCodeSchema, 'The code of the article to take off the list.'),
 });
 type Input = Static<typeof input>;
 
-export const ProposeArticleChange = {
-  type: 'ProposeArticleChange',
+export const ProposePriceChange = {
+  type: 'ProposePriceChange',
   description:
-    'A coordinator adds, changes or withdraws one article. This proposes a new version with the same terms. If a version waits already, the new one has its changes too.',
+    'A coordinator proposes a new version with the same terms: with a new list, or with one article added, changed or withdrawn. If a version waits already, the new one builds on it.',
   input,
 };
 
@@ -69,29 +72,48 @@ const newestVersion = defineQuery({
   },
 });
 
-export const changeArticle: MutationHandler = async (work, data) => {
-  const { agreementId, article, withdraws = '' } = data as Input;
-  const base = await work.ask(newestVersion, { agreementId });
-  const { proposal, articles, approvedArticles } = base;
-  // No list is imported for terms that would be refused.
-  await work.rehearsed().send(ProposeSupplyTerms, proposal);
-  // A request that is sent again finds its article in the approved list only.
-  const isListed = articles.has(withdraws) || approvedArticles.has(withdraws);
+const articlesOfList = defineQuery({
+  waitsFor: [orderRounds],
+  latest: true,
+  async answer(_viewer, { id }: { readonly id: string }, models) {
+    const [list] = await models.orderRounds.priceListsById([id]);
+    if (!list) throw new MalformedCommand([roundRefusal('NOT_FOUND', { thing: 'price list', field: 'priceListId' })]);
+    return loadArticles(id, models);
+  },
+});
+
+type Base = Awaited<ReturnType<typeof newestVersion.answer>>;
+
+function withChange(base: Base, { article, withdraws = '' }: Input): Articles {
+  // A request that is sent again finds the withdrawn article in the approved list only.
+  const isListed = base.articles.has(withdraws) || base.approvedArticles.has(withdraws);
   if (!isListed && (withdraws || !article))
     throw new MalformedCommand([roundRefusal('ARTICLE_NOT_LISTED', { code: withdraws, field: 'withdraws' })]);
-  const wrong = article && articleRefusal(article, proposal.terms.ceiling.currency, 1, 'article');
+  const wrong = article && articleRefusal(article, base.proposal.terms.ceiling.currency, 1, 'article');
   if (wrong) throw new MalformedCommand([wrong]);
-  const kept = articles.delete(withdraws);
-  const priceListId = await importArticles(work.send, proposal.supplierId, [
-    ...(article ? kept.set(article.code, article) : kept).values(),
-  ]);
-  // The old evidence says nothing about a new price alone.
-  const isProven = !article?.priceAlone || isEqual(article.priceAlone, articles.get(article.code)?.priceAlone);
-  return work.send(ProposeSupplyTerms, {
-    ...proposal,
-    priceListId,
-    ...ifSet({ pricesAlone: isProven ? base.pricesAlone : undefined }),
+  const kept = base.articles.delete(withdraws);
+  return article ? kept.set(article.code, article) : kept;
+}
+
+export const changePrices: MutationHandler = async (work, data) => {
+  const change = data as Input;
+  const base = await work.ask(newestVersion, { agreementId: change.agreementId });
+  // No list is imported for terms that would be refused.
+  await work.rehearsed().send(ProposeSupplyTerms, base.proposal);
+  const { evidence, ...proposal } = base.proposal;
+  const { priceListId: wholeList } = change;
+  if (wholeList && (change.article ?? change.withdraws)) throw new MalformedCommand([roundRefusal('LIST_OR_ARTICLE')]);
+  const articles = wholeList ? await work.ask(articlesOfList, { id: wholeList }) : withChange(base, change);
+  const priceListId = wholeList ?? (await importArticles(work.send, proposal.supplierId, [...articles.values()]));
+  // The old evidence says nothing about another list, or about a new price alone.
+  const isProven = articles.every(
+    ({ priceAlone }, code) => !priceAlone || isEqual(priceAlone, base.articles.get(code)?.priceAlone),
+  );
+  const papers = ifSet({
+    evidence: wholeList ? undefined : evidence,
+    pricesAlone: isProven ? base.pricesAlone : undefined,
   });
+  return proposeTerms(work, { ...proposal, priceListId, ...papers });
 };
 
 /** Imports a list in parts, and returns its id. */
