@@ -1,4 +1,4 @@
-import { readBankList, type Answers } from './read.fixture';
+import { readBankList, readStatement, type Answers } from './read.fixture';
 
 /** The signed amounts of a list whose rows get a day each, and then all that is said about it. */
 async function read(headings: string, lines: readonly string[], answers?: Answers): Promise<string[]> {
@@ -85,4 +85,11 @@ it.each([
   ['an unknown currency', 'Amount,Currency', ['9.00,Miles', '-5.00,eur'], '2 NO_CURRENCY'],
 ])('A bank statement with %s says so', async (_trait, headings, lines, said) => {
   expect(await read(headings, lines)).toContain(said);
+});
+
+it('A pending payment without a day, and a row of 0.00, need no correction', async () => {
+  const rows = [',Mill,-4.00,Pending', '2026-04-13,Shop,-5.00,Authorised', '2026-04-14,Card check,0.00,Completed'];
+  const text = ['Date,Name,Amount,Status', ...rows, '2026-04-15,Farm,9.00,Completed'].join('\n');
+  const { rows: read } = await readStatement(text, { currency: 'EUR', decimals: 2 });
+  expect(read.map(({ status }) => status)).toEqual(['SKIPPED', 'SKIPPED', 'SKIPPED', 'TAKEN']);
 });

@@ -33,7 +33,7 @@ export const isIgnorable = (day: string | undefined, text: string, balanceCell: 
 
 /** Whether a status says that the payment was not carried out, or not yet. */
 export const isNotCompleted = (status: string): boolean =>
-  /^(fail|declin|cancel|revers|revert|reject|pending|expired|unsuccess|not |timed out|in progress|echou|echec|annul|refus|rejet|non |en cours|en attente|anulad|rechaz|fallid|pendiente|en proceso|in attesa|.*vorgemerkt)/.test(
+  /^(fail|declin|cancel|revers|revert|reject|pending|expired|unsuccess|not |timed out|in progress|echou|echec|annul|refus|rejet|non |en cours|en attente|anulad|rechaz|fallid|pendiente|en proceso|in attesa|auth?ori[sz]+(?:ed|ato)|.*vorgemerkt)/.test(
     wordsOf(status),
   );
 

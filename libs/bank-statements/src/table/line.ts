@@ -58,13 +58,14 @@ export function readLine(line: BankLine, format: TableFormat): Written | NoPayme
   const amounts = readAmounts(line, format);
   if ('code' in amounts) return amounts;
   if (amounts.minor === 0 && amounts.fee === 0) {
-    if (isIgnorable(day, text, line.cell('balance'))) return { code: 'NO_PAYMENT' };
+    const isZero = day && amounts.column === 'amount' && !amounts.net && !isBlank(line.cell('amount'));
+    if (isZero || isIgnorable(day, text, line.cell('balance'))) return { code: 'NO_PAYMENT' };
     return day || line.text('day') ? { code: 'NO_AMOUNT', at: amounts.column } : { code: 'MORE_TEXT' };
   }
   if (isBlank(line.cell(amounts.column))) return { code: 'NO_AMOUNT', at: amounts.column };
-  if (!day) return { code: 'NO_DAY', at: 'day' };
   const status = line.text('status');
   if (isNotCompleted(status)) return { code: 'NOT_COMPLETED', at: 'status' };
+  if (!day) return { code: 'NO_DAY', at: 'day' };
   if (status !== '' && !isCompleted(status)) return { code: 'UNKNOWN_STATUS', at: 'status' };
   const currency = currencyIn(line.text('currency').toUpperCase(), format.books);
   if (currency === 'UNKNOWN') return { code: 'NO_CURRENCY', at: 'currency' };
