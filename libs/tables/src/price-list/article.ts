@@ -41,7 +41,7 @@ export function loneTextIn(line: PriceLine): string | undefined {
     (['price', 'unitPrice', 'casePrice', 'grossPrice'] as const).some((one) => roughly(line.cell(one)) >= 0)
   )
     return undefined;
-  return texts[0] ?? textsIn(line.cells).find((text) => /\p{L}/u.test(text)) ?? '';
+  return texts[0] ?? textsIn(line.cells).find((text) => /\p{L}/u.test(text) && !text.includes('://')) ?? '';
 }
 
 export class ArticleReader {
@@ -130,7 +130,9 @@ export class ArticleReader {
     const words = piece?.words || (isLong && unit);
     const end = words ? ` (${cut(words, 60)})` : '';
     if (name.length + end.length > longest.name) line.doubt('NAME_SHORTENED', this.nameAt);
-    return { name: cut(name, longest.name - end.length) + end, unit: (!isLong && unit) || 'piece' };
+    const short = isLong ? line.text('unit') : unit;
+    const isOwn = short && short.length <= longest.unit && !(isLong && amountIn(short, roughly));
+    return { name: cut(name, longest.name - end.length) + end, unit: isOwn ? short : 'piece' };
   }
 
   private sizesOf(line: PriceLine, { unit, caseSize, piece }: Sale) {

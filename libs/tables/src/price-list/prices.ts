@@ -104,9 +104,12 @@ export class Prices {
     if (stated === undefined || Math.abs(costOf(sale) - stated) < 0.005) return sale;
     const size = stated / price;
     const named = amountIn(sale.unit ? '' : line.text('name') || line.text('article'), roughly);
+    // "1 x 10 pcs" can have a price for each piece.
+    const [, count, counted] = /^(\d+) ?(\p{L}+\.?)$/u.exec(sale.unit) ?? [];
     const readings = [
       sale,
       ...['kg', 'l'].map((per) => (sale.unit ? salePer(per, sale, line, this.figures) : undefined)),
+      counted && !measureOf(counted) && { ...sale, unit: counted, caseSize: Number(count) * (sale.caseSize ?? 1) },
       !sale.caseSize && named && { ...sale, unit: named.unit, caseSize: named.size },
       !sale.caseSize && {
         ...sale,

@@ -2,7 +2,7 @@
 import { wordsOf } from '../headings';
 import { isBlank, type Figures } from './figures';
 import type { PriceLine } from './kind';
-import { amountIn, measureOf, packOf, type Amount } from './packs';
+import { amountIn, described, measureOf, packOf, type Amount } from './packs';
 import { means, mentions } from './words';
 
 export interface Sale {
@@ -24,11 +24,19 @@ export function saleIn(line: PriceLine, figures: Figures): Sale {
       typeof line.cell(meaning) === 'number' ? line.text(meaning).replace(/\.\d{3}$/, '$&0') : line.text(meaning);
     return isBlank(text) ? '' : text;
   });
-  const found = packOf(unit || (pack ? '' : line.text('caseName')), content, pack);
+  // With the unit "case", the price is for the case, and the pack says what is in it.
+  const inCase = means(unit, 'wholeCase') ? packOf('', content, pack) : undefined;
+  const isOfCase = Number(inCase?.count) > 1;
+  const found = isOfCase ? inCase : packOf(unit || (pack ? '' : line.text('caseName')), content, pack);
+  if (!found && !measureOf(unit) && /\d\D+\d/.test(pack)) {
+    line.ask('PACK_IN_WORDS', ['KEEP'], 'pack');
+    return { unit: described(`${unit} ${content}`.trim(), pack), caseSize: 1 };
+  }
   const caseSize = found?.count === undefined ? undefined : figures.inText(found.count);
   if (!found || Number.isNaN(caseSize)) throw line.refuse('NOT_A_PACK', pack ? 'pack' : 'unit');
   // A case of 0 stands for none.
-  return { unit: found.unit, caseSize: caseSize || undefined, isMultipack: found.isMultipack };
+  const sale = { unit: found.unit, caseSize: caseSize || undefined, isMultipack: found.isMultipack };
+  return isOfCase && !line.cell('casePrice') ? { ...sale, factor: 1 / caseSize! } : sale;
 }
 
 /** The sale for a price "per" something, such as "kg", "100 g", "100" or "case". Undefined if that does not fit the unit. */

@@ -7,6 +7,7 @@ type Word =
   | 'price'
   | 'shop'
   | 'case'
+  | 'wholeCase'
   | 'piece'
   | 'description'
   | 'about'
