@@ -52,7 +52,10 @@ function asked({ name, args, type }: Operation, named: Named, ofMember: boolean)
   const about = { ...named, id: named[name] ?? 'none' };
   const given = args
     .filter(
-      (arg) => isRequiredArgument(arg) || arg.name === 'first' || (ofMember && /^(enterprise|party)Id$/.test(arg.name)),
+      (arg) =>
+        isRequiredArgument(arg) ||
+        ['first', 'text'].includes(arg.name) ||
+        (ofMember && /^(enterprise|party)Id$/.test(arg.name)),
     )
     .map((arg) => `${arg.name}: ${print(astFromValue(sample(arg.name, arg.type, about), arg.type)!)}`);
   const selection = isCompositeType(getNamedType(type)) ? '{ __typename }' : '';

@@ -30,6 +30,7 @@ const byField: Readonly<Record<string, unknown>> = {
   'Int year': 2025,
   'LocalTime until': '18:00',
   'String code': 'MILL',
+  'String column': 'A',
   'String currency': 'ETB',
   'String sha256': 'a'.repeat(64),
   'String text': '18/01/27;80000.00;REOP',
