@@ -56,7 +56,7 @@ describe('A bank statement', () => {
   });
 
   it('reports a row with an unknown status, and reads it once the status column is ignored', async () => {
-    const text = 'Date;Text;Amount;Status\n2026-04-14;Mill;52;Booked\n2026-04-16;Fees;-3,5;Autorizzato';
+    const text = 'Date;Text;Amount;Status\n2026-04-14;Mill;52;Booked\n2026-04-16;Fees;-3,5;Stage 2';
     expect(await read(text)).toEqual([both[0], 'UNKNOWN_STATUS']);
     expect(await read(text, { columns: [{ column: 'D', meaning: 'none' }] })).toEqual(both);
   });
