@@ -1,19 +1,16 @@
 // Documents that follow an invoice without a new billing: its replacement, and the credit note for a dispute's decision.
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, described, moneySchema, partId, refusals, type Policy } from '@jointly/kernel';
-import { wholeActionSchema } from '../accounts/events';
 import { mayKeepBooks, type AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
-import { enterpriseIdSchema, idSchema, objectSchema } from '../framework/schemas';
+import { idSchema, objectSchema } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
-import type { InvoiceBookEvent } from './events';
+import { ofMember, type InvoiceBookEvent } from './events';
 import { numbering, numbersOfAction, withLog, type InvoiceNumbers, type LogLookups } from './numbers';
 
 export const invoiceRefusals = {
   INVOICE_REPLACED: ['This invoice was replaced already. Open the new one.', 'invoiceId', 'REFRESH'],
 } as const;
-
-const ofMember = { action: wholeActionSchema, enterpriseId: enterpriseIdSchema };
 
 const replacement = objectSchema({
   ...ofMember,

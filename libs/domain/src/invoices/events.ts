@@ -22,7 +22,7 @@ export const InvoicesNumbered = defineEvent(
 );
 export type InvoicesNumberedEvent = EventOf<typeof InvoicesNumbered>;
 
-const ofMember = { action: wholeActionSchema, enterpriseId: enterpriseIdSchema };
+export const ofMember = { action: wholeActionSchema, enterpriseId: enterpriseIdSchema };
 
 export const MemberInvoiceReplaced = defineEvent(
   'MemberInvoiceReplaced',

@@ -47,9 +47,8 @@ export class Letters {
   }
 
   /**
-   * The message about those of the topics that are new to the person, what its short link stands for, and the commands for after it was sent.
-   * Undefined if
-   * there is nothing to say.
+   * The message about those of the topics that are new to the person, what its short link stands for, and the commands
+   * for after it was sent. Undefined if there is nothing to say.
    */
   async about(topics: readonly Topic[], { association, personId: person, state, ...choice }: Addressee) {
     const { origin, installation } = this;

@@ -97,7 +97,7 @@ export const roundRefusals = {
   ],
   MEMBER_REPEATED: 'A member appears twice in this list. Keep only one of the entries.',
   SLIP_NEEDED: [
-    'A member takes more of {code} than it accepted in its basket. Attach the slip that it signed.',
+    'A member takes more of {name} ({code}) than it accepted in its basket. Attach the slip that it signed.',
     'evidence',
   ],
   ROUND_INVOICED: [
@@ -124,7 +124,7 @@ export const roundRefusals = {
   INVOICE_ABOVE_RECEIPT:
     'The receipt has changed, and the invoice now asks for more than was agreed. Record a credit note, or void the invoice and record it again for approval.',
   MORE_THAN_RECEIVED:
-    'Members take {taken} of {code}, but only {received} arrived. Correct the hand-out or the receipt.',
+    'Members take {taken} of {name} ({code}), but only {received} arrived. Correct the hand-out or the receipt.',
   NOTHING_TO_BILL: 'Members are billed already, and nothing has changed since.',
 } as const satisfies RefusalTable;
 

@@ -121,7 +121,8 @@ const hasSlips: HandOutRule = (round, { data }, known) =>
     const line = findLineToSign(round, articlesOf(known), enterpriseId, lines);
     if (!line) return undefined;
     const field = data.members.length > 1 ? `members.${index}.lines.${lines.indexOf(line)}.quantity` : 'evidence';
-    return refusal('SLIP_NEEDED', { code: line.article, field });
+    const { code, name } = articlesOf(known).get(line.article)!;
+    return refusal('SLIP_NEEDED', { code, name, field });
   });
 
 export const RecordRoundHandOut = roundCommand<RoundLookups & Enterprises, typeof handOut.properties>({

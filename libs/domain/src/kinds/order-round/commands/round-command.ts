@@ -102,8 +102,8 @@ export const roomRefusal = ({ baskets }: Round, entries: readonly OfMember[]): R
 
 /** The refusal if members take more than arrived. Weighed goods may exceed it by 5 %, since scales differ. */
 export function overdrawnRefusal(round: Round, article: Article, taken: Decimal): Refusal | undefined {
-  const [{ code, unit }, received] = [article, receivedOf(round, article.code)];
+  const [{ code, name, unit }, received] = [article, receivedOf(round, article.code)];
   if (taken.lte(new Decimal(received).times(isWeighed(article) ? '1.05' : 1))) return undefined;
   const figures = { taken: { value: taken.toFixed(), unit }, received: { value: received, unit } };
-  return refusal('MORE_THAN_RECEIVED', { code, ...figures });
+  return refusal('MORE_THAN_RECEIVED', { code, name, ...figures });
 }
