@@ -47,6 +47,13 @@ describe('sheetsOf', () => {
     });
   });
 
+  it('does not unpack a picture whose size an .ods file understates', async () => {
+    const file = Buffer.from(zipSync({ ...unzipSync(saved('ods')), 'picture.png': new Uint8Array(2 ** 20) }));
+    // The last entry of the directory has the unpacked size at this place.
+    file.writeUInt32LE(1, file.lastIndexOf('PK\x01\x02') + 24);
+    expect((await sheetsOf(file)).sheets).toHaveLength(1);
+  });
+
   it('refuses an .ods file that repeats a cell millions of times', async () => {
     const rows = row(1, 'table:number-rows-repeated="9000"', 'table:number-columns-repeated="9000"');
     const file = ods(`<table:table table:name="New">${rows}</table:table>`);

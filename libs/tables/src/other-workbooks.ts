@@ -4,7 +4,9 @@ import type { SheetValues } from './hidden';
 import { maxCells } from './sheet-size';
 import { UnreadableTable } from './unreadable';
 
-export const isXls = (bytes: Uint8Array): boolean => [0xd0, 0xcf, 0x11, 0xe0].every((byte, at) => bytes[at] === byte);
+/** The library reads a file with only a part of this signature as text. */
+export const isXls = (bytes: Uint8Array): boolean =>
+  Buffer.from(bytes.subarray(0, 8)).toString('hex') === 'd0cf11e0a1b11ae1';
 
 /** @throws UnreadableTable */
 export function readOtherWorkbook(bytes: Uint8Array): SheetValues[] {

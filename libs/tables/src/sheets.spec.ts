@@ -145,7 +145,7 @@ describe('A workbook', () => {
     await expect(readTable(whole.subarray(0, -30))).rejects.toMatchObject({ reason: 'DAMAGED' });
     const letter = zipSync({ 'content.xml': strToU8('<office:text/>') });
     await expect(readTable(letter)).rejects.toMatchObject({ reason: 'OTHER_FORMAT' });
-    await expect(readTable(Uint8Array.from([0xd0, 0xcf, 0x11, 0xe0, 0, 0, 0]))).rejects.toMatchObject({
+    await expect(readTable(Buffer.from('d0cf11e0a1b11ae1000000', 'hex'))).rejects.toMatchObject({
       reason: 'DAMAGED',
     });
   });

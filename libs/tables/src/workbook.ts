@@ -1,4 +1,4 @@
-import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { strFromU8, strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate';
 import readWorkbook from 'read-excel-file/universal';
 import { visibleText, type Cell } from './cell';
 import { hiddenIn, hiddenInOds, type Parts, type SheetValues } from './hidden';
@@ -42,36 +42,34 @@ export async function sheetsOf(bytes: Uint8Array): Promise<{ sheets: Sheet[]; hi
 }
 
 async function readPacked(bytes: Uint8Array): Promise<SheetValues[]> {
-  requireSmallContent(bytes);
   const parts = partsOf(bytes);
-  if (parts.has('xl/workbook.xml')) return readXlsx(bytes, parts);
-  const content = parts.get('content.xml');
-  if (!content?.includes('<office:spreadsheet')) throw new UnreadableTable('OTHER_FORMAT');
-  if (cellsInOds(content) > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
-  const hiddenBySheet = hiddenInOds(content);
-  return readOtherWorkbook(bytes).map((sheet, index) => ({ ...sheet, ...hiddenBySheet[index] }));
-}
-
-async function readXlsx(bytes: Uint8Array, parts: Parts): Promise<SheetValues[]> {
-  requireFewCells(parts);
-  // The copy has a buffer of its own. The buffer of `bytes` may contain other data too.
-  const read = await readWorkbook(new Uint8Array(adaptToReader(parts) ?? bytes).buffer).catch(() => {
-    throw new UnreadableTable('DAMAGED');
-  });
-  const hiddenBySheet = hiddenIn(parts);
+  const [read, hiddenBySheet] = parts.has('xl/workbook.xml')
+    ? [await readXlsx(parts), hiddenIn(parts)]
+    : [readOds(parts), hiddenInOds(parts.get('content.xml')!)];
   return read.map((sheet, index) => ({ ...sheet, ...hiddenBySheet[index] }));
 }
 
-/**
- * The workbook without what the reader gets wrong; undefined if it has none of that. The reader knows that days count
- * from 1904 only by `date1904="1"`, and takes a cell with a failed formula for an empty one.
- */
-function adaptToReader(parts: Parts): Uint8Array | undefined {
-  const adapt = (xml: string): string =>
-    xml.replace(/\bdate1904\s*=\s*["']true["']/, 'date1904="1"').replace(/\st=["']e["'](?=[\s>])/g, ' t="str"');
-  if ([...parts.values()].every((xml) => adapt(xml) === xml)) return undefined;
-  return zipSync(Object.fromEntries([...parts].map(([name, xml]) => [name, strToU8(adapt(xml))])), { level: 0 });
+function readOds(parts: Parts): SheetValues[] {
+  const content = parts.get('content.xml');
+  if (!content?.includes('<office:spreadsheet')) throw new UnreadableTable('OTHER_FORMAT');
+  if (cellsInOds(content) > maxCells) throw new UnreadableTable('TOO_MANY_CELLS');
+  return readOtherWorkbook(repack(parts));
 }
+
+function readXlsx(parts: Parts): Promise<SheetValues[]> {
+  requireFewCells(parts);
+  return readWorkbook(repack(parts, adaptToReader).buffer).catch(() => {
+    throw new UnreadableTable('DAMAGED');
+  });
+}
+
+/** The reader knows that days count from 1904 only by `date1904="1"`, and takes a failed formula for an empty cell. */
+const adaptToReader = (xml: string): string =>
+  xml.replace(/\bdate1904\s*=\s*["']true["']/, 'date1904="1"').replace(/\st=["']e["'](?=[\s>])/g, ' t="str"');
+
+/** A reader gets only the parts that were measured. It would unpack any file, whatever size that claims to have. */
+const repack = (parts: Parts, adapt = (xml: string) => xml) =>
+  zipSync(Object.fromEntries([...parts].map(([name, xml]) => [name, strToU8(adapt(xml))])), { level: 0 });
 
 /** @throws UnreadableTable */
 function requireFewCells(parts: Parts): void {
@@ -82,29 +80,19 @@ function requireFewCells(parts: Parts): void {
   }
 }
 
+/** A part is measured before it is unpacked, and is never unpacked beyond that size. @throws UnreadableTable */
 function partsOf(bytes: Uint8Array): Parts {
+  let total = 0;
+  const filter = ({ name, size, originalSize }: UnzipFileInfo): boolean => {
+    total += Math.max(size, originalSize);
+    if (total > maxUnpackedBytes) throw new UnreadableTable('TOO_LARGE');
+    return /\.xml(\.rels)?$/.test(name);
+  };
   try {
-    const files = unzipSync(bytes, { filter: ({ name }) => /\.xml(\.rels)?$/.test(name) });
-    return new Map(Object.entries(files).map(([name, file]) => [name, strFromU8(file)]));
-  } catch {
-    throw new UnreadableTable('DAMAGED');
+    return new Map(Object.entries(unzipSync(bytes, { filter })).map(([name, file]) => [name, strFromU8(file)]));
+  } catch (error) {
+    throw error instanceof UnreadableTable ? error : new UnreadableTable('DAMAGED');
   }
-}
-
-/** Adds up the sizes of the packed files before anything is unpacked. */
-function requireSmallContent(bytes: Uint8Array): void {
-  let size = 0;
-  try {
-    unzipSync(bytes, {
-      filter: ({ originalSize }) => {
-        size += originalSize;
-        return false;
-      },
-    });
-  } catch {
-    throw new UnreadableTable('DAMAGED');
-  }
-  if (size > maxUnpackedBytes) throw new UnreadableTable('TOO_LARGE');
 }
 
 function cellOf(value: unknown): Cell {
