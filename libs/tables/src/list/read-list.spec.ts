@@ -1,4 +1,5 @@
 import type { ListChoices } from '../choices';
+import { editedRows } from './edited-rows';
 import { figureReader } from './figures';
 import type { ListKind, Remembered } from './kind';
 import { readList } from './read-list';
@@ -61,6 +62,17 @@ describe('A list of any kind', () => {
     expect(columns.map(({ meaning }) => meaning)).toEqual(['name', 'none', 'amount']);
   });
 
+  it('shows the approver a correction that empties a row, or changes a title or a heading', async () => {
+    const cells = Object.entries({ A1: '', B2: 'Note', C2: 'Amount', A4: '', B4: '' });
+    const list = 'In dollars\nName;Amount;Note\nAda;5;50\nBo;6;';
+    const { rows } = await reading(list, { cells: cells.map(([cell, text]) => ({ cell, text })) });
+    expect(editedRows(rows)).toEqual([
+      { row: '1', inFile: 'In dollars', corrected: '–' },
+      { row: '2', inFile: 'Name · Amount · Note', corrected: 'Name · Note · Amount' },
+      { row: '4', inFile: 'Bo · 6', corrected: '–' },
+    ]);
+  });
+
   it('tells totals from names that begin like one', async () => {
     const list = 'Name;Amount;Day\nGrand total;2\nSomme;2\nSummit;3\nTotal Repairs;4;2026-01-19';
     expect(await read(list)).toEqual(['2 SKIPPED TOTAL', '3 SKIPPED TOTAL', '4 Summit 3', '5 Total Repairs 4']);
@@ -86,5 +98,7 @@ describe('A list of any kind', () => {
     expect(await read('Name;Amount;Agreed\nAda;1;2.500', {}, earlier)).toEqual(['2 Ada 2500']);
     expect(await read('Name;Amount;Agreed\nAda;1;2.500\nBo;1;2.75', {}, earlier)).toEqual(['2 Ada 2.5', '3 Bo 2.75']);
     expect(await read('Name;Amount;Other\nAda;1;2', {}, earlier)).toEqual(['2 Ada 1']);
+    // The same headings one column further right: the remembered letters would name other columns.
+    expect((await reading(';Name;Amount;Agreed\n;Ada;1;2', {}, earlier)).remembered).toBeUndefined();
   });
 });

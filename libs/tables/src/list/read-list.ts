@@ -7,7 +7,7 @@ import type { ListLine } from './line';
 import { readLines } from './read-lines';
 import { Report, unlessUnanswered } from './report';
 import type { ListTable } from './table';
-import { missingIn, prepareTables } from './tables';
+import { missingIn, prepareTables, type Corrections } from './tables';
 
 export interface ListToRead<Known> {
   /** A file, or pasted text. */
@@ -42,7 +42,7 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   list: ListToRead<Known>,
   { sheets, hidden }: Sheets,
 ): Reading<Value, Summary> {
-  const { all, main, originals, layout, remembered } = prepareTables(kind, list, sheets);
+  const { all, main, corrections, layout, remembered } = prepareTables(kind, list, sheets);
   const { report, title, columns } = main;
   for (const { sheet, rows } of hidden)
     report.note('HIDDEN', { sheet, count: rows.length, rows: rows.slice(0, 20).join(', ') });
@@ -61,13 +61,22 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   const rows = tables.flatMap((table) => rowsOf<Meaning, Value>(table, kind.meanings));
   return {
     ...report.told,
-    rows: rows.map((row) => ({ ...row, original: originals.get(row.place) })),
+    rows: withCorrections(rows, corrections),
     summary,
     columns: describeColumns(main, (index) => kind.meanings.find((one) => columns[one]?.includes(index))),
     hidden,
     layout,
     remembered,
   };
+}
+
+/** A correction may be in a title or a heading, or may empty a row. Such a row is listed too, so that nobody misses it. */
+function withCorrections<Value>(rows: readonly ListRow<Value>[], corrections: Corrections): ListRow<Value>[] {
+  const places = new Set(rows.map(({ place }) => place));
+  const others = [...corrections].flatMap<ListRow<Value>>(([place, { cells }]) =>
+    places.has(place) ? [] : { place, status: 'SKIPPED', remarks: [], cells, used: [...cells.keys()] },
+  );
+  return [...rows, ...others].map((row) => ({ ...row, original: corrections.get(row.place)?.original }));
 }
 
 function rowsOf<Meaning extends string, Value>(

@@ -1,15 +1,17 @@
 // Prepares the tables of a list for reading, with the person's corrections and choices.
 import { createHash } from 'node:crypto';
-import type { Cell } from '../cell';
 import { corrected } from '../choices';
 import type { Sheets } from '../sheets';
 import { tableFinder } from './find-tables';
-import type { ListKind } from './kind';
+import type { ListKind, ListRow } from './kind';
 import type { ListToRead } from './read-list';
 import { Report } from './report';
 import { ListTable, type FoundTable } from './table';
 
 type Kind<Meaning extends string, Known> = Omit<ListKind<Meaning, unknown, Known, unknown>, 'rowReader' | 'check'>;
+
+/** The rows that the person corrected, by their places. */
+export type Corrections = Map<string, Pick<ListRow<never>, 'cells' | 'original'>>;
 
 /** A meaning for which the table needs a column, and has none. */
 export const missingIn = <Meaning extends string>(
@@ -17,9 +19,9 @@ export const missingIn = <Meaning extends string>(
   { columns }: FoundTable<Meaning>,
 ): Meaning | undefined => needs.find((group) => !group.some((meaning) => columns[meaning]))?.[0];
 
-/** Identifies the headings of a table. */
+/** Identifies the headings of a table, and the columns in which they stand. */
 const layoutOf = ({ heading: { cells } }: FoundTable<string>): string | undefined =>
-  cells.length > 0 ? createHash('sha256').update(cells.join('\t').trim()).digest('hex').slice(0, 16) : undefined;
+  cells.length > 0 ? createHash('sha256').update(cells.join('\t').trimEnd()).digest('hex').slice(0, 16) : undefined;
 
 export function prepareTables<Meaning extends string, Known>(
   kind: Kind<Meaning, Known>,
@@ -37,11 +39,11 @@ export function prepareTables<Meaning extends string, Known>(
         ).sheet
       : sheets[0]!.name;
   const prefixOf = (sheet: string): string => (sheet === mainSheet ? '' : `${sheet}!`);
-  const originals = new Map<string, readonly Cell[]>();
+  const corrections: Corrections = new Map();
   const found = sheets.flatMap(({ name, rows }) => {
     const edited = corrected(rows, choices, prefixOf(name));
-    for (const [index, cells] of rows.entries())
-      if (cells !== edited[index]) originals.set(prefixOf(name) + (index + 1), cells);
+    for (const [index, cells] of edited.entries())
+      if (cells !== rows[index]) corrections.set(prefixOf(name) + (index + 1), { cells, original: rows[index] });
     return find(name, edited);
   });
   const main = findMain(
@@ -58,7 +60,7 @@ export function prepareTables<Meaning extends string, Known>(
       one === main || (layout && layoutOf(one) === layout) ? (choices.columns ?? remembered?.columns) : [];
     return decide(kind, known, new ListTable(one, prefixOf(one.sheet), report, columns, leftOut));
   });
-  return { all, main: all[found.indexOf(main)]!, originals, layout, remembered };
+  return { all, main: all[found.indexOf(main)]!, corrections, layout, remembered };
 }
 
 /** The first table whose headings are known, or else the first that has several rows. */

@@ -1,5 +1,5 @@
 // Reads the list in a form, with what the person says about it now and said about earlier lists.
-import { uniqBy } from 'es-toolkit';
+import { isEqual, uniqBy } from 'es-toolkit';
 import type { ListChoices, ListKind, Question, Reading } from '@jointly/tables';
 import { graphql } from '../../api/graphql';
 import { checkBefore } from '../../forms/checks';
@@ -77,10 +77,8 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   const first = await readWith(given);
   if ('reason' in first) return first.reason;
   const said = { ...saidEarlier(first), ...given };
-  // An answer about this very list counts for more cells than a remembered one, and the API gets it as such.
-  const reading = first.questions.some(({ code, answer }) => answer && !given[`answer.${code}`])
-    ? await readWith(said)
-    : first;
+  // The API gets what was remembered as said about this very list, so the preview has to read it so too.
+  const reading = isEqual(said, given) ? first : await readWith(said);
   if ('reason' in reading) return reading.reason;
   if (reading.rows.filter(({ value }) => value).length > mostRows) return 'TOO_MANY_ROWS';
   const choices = toChoices(said, kind.meanings);
@@ -106,10 +104,17 @@ const saidEarlier = ({ remembered, questions }: Reading<unknown, unknown>): Said
     ...questions.flatMap(({ code, answer }) => (answer ? [[`answer.${code}`, answer] as const] : [])),
   ]);
 
-/** Empty if nothing new was chosen. A cell too many is looked at in each list. */
+/** Empty if nothing new was chosen. An answer stays until it is replaced. A cell too many is looked at in each list. */
 function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: ListChoices, key: object): string {
-  const write = ({ columns = [], answers = [] }: ListChoices = {}) =>
-    JSON.stringify({ ...key, layout, columns, answers: answers.filter(({ question }) => question !== 'EXTRA_CELL') });
+  const write = ({ columns = [], answers = [] }: ListChoices = {}) => {
+    const all = uniqBy([...answers, ...(remembered?.answers ?? [])], ({ question }) => question);
+    return JSON.stringify({
+      ...key,
+      layout,
+      columns,
+      answers: all.filter(({ question }) => question !== 'EXTRA_CELL').slice(0, 20),
+    });
+  };
   return layout && write(choices) !== write(remembered) ? write(choices) : '';
 }
 

@@ -1,6 +1,7 @@
 // The preview of a bank's list, whose form enters the payments of the page that is shown.
 import { countBy, sortBy, sumBy, uniq } from 'es-toolkit';
 import type { BankSummary } from '@jointly/bank-statements';
+import { editedRows } from '@jointly/tables';
 import { Input } from '../../../components';
 import { checkBefore } from '../../../forms/checks';
 import { parsedField, readText } from '../../../forms/form-text';
@@ -57,7 +58,8 @@ export function Payments({ book, list, parties }: Props) {
   const canChoose = taken.length > ready.length + (counts.ENTERED ?? 0);
   const total = sumBy(ready, ({ value }) => Number(value.amount.amount) * (value.direction === 'OUT' ? -1 : 1));
   const submit = ready.length === 0 ? 'Chosen' : canChoose ? 'MatchedAndChosen' : 'Matched';
-  const leftOut = uniq(list.rows.filter(({ status }) => status === 'LEFT_OUT').map(({ place }) => place));
+  // A row that a correction has emptied is left out too.
+  const leftOut = uniq(editedRows(list.rows.filter(({ value }) => !value)).map(({ row }) => row));
   return (
     <ListPreview
       of={{ ...list, rows: sortBy(list.rows, [({ value }) => (value ? groups.indexOf(groupOf(value)) : 0)]) }}
