@@ -20,6 +20,13 @@ export const withPlainDigits = (text: string): string =>
     .replaceAll('\u066b', '.')
     .replaceAll('\u066c', ' ');
 
+/** The letters and currency signs of a text, without accents and in lower case. */
+export const plainLetters = (text: string): string =>
+  text
+    .normalize('NFD')
+    .replace(/[^\p{L}\p{Sc}]/gu, '')
+    .toLowerCase();
+
 /** The content of a cell in one line, without blanks around it. */
 export const textIn = (cell: Cell | undefined): string =>
   String(cell ?? '')

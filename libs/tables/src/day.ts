@@ -1,4 +1,4 @@
-import { withPlainDigits, type Cell } from './cell';
+import { plainLetters, withPlainDigits, type Cell } from './cell';
 import type { Language } from './marks';
 
 export type DayOrder = 'DAY_FIRST' | 'MONTH_FIRST' | 'YEAR_FIRST';
@@ -134,12 +134,4 @@ function toIsoDay(year: string, month: string, day: string): string | undefined 
   const text = `${year.padStart(4, '20')}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
   const moment = new Date(`${text}T00:00:00Z`);
   return !Number.isNaN(moment.getTime()) && moment.toISOString().startsWith(text) ? text : undefined;
-}
-
-/** The letters of a text, without accents and in lower case. */
-function plainLetters(text: string): string {
-  return text
-    .normalize('NFD')
-    .replace(/[^\p{L}]/gu, '')
-    .toLowerCase();
 }

@@ -1,9 +1,4 @@
-/** The characters of windows-1252 from 0x80 to 0x9F. Node 20 decodes them as control characters. */
-const windows1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
-
-/** The characters of code page 850 from 0x80 on, which DOS and the price lists of BNN use. Frames are blanks. */
-const codePage850 =
-  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»     ÁÂÀ©    ¢¥       ãÃ       ¤ðÐÊËÈıÍÎÏ    ¦Ì ÓßÔÒõÕµþÞÚÛÙýÝ¯´-±‗¾¶§÷¸°¨·¹³²  ';
+import { decode } from 'iconv-lite';
 
 /** The text of a file in UTF-8 or UTF-16, with or without a byte-order mark, or else in a code page of Windows or DOS. */
 export function decodeText(bytes: Uint8Array): string {
@@ -13,23 +8,20 @@ export function decodeText(bytes: Uint8Array): string {
   if (!text.includes('\uFFFD')) return text;
   // A few damaged characters do not mean that the file has another encoding.
   const isDamaged = count(text, /[^\0-\x7f\uFFFD]/g) > count(text, /\uFFFD/g);
-  return isDamaged ? text : decodeWindows(bytes);
+  return isDamaged ? text : decode(bytes, guessCodePage(decode(bytes, 'latin1')));
 }
 
 /**
  * Guesses the code page by the letters above 0xC0. In Cyrillic text almost all letters are there, so they follow each
  * other. A few codes are rare Icelandic letters in Western Europe, but common letters in Turkey.
  */
-function decodeWindows(bytes: Uint8Array): string {
-  const latin = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');
+function guessCodePage(latin: string): string {
   const letters = count(latin, /[À-ÿ]/g);
   // These codes are accented letters in DOS. In Windows they are signs that stand in no word. "á" is "ß" in DOS.
   const isDos = count(latin, /(?<=[a-z])[\x81-\x84\x87-\x89\x94\xa1\xa2\xa4](?=[a-z])/gi) > count(latin, /[À-àâ-ÿ]/g);
-  if (isDos || latin.startsWith('BNN;3;0;'))
-    return latin.replace(/[\x80-\xff]/g, (sign) => codePage850[sign.charCodeAt(0) - 0x80]!);
-  if (count(latin, /[À-ÿ](?=[À-ÿ])/g) > letters / 2) return new TextDecoder('windows-1251').decode(bytes);
-  if (/[ÐÝÞðýþ]/.test(latin)) return new TextDecoder('windows-1254').decode(bytes);
-  return latin.replace(/[\x80-\x9f]/g, (sign) => windows1252[sign.charCodeAt(0) - 0x80]!);
+  if (isDos || latin.startsWith('BNN;3;0;')) return 'cp850';
+  if (count(latin, /[À-ÿ](?=[À-ÿ])/g) > letters / 2) return 'windows-1251';
+  return /[ÐÝÞðýþ]/.test(latin) ? 'windows-1254' : 'windows-1252';
 }
 
 const count = (text: string, characters: RegExp): number => text.match(characters)?.length ?? 0;

@@ -1,4 +1,5 @@
 // Reads the tables of a web page, which some banks export under a name that ends in .xls.
+import { decodeHTMLStrict } from 'entities';
 import { maxCells } from './sheet-size';
 import { UnreadableTable } from './unreadable';
 
@@ -20,20 +21,5 @@ export function rowsOfHtml(text: string): string[][] | undefined {
     }
     if (row && openCell >= 0) row[openCell] += `${/^(br|p|div)$/.test(name) ? ' ' : ''}${content}`;
   }
-  return rows.map((row) => row.map((content) => unescaped(content).replace(/\s+/g, ' ')));
+  return rows.map((row) => row.map((content) => decodeHTMLStrict(content).replace(/\s+/g, ' ')));
 }
-
-const signs = new Map(
-  Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: ' ', euro: '€', minus: '-', szlig: 'ß' }),
-);
-const accents = new Map(
-  Object.entries({ acute: '\u0301', grave: '\u0300', circ: '\u0302', tilde: '\u0303', uml: '\u0308', cedil: '\u0327' }),
-);
-
-const unescaped = (text: string): string =>
-  text.replace(/&(#?)(\w{1,8});/g, (entity, isCode: string, name: string) => {
-    const code = Number(name.replace(/^x/i, '0x'));
-    if (isCode) return code > 0 && code <= 0x10ffff ? String.fromCodePoint(code) : entity;
-    const accent = accents.get(name.slice(1));
-    return signs.get(name) ?? (accent ? `${name[0]}${accent}`.normalize() : entity);
-  });

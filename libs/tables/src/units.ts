@@ -1,3 +1,5 @@
+import { plainLetters } from './cell';
+
 /** Names of units in English, French and Spanish: first those that are counted in whole numbers, then the others. */
 const countedUnits =
   'piece pieces pc pcs pce pces pièce pièces pieza piezas unit units unité unités unidad unidades ud uds u';
@@ -40,6 +42,14 @@ export function namesMeasure(words: string, measure: Measure): boolean {
   const names = currencyNames(measure.currency);
   return names.has(text) || words.split(/[\s.]+/).every((word) => word === '' || names.has(plainLetters(word)));
 }
+
+const currencyCodes = new Set(Intl.supportedValuesOf('currency'));
+
+/** Whether a text has the sign or the code of another currency. @param pattern finds the words that may be one */
+export const namesOtherCurrency = (text: string, currency: string, pattern = /\p{Sc}|\b[A-Z]{3}\b/gu): boolean =>
+  (text.match(pattern) ?? []).some(
+    (word) => (word.length < 3 || currencyCodes.has(word)) && !namesMeasure(word, { currency }),
+  );
 
 /** Common abbreviations that `Intl` does not know. */
 const alsoWritten: Readonly<Record<string, string>> = {
@@ -95,12 +105,4 @@ function writtenNames(currency: string): string[] {
   return [currency, ...written, ...names.flatMap((name) => [name, ...name.split(/[\s()]+/)])]
     .map(plainLetters)
     .filter(Boolean);
-}
-
-/** The text without letter case, accents, blanks and dots. */
-function plainLetters(text: string): string {
-  return text
-    .normalize('NFD')
-    .replace(/[^\p{L}\p{Sc}]/gu, '')
-    .toLowerCase();
 }

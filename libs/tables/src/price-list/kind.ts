@@ -5,7 +5,7 @@ import { columnName } from '../choices';
 import type { ListKind, TakenLine } from '../list/kind';
 import type { ListLine } from '../list/line';
 import type { ListTable } from '../list/table';
-import { namesMeasure } from '../units';
+import { namesOtherCurrency } from '../units';
 import { ArticleReader, codeFrom, loneTextIn } from './article';
 import { withBnnHeadings } from './bnn';
 import { decideColumns, listPrices, decideChosenPrices, unusedColumns } from './columns';
@@ -126,19 +126,17 @@ function hasClearPrices(table: PriceTable, { currency }: PriceListKnown, remarks
   const { columns, report, heading, prefix } = table;
   const all = listPrices.flatMap((meaning) => columns[meaning] ?? []);
   const [headings, place] = [all.map((index) => table.headingOf(index)), prefix + heading.row];
-  const codes = Intl.supportedValuesOf('currency');
-  const namesOther = (text: string, pattern: RegExp) =>
-    text.match(pattern)?.some((word) => (word.length < 3 || codes.includes(word)) && !namesMeasure(word, { currency }));
   const isScaled = (text: string) =>
     /\b(?:cents?|centimes|céntimos|pence)\b|\(p\)|[('’] ?(?:in )?1?[.,]?000\b/i.test(text);
-  const foreign = headings.find((text) => isScaled(text) || namesOther(text, /\p{Sc}|\b[A-Z]{3}\b/gu));
+  const foreign = headings.find((text) => isScaled(text) || namesOtherCurrency(text, currency));
   const faults = report.faults.length;
   if (headings.some((text, at) => text && headings.indexOf(text) < at)) report.fail('SIDE_BY_SIDE', { place });
   else if (all.length > (columns.casePrice?.length === 1 ? 2 : 1))
     report.fail('SEVERAL_PRICES', { place, text: headings.join(', ') });
   else if (foreign) report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreign, currency });
   const text = remarks.find(
-    (one) => mentions(one, 'price') && namesOther(one, /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu),
+    (one) =>
+      mentions(one, 'price') && namesOtherCurrency(one, currency, /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu),
   );
   if (text) report.require('CURRENCY', ['OWN'], { text: text.slice(0, 120), currency });
   return report.faults.length === faults;

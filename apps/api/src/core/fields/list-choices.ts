@@ -4,7 +4,7 @@ import { Value } from '@sinclair/typebox/value';
 import { columnChoiceSchema, listAnswerSchema } from '@jointly/domain';
 import { described, named, optional } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
-import { cellPattern, type ListChoices } from '@jointly/tables';
+import { cellPattern, UnreadableTable, type ListChoices } from '@jointly/tables';
 import { badInput } from '../http/fault';
 import { OptionalArg } from './arg-decorators';
 import { domainData, nestedInputType } from '../graphql/types/input';
@@ -52,6 +52,21 @@ export function checkedChoices(given: object | null | undefined, meanings: reado
     return choices;
   const message = `choices must name columns as "C" and cells as "C6", 500 at most. A meaning is one of: ${words.join(', ')}.`;
   throw badInput(message, { field: 'choices' });
+}
+
+/** Some questions have an argument of their own, such as `decimalMark`. It counts before an answer in the choices. */
+export function withAnswers(choices: ListChoices, byQuestion: Record<string, string | null | undefined>): ListChoices {
+  const given = Object.entries(byQuestion).flatMap(([question, answer]) => (answer ? { question, answer } : []));
+  return { ...choices, answers: [...given, ...(choices.answers ?? [])] };
+}
+
+/** The list in the arguments: a file as Base64, or else a text. */
+export const decodeContent = ({ text, file }: Partial<Record<'text' | 'file', string | null>>): Uint8Array | string =>
+  typeof file === 'string' ? Buffer.from(file, 'base64') : (text ?? '');
+
+/** @throws Fault BAD_USER_INPUT for a list that can't be read */
+export function refuseUnreadable(error: unknown): never {
+  throw error instanceof UnreadableTable ? badInput(error.message, { reason: error.reason }) : error;
 }
 
 export const listColumnShape = defineDocument('ListColumn', 'A column of a list, with what it is taken for.', {

@@ -1,9 +1,9 @@
 // Reads the bank statement in the arguments of a query.
 import { currencyDigits } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import { readListInThread, UnreadableTable } from '@jointly/tables';
+import { readListInThread } from '@jointly/tables';
 import { bank, withFeeRows } from '@jointly/bank-statements';
-import { checkedChoices } from '../../core/fields/list-choices';
+import { checkedChoices, decodeContent, refuseUnreadable, withAnswers } from '../../core/fields/list-choices';
 import { badInput, forbidden } from '../../core/http/fault';
 import { association } from '../parties/association.fields';
 import type { Viewer } from '../../core/rights/viewer';
@@ -16,17 +16,12 @@ export async function readBankList(viewer: Viewer, args: BankRowsArgs, models: R
   if (!(await keepsBook(viewer, book))) throw forbidden('Only people who keep the books can use bank statements.');
   if ((typeof text === 'string') === (typeof file === 'string')) throw badInput('Send either `text` or `file`.');
   const { currency } = await association.answer(viewer, {}, models);
-  const { answers = [], ...choices } = checkedChoices(args.choices, bank.meanings);
-  const byArgument = Object.entries({ DAY_ORDER: dayOrder, DECIMAL_MARK: decimalMark }).flatMap(([question, answer]) =>
-    answer ? { question, answer } : [],
-  );
+  const choices = checkedChoices(args.choices, bank.meanings);
   const list = await readListInThread(bank, {
-    content: text ?? Buffer.from(file!, 'base64'),
+    content: decodeContent(args),
     known: { currency, decimals: currencyDigits(currency) },
-    choices: { ...choices, answers: [...byArgument, ...answers] },
-  }).catch((error: unknown) => {
-    throw error instanceof UnreadableTable ? badInput(error.message, { reason: error.reason }) : error;
-  });
+    choices: withAnswers(choices, { DAY_ORDER: dayOrder, DECIMAL_MARK: decimalMark }),
+  }).catch(refuseUnreadable);
   return { ...list, currency, rows: withFeeRows(list.rows) };
 }
 

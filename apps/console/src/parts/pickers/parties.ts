@@ -69,7 +69,7 @@ export interface Named {
   readonly name: string | null;
 }
 
-async function members(visit: MemberVisit): Promise<Named[]> {
+export async function loadMembers(visit: MemberVisit): Promise<Named[]> {
   const all = await loadAll(async (after) => {
     const data = await visit.query(membersDocument, { after });
     return unlessWithheld(() => data.enterprises);
@@ -98,13 +98,13 @@ async function people(visit: MemberVisit): Promise<Named[]> {
 
 /** Parties of the association, by the name of the field that takes their id. */
 export const parties: Readonly<Record<string, (visit: MemberVisit) => Promise<Named[]>>> = {
-  absent: members,
-  buyerId: members,
-  enterpriseId: members,
-  relatedId: members,
-  to: members,
+  absent: loadMembers,
+  buyerId: loadMembers,
+  enterpriseId: loadMembers,
+  relatedId: loadMembers,
+  to: loadMembers,
   grantorId: loadActiveSuppliers,
   supplierId: loadActiveSuppliers,
-  partyId: async (visit) => [...(await members(visit)), ...(await loadActiveSuppliers(visit))],
+  partyId: async (visit) => [...(await loadMembers(visit)), ...(await loadActiveSuppliers(visit))],
   custodians: people,
 };

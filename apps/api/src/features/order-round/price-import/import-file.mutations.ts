@@ -16,20 +16,20 @@ import {
   type Evidence,
 } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
-import { described, enumSchema, ifSet, inputRefusals, optional } from '@jointly/kernel';
+import { described, enumSchema, inputRefusals, optional } from '@jointly/kernel';
 import { defineDocument, priceListShape } from '@jointly/read-models';
 import { editedRows, prices, readListInThread, UnreadableTable } from '@jointly/tables';
 import { defineMutation } from '../../../core/commands/define-mutation';
 import type { MutationContext } from '../../../core/commands/handler';
 import { idOfStream } from '../../../core/commands/mutation';
 import { changedEntity, payloadType, type PayloadField } from '../../../core/commands/payload';
-import { listChoicesSchema } from '../../../core/fields/list-choices';
+import { decodeContent, listChoicesSchema, withAnswers } from '../../../core/fields/list-choices';
 import { domainData } from '../../../core/graphql/types/input';
 import type { Envelope } from '../../../core/graphql/types/mutation-payload';
 import { defineQuery } from '../../../core/queries/query';
 import { refusalNow } from '../../../core/queries/refusal';
 import { EvidenceFiles } from '../../papers/evidence-files.service';
-import { decodeContent, hiddenShape, mostCharacters } from './price-list-columns.fields';
+import { hiddenShape, mostCharacters } from './price-list-columns.fields';
 import { refusalsOf, toArticle, tooLong, type PriceReading } from './refusals';
 
 const mostProblems = 50;
@@ -72,14 +72,13 @@ const checkImport = defineQuery({
 });
 
 /** @throws MalformedCommand with all that is wrong */
-async function readArticles({ text, file, taxRate, decimalMark, pricePer, choices }: Input, currency: string) {
+async function readArticles(data: Input, currency: string) {
+  const { file, taxRate, decimalMark, pricePer, choices = {} } = data;
   const field = file === undefined ? 'text' : 'file';
-  const given = Object.entries(ifSet({ DECIMAL_MARK: decimalMark, PRICE_PER: pricePer }));
-  const answers = [...given.map(([question, answer]) => ({ question, answer })), ...(choices?.answers ?? [])];
   const list = {
-    content: decodeContent({ text, file }),
+    content: decodeContent(data),
     known: { currency, taxRate },
-    choices: { ...choices, answers },
+    choices: withAnswers(choices, { DECIMAL_MARK: decimalMark, PRICE_PER: pricePer }),
   };
   const reading = await readListInThread(prices, list).catch((error: unknown) => {
     if (!(error instanceof UnreadableTable)) throw error;

@@ -4,20 +4,20 @@ import { Type } from '@sinclair/typebox';
 import { MaxLength } from 'class-validator';
 import { described } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
-import { prices, readListInThread, UnreadableTable } from '@jointly/tables';
+import { prices, readListInThread } from '@jointly/tables';
 import { OptionalArg } from '../../../core/fields/arg-decorators';
-import { checkedChoices, ChoicesArg, listColumnShape } from '../../../core/fields/list-choices';
-import { badInput, forbidden } from '../../../core/http/fault';
+import {
+  checkedChoices,
+  ChoicesArg,
+  decodeContent,
+  listColumnShape,
+  refuseUnreadable,
+} from '../../../core/fields/list-choices';
+import { forbidden } from '../../../core/http/fault';
 import { defineField } from '../../../core/fields/define-field';
 
 export const mostCharacters = 10_000_000;
 const tooLong = { message: 'must have 10 million characters at most' };
-
-export const decodeContent = ({
-  text,
-  file,
-}: Record<'text' | 'file', string | null | undefined>): Uint8Array | string =>
-  typeof file === 'string' ? Buffer.from(file, 'base64') : (text ?? '');
 
 export const hiddenShape = defineDocument('HiddenRows', 'What a workbook hides. It is left out.', {
   sheet: described(Type.String(), 'The name of the sheet.'),
@@ -49,17 +49,13 @@ export const columns = defineField('Query', 'priceListColumns', {
   args: PriceListColumnsArgs,
   cost: 3_000,
   waitsFor: [],
-  async answer(viewer, { text, file, choices }) {
+  async answer(viewer, args) {
     if (!viewer.roles.includes('COORDINATOR')) throw forbidden('Only coordinators can import price lists.');
     // The currency has no effect on the columns.
-    const list = {
-      content: decodeContent({ text, file }),
+    return readListInThread(prices, {
+      content: decodeContent(args),
       known: { currency: 'EUR' },
-      choices: checkedChoices(choices, prices.meanings),
-    };
-    return readListInThread(prices, list).catch((error: unknown) => {
-      if (!(error instanceof UnreadableTable)) throw error;
-      throw badInput(error.message, { reason: error.reason });
-    });
+      choices: checkedChoices(args.choices, prices.meanings),
+    }).catch(refuseUnreadable);
   },
 });

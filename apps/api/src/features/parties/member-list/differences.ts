@@ -1,4 +1,5 @@
 // Finds where a row of a list differs from the register. What a row leaves empty stays as it is.
+import { ifSet } from '@jointly/kernel';
 import { isAlike, sameName } from '../../../core/lists/search';
 import type { Listed } from './listed-member';
 import type { KnownDelegate, KnownMember } from './register';
@@ -13,9 +14,6 @@ export interface Differences {
   readonly delegate?: KnownDelegate | undefined;
 }
 
-export const defined = <Value>(values: Readonly<Record<string, Value | undefined>>) =>
-  Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as Record<string, Value>;
-
 export const listContacts = ({ phones = [], email }: Listed): string[] => [...phones, ...(email ? [email] : [])];
 
 /** If the list names no person, the member's name is that of a person. */
@@ -23,14 +21,14 @@ export function listedPerson({ name, person, phones = [], email, sex, yearOfBirt
   const [phone, ...others] = phones;
   if (!person && !phone && !email) return {};
   const otherPhones = others.length > 0 ? others.join(' ') : undefined;
-  return defined<string>({ name: person ?? name, phone, otherPhones, email, sex, yearOfBirth });
+  return ifSet({ name: person ?? name, phone, otherPhones, email, sex, yearOfBirth });
 }
 
 const changedValues = (known: object, listed: Values): Values =>
   Object.fromEntries(Object.entries(listed).filter(([field, value]) => (known as Values)[field] !== value));
 
 export function findDifferences(row: Listed, known: KnownMember): Differences {
-  const entry = changedValues(known, defined({ name: row.name, village: row.village }));
+  const entry = changedValues(known, ifSet({ name: row.name, village: row.village }));
   const delegate = findListedPerson(row, known.delegates) ?? onlyDelegate(row, known);
   // A row with an id is an officer's own decision, and may appoint somebody again.
   const isDismissed = !delegate && !row.id && findListedPerson(row, known.dismissed) !== undefined;
@@ -43,7 +41,7 @@ export function findDifferences(row: Listed, known: KnownMember): Differences {
     ...(row.phones?.some(isNew) && { phone, otherPhones }),
     ...(email && isNew(email) && { email }),
   };
-  return { entry, delegate, person: changedValues(delegate, defined({ ...listed, ...details })) };
+  return { entry, delegate, person: changedValues(delegate, ifSet({ ...listed, ...details })) };
 }
 
 /** The person whom the row means: by name, else by a contact, else by a similar name if the row has no contacts. */

@@ -67,23 +67,15 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
     dismissed: peopleOf(id, ({ endedAt }) => endedAt !== null),
   }));
   // The id, the number and the name of a duplicate lead to its original.
-  const keysOf =
-    (keyOf: (entry: Pick<KnownMember, 'id' | 'name' | 'memberNumber'>) => string | null) => (one: KnownMember) =>
+  const lookupBy = (keyOf: (entry: Pick<KnownMember, 'id' | 'name' | 'memberNumber'>) => string | null) =>
+    buildLookup<KnownMember>(all, (one) =>
       [one, ...duplicatesOf(one.id).map((other) => ({ ...other, name: models.name(other.name) }))].flatMap(
         (entry) => keyOf(entry) ?? [],
-      );
-  const byId = buildLookup<KnownMember>(
-    all,
-    keysOf(({ id }) => id),
-  );
-  const byNumber = buildLookup<KnownMember>(
-    all,
-    keysOf(({ memberNumber }) => memberNumber && plain(memberNumber)),
-  );
-  const byName = buildLookup<KnownMember>(
-    all,
-    keysOf(({ name }) => name && plain(name)),
-  );
+      ),
+    );
+  const byId = lookupBy(({ id }) => id);
+  const byNumber = lookupBy(({ memberNumber }) => memberNumber && plain(memberNumber));
+  const byName = lookupBy(({ name }) => name && plain(name));
   return {
     nextNumber: nextMemberNumber([...entries, ...entries.flatMap(({ id }) => duplicatesOf(id))]),
     takeLeftPerson: await leftPeople(people, models),

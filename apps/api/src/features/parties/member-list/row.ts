@@ -8,11 +8,11 @@ import {
   ReserveLegalIdentity,
   type Evidence,
 } from '@jointly/domain';
-import type { JsonObject } from '@jointly/kernel';
+import { ifSet, type JsonObject } from '@jointly/kernel';
 import type { MutationContext } from '../../../core/commands/handler';
 import { enterEnterprise, hashLegalIdentity } from '../enter-enterprise';
 import { enterPerson, hashLogin } from '../people';
-import { defined, listedPerson } from './differences';
+import { listedPerson } from './differences';
 import type { Listed } from './listed-member';
 import { planned, type Plan } from './plan.queries';
 
@@ -78,7 +78,7 @@ export async function enterRow(
     size: 'MICRO',
     isMember: true,
   };
-  await enterEnterprise(work, defined<unknown>({ ...entered, ...about }) as JsonObject);
+  await enterEnterprise(work, ifSet({ ...entered, ...about }) as JsonObject);
 }
 
 const isEmpty = (values: object): boolean => Object.keys(values).length === 0;

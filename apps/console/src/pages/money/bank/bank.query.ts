@@ -1,10 +1,9 @@
 // Asks the API what the payments of a bank's list are for.
 import { withFeeRows, type BankRow } from '@jointly/bank-statements';
 import type { ListRow } from '@jointly/tables';
-import { loadAll } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { QueryFailed, type MemberVisit } from '../../../visit';
-import { loadSuppliers } from '../../../parts/pickers/parties';
+import { loadMembers, loadSuppliers, type Named } from '../../../parts/pickers/parties';
 
 const document = graphql(`
   query Bank($text: String, $file: String, $book: ID, $choices: ListChoicesInput) {
@@ -72,28 +71,13 @@ export async function loadMatches({ query }: MemberVisit, rows: readonly ListRow
   });
 }
 
-const membersDocument = graphql(`
-  query Payers($after: String) {
-    enterprises(first: 100, after: $after) {
-      nodes {
-        id
-        name
-      }
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
-    }
-  }
-`);
-
 /**
  * The members and suppliers that a payment can be from or for, by name. The value is a query string with the fields
  * that name the party in the input of a payment. If two have the same name, the second is listed with its id.
  */
 export async function partiesByName(visit: MemberVisit): Promise<Readonly<Record<string, string>>> {
   const found: Record<string, string> = {};
-  const add = (kind: string, all: readonly { readonly id: string; readonly name: string | null }[]): void => {
+  const add = (kind: string, all: readonly Named[]): void => {
     for (const { id, name } of all) {
       if (!name) continue;
       const uniqueName = name in found ? `${name} (${id})` : name;
@@ -101,6 +85,6 @@ export async function partiesByName(visit: MemberVisit): Promise<Readonly<Record
     }
   };
   add('SUPPLIER', await loadSuppliers(visit));
-  add('MEMBER', await loadAll(async (after) => (await visit.query(membersDocument, { after })).enterprises));
+  add('MEMBER', await loadMembers(visit));
   return found;
 }

@@ -6,6 +6,7 @@ import { graphql } from '../../../api/graphql';
 import { Facts, Field, FieldGroup, Hidden, Input, Notice, type TableColumns } from '../../../components';
 import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list-preview';
 import { loadList } from '../../../parts/lists/load-list';
+import { loadSuppliers } from '../../../parts/pickers/parties';
 import { VisitContext, useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { less, plus } from '../../../parts/money/amounts';
@@ -27,24 +28,10 @@ const membersDocument = graphql(`
     }
   }
 `);
-const suppliersDocument = graphql(`
-  query SuppliersToOpen($after: String) {
-    suppliers(first: 100, after: $after) {
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
-      nodes {
-        id
-        name
-      }
-    }
-  }
-`);
 
-async function loadParties({ query }: MemberVisit): Promise<Party[]> {
-  const members = await loadAll(async (after) => (await query(membersDocument, { after })).enterprises);
-  const suppliers = await loadAll(async (after) => (await query(suppliersDocument, { after })).suppliers);
+async function loadParties(visit: MemberVisit): Promise<Party[]> {
+  const members = await loadAll(async (after) => (await visit.query(membersDocument, { after })).enterprises);
+  const suppliers = await loadSuppliers(visit);
   const all = [
     ...members.map((one) => ({ ...one, kind: 'MEMBER' as const })),
     ...suppliers.map((one) => ({ ...one, kind: 'SUPPLIER' as const })),

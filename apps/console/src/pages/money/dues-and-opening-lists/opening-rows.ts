@@ -1,11 +1,11 @@
 // A list of what members and suppliers owe and are owed, as a treasurer kept it before.
 import { join } from 'node:path';
 import { Decimal } from 'decimal.js';
-import { currencyDigits, groupBy, isCurrency } from '@jointly/kernel';
+import { currencyDigits, groupBy } from '@jointly/kernel';
 import {
   dayReader,
   figureReader,
-  namesMeasure,
+  namesOtherCurrency,
   wordsOf,
   type Language,
   type ListKind,
@@ -91,10 +91,6 @@ const signOf = (word: string) =>
 function amountReader(table: ListTable<Meaning>, { currency, language }: Known) {
   const decimals = currencyDigits(currency);
   const figureOf = figureReader(table.cells(...amountColumns), decimals, language, table.report);
-  const isOtherCurrency = (text: string) =>
-    text
-      .match(/\p{Sc}|\b[A-Z]{3}\b/gu)
-      ?.some((word) => (word.length < 3 || isCurrency(word)) && !namesMeasure(word, { currency }));
   return (line: Line, meaning: Meaning, sign: number): Decimal => {
     if (isBlank(line.text(meaning))) return new Decimal(0);
     const figure = figureOf(line.cell(meaning));
@@ -103,7 +99,7 @@ function amountReader(table: ListTable<Meaning>, { currency, language }: Known) 
       typeof line.cell(meaning) === 'number' ? decimals : 20,
     );
     const about = `${figure?.words} ${table.headingOf(table.columns[meaning]![0]!)} ${line.text('currency').toUpperCase()}`;
-    if (!figure || size.decimalPlaces() > decimals || isOtherCurrency(about))
+    if (!figure || size.decimalPlaces() > decimals || namesOtherCurrency(about, currency))
       throw line.refuse('NO_BOOK_AMOUNT', meaning, { currency });
     if (!isBlank(line.text('side')) && !signOf(line.text('side'))) throw line.refuse('NO_SIDE', 'side');
     const side = signOf(figure.words) ?? signOf(line.text('side'));
