@@ -134,3 +134,16 @@ export const administersPeople =
 
 /** Treasurers and coordinators keep the books, unless they are cluster development agents. */
 export const mayKeepBooks = [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent];
+
+/** A treasurer voids an invoice. While it waits for approval, so can whoever may approve it: that rejects it. */
+export const mayVoidInvoice = <Action extends object>(
+  findInvoice: (action: Action, id: string) => { readonly approval?: string } | undefined,
+): PolicyOn<AssociationLookups>[] => [
+  (command, state, known) => {
+    const { invoiceId = '' } = { ...(command.data as Located) };
+    const { approval } = ('invoices' in (state as object) && findInvoice(state as Action, invoiceId)) || {};
+    const waits = approval === 'AWAITED' || approval === 'ASKED';
+    return (waits ? requiresRole('TREASURER', 'COORDINATOR') : requiresRole('TREASURER'))(command, state, known);
+  },
+  isNotClusterAgent,
+];

@@ -111,6 +111,15 @@ describe('Every command that rejects a proposal', () => {
     expect(commandsOf(stillOpen, 'reject')).toEqual([]);
   });
 
+  it('is open to every officer who can approve the proposal', () => {
+    const refusalOf = (one: Case, step: 'approve' | 'reject', actor: PersonId) =>
+      decide(...commandOn(one, one.proposal[step]!, actor, one.before)).refusal;
+    const oneWay = rejectable.filter((one) =>
+      officers.some(([person]) => !refusalOf(one, 'approve', person) && refusalOf(one, 'reject', person)),
+    );
+    expect(commandsOf(oneWay, 'reject')).toEqual([]);
+  });
+
   it('refuses the proposer, except for the commands listed in openToProposer', () => {
     const open = rejectable.filter((one) => !refusesProposer(one, one.proposal.reject!));
     expect(commandsOf(open, 'reject')).toEqual(Object.values(openToProposer).flat().sort());

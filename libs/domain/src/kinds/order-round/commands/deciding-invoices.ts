@@ -1,7 +1,7 @@
 // Approves and voids the invoices and credit notes of a round.
 import { takeRightWhile } from 'es-toolkit';
 import { accept, described, optional } from '@jointly/kernel';
-import { getRules, isNotClusterAgent, mayKeepBooks, requiresRole } from '../../../authority';
+import { getRules, mayKeepBooks, mayVoidInvoice } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../framework/schemas';
@@ -67,7 +67,7 @@ export const VoidRoundInvoice = roundCommand<RoundLookups, typeof voiding>({
     'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing.',
   fields: voiding,
   lookups: withRound,
-  allowed: [requiresRole('TREASURER'), isNotClusterAgent],
+  allowed: mayVoidInvoice(findInvoice),
   rules: [isTheLastInvoice, isNotReliedOn, isNotBusy],
   decide: ({ data }, round) => {
     const { owed, approval } = findInvoice(round, data.invoiceId)!;

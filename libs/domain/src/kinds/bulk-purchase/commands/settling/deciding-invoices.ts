@@ -2,7 +2,7 @@
 import type { Static, TObject } from '@sinclair/typebox';
 import { pick } from 'es-toolkit';
 import { described, money, optional, accept } from '@jointly/kernel';
-import { mayKeepBooks, requiresRole, isNotClusterAgent, type AssociationLookups } from '../../../../authority';
+import { mayKeepBooks, mayVoidInvoice, type AssociationLookups } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -12,6 +12,7 @@ import { refusal } from '../../refusals';
 import { findCreditNotes } from '../../rules/corrected-invoices';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
 import { netOfAll } from '../../rules/tax';
+import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 
 const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
@@ -72,7 +73,7 @@ export const VoidInvoice = purchaseCommand({
   description:
     'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one.',
   fields: { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') },
-  allowed: [requiresRole('TREASURER'), isNotClusterAgent],
+  allowed: mayVoidInvoice(({ invoices }: Purchase, id) => invoices.get(id)),
   rules: [canBeVoided, everyMemberIsRecorded],
   allowedWhenClosed: true,
   decide: ({ data }, { invoices }) => {
