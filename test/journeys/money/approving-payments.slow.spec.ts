@@ -54,7 +54,13 @@ test('A bank’s list', async () => {
   await step('is no evidence of a corrected row, and the approver sees what was corrected or left out', async () => {
     const { treasurer, cashier } = village.by;
     const list = { bankList: '09.02.2026;Presser 2;70.00\n09.02.2026;Rent;-9.00', leftOutRows: '2' };
-    const id = await entered(treasurer, list, { correctedFrom: '09.02.2026 Presser 2 70.00' });
+    const party = { kind: 'MEMBER', id: village.members[2]!.enterpriseId };
+    const row = { party, direction: 'IN', amount: birr(70), reference: 'Row 1', paidAt: endsAt };
+    const payments = [
+      { ...row, correctedFrom: '09.02.2026 Presser 2 70.00' },
+      { ...row, reference: 'Row 3' },
+    ];
+    const id = await entered(treasurer, { ...list, payments });
     expect(await evidenceFor(cashier, id)).toBeNull();
     const query = 'query ($id: ID!) { node(id: $id) { ... on Proposal { changes { field after { text } } } } }';
     expect((await cashier.ask(query, { id })).node.changes).toEqual(

@@ -106,12 +106,11 @@ export const enterPayments = defineMutation(
       const evidence = await storeCommonEvidence(ofAll, request, papers);
       // The bank's list does not prove a row that somebody corrected.
       const isProved = (one: PaymentInput) => !one.evidence && Boolean(ofAll.evidence ?? !one.correctedFrom);
-      // The rows that were left out are named once, beside the link to the list.
-      const first = payments.find(isProved) ?? payments[0];
       const items = payments.map((one) => ({
         ...one,
         ...(evidence && isProved(one) && { evidence }),
-        ...(leftOutRows && one === first && { leftOutRows }),
+        // Each payment names them, since any one can be refused, or be hidden from the person who approves the others.
+        ...(leftOutRows && { leftOutRows }),
       }));
       // Payments of one party are entered in their order, the others at the same time.
       const list = {
