@@ -1,6 +1,6 @@
 // Proposes other prices under the same terms: a whole list, or the present one with one article changed.
 import type { Static } from '@sinclair/typebox';
-import { chunk, isEqual } from 'es-toolkit';
+import { chunk, clamp, isEqual } from 'es-toolkit';
 import {
   articleCodeSchema,
   articleLimits,
@@ -21,7 +21,7 @@ import { orderRounds, type SupplyVersionDocument } from '@jointly/read-models';
 import type { MutationHandler, SendCommand } from '../../core/commands/handler';
 import { defineQuery } from '../../core/queries/query';
 import { proposeTerms } from './propose-terms';
-import { loadArticles } from './reading';
+import { loadArticles, loadPriceList } from './reading';
 
 const input = objectSchema({
   agreementId: described(idSchema, 'The agreement, as `supplyAgreements` lists it.'),
@@ -56,6 +56,7 @@ const newestVersion = defineQuery({
       sha256,
     });
     const { supplierId, code } = agreement;
+    const { articles, editedRows = [] } = await loadPriceList(priceListId, models);
     return {
       proposal: {
         supplierId,
@@ -66,7 +67,9 @@ const newestVersion = defineQuery({
         ...ifSet({ reason: models.name(reason) ?? undefined }),
       },
       pricesAlone: quotedAt && pricesAloneEvidence && { quotedAt, evidence: opened(pricesAloneEvidence) },
-      articles: await loadArticles(priceListId, models),
+      articles,
+      // Nobody has approved yet how a list that waits differs from its file.
+      editedRows: versions[0].status === 'PROPOSED' ? editedRows : [],
       approvedArticles: await loadArticles(versions.at(-1)!.priceListId, models),
     };
   },
@@ -104,7 +107,7 @@ export const changePrices: MutationHandler = async (work, data) => {
   const { priceListId: wholeList } = change;
   if (wholeList && (change.article ?? change.withdraws)) throw new MalformedCommand([roundRefusal('LIST_OR_ARTICLE')]);
   const articles = wholeList ? await work.ask(articlesOfList, { id: wholeList }) : withChange(base, change);
-  const priceListId = wholeList ?? (await importArticles(work.send, proposal.supplierId, [...articles.values()]));
+  const priceListId = wholeList ?? (await importArticles(work.send, base, [...articles.values()]));
   // The old evidence says nothing about another list, or about a new price alone.
   const isProven = articles.every(
     ({ priceAlone }, code) => !priceAlone || isEqual(priceAlone, base.articles.get(code)?.priceAlone),
@@ -117,12 +120,20 @@ export const changePrices: MutationHandler = async (work, data) => {
 };
 
 /** Imports a list in parts, and returns its id. */
-async function importArticles(send: SendCommand, supplierId: string, all: readonly Article[]): Promise<string> {
+async function importArticles(send: SendCommand, base: Base, all: readonly Article[]): Promise<string> {
   if (all.length === 0) throw new MalformedCommand([roundRefusal('LAST_ARTICLE')]);
-  const parts = chunk(all, articleLimits.inRequest);
+  const edited = chunk(base.editedRows, articleLimits.inRequest);
+  // Each part of the edited rows needs a part of the articles to go with it.
+  const parts = chunk(all, clamp(Math.floor(all.length / edited.length), 1, articleLimits.inRequest));
+  const { supplierId } = base.proposal;
   let priceListId: string | undefined;
   for (const [place, articles] of parts.entries()) {
-    const part = { ...ifSet({ priceListId }), supplierId, articles, isLast: place === parts.length - 1 };
+    const part = {
+      ...ifSet({ priceListId, editedRows: edited[place] }),
+      supplierId,
+      articles,
+      isLast: place === parts.length - 1,
+    };
     const { commandId } = await send(ImportPriceList, part, String(place));
     priceListId ??= newPriceListId(commandId);
   }
