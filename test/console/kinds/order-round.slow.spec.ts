@@ -70,6 +70,10 @@ test('Order rounds in the pages', async () => {
     for (const [label, value] of Object.entries(terms)) await coordinator.getByLabel(label).fill(value);
     await button(coordinator, 'Send for approval').click();
     expect(await text(coordinator)).toContain('Another officer has to approve them');
+    // The corrected row stays in sight when one article of the list that waits is changed.
+    await link(coordinator, 'Change one article').click();
+    await link(coordinator, 'Salt').click();
+    await send(coordinator, 'Send for approval');
     await approver.goto(coordinator.url());
     expect(await approver.getByRole('row').filter({ hasText: 'Salt' }).last().innerText()).toContain('5.00');
     expect(await row(approver, 'White flor')).toContain('White flour');
@@ -118,8 +122,19 @@ test('Order rounds in the pages', async () => {
 
   await step('a member rejects an order by phone, and a coordinator changes the place to collect', async () => {
     await link(coordinator, 'Presser 3').click();
-    await quantity(coordinator, 'Salt').fill('40');
-    await send(coordinator, 'Save as order by phone');
+    const basket = coordinator.url();
+    const orderByPhone = async () => {
+      await coordinator.goto(basket);
+      await quantity(coordinator, 'Salt').fill('40');
+      await send(coordinator, 'Save as order by phone');
+    };
+    await orderByPhone();
+    await coordinator.goto(round);
+    await coordinator.getByText('Entered a basket by mistake?').click();
+    await coordinator.getByLabel('Member', { exact: true }).selectOption({ label: 'Presser 3' });
+    await send(coordinator, 'Take back', { Why: 'Another member called' });
+    expect(await text(coordinator)).not.toContain('1 order by phone');
+    await orderByPhone();
     await chaltu.goto(round);
     expect(await text(chaltu)).toMatch(/Did Presser 3 order this by phone\?[^]*Salt\s+40 pieces/);
     await send(chaltu, 'Reject request', { Why: 'I said four' });

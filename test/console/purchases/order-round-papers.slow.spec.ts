@@ -65,9 +65,17 @@ test('Suppliers’ papers, deposits and members’ invoices in the pages of an o
     expect(await billed(url, 'Bill 44.10 ETB')).toEqual(['29.40', '14.70']);
     expect(await textAt(ama, url)).toMatch(/Deposits and other lines\s+3.00/);
     await receiver.goto(`${url}/empties`);
-    await receiver.getByLabel('Member', { exact: true }).selectOption({ label: 'Presser 0' });
+    for (const quantity of ['5', '3']) {
+      await receiver.getByLabel('Member', { exact: true }).selectOption({ label: 'Presser 0' });
+      await receiver.getByLabel('Quantity').fill(quantity);
+      await receiver.getByRole('button', { name: 'Record empties' }).click();
+    }
+    expect(await receiver.getByRole('alert').innerText()).toContain('has an entry for this article already');
+    await receiver.getByLabel('This replaces').check();
     await send(receiver, 'Record empties', { Quantity: '8' });
     expect(await billed(url, 'Bill the differences')).toEqual(['27.40', '14.70']);
+    expect(await textAt(ama, `${server.url}/dairy/money`)).toContain('DAIRY-1, Credit note 000003');
+    expect(await textAt(biller, `${server.url}/dairy/rounds/${priceListId}`)).toContain('plus 0.25 deposit');
   });
 
   await step('leads from a bill to its invoice, which a treasurer replaces', async () => {

@@ -1,7 +1,8 @@
 // `/tasks`: what the viewer has to approve, their other tasks, and what others have to do.
+import { uniq } from 'es-toolkit';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, EmptyState, Facts, LinkButton, PageHeader, Tabs } from '../../components';
+import { Card, EmptyState, Facts, LinkButton, Notice, PageHeader, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../visit';
 import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
@@ -50,6 +51,17 @@ const othersDocument = graphql(
       stuck {
         ...OthersTaskFields
       }
+      allProposals(first: 20, statuses: [OPEN], mine: true) {
+        nodes {
+          kind
+          enterprise {
+            name
+          }
+          waitsFor {
+            id
+          }
+        }
+      }
     }
   `,
   [othersTaskFields],
@@ -96,14 +108,20 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
 }
 
 async function ofOthers(visit: MemberVisit): Promise<PageContent> {
-  const { stuck } = await visit.query(othersDocument);
+  const { t, format } = visit;
+  const { stuck, allProposals } = await visit.query(othersDocument);
+  // These are nobody's task, so the list leaves them out.
+  const members = (allProposals?.nodes ?? []).flatMap(({ kind, enterprise, waitsFor }) =>
+    kind === 'PAYMENT' && enterprise && waitsFor.length === 0 ? format.name(enterprise) : [],
+  );
   const body = (
     <>
-      <Header note={visit.t('tasks.ofOthersHelp')} />
+      <Header note={t('tasks.ofOthersHelp')} />
+      {members.length > 0 && <Notice tone="bad">{t('tasks.noApprover', { names: format.list(uniq(members)) })}</Notice>}
       <OthersTasks all={listOthersTasks(visit, stuck)} />
     </>
   );
-  return { title: visit.t('tasks.ofOthers'), body };
+  return { title: t('tasks.ofOthers'), body };
 }
 
 async function done(visit: MemberVisit): Promise<PageContent> {

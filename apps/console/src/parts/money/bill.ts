@@ -6,6 +6,7 @@ export interface Bill {
   /** For dues: the title of their run. */
   readonly purpose?: string | null;
   readonly invoiceNumber?: string | null;
+  readonly memberInvoice?: { readonly id: string; readonly kind?: 'INVOICE' | 'CREDIT_NOTE' } | null;
   /** For the use of an asset. */
   readonly booking?: { readonly start: string; readonly end: string } | null;
 }
@@ -16,13 +17,16 @@ export interface Bill {
  */
 export function billFor(
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
-  { action, purpose, invoiceNumber, booking }: Bill,
+  { action, purpose, invoiceNumber, memberInvoice, booking }: Bill,
 ): string {
   // An asset can have a time zone of its own.
   const local = action?.timeZone ? format.inZone(action.timeZone) : format;
   return joinWithCommas(
     action?.title ?? purpose,
     booking && `${local.day(booking.start)}, ${local.span(booking)}`,
-    invoiceNumber && t('purchase.history.invoice', { number: invoiceNumber }),
+    invoiceNumber &&
+      (memberInvoice?.kind === 'CREDIT_NOTE'
+        ? `${t('invoices.kind.CREDIT_NOTE')} ${invoiceNumber}`
+        : t('purchase.history.invoice', { number: invoiceNumber })),
   );
 }

@@ -90,6 +90,7 @@ const document = graphql(
             invoiceNumber
             memberInvoice {
               id
+              kind
             }
             booking {
               start

@@ -30,6 +30,7 @@ const pageFields = graphql(`
         invoiceNumber
         memberInvoice {
           id
+          kind
         }
         booking {
           start

@@ -130,7 +130,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
       <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>
         {t('round.import.title')}
       </LinkButton>
-      {!agreement.hasEnded && (
+      {(versionWith(agreement, 'PROPOSED') ?? versionWith(agreement, 'CURRENT')) && (
         <LinkButton href={linkTo('rounds', id, 'article')}>{t('round.oneArticle.title')}</LinkButton>
       )}
       {versionWith(agreement, 'CURRENT') && (

@@ -86,7 +86,11 @@ export async function articlesTable(visit: MemberVisit, id: string, linkFor?: (c
         price: {
           label: t('common.price'),
           value: getListPrice,
-          note: (one) => describeTiers(visit, one),
+          note: (one) =>
+            joinWithDots(
+              describeTiers(visit, one),
+              one.deposit && t('round.import.deposit', { amount: format.exact(priced(one.deposit)) }),
+            ),
           place: 'key',
         },
       }}

@@ -1,9 +1,12 @@
 // The empties that members returned, and the form that records them.
 import { graphql } from '../../../api/graphql';
 import { maySend } from '../../../api/mutations';
-import { Card, Checkbox, Form, Input, Table } from '../../../components';
+import { Card, Checkbox, Form, Hidden, Input, Table } from '../../../components';
+import { checkBefore } from '../../../forms/checks';
+import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { parties } from '../../../parts/pickers/parties';
+import { unclear } from '../../../texts/typed';
 import type { MemberVisit } from '../../../visit';
 import { toQuantity } from '../words';
 import { tabPage } from './head';
@@ -19,9 +22,11 @@ const document = graphql(`
       empties {
         quantity
         enterprise {
+          id
           name
         }
         article {
+          code
           name
           unit
         }
@@ -29,6 +34,12 @@ const document = graphql(`
     }
   }
 `);
+
+/** Somebody who enters a second return may not know that it replaces the first. The field `recorded` has what is entered. */
+checkBefore('recordRoundEmpties', (form) => {
+  const entry = `${readText(form, 'enterpriseId')} ${readText(form, 'lines.0.article')}`;
+  return form.getAll('recorded').includes(entry) && !form.has('replaces') ? unclear('EMPTIES_RECORDED', {}) : form;
+});
 
 export async function emptiesPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
   const { t, format } = visit;
@@ -48,6 +59,10 @@ export async function emptiesPage(visit: MemberVisit, round: StaffRound): Promis
             <Input name="lines.0.article" label={t('round.article')} options={articles} required />
             <Input name="lines.0.quantity" label={t('common.quantity')} size={6} required />
             <Checkbox name="isFromEarlierRounds">{t('round.empties.earlier')}</Checkbox>
+            {orderRound.empties.length > 0 && <Checkbox name="replaces">{t('round.empties.replaces')}</Checkbox>}
+            {orderRound.empties.map(({ enterprise, article }) => (
+              <Hidden values={{ recorded: `${enterprise?.id} ${article.code}` }} />
+            ))}
           </Form>
         </Card>
       )}
