@@ -70,7 +70,7 @@ export class ArticleReader {
     this.requireOffered(line);
     this.doubtNotes(line);
     const column = this.prices.columnIn(line);
-    const [name, code] = [line.text(this.nameAt), line.text(this.codeAt)];
+    const [name, code] = [this.nameIn(line), line.text(this.codeAt)];
     if (!/[\p{L}\p{N}]/u.test(name)) throw line.refuse('NOT_FILLED', this.nameAt);
     if (code.length > longest.code) throw line.refuse('CODE_TOO_LONG', this.codeAt);
     const sale = this.prices.saleOf(line, column);
@@ -87,6 +87,13 @@ export class ArticleReader {
       taxRate: decimal(taxRate),
       ...this.prices.read(line, column, sale, taxRate),
     };
+  }
+
+  /** "Apples" with the variety "Gala". */
+  private nameIn(line: PriceLine): string {
+    const name = line.text(this.nameAt);
+    const varieties = (line.table.columns.variety ?? []).map((index) => line.text(index));
+    return name && [name, ...varieties.filter((text) => /[\p{L}1-9]/u.test(text) && !name.includes(text))].join(' ');
   }
 
   private requireOffered(line: PriceLine): void {

@@ -1,5 +1,5 @@
 // Corrects by the cells what the headings of a price list propose.
-import { sortBy } from 'es-toolkit';
+import { partition, sortBy } from 'es-toolkit';
 import { wordsOf, type Columns } from '../headings';
 import { isContainer } from '../units';
 import { holdsMostly, roughly } from './figures';
@@ -30,6 +30,7 @@ const deciding =
 
 export const decideColumns = deciding(
   decideNames,
+  decideCounts,
   decideUnit,
   decidePrices,
   decideTiers,
@@ -51,6 +52,21 @@ function decideNames(table: PriceTable, meanings: Meanings): void {
   // Beside "Description", the column "Product" has the names if it has words.
   const hasWords = table.hasMostly(article, (text) => /\p{Ll}{3}/u.test(text) && !/^\S*\d\S*$/.test(text));
   if (hasWords && mentions(table.headingOf(name), 'description')) meanings.set(name, 'other');
+}
+
+/** "Per" is a heading for what prices are for, but "Pieces per box" has nothing to do with prices. */
+function decideCounts(table: PriceTable, meanings: Meanings): void {
+  for (const index of having(meanings, 'priceUnit')) {
+    const heading = table.headingOf(index);
+    if (table.chosen.has(index) || !pricedPer.test(heading) || mentions(heading, 'price')) continue;
+    if (mentions(heading, 'case')) meanings.set(index, 'pack');
+    else meanings.delete(index);
+  }
+  // Beside a column of counts, "Packaging" only says what the pack is made of.
+  const [counts, words] = partition(having(meanings, 'pack'), (index) =>
+    table.hasMostly(index, (text) => /[1-9]/.test(text)),
+  );
+  if (counts.length > 0) for (const index of words) meanings.delete(index);
 }
 
 /** Units are known by their cells, whatever the heading says. */

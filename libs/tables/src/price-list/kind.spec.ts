@@ -226,6 +226,16 @@ describe('reading a price list', () => {
     expect(small).not.toBe(large);
   });
 
+  it('tells rows without codes apart by their variety, and does not call them the same', async () => {
+    const list = ['Name,Cultivar,Price', 'Apples,Gala,2', 'Apples,Elstar,2', 'Apples,Gala,2'];
+    expect(await remarks(list, untaxed)).toEqual(['3 WRONG CODE_REPEATED', '4 SKIPPED SAME_ARTICLE']);
+    const columns = [{ column: 'B', meaning: 'variety' }];
+    expect(await taken(list, { ...untaxed, columns })).toMatchObject([
+      { name: 'Apples Gala' },
+      { name: 'Apples Elstar' },
+    ]);
+  });
+
   it('reads headings that are spread over two rows, and sections with the numbers of their groups', async () => {
     const list = ['Waren-;;je;Preis', 'gruppe;Bezeichnung;;Euro', '4;GEMÜSE;;', '4;Porree;kg;6,45'];
     expect(await articles(list, untaxed)).toMatchObject([

@@ -18,6 +18,7 @@ const meanings = [
   'number',
   'name',
   'article',
+  'variety',
   'section',
   'unit',
   'content',
@@ -74,7 +75,7 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   name: 'prices',
   file: join(__dirname, 'kind.js'),
   meanings,
-  several: ['from', 'tierPrice'],
+  several: ['variety', 'from', 'tierPrice'],
   needs: [
     ['name', 'article'],
     ['price', 'unitPrice', 'casePrice', 'grossPrice'],
@@ -142,20 +143,24 @@ function hasClearPrices(table: PriceTable, { currency }: PriceListKnown, remarks
   return report.faults.length === faults;
 }
 
+/** Without a code, a column that is not used may tell two articles apart. */
+const toCompare = ({ value, table, cells }: TakenLine<Meaning, ListedArticle>, hasCode: boolean) => [
+  omit(value, ['section']),
+  hasCode ? [] : unusedColumns(table).map((index) => cells[index]),
+];
+
 /** Catalogues list some articles twice, such as under "New". Without codes, one name can come in several cases. */
 function refuseRepeated(lines: readonly TakenLine<Meaning, ListedArticle>[]): void {
   const seen = new Map<string, (typeof lines)[number]>();
   for (const line of lines) {
     const { code, caseSize, unit } = line.value;
     const first = seen.get(code);
-    const isOtherPack =
-      first &&
-      (first.value.caseSize !== caseSize || first.value.unit !== unit) &&
-      !line.cells.some((cell) => `${cell}` === code && cell !== line.value.name);
+    const hasCode = line.cells.some((cell) => `${cell}` === code && cell !== line.value.name);
+    const isOtherPack = first && !hasCode && (first.value.caseSize !== caseSize || first.value.unit !== unit);
     if (isOtherPack) line.value = { ...line.value, code: codeFrom(`${code} ${caseSize} x ${unit}`) };
     const same = seen.get(line.value.code);
     if (!same) seen.set(line.value.code, line);
-    else if (isEqual(omit(same.value, ['section']), omit(line.value, ['section'])))
+    else if (isEqual(toCompare(same, hasCode), toCompare(line, hasCode)))
       line.skip('SAME_ARTICLE', undefined, { first: same.place });
     else line.refuse('CODE_REPEATED', undefined, { code, first: same.place });
   }

@@ -30,6 +30,9 @@ describe('A pack in words', () => {
     ['Content|Unit price|Case price', '1x8 st|1.50|12', '8 × st at 1.5'],
     ['Content|Price', '40x60 cm|12', '1 × 40x60 cm at 12'],
     ['Pack|Content|Unit|Price', '3.5|1|kg|12', '3.5 × kg at 12'],
+    ['Pcs per box|Price', '6|12', '6 × piece at 12'],
+    ['Cups per litre|Price', '6|12', '1 × piece at 12'],
+    ['Packaging|Pcs per box|Price', 'tray|6|12', '6 × tray at 12'],
     ['Size|Price', 'L|12', '1 × piece (L) at 12'],
     ['Unit|Price', 'L|12', '1 × L at 12'],
   ])('is read below "%s" from "%s"', async (headings, cells, article) => {
@@ -40,6 +43,7 @@ describe('A pack in words', () => {
     ['Pack|Price', '8-50 / CS|12', '1 × 8-50 / CS at 12'],
     ['Unit|Pack|Price', 'colis|Pot de 2 kg. Colis de 4 pots.|12', '(Pot de 2 kg. Colis de 4 pots.) 1 × colis at 12'],
     ['Unit|Pack|Price', 'tray|4 x 125 g, tray of 6|12', '1 × 4 x 125 g, tray of 6 at 12'],
+    ['Unit|Pack|Price', 'ml|7.5|12', '1 × 7.5 ml at 12'],
     ['Unit|Pack|Price', 'kg|10-12 pcs|12', 'NOT_A_PACK'],
   ])('is kept as words below "%s" in "%s" only if a person agrees', async (headings, cells, article) => {
     expect(await read(headings, cells)).toMatch(/^(?:PACK_IN_WORDS|NOT_A_PACK)$/);

@@ -1,6 +1,6 @@
 // Finds out in which unit an article is sold, and what its listed price is for.
 import { wordsOf } from '../headings';
-import { isBlank, type Figures } from './figures';
+import { isBlank, roughly, type Figures } from './figures';
 import type { PriceLine } from './kind';
 import { amountIn, described, measureOf, packOf, type Amount } from './packs';
 import { means, mentions } from './words';
@@ -28,6 +28,8 @@ export function saleIn(line: PriceLine, figures: Figures): Sale {
   const inCase = means(unit, 'wholeCase') ? packOf('', content, pack) : undefined;
   const isOfCase = Number(inCase?.count) > 1;
   const found = isOfCase ? inCase : packOf(unit || (pack ? '' : line.text('caseName')), content, pack);
+  // In French, "7,2 ml" can be running metres.
+  if (found && unit === 'ml' && !content && roughly(pack) < 20) line.ask('PACK_IN_WORDS', ['KEEP'], 'pack');
   if (!found && !measureOf(unit) && /\d\D+\d/.test(pack)) {
     line.ask('PACK_IN_WORDS', ['KEEP'], 'pack');
     return { unit: described(`${unit} ${content}`.trim(), pack), caseSize: 1 };
