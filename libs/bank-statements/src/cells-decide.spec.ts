@@ -32,6 +32,15 @@ describe('The direction of a payment', () => {
     expect(await read('Name,Amount', ['Mill,120.00'])).toEqual(['+120', 'ALL_RECEIVED']);
   });
 
+  it.each([
+    ['Card Member,Amount', 'Refund'],
+    ['Text,Amount', 'PAYMENT RECEIVED - THANK YOU'],
+    ['Text,Amount', 'Ihre Zahlung. Vielen Dank'],
+  ])('is questioned in the list of a credit card: %s, %s', async (headings, text) => {
+    expect(await read(headings, ['Mill,45.10', 'Shop,60.00', `${text},-105.10`])).toContain('CARD_SIGNS');
+    expect(await read(headings, ['Mill,-45.10', 'Shop,-60.00', `${text},105.10`])).not.toContain('CARD_SIGNS');
+  });
+
   it('is doubted where a word contradicts the sign', async () => {
     const lines = ['Debit,-5.00', 'Debit,-6.00', 'Debit,70.00'];
     expect(await read('Type,Amount', lines)).toEqual(['-5', '-6', '+70', '4 DIRECTION']);
@@ -92,4 +101,10 @@ it('A pending payment without a day, and a row of 0.00, need no correction', asy
   const text = ['Date,Name,Amount,Status', ...rows, '2026-04-15,Farm,9.00,Completed'].join('\n');
   const { rows: read } = await readStatement(text, { currency: 'EUR', decimals: 2 });
   expect(read.map(({ status }) => status)).toEqual(['SKIPPED', 'SKIPPED', 'SKIPPED', 'TAKEN']);
+});
+
+it('The order of day and month is asked for again if the answer is misspelt', async () => {
+  const answers = [{ question: 'DAY_ORDER', answer: 'month_first' }];
+  const list = readBankList('Date,Amount\n03/02/2026,1.00', { currency: 'EUR', decimals: 2 }, { answers });
+  await expect(list).rejects.toThrow('DAY_ORDER');
 });

@@ -1,4 +1,6 @@
 // Finds out whether each payment came in or went out.
+import { partition } from 'es-toolkit';
+import { wordsOf } from '@jointly/tables';
 import type { Direction } from '../list';
 import { findBreaks, findSigns, type Sign } from './balance';
 import { isPayment, type Entry, type Payment } from './entry';
@@ -22,6 +24,18 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
     if (mark && (isSigned ? mark !== bySign : hasMinus(payment))) payment.doubts.push('DIRECTION');
   }
   return isSigned;
+}
+
+const cardWords = /\b(credit ?card|card ?member|kreditkarten?|(carte|carta|cartao|tarjeta) d[ei] credito?)\b/;
+/** What the issuer of a card writes beside a repayment. */
+const thanks = /\b(payment received|thank you|vielen dank|merci|gracias|obrigado|grazie|bedankt)\b/;
+
+/** Whether it may be the list of a credit card, where purchases have no sign and repayments have a minus. */
+export function looksLikeCard(payments: readonly Payment[], { columns, title, heading }: BankTable): boolean {
+  const [withMinus, plain] = partition(payments, hasMinus);
+  if (columns.in || columns.out || withMinus.length === 0 || withMinus.length > plain.length) return false;
+  const isNamedSo = cardWords.test(wordsOf(`${title} ${heading.cells.join(' ')}`));
+  return isNamedSo || withMinus.some(({ text }) => thanks.test(wordsOf(text)));
 }
 
 /** For a table with one column for money in and one for money out. */

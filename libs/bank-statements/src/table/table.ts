@@ -5,7 +5,7 @@ import { columnName, dayReader, figureReader } from '@jointly/tables';
 import type { Booking, Books, ClosingBalance } from '../list';
 import { findBreaks, findLastBalance } from './balance';
 import { findCurrency, findCurrencyInTitle, isMoney } from './currency';
-import { setOtherSigns, setWrittenSigns } from './directions';
+import { looksLikeCard, setOtherSigns, setWrittenSigns } from './directions';
 import { isPayment, type Entry } from './entry';
 import { chargeAsBalanced, grossOf, setFees } from './fees';
 import { readBalance, readLine, textOf, type TableFormat } from './line';
@@ -67,6 +67,7 @@ function settle(table: BankTable, entries: readonly Entry[], currencies: readonl
   const isSigned = setWrittenSigns(payments, table);
   const showsNoDirection = !payments.some(({ sign }) => sign) && entries.every(({ balance }) => balance === undefined);
   if (showsNoDirection && payments.length > 0) table.report.note('ALL_RECEIVED');
+  if (looksLikeCard(payments, table)) table.report.note('CARD_SIGNS');
   setFees(payments);
   for (const some of currencies) {
     chargeAsBalanced(some);

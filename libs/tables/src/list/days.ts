@@ -10,7 +10,7 @@ import type { Report } from './report';
 export function dayReader(cells: readonly Cell[], title: string, report: Report) {
   const datesInText = [...cells.map(String), ...(title.match(/\b\d{1,2}[-/]\d{1,2}[-/]\d{2,4}\b/g) ?? [])];
   const orders = new Set(datesInText.map((text) => writtenDay(text)?.order).filter(Boolean));
-  const answered = report.answerTo('DAY_ORDER');
+  const answered = ['DAY_FIRST', 'MONTH_FIRST', 'YEAR_FIRST'].find((one) => one === report.answerTo('DAY_ORDER'));
   const order = answered ?? (orders.size === 1 ? [...orders][0] : undefined);
   const year = answered ? (answered === 'YEAR_FIRST' ? 'FIRST' : 'LAST') : placeOfYear(cells.map(String));
   return (cell: Cell): string | undefined => {
