@@ -79,8 +79,13 @@ export function findMemberInvoice({ data }: DomainEvent<string, object>) {
   return memberInvoice && { enterpriseId, ...memberInvoice };
 }
 
+/** An amount without tax, and its rate of tax. */
+export type TaxedAmount = Pick<BilledLine, 'minor' | 'taxRate'>;
+
+export const sumOfLines = (lines: readonly TaxedAmount[]): number => sumBy(lines, ({ minor }) => minor);
+
 /** The tax on these lines. It is rounded once for each rate, halves away from zero. The lowest rate comes first. */
-export function computeTaxes(lines: readonly BilledLine[]): BilledTax[] {
+export function computeTaxes(lines: readonly TaxedAmount[]): BilledTax[] {
   const nets = new Map<string, number>();
   for (const { taxRate, minor } of lines) {
     if (taxRate === undefined) continue;
@@ -94,5 +99,9 @@ export function computeTaxes(lines: readonly BilledLine[]): BilledTax[] {
   return sortBy(taxes, [(one) => Number(one.rate)]);
 }
 
+export const taxOnLines = (lines: readonly TaxedAmount[]): number => sumBy(computeTaxes(lines), ({ tax }) => tax);
+
+export const sumWithTax = (lines: readonly TaxedAmount[]): number => sumOfLines(lines) + taxOnLines(lines);
+
 export const invoiceTotal = (lines: readonly BilledLine[], taxes: readonly BilledTax[], currency: Currency): Money =>
-  money(sumBy(lines, ({ minor }) => minor) + sumBy(taxes, ({ tax }) => tax), currency);
+  money(sumOfLines(lines) + sumBy(taxes, ({ tax }) => tax), currency);

@@ -12,11 +12,11 @@ import type { ToDo } from '../joint-actions/tasks';
 import { officersWhoMayDecide } from '../proposals/who-may-decide.fields';
 import { loadReports } from '../sign-in/lost-phone.fields';
 import { isReminderHeldBack } from './held-back';
-import { newsOfCollection, newsOfPhoneOrders } from './news/baskets';
+import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from './news/news';
 import { newsOfPurchases } from './news/purchases';
-import { newsOfHandOuts, newsOfRounds } from './news/rounds';
+import { newsOfCollection, newsOfHandOuts, newsOfRounds } from './news/rounds';
 
 /** One thing that a message can tell. Its key begins with the id of what it is about. */
 export interface Topic extends Task {

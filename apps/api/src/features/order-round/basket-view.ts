@@ -1,7 +1,6 @@
 // Computes what is shown of a basket from the state of its round.
-import { sumBy } from 'es-toolkit';
+import { mapValues, sumBy } from 'es-toolkit';
 import {
-  agreedBy,
   allottedTo,
   basketValue,
   isInOrder,
@@ -11,25 +10,24 @@ import {
   minorAt,
   plannedFor,
   takenBy,
+  unsignedBy,
+  type Article,
   type Basket,
   type BasketLine,
   type Sums,
 } from '@jointly/domain';
-import { Decimal, indexBy, money, type Currency } from '@jointly/kernel';
+import { Decimal, indexBy, money, type Currency, type Money } from '@jointly/kernel';
 import type { BasketStatus } from './basket-shapes';
 import type { LoadedRound } from './reading';
 
-export function shownSums(
-  { goods, freight, fee, other = 0, tax, total, covered, alone, saving }: Sums,
-  currency: Currency,
-) {
-  const amounts = Object.entries({ goods, freight, fee, other, tax, total, covered }).map(([name, minor]) => [
-    name,
-    money(minor, currency),
-  ]);
+export const asMoney = (amounts: Readonly<Record<string, number>>, currency: Currency) =>
+  mapValues(amounts, (minor) => money(minor, currency));
+
+export function shownSums({ alone, saving, ...sums }: Sums, currency: Currency) {
+  const { goods, covered } = sums;
   const ifCovered = (minor: number) => (covered > 0 ? money(minor, currency) : null);
   const coverage = goods > 0 ? new Decimal(covered).div(goods).toDecimalPlaces(6).toFixed() : null;
-  return { ...(Object.fromEntries(amounts) as object), alone: ifCovered(alone), saving: ifCovered(saving), coverage };
+  return { ...asMoney({ other: 0, ...sums }, currency), alone: ifCovered(alone), saving: ifCovered(saving), coverage };
 }
 
 export function basketStatus(basket: Basket | undefined): BasketStatus {
@@ -47,45 +45,49 @@ function wantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]) {
 }
 
 function orderedLines({ round, articles }: LoadedRound, basket: Basket, priceOf: ReturnType<typeof membersPrices>) {
-  const [wanted, agreed] = [indexBy(basket.lines, 'article'), agreedBy(round, basket.enterpriseId)];
+  const [wanted, unsignedOf] = [indexBy(basket.lines, 'article'), unsignedBy(round, basket.enterpriseId)];
   return [...takenBy(round, basket)].map(([code, taken]) => {
     const { quantity, most = quantity } = wanted.get(code) ?? { quantity: '0' };
     const [article, member] = [articles.get(code)!, basket.enterpriseId];
     // The tier that others reached is shown only to a member that pays it.
     const unitPrice = taken === '0' ? listPriceOf(article) : priceOf(article).unitPrice;
     const [allotted, planned] = [allottedTo(round, member, code), plannedFor(round, member, code)];
-    const unsigned = Decimal.max(0, new Decimal(taken).minus(agreed(code))).toFixed();
+    const unsigned = unsignedOf(code, taken).toFixed();
     return { article, quantity, most, allotted, planned, taken, unsigned, unitPrice };
   });
 }
 
-const basketLimits = ({ round, articles }: LoadedRound, lines: readonly BasketLine[]) => ({
-  limit: money(basketValue(round, articles, lines).limit, round.currency),
-  limitWithTax: limitWithTax(round, articles, lines),
-});
+interface Valued {
+  readonly article: Article;
+  readonly quantity: string;
+  readonly amount: Money;
+}
+
+/** What these lines cost less than alone. Null if none has a price alone. */
+export function savingOn(lines: readonly Valued[], currency: Currency): Money | null {
+  const compared = lines.filter(({ article }) => article.priceAlone);
+  const saved = sumBy(
+    compared,
+    ({ article, quantity, amount }) => minorAt(article.priceAlone!, quantity) - amount.minor,
+  );
+  return compared.length > 0 ? money(saved, currency) : null;
+}
 
 type Priced = ReturnType<typeof wantedLines | typeof orderedLines>[number];
 
-function contentWith(loaded: LoadedRound, wanted: readonly BasketLine[], priced: readonly Priced[]) {
-  const { currency } = loaded.round;
+function contentWith({ round, articles }: LoadedRound, wanted: readonly BasketLine[], priced: readonly Priced[]) {
+  const { currency } = round;
   const lines = priced.map((line) => ({
     ...line,
     amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency),
   }));
-  const withPriceAlone = lines.filter(({ article }) => article.priceAlone);
-  const saved = sumBy(
-    withPriceAlone,
-    (line) => minorAt(line.article.priceAlone!, line.taken ?? line.quantity) - line.amount.minor,
-  );
-  const goods = money(
-    sumBy(lines, ({ amount }) => amount.minor),
-    currency,
-  );
+  const goods = sumBy(lines, ({ amount }) => amount.minor);
+  const charged = lines.map((line) => ({ ...line, quantity: line.taken ?? line.quantity }));
   return {
     lines,
-    goods,
-    ...basketLimits(loaded, wanted),
-    savingOnGoods: withPriceAlone.length > 0 ? money(saved, currency) : null,
+    ...asMoney({ goods, limit: basketValue(round, articles, wanted).limit }, currency),
+    limitWithTax: limitWithTax(round, articles, wanted),
+    savingOnGoods: savingOn(charged, currency),
   };
 }
 
@@ -95,7 +97,7 @@ export const draftBasket = (loaded: LoadedRound, lines: readonly BasketLine[]) =
 
 /** Makes the function that gives the lines and sums of any basket of the round. */
 export function basketContents(loaded: LoadedRound) {
-  const priceOf = membersPrices(loaded.round, loaded.articles);
+  const priceOf = membersPrices(loaded.round);
   return (basket: Basket | undefined) =>
     basket && loaded.round.order && (loaded.round.handOuts.has(basket.enterpriseId) || isInOrder(basket))
       ? contentWith(loaded, basket.lines, orderedLines(loaded, basket, priceOf))

@@ -1,7 +1,7 @@
 // How a price list differs from the one that it replaces, by the codes of their articles.
 import { ArgsType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { mapAsync, sortBy, uniq } from 'es-toolkit';
+import { sortBy, uniq } from 'es-toolkit';
 import { agreementIdOf, articleSchema, idSchema, listPriceOf, type Article } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { canonicalJson, Decimal, described, enumSchema, nullable } from '@jointly/kernel';
@@ -42,11 +42,10 @@ function kindOfChange(before: Article | null, after: Article | null): ChangeKind
 export async function findListChanges(id: string, models: ReadModels) {
   const [list] = (await models.orderRounds.priceListsById([id])) as [PriceListDocument];
   const { replaced } = await versionsFor(list, models);
-  const [newArticles, oldArticles] = await mapAsync([id, replaced?.priceListId], async (one) =>
-    one ? loadArticles(one, models) : undefined,
-  );
-  const changes = uniq([...newArticles!.keys(), ...(oldArticles?.keys() ?? [])]).flatMap((code) => {
-    const [before, after] = [oldArticles?.get(code) ?? null, newArticles!.get(code) ?? null];
+  const newArticles = await loadArticles(id, models);
+  const oldArticles = replaced && (await loadArticles(replaced.priceListId, models));
+  const changes = uniq([...newArticles.keys(), ...(oldArticles?.keys() ?? [])]).flatMap((code) => {
+    const [before, after] = [oldArticles?.get(code) ?? null, newArticles.get(code) ?? null];
     const kind = kindOfChange(before, after);
     return kind ? { kind, before, after } : [];
   });

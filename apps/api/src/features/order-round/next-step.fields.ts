@@ -1,6 +1,6 @@
 // The next step of a round, whoever has to take it.
 import { Type } from '@sinclair/typebox';
-import { awaitedInvoice, instantSchema, isBusy, isCalledOff, orderDueAt } from '@jointly/domain';
+import { awaitsInvoice, instantSchema, isBusy, isCalledOff, orderDueAt } from '@jointly/domain';
 import { described, nullable, type Instant } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -28,7 +28,7 @@ function commandFor({
   if (round.status === 'CLOSED') return [round.words.isEmpty() ? 'placeRoundOrder' : 'decide', orderDueAt(round)];
   if (round.status === 'ORDERED') return ['recordRoundReceipt', round.deliveryAt];
   if (round.invoices.at(-1)?.approval === 'AWAITED') return ['decide'];
-  if (awaitedInvoice(round, articles).lines.length > 0) return ['recordRoundInvoice'];
+  if (awaitsInvoice(round, articles)) return ['recordRoundInvoice'];
   return round.isUnbilled ? ['billRound'] : undefined;
 }
 

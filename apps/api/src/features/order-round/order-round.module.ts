@@ -10,6 +10,7 @@ import { RegisterKind } from '../joint-actions/kinds';
 import * as agreementFields from './agreement.fields';
 import { agreementsShownTo, priceListsShownTo } from './agreement.fields';
 import * as basketFields from './basket.fields';
+import * as billingFields from './billing.fields';
 import * as comparisonFields from './comparison.fields';
 import { roundKind } from './kind';
 import * as listChangesFields from './list-changes.fields';
@@ -30,6 +31,7 @@ import { PapersModule } from '../papers/papers.module';
     ...collectFields(
       agreementFields,
       basketFields,
+      billingFields,
       comparisonFields,
       listChangesFields,
       nextStepFields,

@@ -1,12 +1,8 @@
-// The order of a round beside what arrived and was invoiced, and the figures of its billing.
+// The order of a round beside what arrived and was invoiced.
 import { Type } from '@sinclair/typebox';
-import { sumBy } from 'es-toolkit';
 import {
-  agreedInvoice,
   articleSchema,
   basketsIn,
-  billsIn,
-  borneIn,
   demandsIn,
   depositsOn,
   invoicedIn,
@@ -14,12 +10,11 @@ import {
   listPriceOf,
   membersPrices,
   minorAt,
-  netAmountOf,
   orderOf,
   orderRefusal,
   receivedOf,
   requireExisting,
-  standingInvoice,
+  sumOfLines,
   supplyAgreementStream,
   takenInAll,
   unitPriceSchema,
@@ -42,8 +37,7 @@ import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
 import { defineField } from '../../core/fields/define-field';
 import { OrderArgs } from './round.args';
-import { sumFields } from './basket-shapes';
-import { shownSums } from './basket-view';
+import { asMoney, savingOn } from './basket-view';
 import { invoicedFields } from './papers.fields';
 import { loadRound, seesOrder, type LoadedRound } from './reading';
 
@@ -121,7 +115,7 @@ function listOrderLines(
   const ordered = indexBy(order.lines, 'article');
   const invoiced = linesByArticle(invoicedIn(round));
   const fullCases = indexBy(round.order ? [] : orderOf(round, articles, demands, [...demands.keys()]).lines, 'article');
-  const priceOf = round.receipt && membersPrices(round, articles);
+  const priceOf = round.receipt && membersPrices(round);
   const taken = round.receipt && takenInAll(round);
   const isShown = (code: string) =>
     demands.has(code) || invoiced.has(code) || taken?.has(code) || round.receipt?.differences.has(code);
@@ -181,70 +175,16 @@ export const order = defineField(orderRoundShape, 'order', {
     const { state } = await models.load<AgreementState>(supplyAgreementStream(viewer.association, round.agreementId));
     const refusal = round.order ? undefined : orderRefusal(round, figures, requireExisting(state), models.clock.now());
     const [lines, { goods, freight, total }] = [listOrderLines({ round, articles }, demands, figures), figures];
-    const deposits = sumBy(depositsOn(articles, figures.lines), ({ minor }) => minor);
-    const compared = lines.filter(({ article }) => article.priceAlone);
-    const saved = sumBy(
-      compared,
-      ({ article, quantity, amount }) => minorAt(article.priceAlone!, quantity) - amount.minor,
-    );
+    const deposits = sumOfLines(depositsOn(articles, figures.lines));
     return {
       lines,
       goods,
       freight,
       total,
       basketCount: basketsIn(round).length,
-      deposits: money(deposits, round.currency),
-      tax: money(total.minor - goods.minor - freight.minor - deposits, round.currency),
-      savingOnGoods: compared.length > 0 ? money(saved, round.currency) : null,
+      ...asMoney({ deposits, tax: total.minor - goods.minor - freight.minor - deposits }, round.currency),
+      savingOnGoods: savingOn(lines, round.currency),
       refusal: refusal ? userError(refusal) : null,
     };
-  },
-});
-
-const billingShape = defineDocument('RoundBilling', 'What all members of a round are billed, as things stand.', {
-  isBilled: described(
-    Type.Boolean(),
-    'Whether members were billed these figures. If not, `billRound` would bill them.',
-  ),
-  ...sumFields,
-  agreed: described(
-    moneySchema,
-    'The received goods at agreed prices, with deposits and the order’s freight, without tax.',
-  ),
-  invoiced: described(
-    moneySchema,
-    'All invoices less credit notes, without tax. An invoice that is awaited counts as agreed.',
-  ),
-  supplierFreight: described(moneySchema, 'The freight in that amount.'),
-  supplierTotal: described(
-    moneySchema,
-    'That amount with tax. Until the invoice is recorded, the total that it should have.',
-  ),
-  borne: described(moneySchema, 'What the association bears: rests and overcharges. Negative for a gain.'),
-});
-
-export const billing = defineField(orderRoundShape, 'billing', {
-  description: 'What is billed, or would be. Null before the receipt, or if the viewer may not see totals.',
-  type: billingShape,
-  nullable: true,
-  cost: 3_000,
-  waitsFor: [],
-  async answer(viewer, { id }, models) {
-    const { round, articles } = await loadRound(id, models);
-    if (!viewer.seesTotals || !round.receipt) return null;
-    const { currency, isUnbilled } = round;
-    const invoice = standingInvoice(round, articles);
-    const sums = isUnbilled ? billsIn(round, articles).sums : round.billing!.sums;
-    const totals = isUnbilled
-      ? borneIn(round, articles, sums)
-      : { borne: round.billing!.borne.minor, supplierTotal: round.billing!.supplierTotal.minor };
-    const amounts = {
-      ...totals,
-      agreed: netAmountOf(agreedInvoice(round, articles)),
-      invoiced: netAmountOf(invoice),
-      supplierFreight: invoice.freight,
-    };
-    const shown = Object.entries(amounts).map(([name, minor]) => [name, money(minor, currency)] as const);
-    return { isBilled: !isUnbilled, ...shownSums(sums, currency), ...Object.fromEntries(shown) };
   },
 });

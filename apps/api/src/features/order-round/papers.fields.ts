@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox';
 import {
   agreedLine,
   articleSchema,
-  awaitedInvoice,
+  awaitsInvoice,
   deliveredArticles,
   enterpriseIdSchema,
   grossAmountOf,
@@ -51,8 +51,10 @@ export const invoiceDraft = defineField(orderRoundShape, 'invoiceDraft', {
     if (!viewer.seesTotals || !round.receipt) return null;
     const draft = credits ? standingPapers(round).get(credits) : uninvoiced(round, articles);
     if (!draft) return null;
-    const others = credits ? [] : deliveredArticles(round, articles).map((one) => agreedLine(round, one));
-    const lines = indexBy([...others.map((line) => ({ ...line, quantity: '0' })), ...draft.lines], 'article');
+    const others = credits
+      ? []
+      : deliveredArticles(round, articles).map((one) => ({ ...agreedLine(round, one), quantity: '0' }));
+    const lines = indexBy([...others, ...draft.lines], 'article');
     return {
       lines: [...lines].map(([code, line]) => ({
         ...line,
@@ -76,7 +78,7 @@ export const otherUninvoicedRounds = defineField(orderRoundShape, 'otherUninvoic
     const { entries } = await models.orderRounds.rounds({ first: 30 }, only);
     const others = entries.filter((one) => one.id !== id && one.receivedAt);
     const loaded = await Promise.all(others.map((one) => loadRound(one.id, models)));
-    const awaiting = loaded.filter(({ round, articles }) => awaitedInvoice(round, articles).lines.length > 0);
+    const awaiting = loaded.filter(({ round, articles }) => awaitsInvoice(round, articles));
     return roundsShownTo(
       viewer,
       awaiting.map(({ round }) => round.roundId),

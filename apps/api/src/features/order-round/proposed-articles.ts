@@ -15,7 +15,8 @@ export async function withArticleNames(
     if (!article) return row;
     return [
       ...row,
-      ...(['name', 'unit'] as const).map((field) => ({ field, type: 'TEXT' as const, value: article[field] })),
+      { field: 'name', type: 'TEXT', value: article.name },
+      { field: 'unit', type: 'TEXT', value: article.unit },
     ];
   };
   return changes.map(({ field, before, after }) => ({ field, before: named(before), after: named(after) }));

@@ -11,6 +11,7 @@ import {
   type RoundState,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
+import { groupBy } from '@jointly/kernel';
 import type { Connection } from '../../core/graphql/types/connection';
 import type { PageArgs } from '../../core/fields/general.args';
 import { connectionOf } from '../../core/lists/paging';
@@ -68,8 +69,6 @@ export function articlePage(articles: Articles, { search, section, ...page }: Ar
 }
 
 export function countSections(articles: Articles): { name: string; articleCount: number }[] {
-  const names = articles.valueSeq().flatMap(({ section }) => (section === undefined ? [] : [section]));
-  const sections = new Map<string, number>();
-  for (const name of names) sections.set(name, (sections.get(name) ?? 0) + 1);
-  return [...sections].map(([name, articleCount]) => ({ name, articleCount }));
+  const sections = groupBy(articles.values(), ({ section = '' }) => section);
+  return [...sections].flatMap(([name, { length }]) => (name ? { name, articleCount: length } : []));
 }

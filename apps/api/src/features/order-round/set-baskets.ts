@@ -6,7 +6,7 @@ import {
   evidenceSchema,
   idSchema,
   objectSchema,
-  roundRefusal,
+  membersRefusal,
   SetBasket,
 } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
@@ -40,11 +40,8 @@ export const SetBaskets = {
 
 export const setEachBasket = allOrNothing(async ({ send }, data) => {
   const { baskets, ...common } = data as Static<typeof input>;
-  const repeated = baskets.findIndex(
-    (one, at) => baskets.findIndex((other) => other.enterpriseId === one.enterpriseId) < at,
-  );
-  if (repeated >= 0)
-    throw new MalformedCommand([roundRefusal('MEMBER_REPEATED', { field: `baskets.${repeated}.enterpriseId` })]);
+  const repeated = membersRefusal(baskets, 'baskets', () => undefined);
+  if (repeated) throw new MalformedCommand([repeated]);
   let outcome: Outcome | undefined;
   for (const [index, basket] of baskets.entries())
     outcome = await send(SetBasket, { ...common, ...basket }, basket.enterpriseId).catch((error: unknown) => {

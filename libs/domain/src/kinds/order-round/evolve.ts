@@ -74,8 +74,8 @@ const asBilled = (entries: Round['handOuts']) => entries.map((lines) => lines.ma
 
 function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
   const { enterpriseId, memberInvoice, sums } = data;
-  const unsigned = (round.bills.get(enterpriseId)?.unsigned ?? 0) + (data.unsigned ?? 0);
-  const { billingId, lines = [] } = round.bills.get(enterpriseId) ?? { billingId: memberInvoice.billingId };
+  const { billingId = memberInvoice.billingId, lines = [], unsigned: before = 0 } = round.bills.get(enterpriseId) ?? {};
+  const unsigned = before + (data.unsigned ?? 0);
   const bill = {
     billingId,
     lines: afterCorrection(lines, memberInvoice.lines),

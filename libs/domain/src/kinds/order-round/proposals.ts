@@ -34,9 +34,12 @@ export const agreementProposals: ProposalsOf<AgreementEvent, Agreement> = {
   lapsed: { SupplyTermsLapsed: versionIdOf },
 };
 
-const savedLines = (enterpriseId: unknown, { baskets }: Round) => ({
-  lines: baskets.get(enterpriseId as EnterpriseId)?.lines,
-});
+/** A basket that an officer entered stands beside the one that it would replace. */
+const savedBasket = {
+  before: ({ enterpriseId }: { readonly enterpriseId?: unknown }, { baskets }: Round) => ({
+    lines: baskets.get(enterpriseId as EnterpriseId)?.lines,
+  }),
+};
 
 export const roundProposals: ProposalsOf<RoundEvent, Round> = {
   opened: {
@@ -67,7 +70,7 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
           },
   },
   changes: {
-    PhoneOrderRecorded: { before: ({ enterpriseId }, round) => savedLines(enterpriseId, round) },
+    PhoneOrderRecorded: savedBasket,
     RoundInvoiceRecorded: {
       leftOut: ['agreementId', 'beyondOrder', 'excess'],
       // Both amounts are about all papers of the round.
@@ -87,7 +90,7 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
     },
   },
   changesOfPapers: {
-    SetBasket: { before: ({ enterpriseId }, round) => savedLines(enterpriseId, round) },
+    SetBasket: savedBasket,
   },
   approved: { RoundInvoiceApproved: 'invoiceId' },
   rejected: { RoundInvoiceVoided: 'invoiceId' },

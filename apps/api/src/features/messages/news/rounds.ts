@@ -1,9 +1,9 @@
-// Tells the members in an order round that their goods have arrived, of which articles they get less, and
-// what they took.
+// Tells the members in an order round of a new day or place to collect, that their goods have arrived, of
+// which articles they get less, and what they took.
 import { flatMapAsync, mapAsync, sortBy } from 'es-toolkit';
 import { allottedTo, isWeighed, lightestFor, plannedFor } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, indexBy, type EnterpriseId } from '@jointly/kernel';
+import { Decimal, ifSet, indexBy, type EnterpriseId } from '@jointly/kernel';
 import type { OrderRoundDocument } from '@jointly/read-models';
 import { isRecent } from '../../joint-actions/outcomes';
 import { loadRound } from '../../order-round/reading';
@@ -12,10 +12,24 @@ import type { FindNews, FoundNews } from './news';
 /** The member's newest baskets that are looked at. */
 const newest = { first: 20 };
 
+async function findRoundsOf(member: EnterpriseId, { orderRounds }: ReadModels): Promise<OrderRoundDocument[]> {
+  const { entries } = await orderRounds.memberAnswers(member, newest, { status: 'FILLED' });
+  const rounds = await orderRounds.roundsById(entries.map(({ roundId }) => roundId));
+  return rounds.filter(({ calledOffAt }) => !calledOffAt);
+}
+
+export const newsOfCollection: FindNews = async (enterpriseId, models) =>
+  (await findRoundsOf(enterpriseId, models)).flatMap(
+    ({ id: subjectId, title, collectionChangedAt: version, ...round }) => {
+      if (!version || !isRecent(version, models)) return [];
+      const collection = ifSet({ at: round.deliveryAt, place: round.pickUp });
+      return { subjectId, enterpriseId, title, became: 'COLLECTION_CHANGED', version, ...collection };
+    },
+  );
+
 export const newsOfRounds: FindNews = async (member, models) => {
-  const { entries } = await models.orderRounds.memberAnswers(member, newest, { status: 'FILLED' });
-  const rounds = await models.orderRounds.roundsById(entries.map(({ roundId }) => roundId));
-  const recent = rounds.filter((one) => !one.calledOffAt && isRecent(one.receivedAt ?? one.orderedAt, models));
+  const rounds = await findRoundsOf(member, models);
+  const recent = rounds.filter((one) => isRecent(one.receivedAt ?? one.orderedAt, models));
   return await flatMapAsync(recent, (round) => newsFor(member, round, models));
 };
 
@@ -30,11 +44,12 @@ async function newsFor(
   const lines = (round.baskets.get(enterpriseId)?.lines ?? []).map(({ article: code, quantity }) => {
     const article = articles.get(code)!;
     const [{ name, unit }, planned] = [article, plannedFor(round, enterpriseId, code)];
+    const allotted = allottedTo(round, enterpriseId, code);
     // Weighed goods that arrive a little lighter are not cut.
     const isCut = new Decimal(planned).lt(
-      new Decimal(allottedTo(round, enterpriseId, code)).lt(quantity) ? quantity : lightestFor(article, quantity),
+      new Decimal(allotted).lt(quantity) ? quantity : lightestFor(article, quantity),
     );
-    const isReweighed = !isCut && planned !== allottedTo(round, enterpriseId, code) && isWeighed(article);
+    const isReweighed = !isCut && planned !== allotted && isWeighed(article);
     return { name, ordered: { value: quantity, unit }, gets: { value: planned, unit }, isCut, isReweighed };
   });
   const cuts = lines.filter(({ isCut }) => isCut);

@@ -1,18 +1,17 @@
 // A treasurer bills the members, and bills them again after a correction.
 import { Type } from '@sinclair/typebox';
-import { accept, days, later, newIdOf, optional, type Refusal } from '@jointly/kernel';
+import { accept, days, later, newIdOf, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, getRules, type AccountLookups } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { ownAccountStream } from '../../../framework/streams';
 import type { RoundEvent } from '../events';
-import { articlesOf, type Articles } from '../price-list/price-list';
+import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { takenInAll } from '../rules/allotment';
 import { billingOf, memberBillEvents } from '../rules/billing';
-import { awaitedInvoice } from '../rules/invoice';
+import { awaitsInvoice } from '../rules/invoice';
 import { exceedsAgreed } from '../rules/invoice-approval';
-import type { Round } from '../state';
 import { noInvoiceWaits } from './invoice';
 import {
   isNotBusy,
@@ -35,7 +34,7 @@ const billing = {
 
 /** The invoice is a second person's word on the receipt. Without it, the biller has to be that person. */
 const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { actor, data }, known) => {
-  if (awaitedInvoice(round, articlesOf(known)).lines.length === 0) return undefined;
+  if (!awaitsInvoice(round, articlesOf(known))) return undefined;
   if (!data.isBeforeInvoice && !round.hasLateGoods && !round.billing?.awaited) return refusal('INVOICE_MISSING');
   return round.receipt!.recordedBy === actor ? refusal('SAME_PERSON') : undefined;
 };
@@ -54,8 +53,10 @@ const recordedNoHandOut: RoundRule = ({ handOuts, empties }, { actor }) =>
     ? refusal('SAME_PERSON')
     : undefined;
 
-const takenRefusal = (round: Round, articles: Articles): Refusal | undefined =>
-  firstRefusalIn([...takenInAll(round)], ([code, taken]) => overdrawnRefusal(round, articles.get(code)!, taken));
+const isNotOverdrawn: RoundRule = (round, _command, known) =>
+  firstRefusalIn([...takenInAll(round)], ([code, taken]) =>
+    overdrawnRefusal(round, articlesOf(known).get(code)!, taken),
+  );
 
 const newBillingId = newIdOf('billing');
 
@@ -75,7 +76,7 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof bill
     hasInvoice,
     isInvoicedAsAgreed,
     recordedNoHandOut,
-    (round, _command, known) => takenRefusal(round, articlesOf(known)),
+    isNotOverdrawn,
   ],
   decide: ({ id, now }, round, known) => {
     const reserve = freeReserve(known.account.state, { kind: 'orderRound', id: round.roundId });

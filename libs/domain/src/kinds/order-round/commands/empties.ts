@@ -48,7 +48,9 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
     if (!deposit) return refusal('NO_DEPOSIT', { name, field: `${field}.article` });
     if (!isFromEarlierRounds && new Decimal(quantity).gt(takenOf(round, enterpriseId, code)))
       return refusal('MORE_EMPTIES_THAN_TAKEN', { name });
-    return decimalsRefusal(quantity, article, field) ?? partRefusal(minorAt(deposit, quantity), `${field}.quantity`);
+    return (
+      decimalsRefusal({ quantity }, article, field) ?? partRefusal(minorAt(deposit, quantity), `${field}.quantity`)
+    );
   });
 };
 

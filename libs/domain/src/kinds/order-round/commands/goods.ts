@@ -46,9 +46,8 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
   const articles = articlesOf(known);
   const valueOf = ({ article, quantity }: ArticleQuantity) => minorAt(listPriceOf(articles.get(article)!), quantity);
   return (
-    linesRefusal(articles, lines, 'lines', ({ quantity }, article, field) =>
-      decimalsRefusal(quantity, article, field),
-    ) ?? amountRefusal(new Decimal(sumBy(lines, valueOf)), 'lines')
+    linesRefusal(articles, lines, 'lines', decimalsRefusal) ??
+    amountRefusal(new Decimal(sumBy(lines, valueOf)), 'lines')
   );
 };
 
@@ -56,12 +55,10 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
 function articlesToReplan(before: Round, after: Round, articles: Articles): string[] {
   const cameLate = (code: string): boolean =>
     Decimal.min(orderedOf(before, code), receivedOf(after, code)).gt(receivedOf(before, code));
-  if (isPlanFixed(before)) return [...before.order!.lines.keys()].filter(cameLate).sort();
   const quantityToShare = (round: Round, code: string) =>
     Decimal.min(isWeighed(articles.get(code)!) ? Infinity : orderedOf(round, code), receivedOf(round, code));
-  return [...before.order!.lines.keys()]
-    .filter((code) => !quantityToShare(before, code).eq(quantityToShare(after, code)))
-    .sort();
+  const hasChanged = (code: string): boolean => !quantityToShare(before, code).eq(quantityToShare(after, code));
+  return [...before.order!.lines.keys()].filter(isPlanFixed(before) ? cameLate : hasChanged).sort();
 }
 
 export const RecordRoundReceipt = roundCommand<RoundLookups, typeof receipt>({

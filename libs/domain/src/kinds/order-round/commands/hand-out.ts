@@ -93,7 +93,7 @@ const isWithinLimits: HandOutRule = (round, { data: { members } }) => {
 function quantityRefusal({ quantity }: ArticleQuantity, article: Article, field: string): Refusal | undefined {
   const { unit, priceAlone = listPriceOf(article) } = article;
   return (
-    decimalsRefusal(quantity, article, field) ??
+    decimalsRefusal({ quantity }, article, field) ??
     largeQuantityRefusal({ value: quantity, unit }, `${field}.quantity`) ??
     partRefusal(Math.max(minorAt(priceAlone, quantity), minorAt(listPriceOf(article), quantity)), `${field}.quantity`)
   );

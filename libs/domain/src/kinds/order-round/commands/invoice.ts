@@ -43,7 +43,7 @@ import { articleLimits, articlesOf, type Articles } from '../price-list/price-li
 import { refusal } from '../refusals';
 import {
   agreedInvoice,
-  awaitedInvoice,
+  awaitsInvoice,
   grossAmountOf,
   invoicedIn,
   netAmountOf,
@@ -149,8 +149,8 @@ const hasValidFigures: InvoiceRule = (round, { data, now }, known) =>
     articlesOf(known),
     data.lines,
     'lines',
-    ({ quantity = '0', unitPrice }, article, field) =>
-      decimalsRefusal(quantity, article, field) ?? moneyRefusal(round, unitPrice, `${field}.unitPrice`),
+    (line, article, field) =>
+      decimalsRefusal(line, article, field) ?? moneyRefusal(round, line.unitPrice, `${field}.unitPrice`),
   ) ??
   amountRefusal(
     new Decimal(sumBy([invoicedIn(round), readPaper(round, articlesOf(known), data).after], netAmountOf)),
@@ -165,7 +165,7 @@ const totalMatchesLines: InvoiceRule = (round, { data }, known) => {
   const { credited, after, gross } = readPaper(round, articlesOf(known), data);
   if (credited && (gross >= 0 || data.total.minor === 0)) return refusal('CREDIT_NOT_LOWER');
   const isEmpty = gross === 0 && !after.freeLines && round.invoices.length > 0;
-  if (isEmpty && awaitedInvoice(round, articlesOf(known)).lines.length === 0) return refusal('ROUND_INVOICED');
+  if (isEmpty && !awaitsInvoice(round, articlesOf(known))) return refusal('ROUND_INVOICED');
   // A credit note has only the lines that it changes, and the freight.
   const roundingTolerance = credited
     ? Math.min(taxedLinesIn(round, credited), data.lines.length + 1) + (data.freeLines?.length ?? 0)
@@ -221,10 +221,8 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
     };
     const next = withPaper(round, { ...after, owed, recordedBy: recorder });
     const more = amountBeyondOrder(next, articles) - amountBeyondOrder(round, articles);
-    const [tolerance, exceedsCeiling] = [
-      getRules(known.association).invoiceTolerance,
-      passesCeiling(round, more, now, known),
-    ];
+    const tolerance = getRules(known.association).invoiceTolerance;
+    const exceedsCeiling = passesCeiling(round, more, now, known);
     const figures = {
       lines: [...after.lines],
       freight: amount(after.freight),

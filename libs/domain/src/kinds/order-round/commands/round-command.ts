@@ -72,7 +72,11 @@ export function linesRefusal<Line extends { readonly article: string }>(
 }
 
 /** Goods that were counted or weighed need not be whole steps, but have no more decimals than their article. */
-export const decimalsRefusal = (quantity: string, { unitDecimals: decimals }: Article, field: string) =>
+export const decimalsRefusal = (
+  { quantity = '0' }: { readonly quantity?: string },
+  { unitDecimals: decimals }: Article,
+  field: string,
+) =>
   new Decimal(quantity).decimalPlaces() > decimals
     ? refusal('QUANTITY_TOO_FINE', { decimals, field: `${field}.quantity` })
     : undefined;

@@ -53,12 +53,7 @@ function allot(round: Round, article: Article, claims: readonly Claim[]) {
     unitDecimals,
     { action: String(round.number), line: code },
   );
-  return allotted
-    .map(({ basket: { enterpriseId, number } }) => ({
-      enterpriseId,
-      quantity: quantities.get(String(number))!.toFixed(),
-    }))
-    .filter((share) => share.quantity !== '0');
+  return allotted.map(({ basket }) => ({ basket, quantity: quantities.get(String(basket.number))! }));
 }
 
 /** The first hand-out or billing fixes the plan. From then on, it only grows by goods that come late. */
@@ -86,12 +81,7 @@ function allotLateGoods(round: Round, article: Article, claims: readonly Claim[]
   });
   const left = Decimal.max(0, received.minus(Decimal.max(planned, taken)));
   const added = shareSteps(round, code, lacks, 'wanted', left.divToInt(unit));
-  return lacks
-    .map(({ basket: { enterpriseId }, kept }, at) => ({
-      enterpriseId,
-      quantity: added[at]!.times(unit).plus(kept).toFixed(),
-    }))
-    .filter((share) => share.quantity !== '0');
+  return lacks.map(({ basket, kept }, at) => ({ basket, quantity: added[at]!.times(unit).plus(kept) }));
 }
 
 type WithGoods = Pick<Round, 'order' | 'receipt'>;
@@ -126,9 +116,12 @@ export function allotmentEvents(round: Round, articles: Articles, taken = 0): Ro
       wanted: new Decimal(quantity).divToInt(article.step),
       more: new Decimal(most).minus(quantity).divToInt(article.step),
     }));
-    const shares = takenSoFar
+    const parts = takenSoFar
       ? allotLateGoods(round, article, claims, takenSoFar.get(code) ?? 0)
       : allot(round, article, claims);
+    const shares = parts
+      .filter(({ quantity }) => !quantity.isZero())
+      .map(({ basket: { enterpriseId }, quantity }) => ({ enterpriseId, quantity: quantity.toFixed() }));
     const goesOn = index === articlesThatFit.length - 1 &&
       articlesThatFit.length < claimants.size && { goesOn: true as const };
     return { type: 'ArticleAllotted', data: { roundId: round.roundId, article: code, of, shares, ...goesOn } };
@@ -157,6 +150,6 @@ export function takenInAll(round: Round): Map<string, Decimal> {
   const sums = new Map<string, Decimal>();
   for (const basket of takersIn(round))
     for (const [article, quantity] of takenBy(round, basket))
-      sums.set(article, sums.get(article)?.plus(quantity) ?? new Decimal(quantity));
+      sums.set(article, new Decimal(quantity).plus(sums.get(article) ?? 0));
   return sums;
 }

@@ -1,21 +1,21 @@
 // Bills all members of a round: shares the freight, and finds what the association bears.
 import { mapValues, sumBy } from 'es-toolkit';
 import { allocate, Decimal, ifSet, money, type EnterpriseId } from '@jointly/kernel';
-import { invoiceTotal, type BilledLine } from '../../../invoices/content';
+import { invoiceTotal, sumOfLines, type BilledLine } from '../../../invoices/content';
 import { firstThatFit } from '../../../parts/appends';
 import type { RoundData, RoundEvent } from '../events';
 import type { Sums } from '../events/billing';
 import type { Articles } from '../price-list/price-list';
-import { takersIn, type Round } from '../state';
+import { takersIn, type Basket, type Round } from '../state';
 import { correctingLines, correctingTaxes } from './correction';
 import { awaitedInvoice, grossAmountOf, invoicedIn, netAmountOf, standingInvoice } from './invoice';
-import { billOf, basketPricer, sumOfLines, noSums } from './member-bill';
+import { billOf, basketPricer, noSums } from './member-bill';
 import { invoiceWeightsIn, lineSharer } from './shared-lines';
 import { weightOf } from './weighing';
 import { unsignedAmount } from './slips';
 
 type Billed = RoundData<'RoundBilled'>;
-type Goods = ReadonlyMap<EnterpriseId, BilledLine[]>;
+type Goods = ReadonlyMap<Basket, BilledLine[]>;
 
 /**
  * What each member's part of the freight is proportional to: the value or the weight of its goods. Later billings keep
@@ -29,7 +29,7 @@ function freightWeights({ billing, terms }: Round, articles: Articles, goods: Go
   const isByWeight = terms.freightBy === 'WEIGHT' && [...goods.values()].flat().every(unitWeight);
   const measure = (lines: BilledLine[]): string =>
     isByWeight ? Decimal.sum(0, ...lines.map(lineWeight)).toFixed() : String(sumOfLines(lines));
-  return [...goods].flatMap(([enterpriseId, lines]) =>
+  return [...goods].flatMap(([{ enterpriseId }, lines]) =>
     lines.length > 0 ? { enterpriseId, weight: measure(lines) } : [],
   );
 }
@@ -51,18 +51,14 @@ const addSums = (one: Sums, more: Sums): Sums =>
 
 /** Every member's whole bill as things stand. Until the invoice is recorded, it is taken to be as agreed. */
 export function billsIn(round: Round, articles: Articles) {
-  const [takers, priceBasket] = [takersIn(round), basketPricer(round, articles)];
-  const goods = new Map(takers.map((basket) => [basket.enterpriseId, priceBasket(basket)]));
+  const priceBasket = basketPricer(round, articles);
+  const goods = new Map(takersIn(round).map((basket) => [basket, priceBasket(basket)]));
   const weights = freightWeights(round, articles, goods);
   const freight = freightShares(round, weights, standingInvoice(round, articles).freight);
-  const invoiceWeights = invoiceWeightsIn(
-    round,
-    new Map(takers.map((one) => [one.number, goods.get(one.enterpriseId)!])),
-  );
+  const invoiceWeights = invoiceWeightsIn(round, new Map([...goods].map(([{ number }, lines]) => [number, lines])));
   const shareLines = lineSharer(round, invoiceWeights);
-  const bills = takers.map((basket) => {
+  const bills = [...goods].map(([basket, goodsLines]) => {
     const { enterpriseId, number } = basket;
-    const goodsLines = goods.get(enterpriseId)!;
     const parts = { goodsLines, freight: freight.get(enterpriseId) ?? 0, sharedLines: shareLines(number, goodsLines) };
     return { enterpriseId, ...billOf(round, articles, basket, parts) };
   });

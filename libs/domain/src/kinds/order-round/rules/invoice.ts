@@ -2,12 +2,13 @@
 import { sumBy } from 'es-toolkit';
 import { Decimal, groupBy, ifSet, indexBy } from '@jointly/kernel';
 import type { UnitPrice } from '../../../framework/price';
+import { sumOfLines, sumWithTax } from '../../../invoices/content';
 import type { FreeLine, InvoicedLine } from '../events/billing';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { isForGoods, type Round, type SupplierInvoice } from '../state';
 import { deliveredArticles, receivedOf } from './allotment';
-import { depositAmounts, taxOnAll } from './order';
+import { depositAmounts } from './order';
 
 /** What one invoice charges, or several together. */
 export type Invoiced = Pick<SupplierInvoice, 'lines' | 'freight' | 'freeLines'>;
@@ -68,6 +69,9 @@ export function awaitedInvoice(round: Round, articles: Articles): Invoiced {
   return awaited.lines.length > 0 ? awaited : nothingInvoiced;
 }
 
+export const awaitsInvoice = (round: Round, articles: Articles): boolean =>
+  awaitedInvoice(round, articles).lines.length > 0;
+
 /** The cost of a round: its invoices, and the one that is awaited. */
 export const standingInvoice = (round: Round, articles: Articles): Invoiced =>
   together(invoicedIn(round), awaitedInvoice(round, articles));
@@ -99,10 +103,10 @@ const amountsOf = ({ lines, freight, freeLines = [] }: Invoiced, freightTaxRate 
   { minor: freight, taxRate: freightTaxRate },
 ];
 
-export const netAmountOf = (invoice: Invoiced): number => sumBy(amountsOf(invoice), ({ minor }) => minor);
+export const netAmountOf = (invoice: Invoiced): number => sumOfLines(amountsOf(invoice));
 
 export const grossAmountOf = ({ terms }: Round, invoice: Invoiced): number =>
-  netAmountOf(invoice) + taxOnAll(amountsOf(invoice, terms.freightTaxRate));
+  sumWithTax(amountsOf(invoice, terms.freightTaxRate));
 
 /** The printed total may differ by a minor unit for each taxed line, since suppliers round in different ways. */
 export const taxedLinesIn = ({ terms }: Round, invoice: Invoiced): number =>
@@ -123,12 +127,11 @@ export function linesByArticle({ lines }: Invoiced): Map<string, InvoicedLine> {
 export const isHigher = (one: UnitPrice, other: UnitPrice): boolean => new Decimal(one.amount).gt(other.amount);
 
 /** What members pay for an article: the invoiced price, but at most the list price, and the invoiced rate of tax. */
-export function membersPrices(round: Round, articles: Articles): (article: Article) => Omit<InvoicedLine, 'quantity'> {
-  const invoiced = linesByArticle(invoicedIn(round)).values();
-  const atMostListPrice = (line: InvoicedLine): [string, InvoicedLine] => {
-    const listPrice = listPriceOf(articles.get(line.article)!);
-    return [line.article, isHigher(line.unitPrice, listPrice) ? { ...line, unitPrice: listPrice } : line];
+export function membersPrices(round: Round): (article: Article) => Omit<InvoicedLine, 'quantity'> {
+  const invoiced = linesByArticle(invoicedIn(round));
+  return (article) => {
+    const [line, listPrice] = [invoiced.get(article.code), listPriceOf(article)];
+    if (!line) return agreedLine(round, article);
+    return isHigher(line.unitPrice, listPrice) ? { ...line, unitPrice: listPrice } : line;
   };
-  const prices = new Map([...invoiced].map(atMostListPrice));
-  return (article) => prices.get(article.code) ?? agreedLine(round, article);
 }

@@ -1,24 +1,23 @@
 // What one member pays in a round, and what it saves.
 import { sumBy } from 'es-toolkit';
 import { Decimal, ifSet } from '@jointly/kernel';
-import { computeTaxes, type BilledLine } from '../../../invoices/content';
+import { sumOfLines, sumWithTax, taxOnLines, type BilledLine } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
 import { minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import { isInOrder, type Basket, type MemberBill, type Round } from '../state';
+import type { Basket, MemberBill, Round } from '../state';
 import { takenBy } from './allotment';
 import { merged, takenBack } from './correction';
 import { membersPrices } from './invoice';
 import { basketValue, depositAmounts, limitWithTax } from './order';
+import { acceptedIn } from './slips';
 
 export const noSums: Sums = { goods: 0, freight: 0, fee: 0, tax: 0, total: 0, covered: 0, alone: 0, saving: 0 };
 
-export const sumOfLines = (lines: readonly BilledLine[]): number => sumBy(lines, ({ minor }) => minor);
-
 /** Makes the function that prices what a member takes. */
 export function basketPricer(round: Round, articles: Articles): (basket: Basket) => BilledLine[] {
-  const priceOf = membersPrices(round, articles);
+  const priceOf = membersPrices(round);
   return (basket) =>
     [...takenBy(round, basket)].flatMap(([code, quantity]) => {
       if (quantity === '0') return [];
@@ -32,7 +31,7 @@ export function basketPricer(round: Round, articles: Articles): (basket: Basket)
 /** The deposit on a quantity of an article, if it has one. */
 function depositLines(article: Article, quantity: string, kind: 'DEPOSIT' | 'EMPTIES'): BilledLine[] {
   const { code, name, unit, deposit } = article;
-  const line = (amount: Pick<BilledLine, 'minor' | 'taxRate'>) => ({
+  return depositAmounts(article, quantity).map((amount) => ({
     kind,
     code,
     name,
@@ -40,16 +39,13 @@ function depositLines(article: Article, quantity: string, kind: 'DEPOSIT' | 'EMP
     unit,
     unitPrice: deposit!.amount,
     ...amount,
-  });
-  return depositAmounts(article, quantity).map(line);
+  }));
 }
 
 const emptiesOf = ({ empties }: Round, articles: Articles, { enterpriseId }: Basket): BilledLine[] =>
   [...(empties?.get(enterpriseId)?.sortBy((_line, code) => code) ?? [])]
     .flatMap(([code, { quantity }]) => depositLines(articles.get(code)!, quantity, 'EMPTIES'))
     .map(takenBack);
-
-const taxOn = (lines: readonly BilledLine[]): number => sumBy(computeTaxes(lines), ({ tax }) => tax);
 
 /**
  * By how much these lines exceed the most of the basket, which grows by the goods that the member takes beyond it. Only
@@ -59,16 +55,14 @@ function excessOver(round: Round, articles: Articles, basket: Basket, lines: rea
   const goods = lines.filter(({ kind }) => kind === 'GOODS');
   const hasSharedLines = lines.some(({ kind }) => kind === 'OTHER');
   if (!hasSharedLines && goods.every(({ code, taxRate }) => taxRate === articles.get(code!)!.taxRate)) return 0;
-  const accepted = new Map(
-    (isInOrder(basket) ? basket.lines : []).map((one) => [one.article, one.most ?? one.quantity]),
-  );
+  const accepted = acceptedIn(basket);
   for (const { code, quantity } of goods)
     accepted.set(code!, Decimal.max(quantity!, accepted.get(code!) ?? 0).toFixed());
   const most = [...accepted].map(([article, quantity]) => ({ article, quantity }));
   // What earlier versions billed at a higher rate of tax stays.
   const billed = hasSharedLines ? 0 : (round.bills.get(basket.enterpriseId)?.sums.total ?? 0);
-  const [net, mostWithTax] = [sumOfLines(lines), Math.max(billed, limitWithTax(round, articles, most).minor)];
-  return Math.max(0, net - basketValue(round, articles, most).limit, net + taxOn(lines) - mostWithTax);
+  const mostWithTax = Math.max(billed, limitWithTax(round, articles, most).minor);
+  return Math.max(0, sumOfLines(lines) - basketValue(round, articles, most).limit, sumWithTax(lines) - mostWithTax);
 }
 
 /** A member's goods, and its parts of the freight and of the free lines. */
@@ -93,7 +87,7 @@ export function billOf(round: Round, articles: Articles, basket: Basket, parts: 
   ];
   const relief = excessOver(round, articles, basket, charged);
   const lines = merged([...charged, { kind: 'RELIEF', minor: -relief }, ...emptiesOf(round, articles, basket)]);
-  const [net, tax] = [sumOfLines(lines), taxOn(lines)];
+  const [net, tax] = [sumOfLines(lines), taxOnLines(lines)];
   const other = net - goods - freight - fee;
   const saving = computeSaving(goodsLines, articles, freight + fee + shared - Math.min(relief, Math.max(0, shared)));
   const sums = { goods, freight, fee, ...(other !== 0 && { other }), tax, total: net + tax, ...saving };

@@ -1,7 +1,6 @@
 // How baskets become an order: which cases are ordered, and what they cost.
-import { sumBy } from 'es-toolkit';
 import { Decimal, money, type Money } from '@jointly/kernel';
-import { computeTaxes } from '../../../invoices/content';
+import { sumOfLines, sumWithTax } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import { unitPriceAt } from '../../../parts/tiers';
 import type { SupplyTerms } from '../agreement/events';
@@ -41,10 +40,6 @@ function orderedQuantity({ caseSize }: Article, { wanted, accepted }: ArticleDem
 export const freightFor = ({ freight, freeFrom }: SupplyTerms, goods: number): number =>
   goods === 0 || (freeFrom && goods >= freeFrom.minor) ? 0 : freight.minor;
 
-/** The tax on amounts, rounded once for each rate. */
-export const taxOnAll = (amounts: readonly { readonly minor: number; readonly taxRate: string }[]): number =>
-  sumBy(computeTaxes(amounts.map((amount) => ({ kind: 'OTHER', ...amount }))), ({ tax }) => tax);
-
 /** The deposit on a quantity, if the article has one. */
 export const depositAmounts = (
   { deposit, depositTaxRate = '0' }: Pick<Article, 'deposit' | 'depositTaxRate'>,
@@ -53,8 +48,6 @@ export const depositAmounts = (
 
 export const depositsOn = (articles: Articles, lines: readonly Pick<OrderLine, 'article' | 'quantity'>[]) =>
   lines.flatMap(({ article, quantity }) => depositAmounts(articles.get(article)!, quantity));
-
-const sumOf = (amounts: readonly { readonly minor: number }[]): number => sumBy(amounts, ({ minor }) => minor);
 
 export interface OrderFigures {
   readonly lines: OrderLine[];
@@ -90,10 +83,10 @@ export function orderOf(
     minor: minorAt(unitPrice, quantity),
     taxRate: articles.get(article)!.taxRate,
   }));
-  const goods = sumOf(amounts);
+  const goods = sumOfLines(amounts);
   const freight = freightFor(terms, goods);
   const all = [...amounts, ...depositsOn(articles, lines), { minor: freight, taxRate: terms.freightTaxRate }];
-  const total = sumOf(all) + taxOnAll(all);
+  const total = sumWithTax(all);
   return { lines, goods: money(goods, currency), freight: money(freight, currency), total: money(total, currency) };
 }
 
@@ -108,21 +101,19 @@ function highestAmounts({ terms, fee, salesTax = '0' }: Round, articles: Article
   if (lines.length === 0) return [];
   const accepted = lines.map(({ article, quantity, most = quantity }) => ({ article, quantity: most }));
   const costs = [...atListPrices(articles, accepted), { minor: terms.freight.minor, taxRate: terms.freightTaxRate }];
-  const ownFee = { minor: roundedPart(sumOf(costs), fee).toNumber(), taxRate: salesTax };
+  const ownFee = { minor: roundedPart(sumOfLines(costs), fee).toNumber(), taxRate: salesTax };
   return [...costs, ownFee, ...depositsOn(articles, accepted)];
 }
 
 /** A basket's quantities at list prices, and the most that it can cost without tax. */
 export const basketValue = (round: Round, articles: Articles, lines: readonly BasketLine[]) => ({
-  goods: sumOf(atListPrices(articles, lines)),
-  limit: sumOf(highestAmounts(round, articles, lines)),
+  goods: sumOfLines(atListPrices(articles, lines)),
+  limit: sumOfLines(highestAmounts(round, articles, lines)),
 });
 
 /** The most that a basket can cost, with tax. */
-export function limitWithTax(round: Round, articles: Articles, lines: readonly BasketLine[]): Money {
-  const amounts = highestAmounts(round, articles, lines);
-  return money(sumOf(amounts) + taxOnAll(amounts), round.currency);
-}
+export const limitWithTax = (round: Round, articles: Articles, lines: readonly BasketLine[]): Money =>
+  money(sumWithTax(highestAmounts(round, articles, lines)), round.currency);
 
 /** Whether members pay ahead, except for the amount that their good record of payments allows them to owe. */
 export const isWaivedByRecord = ({ terms }: Round): boolean => terms.paidAhead && terms.waivedForGoodRecord === true;

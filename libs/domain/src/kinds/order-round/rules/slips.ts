@@ -4,32 +4,30 @@ import { Decimal, indexBy, type EnterpriseId } from '@jointly/kernel';
 import type { ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import { isInOrder, type MemberBill, type Round } from '../state';
+import { isInOrder, type Basket, type MemberBill, type Round } from '../state';
 import { plannedFor, takenOf } from './allotment';
 import { heaviestFor } from './weighing';
 
-/** Makes the function that gives the most that a member's basket accepts of an article. */
-function acceptedBy({ baskets }: Round, member: EnterpriseId): (article: string) => string {
-  const basket = baskets.get(member);
-  const lines = indexBy(isInOrder(basket) ? basket.lines : [], 'article');
-  return (article) => lines.get(article)?.most ?? lines.get(article)?.quantity ?? '0';
-}
+/** The most that a basket accepts of each article. One that is not in the order accepts nothing. */
+export const acceptedIn = (basket: Basket | undefined): Map<string, string> =>
+  new Map((isInOrder(basket) ? basket.lines : []).map(({ article, quantity, most = quantity }) => [article, most]));
 
-/** Makes the function that gives the most that a member agreed to take of an article, in its basket or on a slip. */
-export function agreedBy(round: Round, member: EnterpriseId): (article: string) => Decimal {
-  const accepted = acceptedBy(round, member);
-  return (article) => {
-    const { quantity = '0', unsigned = '0' } = round.handOuts.get(member)?.get(article) ?? {};
-    return Decimal.max(accepted(article), new Decimal(quantity).minus(unsigned));
+/** Makes the function that gives the part of a quantity that a member has not agreed to, in its basket or on a slip. */
+export function unsignedBy(round: Round, member: EnterpriseId): (article: string, quantity: string) => Decimal {
+  const accepted = acceptedIn(round.baskets.get(member));
+  return (article, quantity) => {
+    const { quantity: handedOut = '0', unsigned = '0' } = round.handOuts.get(member)?.get(article) ?? {};
+    const agreed = Decimal.max(accepted.get(article) ?? 0, new Decimal(handedOut).minus(unsigned));
+    return Decimal.max(0, new Decimal(quantity).minus(agreed));
   };
 }
 
 /** The parts of these new quantities that the member has not agreed to. */
 export function unsignedParts(round: Round, member: EnterpriseId, lines: readonly ArticleQuantity[]) {
-  const agreed = agreedBy(round, member);
-  return lines.flatMap(({ article, quantity }) =>
-    agreed(article).lt(quantity) ? { article, quantity: new Decimal(quantity).minus(agreed(article)).toFixed() } : [],
-  );
+  const unsignedOf = unsignedBy(round, member);
+  return lines
+    .map(({ article, quantity }) => ({ article, quantity: unsignedOf(article, quantity).toFixed() }))
+    .filter(({ quantity }) => quantity !== '0');
 }
 
 /**
@@ -42,11 +40,11 @@ export function findLineToSign(
   member: EnterpriseId,
   lines: readonly ArticleQuantity[],
 ): ArticleQuantity | undefined {
-  const [accepted, agreed] = [acceptedBy(round, member), agreedBy(round, member)];
+  const [accepted, unsignedOf] = [acceptedIn(round.baskets.get(member)), unsignedBy(round, member)];
   const excessOf = ({ article: code, quantity }: ArticleQuantity): Decimal => {
-    const heaviest = heaviestFor(articles.get(code)!, accepted(code));
-    const allowed = Decimal.max(heaviest, agreed(code), plannedFor(round, member, code));
-    return Decimal.max(0, new Decimal(quantity).minus(allowed));
+    const heaviest = heaviestFor(articles.get(code)!, accepted.get(code) ?? '0');
+    const allowed = Decimal.max(heaviest, plannedFor(round, member, code));
+    return new Decimal(quantity).minus(allowed).clamp(0, unsignedOf(code, quantity));
   };
   const earlier = [...(round.handOuts.get(member) ?? [])].map(([article, { quantity }]) => ({ article, quantity }));
   const standing = [...indexBy([...earlier, ...lines], 'article').values()];
@@ -67,11 +65,11 @@ export function unsignedAmount(
   member: EnterpriseId,
   { lines, sums }: Pick<MemberBill, 'lines' | 'sums'>,
 ): number {
-  const agreed = agreedBy(round, member);
+  const unsignedOf = unsignedBy(round, member);
   const values = lines.flatMap(({ code, quantity, minor }) => {
     if (code === undefined || minor <= 0) return [];
     const whole = Decimal.sum(1, articles.get(code)!.taxRate).times(minor);
-    return { whole, unsigned: whole.times(Decimal.max(0, agreed(code).negated().plus(quantity!))).div(quantity!) };
+    return { whole, unsigned: whole.times(unsignedOf(code, quantity!)).div(quantity!) };
   });
   // Empties that the member returned don't make these goods cheaper.
   const charged = sums.total - sumBy(lines, ({ kind, minor }) => (kind === 'EMPTIES' ? minor : 0));

@@ -1,8 +1,7 @@
-// Tells a member of an order that an officer entered for it, and of a new day or place to collect its goods.
+// Tells a member of an order that an officer entered for it.
 import { flatMapAsync } from 'es-toolkit';
 import { isByPhone, limitWithTax, NotePhoneOrderTold, type BasketLine } from '@jointly/domain';
-import { formatMoney, ifSet } from '@jointly/kernel';
-import { isRecent } from '../../joint-actions/outcomes';
+import { formatMoney } from '@jointly/kernel';
 import { searchLimit } from '../../joint-actions/tasks';
 import { loadRound } from '../../order-round/reading';
 import type { FindNews, FoundNews } from './news';
@@ -23,15 +22,5 @@ export const newsOfPhoneOrders: FindNews = async (enterpriseId, models) => {
     return [
       { subjectId: roundId, enterpriseId, title, became: 'PHONE_ORDER', version: wordId, goods, amount, whenSent },
     ];
-  });
-};
-
-export const newsOfCollection: FindNews = async (enterpriseId, models) => {
-  const { entries } = await models.orderRounds.memberAnswers(enterpriseId, { first: 20 }, { status: 'FILLED' });
-  const rounds = await models.orderRounds.roundsById(entries.map(({ roundId }) => roundId));
-  return rounds.flatMap(({ id: subjectId, title, calledOffAt, collectionChangedAt: version, ...round }) => {
-    if (!version || calledOffAt || !isRecent(version, models)) return [];
-    const collection = ifSet({ at: round.deliveryAt, place: round.pickUp });
-    return { subjectId, enterpriseId, title, became: 'COLLECTION_CHANGED', version, ...collection };
   });
 };
