@@ -1,16 +1,33 @@
+import { maxBy, range } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import type { ListRow } from './kind';
 
 /** The filled cells of a row in one line. */
 export const rowText = (cells: readonly Cell[]): string => cells.map(textIn).filter(Boolean).join(' · ');
 
+const isWide = (cells: readonly Cell[]): boolean => cells.filter(textIn).length > 6 || rowText(cells).length > 200;
+
+/** A corrected row before and after. Of a wide one, only its longest other text and the cells that differ. */
+function beforeAndAfter({ cells, original = cells, headings = [] }: ListRow<unknown>): (readonly Cell[])[] {
+  const both = [original, cells];
+  if (!both.some(isWide)) return both;
+  const changed = range(Math.max(cells.length, original.length)).filter(
+    (at) => textIn(cells[at]) !== textIn(original[at]),
+  );
+  const kept = cells.filter((_, at) => !changed.includes(at)).map(textIn);
+  const name = maxBy(kept, ({ length }) => length)?.slice(0, 50) ?? '';
+  const withHeading = (at: number, cell?: Cell) =>
+    [textIn(headings[at]), textIn(cell) || '–'].filter(Boolean).join(': ');
+  return both.map((some) => [name, ...changed.map((at) => withHeading(at, some[at]))]);
+}
+
+const write = (cells: readonly Cell[] = []): string => rowText(cells).slice(0, 200) || '–';
+
 /** The rows that the person corrected or left out, for whoever approves the list. */
 export const editedRows = (rows: readonly ListRow<unknown>[]) =>
-  rows.flatMap(({ place, status, cells, original }) => {
-    if (status !== 'LEFT_OUT' && !original) return [];
-    // Of a long row, the cells that differ must not be cut off.
-    const isLong = original && status !== 'LEFT_OUT' && Math.max(rowText(cells).length, rowText(original).length) > 200;
-    const write = (some: readonly Cell[]) =>
-      rowText(some.filter((_, at) => !isLong || cells[at] !== original[at])).slice(0, 200) || '–';
-    return { row: place, inFile: write(original ?? cells), ...(status !== 'LEFT_OUT' && { corrected: write(cells) }) };
+  rows.flatMap((row): { row: string; inFile: string; corrected?: string }[] => {
+    if (row.status === 'LEFT_OUT') return [{ row: row.place, inFile: write(row.original ?? row.cells) }];
+    if (!row.original) return [];
+    const [before, after] = beforeAndAfter(row);
+    return [{ row: row.place, inFile: write(before), corrected: write(after) }];
   });

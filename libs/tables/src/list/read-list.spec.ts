@@ -73,6 +73,12 @@ describe('A list of any kind', () => {
     ]);
   });
 
+  it('shows of a wide row only its longest text, and each corrected cell with its heading', async () => {
+    const list = 'Name;Amount;A;B;C;D;E\nAda Mill;5;0;0;0;0;0';
+    const { rows } = await reading(list, { cells: [{ cell: 'B2', text: '4' }] });
+    expect(editedRows(rows)).toEqual([{ row: '2', inFile: 'Ada Mill · Amount: 5', corrected: 'Ada Mill · Amount: 4' }]);
+  });
+
   it('tells totals from names that begin like one', async () => {
     const list = 'Name;Amount;Day\nGrand total;2\nSomme;2\nSummit;3\nTotal Repairs;4;2026-01-19';
     expect(await read(list)).toEqual(['2 SKIPPED TOTAL', '3 SKIPPED TOTAL', '4 Summit 3', '5 Total Repairs 4']);
