@@ -24,7 +24,7 @@ const weigh = (typed: string, refused?: Visit['refused']) =>
 
 it('A figure far from the one that the field began with is asked about, beside its field', () => {
   expect(weigh('1,372').reasons).toMatchObject([
-    { path: 'quantity.value', message: expect.stringMatching(/^Carrots: .* 1,372 kg.* 1\.4 kg/) as string },
+    { path: 'quantity.value', message: expect.stringMatching(/^Carrots: .* 1372 kg.* 1\.4 kg/) as string },
   ]);
 });
 

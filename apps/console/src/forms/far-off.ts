@@ -41,7 +41,11 @@ function askAbout({ name, label, unit, by, figures, usualUpTo }: Expectation, fo
   const expected = figures[choice];
   // The API says what is wrong with an unclear figure.
   if (typeof figure !== 'string' || !isFar(Number(figure), Number(expected), usualUpTo)) return [];
-  const write = (value: string) => (unit ? format.quantity({ value, unit }) : format.number(value));
+  const write = (value: string) => {
+    // Whoever typed 1,372 for 1.372 would take "1,372 kg" for right. Two separators can't be a decimal mark.
+    const options = { useGrouping: Number(value) >= 1_000_000 };
+    return unit ? format.quantity({ value, unit }, options) : format.number(value, options);
+  };
   const question = unclear(code, { label, figure: write(figure), expected: write(expected!) });
   return { ...question, path: name, answer: `${name}=${choice}:${figure}` };
 }

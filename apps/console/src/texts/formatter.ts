@@ -88,8 +88,8 @@ export class Formatter extends DateFormatter {
   }
 
   /** "120 bags", "10 × 500 g" */
-  quantity({ value, unit }: Quantity): string {
-    return withUnit(this.number(value), unitFor(Number(value), unit, this.language));
+  quantity({ value, unit }: Quantity, options?: Intl.NumberFormatOptions): string {
+    return withUnit(this.number(value, options), unitFor(Number(value), unit, this.language));
   }
 
   /** A fraction as "12.5%". */
