@@ -30,9 +30,9 @@ test('A coordinator imports a list of members', async () => {
   await step('assigns meanings to unknown columns, and corrects a cell in the preview', async () => {
     await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Ambo\nSara Alemu;0922;Ambo');
     await page.getByText('The column “Business name” was not found.').waitFor();
-    await page.getByLabel('Column A: Kundi contains').selectOption('Business name');
-    await page.getByLabel('Column B: Tels. contains').selectOption('Phone');
-    await page.getByLabel('Column C: Mahali contains').selectOption('Village or town');
+    await page.getByLabel('Column A: Kundi').selectOption('Business name');
+    await page.getByLabel('Column B: Tels.').selectOption('Phone');
+    await page.getByLabel('Column C: Mahali').selectOption('Village or town');
     await update();
     await page.getByText('Edit row 3').click();
     await page.getByLabel('Cell B3').fill('0922334455');

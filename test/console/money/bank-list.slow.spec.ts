@@ -61,8 +61,8 @@ test('A bank’s list in the console', async () => {
     const list = (amount: string) => `Siku;Nani;Toka;Ingia\n2025-12-21;PRESSER 1;;${amount}\n2025-12-22;FEE;3,50;`;
     await bring('list.csv', list('70,00'));
     await treasurer.getByText('The column “Amount” was not found').waitFor();
-    await treasurer.getByLabel('Column C: Toka contains').selectOption('Money paid out');
-    await treasurer.getByLabel('Column D: Ingia contains').selectOption('Money received');
+    await treasurer.getByLabel('Column C: Toka').selectOption('Money paid out');
+    await treasurer.getByLabel('Column D: Ingia').selectOption('Money received');
     await update();
     await treasurer.getByLabel('Another member').first().fill('Presser 1');
     await treasurer.getByRole('button', { name: /^Enter/ }).click();

@@ -22,6 +22,7 @@ th { font-weight: 400; text-align: start }
 .table tfoot :is(th, td) { font-weight: 600 }
 .card > .table:last-child tfoot tr { background: none }
 .table tbody tr:has(.pick :checked) { background: var(--sunk) }
+.edit > summary { padding-block: .375rem; color: var(--link); text-decoration: underline; white-space: nowrap }
 .end .quiet { margin-inline-end: -.875rem }
 .card > .table:first-child thead, .card > .table:first-child thead tr { border: 0; background: none }
 /* "Select all" is a field of its own, which holds every row that matches the filter. */
@@ -72,7 +73,8 @@ h3:has(+ .sums) { padding-block-start: .5rem; font-size: 1rem }
   .select .meter { display: none }
   .table .ticks { max-inline-size: 6rem }
   .card > .table:first-child tbody tr:first-child { border: 0 }
-  .end .quiet { margin-block: -.5rem }
+  .edit > summary { padding-block: .375rem; color: var(--link); text-decoration: underline; white-space: nowrap }
+.end .quiet { margin-block: -.5rem }
   .table .qty { margin-block-end: .125rem; margin-inline-start: .25rem }
   .end .meter { margin-inline-start: auto }
   td .menu { display: inline-block }

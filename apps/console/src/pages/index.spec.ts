@@ -30,7 +30,7 @@ describe('The import pages for lists', () => {
       memberListChanges: [{ outcome: 'NEW', enterprises: [], differences: [] }],
     });
     const html = await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
-    const chosen = [...html.matchAll(/Column ([^<"]*) contains[^]*?<option[^>]* selected[^>]*>([^<]*)/g)];
+    const chosen = [...html.matchAll(/Column ([A-Z][^<"]*)[^]*?<option[^>]* selected[^>]*>([^<]*)/g)];
     const unused = chosen.filter(([, , meaning]) => meaning === 'Not used').map(([, column]) => column);
     expect(unused).toEqual(['C: Age', 'D']);
   });
@@ -46,6 +46,17 @@ describe('The import pages for lists', () => {
   it('show the import button above the rows of the preview', async () => {
     const inOrder = ['2 members found', 'Import 2 members', '>Mill 1<'];
     expect((await previewOf(2)).match(new RegExp(inOrder.join('|'), 'g'))).toEqual(inOrder);
+  });
+
+  it('say beside the import button how many rows are not imported, and fold many columns away', async () => {
+    const form = new FormData();
+    const others = Array.from({ length: 12 }, (_, n) => `\tNote ${n}`).join('');
+    form.set('cells', `Name\tVillage${others}\nMill\tAmbo\nPress\tAmbo`);
+    form.set('said', JSON.stringify({ 'out.3': 'true' }));
+    const memberListChanges = [{ outcome: 'NEW', enterprises: [], differences: [] }];
+    const answer = () => ({ association: { timeZone: 'UTC', locale: null }, memberListChanges });
+    const html = await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
+    expect(html).toMatch(/<details><summary>Show 14 columns[^]*1 row is not imported[^]*Import 1 member/);
   });
 
   it('format every count of members with a thousands separator', async () => {

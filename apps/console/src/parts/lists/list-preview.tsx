@@ -51,6 +51,8 @@ export function ListPreview<Value>({
   const wrong = rows.filter(({ status }) => status === 'WRONG');
   const isReady = faults.length + wrong.length === 0 && questions.every(({ code }) => said[`answer.${code}`]);
   const taken = sortBy(takenRows(list), [({ remarks, original }) => (remarks.length > 0 ? 0 : original ? 1 : 2)]);
+  const others = ['LEFT_OUT', 'SKIPPED'].flatMap((wanted) => rows.filter(({ status }) => status === wanted));
+  const doubts = taken.filter(({ remarks }) => remarks.length > 0).length;
   const leaveOutAll = Object.fromEntries(wrong.map(({ place }) => [`out.${place}`, 'true']));
   const withMeaning = ({ meaning = '' }) => ({ meaning: t.optional(`list.meanings.${kind.name}.${meaning}`) ?? '' });
   return (
@@ -63,7 +65,7 @@ export function ListPreview<Value>({
         <Notice tone={note.code === 'TITLE' ? undefined : 'wait'}>{remarkText(t, note)}</Notice>
       ))}
       <Questions of={list} />
-      <ListColumns of={list} />
+      <ListColumns of={list} isReady={isReady} />
       <Rows
         group="WRONG"
         rows={wrong}
@@ -72,6 +74,8 @@ export function ListPreview<Value>({
       />
       <Card title={title}>
         <KeepingTyped>{children}</KeepingTyped>
+        {doubts > 0 && <Notice tone="wait">{t('list.toCheck', { count: doubts })}</Notice>}
+        {others.length > 0 && <Notice>{t('list.notImported', { count: others.length })}</Notice>}
         {!isReady && <Notice tone="wait">{t('list.notReady')}</Notice>}
         <Row>
           {isReady && submit && <button class="primary">{submit}</button>}
@@ -81,11 +85,7 @@ export function ListPreview<Value>({
         </Row>
       </Card>
       <Rows group="TAKEN" rows={taken} {...{ columns, said, pageSize }} />
-      <Rows
-        group="OTHER"
-        rows={rows.filter(({ status }) => status === 'LEFT_OUT' || status === 'SKIPPED')}
-        said={said}
-      />
+      <Rows group="OTHER" rows={others} said={said} />
     </MutationForm>
   );
 }
@@ -102,7 +102,7 @@ function Questions({ of: { questions, said } }: { readonly of: LoadedList<unknow
   if (questions.length === 0) return null;
   return (
     <Card title={t('list.questionsTitle')} footer={<UpdateButton />}>
-      {questions.map(({ code, values, options }) => {
+      {sortBy(questions, ['code']).map(({ code, values, options }) => {
         const labels = options.map(
           (one) => [one, t.optional(`list.answers.${withoutSubject(code)}.${one}`, values) ?? one] as const,
         );
@@ -119,28 +119,43 @@ function Questions({ of: { questions, said } }: { readonly of: LoadedList<unknow
   );
 }
 
+/** More columns than this would push the rows out of sight, so they are folded away while nothing is wrong. */
+const mostOpenColumns = 12;
+
 /** Each column with its first values, and a choice of what it contains. */
-function ListColumns({ of: { columns, kind, remembered } }: { readonly of: LoadedList<unknown> }) {
+function ListColumns({ of: list, isReady }: { readonly of: LoadedList<unknown>; readonly isReady: boolean }) {
   const { t } = useVisit();
+  const { columns, kind, remembered } = list;
   if (columns.length === 0) return null;
   const options = { ...t.labels(`list.meanings.${kind.name}`, kind.meanings as never[]), none: t('list.leaveOut') };
-  return (
-    <Card
-      title={t('list.columns')}
-      note={t(remembered ? 'list.remembered' : 'list.columnsHelp')}
-      footer={<UpdateButton />}
-    >
+  const fields = (
+    <>
       <div class="group inline">
         {columns.map(({ column, heading, examples, meaning }) => (
           <ListField
             name={`column.${column}`}
             label={t('list.meaningOf', { column: `${column}${heading && `: ${heading}`}` })}
-            hint={examples.join(' · ').slice(0, 40) || '–'}
+            hint={examples.join(' · ').replace(/(?<=^.{40}).+/s, '…') || '–'}
             value={meaning}
             options={options}
           />
         ))}
       </div>
+      <Row>
+        <UpdateButton />
+      </Row>
+    </>
+  );
+  return (
+    <Card title={t('list.columns')} note={t(remembered ? 'list.remembered' : 'list.columnsHelp')}>
+      {isReady && columns.length > mostOpenColumns ? (
+        <details>
+          <summary>{t('list.showColumns', { count: columns.length })}</summary>
+          <div class="stack">{fields}</div>
+        </details>
+      ) : (
+        fields
+      )}
     </Card>
   );
 }

@@ -71,7 +71,7 @@ function Correction({ row }: { readonly row: ListRow<unknown> }) {
         <p class={status === 'WRONG' ? 'error' : undefined}>{remarkText(t, remark)}</p>
       ))}
       {original && <small>{t('list.correctedFrom', { text: rowText(original).slice(0, 200) })}</small>}
-      <details open={status === 'WRONG' || status === 'LEFT_OUT'}>
+      <details class="edit" open={status === 'WRONG' || status === 'LEFT_OUT'}>
         <summary>{t('list.editRow', { row: place })}</summary>
         {status !== 'LEFT_OUT' && used && (
           <div class="group inline">
