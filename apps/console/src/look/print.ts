@@ -25,6 +25,8 @@ export const print = `
 
 @media screen and (max-width: 47.99rem) {
   .print .sign { display: none }
+  .print .facts > div { flex-wrap: wrap; row-gap: 0 }
+  .print .facts dd { max-inline-size: 100%; margin-inline-start: auto }
   .print .table tr { padding-inline: 0 }
 }
 @media print, (min-width: 48rem) {

@@ -18,7 +18,12 @@ export function SellerWarning({ missing, book }: SellerWarningProps) {
           {t('invoices.missing.details')} <a href={details}>{t('invoices.details.title')}</a>
         </p>
       )}
-      {missing.includes('paymentAccount') && <p>{t('invoices.missing.account')}</p>}
+      {missing.includes('paymentAccount') && (
+        <p>
+          {t('invoices.missing.account')}{' '}
+          {!book && <a href={linkAs(undefined, 'money', 'details')}>{t('money.paymentAccount.add')}</a>}
+        </p>
+      )}
     </Notice>
   );
 }

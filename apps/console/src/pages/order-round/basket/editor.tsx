@@ -167,6 +167,7 @@ const phoneMutation = 'recordPhoneOrder';
 checkBefore('setBasket', (form, { t }) => {
   if (!form.has('byPhone') || hasPaper(form)) return form;
   form.set('notice.done', t('round.phone.saved'));
+  form.set('notice.saysWhoApproves', 'true');
   return toForm([['do', phoneMutation], ...form]);
 });
 

@@ -1,7 +1,7 @@
 // The purchase order of a round: to print, to download, and as a message.
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
-import { Facts, PrintSheet, Table } from '../../../components';
+import { Facts, Notice, PrintSheet, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isDownload, type MemberVisit } from '../../../visit';
 import { Party } from '../../../parts/print/party';
@@ -70,40 +70,50 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
       note: t('round.purchaseOrder.about'),
       actions: <Send to={contact} {...orderAsText(visit, round, lines, place)} />,
     },
-    <PrintSheet
-      from={<Party of={buyer} />}
-      title={`${title} ${reference}`}
-      details={format.dayAndYear(orderedAt)}
-      signatures={[t('round.signature')]}
-    >
-      <Facts of={facts} />
-      <Table
-        name={`${title} ${reference}`}
-        rows={lines}
-        pageSize={Infinity}
-        isBare
-        hasDownload
-        columns={{
-          article: { label: t('round.article'), value: (one) => one.article.name },
-          code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief' },
-          quantity: {
-            label: t('common.quantity'),
-            value: (one) => toQuantity(one.quantity, one.article),
-            place: 'brief',
-          },
-          cases: {
-            label: t('round.cases.title'),
-            value: (one) => (comesInCases(one.article) ? Number(one.cases) : null),
-            place: 'brief',
-          },
-          price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
-          amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
-          // A supplier's program can't calculate with "8 bags".
-          unit: isDownload(visit) && { label: t('round.unit'), value: (one) => one.article.unit },
-          number: isDownload(visit) && { label: t('round.purchaseOrder.number'), value: (one) => Number(one.quantity) },
-        }}
-      />
-      <OrderSums order={order} />
-    </PrintSheet>,
+    <>
+      {!place && (
+        <div class="no-print">
+          <Notice tone="wait">{t('round.purchaseOrder.noAddress', { form: t('round.edit.collection') })}</Notice>
+        </div>
+      )}
+      <PrintSheet
+        from={<Party of={buyer} />}
+        title={`${title} ${reference}`}
+        details={format.dayAndYear(orderedAt)}
+        signatures={[t('round.signature')]}
+      >
+        <Facts of={facts} />
+        <Table
+          name={`${title} ${reference}`}
+          rows={lines}
+          pageSize={Infinity}
+          isBare
+          hasDownload
+          columns={{
+            article: { label: t('round.article'), value: (one) => one.article.name },
+            code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief' },
+            quantity: {
+              label: t('common.quantity'),
+              value: (one) => toQuantity(one.quantity, one.article),
+              place: 'brief',
+            },
+            cases: {
+              label: t('round.cases.title'),
+              value: (one) => (comesInCases(one.article) ? Number(one.cases) : null),
+              place: 'brief',
+            },
+            price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
+            amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
+            // A supplier's program can't calculate with "8 bags".
+            unit: isDownload(visit) && { label: t('round.unit'), value: (one) => one.article.unit },
+            number: isDownload(visit) && {
+              label: t('round.purchaseOrder.number'),
+              value: (one) => Number(one.quantity),
+            },
+          }}
+        />
+        <OrderSums order={order} />
+      </PrintSheet>
+    </>,
   );
 }
