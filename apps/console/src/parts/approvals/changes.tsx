@@ -1,7 +1,7 @@
 // What a proposal changes. Every page on which somebody decides shows this list whole.
 import type { ResultOf } from 'gql.tada';
 import { groupBy } from '@jointly/kernel';
-import { BeforeAndAfter, Checks, Facts, Notice, Table, type Column } from '../../components';
+import { Badge, BeforeAndAfter, Checks, Facts, Notice, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { getLabel, combineChanges, valuesInWords, type Change, type changeFields, type Value } from './change-words';
 
@@ -118,15 +118,25 @@ function Rows({ rows, earlier }: { readonly rows: readonly Change[]; readonly ea
     rows.flatMap(({ after, before }) => [...after, ...before]),
     ({ field }) => field,
   );
-  const columnOf = (part: Value): Column<Change> => {
+  const columnOf = (part: Value, isFirst: boolean): Column<Change> => {
     const ofPart = (values: readonly Value[]) => values.filter(({ field }) => field === part.field);
     return {
       label: getLabel(visit, part),
-      cell: ({ before, after }) =>
-        oldAndNew(visit, { field: part.field, before: ofPart(before), after: ofPart(after) }, earlier),
+      cell: ({ before, after }) => {
+        const sides = { field: part.field, before: ofPart(before), after: ofPart(after) };
+        if (after.length > 0 || earlier === 'change.agreed') return oldAndNew(visit, sides, earlier);
+        return (
+          <>
+            <del>{inWords(visit, sides, 'before')}</del>{' '}
+            {isFirst && <Badge tone="bad">{visit.t('round.change.REMOVED')}</Badge>}
+          </>
+        );
+      },
     };
   };
   const filledParts = [...parts].filter(([, values]) => valuesInWords(visit, '', values));
-  const columns = Object.fromEntries(filledParts.map(([field, [part]]) => [field, columnOf(part!)]));
+  const columns = Object.fromEntries(
+    filledParts.map(([field, [part]], index) => [field, columnOf(part!, index === 0)]),
+  );
   return <Table name={getLabel(visit, rows[0]!)} rows={rows} columns={columns} pageSize={Infinity} isBare />;
 }

@@ -77,6 +77,12 @@ describe('The approver of a proposal', () => {
     expect(text).toContain('KindAmountfreight30.00 ETB');
   });
 
+  it('reads a removed row as it was, marked once', () => {
+    const row = (code: string) => [value('TEXT', { text: code }, 'code'), birr('5.00', 'amount')];
+    const text = page(waiting('RULES', [change('lines', row('F1')), change('lines', [], row('S1'))]));
+    expect(text).toMatch(/S1 Removed\s*5\.00 ETB/);
+  });
+
   it('of an invoice above the agreed prices sees the excess, and each article’s agreed price', () => {
     const line = (price: string) => [
       value('TEXT', { text: 'F1' }, 'article'),
