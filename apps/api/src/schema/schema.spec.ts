@@ -67,7 +67,11 @@ describe('schema.graphql', () => {
     const offered = Object.keys(buildSchema(actual).getMutationType()!.getFields());
     const capital = (name: string) => name.charAt(0).toUpperCase() + name.slice(1);
     const ofMany = (name: string) => decided.has(capital(name).replace(/(s|File)$/, ''));
-    expect(offered.filter((name) => name !== 'decide' && !decided.has(capital(name)) && !ofMany(name))).toEqual([]);
+    // These send the commands of other mutations.
+    const composed = ['decide', 'proposePriceChange'];
+    expect(offered.filter((name) => !composed.includes(name) && !decided.has(capital(name)) && !ofMany(name))).toEqual(
+      [],
+    );
   });
 
   it('gives every mutation one input with an idempotency key, and its own payload type', () => {

@@ -19,6 +19,7 @@ const withoutPage: Readonly<Record<string, string>> = {
   'For programs that sign in with tokens; in the pages, two officers hand out codes': 'giveOwnSignInCode',
   'The pages do the same with a list of one, or with a file': 'registerEnterprise importPriceList',
   'The pages enter a person together with a role or a mandate': 'registerPerson',
+  'The preview of a list does this by itself': 'rememberListChoices',
   'A use is billed by itself when its review period ends': 'billBooking',
   'It keeps a law for many consortia; in the pages, founders write its rules into their statutes': 'writeRulePack',
 };

@@ -76,8 +76,11 @@ export const memberInvoiceShape = defineDocument(
       'The association’s bank account or mobile number on the day of issue. Null if it had none, or nothing is to pay.',
     ),
     paymentReference: optional(Type.String(), 'What the payment should name. Null if nothing is to pay.'),
-    replacesNumber: optional(Type.String(), 'The number of the invoice that it replaces.'),
-    replacedByNumber: optional(Type.String(), 'The number of the invoice that has replaced it.'),
+    replacesNumber: optional(
+      Type.String(),
+      'Null unless this one was issued to correct the buyer’s details on an earlier one.',
+    ),
+    replacedByNumber: optional(Type.String(), 'Null unless a later one was issued to correct the buyer’s details.'),
   },
 );
 

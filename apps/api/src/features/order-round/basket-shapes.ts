@@ -97,6 +97,9 @@ export const basketDraftShape = defineDocument('BasketDraft', 'A basket that is 
     Type.Array(Type.String()),
     'The codes of copied lines that are left out, since the article is no longer listed or has other steps.',
   ),
-  missingArticleNames: described(Type.Array(Type.String()), 'The names of these articles.'),
+  missingArticleNames: described(
+    Type.Array(Type.String()),
+    'What the earlier list called the goods that are left out, in the order of their codes.',
+  ),
   refusal: nullable(userErrorShape, 'What is wrong with its lines. It then has none.'),
 });

@@ -23,7 +23,7 @@ export class ArticlesArgs extends PageArgs {
 
 @ArgsType()
 export class CodeArgs {
-  @Arg(String, 'The article’s code.')
+  @Arg(String, 'As the supplier writes it, such as "F1".')
   code!: string;
 }
 
