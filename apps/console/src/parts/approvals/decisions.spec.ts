@@ -102,7 +102,7 @@ describe('The approver of a proposal', () => {
     );
     expect(text).toContain('Pay Mill 70.00 ETB more than agreed?');
     expect(text).toContain('The invoice is above the agreed prices.');
-    expect(text).toContain('Flour (F1)7 bags110.00 ETB (agreed: 100.00 ETB)');
+    expect(text).toContain('Flour7 bags110.00 ETB (agreed: 100.00 ETB)');
   });
 
   it('sees a payment’s kind, direction and account as one label, such as "Received in cash"', () => {
