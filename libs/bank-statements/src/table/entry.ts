@@ -18,4 +18,4 @@ export interface Payment extends Entry {
   readonly written: Written;
 }
 
-export const isPayment = (entry: Entry): entry is Payment => !('code' in entry.written);
+export const isPayment = (entry: Entry): entry is Payment => !('remark' in entry.written);

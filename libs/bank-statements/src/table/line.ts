@@ -36,7 +36,7 @@ export interface Written extends Amount {
 
 /** Why a line is no payment. */
 export interface NoPayment {
-  readonly code:
+  readonly remark:
     | 'NO_DAY'
     | 'NO_AMOUNT'
     | 'NO_CURRENCY'
@@ -54,21 +54,21 @@ export function readLine(line: BankLine, format: TableFormat): Written | NoPayme
   const [day, text] = [format.readDay(line.cell('day')), textOf(line)];
   // With a day, "Total Repairs" is a payer.
   const isSum = day ? line.isTotal && !text.includes(' ') : line.isTotal || isTotal(text);
-  if (isSum || isBalance(text || line.text('day'))) return { code: 'NO_PAYMENT' };
+  if (isSum || isBalance(text || line.text('day'))) return { remark: 'NO_PAYMENT' };
   const amounts = readAmounts(line, format);
-  if ('code' in amounts) return amounts;
+  if ('remark' in amounts) return amounts;
   if (amounts.minor === 0 && amounts.fee === 0) {
     const isZero = day && amounts.column === 'amount' && !amounts.net && !isBlank(line.cell('amount'));
-    if (isZero || isIgnorable(day, text, line.cell('balance'))) return { code: 'NO_PAYMENT' };
-    return day || line.text('day') ? { code: 'NO_AMOUNT', at: amounts.column } : { code: 'MORE_TEXT' };
+    if (isZero || isIgnorable(day, text, line.cell('balance'))) return { remark: 'NO_PAYMENT' };
+    return day || line.text('day') ? { remark: 'NO_AMOUNT', at: amounts.column } : { remark: 'MORE_TEXT' };
   }
-  if (isBlank(line.cell(amounts.column))) return { code: 'NO_AMOUNT', at: amounts.column };
+  if (isBlank(line.cell(amounts.column))) return { remark: 'NO_AMOUNT', at: amounts.column };
   const status = line.text('status');
-  if (isNotCompleted(status)) return { code: 'NOT_COMPLETED', at: 'status' };
-  if (!day) return { code: 'NO_DAY', at: 'day' };
-  if (status !== '' && !isCompleted(status)) return { code: 'UNKNOWN_STATUS', at: 'status' };
+  if (isNotCompleted(status)) return { remark: 'NOT_COMPLETED', at: 'status' };
+  if (!day) return { remark: 'NO_DAY', at: 'day' };
+  if (status !== '' && !isCompleted(status)) return { remark: 'UNKNOWN_STATUS', at: 'status' };
   const currency = currencyIn(line.text('currency').toUpperCase(), format.books);
-  if (currency === 'UNKNOWN') return { code: 'NO_CURRENCY', at: 'currency' };
+  if (currency === 'UNKNOWN') return { remark: 'NO_CURRENCY', at: 'currency' };
   return { ...amounts, day, currency: currency ?? amounts.currency ?? format.currency };
 }
 
@@ -78,9 +78,9 @@ function readAmounts(line: BankLine, format: TableFormat): Omit<Written, 'day'> 
   const read = memoize((at: Meaning | number) => readAmount(line.cell(at), format));
   const gross = (['amount', 'in', 'out'] as const).filter((meaning) => columns[meaning]);
   const unreadable = [...gross, 'net' as const, ...(columns.fee ?? [])].find((at) => !read(at));
-  if (unreadable !== undefined) return { code: 'NO_AMOUNT', at: unreadable };
+  if (unreadable !== undefined) return { remark: 'NO_AMOUNT', at: unreadable };
   const [column = gross[0] ?? 'net', another] = gross.filter((meaning) => read(meaning)!.minor !== 0);
-  if (another) return { code: 'NO_AMOUNT', at: another };
+  if (another) return { remark: 'NO_AMOUNT', at: another };
   const net = column === 'net' || isBlank(line.cell('net')) ? undefined : read('net')!.minor;
   return { ...read(column)!, column, net, fee: sumBy(columns.fee ?? [], (at) => read(at)!.minor) };
 }

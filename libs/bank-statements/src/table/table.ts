@@ -41,8 +41,8 @@ function toEntry(line: BankLine, format: TableFormat): Entry {
   const [written, balance] = [readLine(line, format), readBalance(line, format)];
   const currency = findCurrency(line.text('currency').toUpperCase()) ?? format.currency ?? format.books.currency;
   const entry = { line, written, balance, currency, text: textOf(line), fee: 0, charged: 0, doubts: [] };
-  if ('code' in written) {
-    const movesNothing = ['NO_PAYMENT', 'MORE_TEXT'].includes(written.code);
+  if ('remark' in written) {
+    const movesNothing = ['NO_PAYMENT', 'MORE_TEXT'].includes(written.remark);
     return { ...entry, day: undefined, sign: 1, amount: movesNothing ? 0 : NaN };
   }
   const { day, minor } = written;
@@ -54,7 +54,7 @@ function joinTexts(entries: readonly Entry[]): Entry[] {
   const joined: Entry[] = [];
   for (const entry of entries) {
     const last = joined.at(-1);
-    const goesOn = last && isPayment(last) && 'code' in entry.written && entry.written.code === 'MORE_TEXT';
+    const goesOn = last && isPayment(last) && 'remark' in entry.written && entry.written.remark === 'MORE_TEXT';
     if (goesOn) [last.text, entry.text] = [`${last.text} ${entry.text}`, ''];
     else joined.push(entry);
   }
@@ -88,12 +88,12 @@ function findClosing(entries: readonly Entry[], { decimals }: Books): ClosingBal
 /** Undefined for a text that was joined to the line above. @throws the line's refusal */
 function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefined): Booking | undefined {
   const { line, text, currency, written } = entry;
-  if ('code' in written) {
-    if (written.code === 'MORE_TEXT' && text === '') return undefined;
-    if (written.code === 'MORE_TEXT' || written.code === 'NO_PAYMENT') throw line.skip('NO_PAYMENT');
-    throw written.code === 'NOT_COMPLETED'
-      ? line.skip(written.code, written.at)
-      : line.refuse(written.code, written.at);
+  if ('remark' in written) {
+    if (written.remark === 'MORE_TEXT' && text === '') return undefined;
+    if (written.remark === 'MORE_TEXT' || written.remark === 'NO_PAYMENT') throw line.skip('NO_PAYMENT');
+    throw written.remark === 'NOT_COMPLETED'
+      ? line.skip(written.remark, written.at)
+      : line.refuse(written.remark, written.at);
   }
   const [gross, toText] = [grossOf(entry), (minor: number) => `${minor / 10 ** books.decimals}`];
   const [amount, fee] = [toText(Math.abs(gross)), toText(entry.fee)];

@@ -11,6 +11,7 @@ import { numbering, numbersOfAction, withLog, type InvoiceNumbers, type LogLooku
 export const invoiceRefusals = {
   INVOICE_REPLACED: ['This invoice was replaced already. Open the new one.', 'invoiceId', 'REFRESH'],
 } as const;
+const refusal = refusals(invoiceRefusals);
 
 const replacement = objectSchema({
   ...ofMember,
@@ -21,7 +22,7 @@ type Replacement = Static<typeof replacement>;
 const replacementId = ({ invoiceId }: Replacement): string => partId('billing', invoiceId, 'replacement');
 
 const isNotReplaced: Policy<Replacement, InvoiceNumbers, unknown> = ({ data }, { billings }) =>
-  billings.has(replacementId(data)) ? refusals(invoiceRefusals)('INVOICE_REPLACED') : undefined;
+  billings.has(replacementId(data)) ? refusal('INVOICE_REPLACED') : undefined;
 
 export const ReplaceMemberInvoice = defineCommand<
   Replacement,
