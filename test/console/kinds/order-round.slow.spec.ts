@@ -47,7 +47,7 @@ test('Order rounds in the pages', async () => {
     await link(coordinator, 'Import a price list').click();
     await coordinator.getByLabel('Excel or CSV file').setInputFiles(csv(file));
     await button(coordinator, 'Preview').click();
-    await coordinator.getByLabel(/Bidhaa contains/).selectOption({ label: 'Name' });
+    await coordinator.getByLabel(/: Bidhaa/).selectOption({ label: 'Name' });
     await button(coordinator, 'Update preview').click();
     await coordinator.getByLabel('Tax rate in % for rows').fill('0');
     await button(coordinator, 'Update preview').click();
