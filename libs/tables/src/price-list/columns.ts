@@ -1,5 +1,5 @@
 // Corrects by the cells what the headings of a price list propose.
-import { partition, sortBy } from 'es-toolkit';
+import { partition, sortBy, uniq } from 'es-toolkit';
 import { wordsOf, type Columns } from '../headings';
 import { isContainer } from '../units';
 import { holdsMostly, roughly } from './figures';
@@ -47,6 +47,11 @@ export const decideChosenPrices = deciding(decideTiers, (_table, meanings) => {
 function decideNames(table: PriceTable, meanings: Meanings): void {
   for (const index of having(meanings, 'code', 'number', 'article'))
     if (countsRows(table, index)) meanings.set(index, 'other');
+  // A code that many rows share is that of a group or a tariff.
+  for (const index of having(meanings, 'code', 'number'))
+    if (uniq(table.cells(index)).length * 3 < table.cells(index).length) meanings.delete(index);
+  // Only one column tells what is available. The others are named as not used.
+  for (const index of having(meanings, 'available').slice(1)) meanings.delete(index);
   const [[name], [article]] = [having(meanings, 'name'), having(meanings, 'article')];
   if (name === undefined || article === undefined || table.chosen.has(name)) return;
   // Beside "Description", the column "Product" has the names if it has words.

@@ -1,6 +1,6 @@
 // A supplier's price list, as a kind of list.
 import { join } from 'node:path';
-import { isEqual, omit } from 'es-toolkit';
+import { groupBy, isEqual, omit } from 'es-toolkit';
 import { columnName } from '../choices';
 import type { ListKind, TakenLine } from '../list/kind';
 import type { ListLine } from '../list/line';
@@ -87,6 +87,7 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   check(lines) {
     if (new Set(lines.map(({ table }) => table.sheet)).size > 1)
       for (const line of lines) line.value = { section: line.table.sheet.slice(0, 60), ...line.value };
+    nameBySection(lines);
     refuseRepeated(lines);
   },
 };
@@ -98,16 +99,26 @@ function rowReader(table: PriceTable, known: PriceListKnown) {
   if (!hasClearPrices(table, known, remarks)) return () => undefined;
   noteUnusedColumns(table);
   const reader = new ArticleReader(table, known, remarks);
-  const lastArticle = table.lines.findLast(({ row }) => loneTexts.get(row) === undefined)?.row ?? 0;
+  const filled = table.lines.filter(({ row }) => loneTexts.get(row) !== '');
+  const aboveArticles = new Set(filled.filter((_, at) => filled[at + 1] && !loneTexts.get(filled[at + 1]!.row)));
   let section = '';
   return (line: PriceLine): ListedArticle | undefined => {
     const text = loneTexts.get(line.row);
     if (text === undefined) return reader.read(line, section);
-    // A text with an amount in it may be a row whose cells were not told apart. One below all articles is no section.
-    if (/\d[.,]\d\d\b/.test(text) || (text && line.row > lastArticle)) throw line.skip('NO_PRICE');
+    if (text && !(aboveArticles.has(line) && standsAlone(line, text))) throw line.skip('NO_PRICE');
     if (text) section = text;
     return undefined;
   };
+}
+
+/** A name with a row's number or a category beside it is an article. A text with an amount in it may be several cells. */
+function standsAlone(line: PriceLine, text: string): boolean {
+  const { name, article, section } = line.table.columns;
+  const saysMore = (index: number) =>
+    line.text(index) !== text && (section?.includes(index) ? /\p{L}/u : /[\p{L}1-9]/u).test(line.text(index));
+  return (
+    !/\d[.,]\d\d\b/.test(text) && !(line.text((name ?? article)?.[0]) === text && [...line.cells.keys()].some(saysMore))
+  );
 }
 
 /** Figures, or yes and no, under an unknown heading may change what is offered. */
@@ -143,24 +154,43 @@ function hasClearPrices(table: PriceTable, { currency }: PriceListKnown, remarks
   return report.faults.length === faults;
 }
 
+type Taken = TakenLine<Meaning, ListedArticle>;
+
+const hasCode = ({ cells, value }: Taken): boolean =>
+  cells.some((cell) => `${cell}` === value.code && cell !== value.name);
+
+/** Without codes, one name in several sections is several articles, such as the rice of each brand. */
+function nameBySection(lines: readonly Taken[]): void {
+  const uncoded = lines.filter((line) => !hasCode(line));
+  for (const same of Object.values(groupBy(uncoded, ({ value }) => value.code))) {
+    if (same.every(({ value }) => value.section === same[0]!.value.section)) continue;
+    for (const line of same) {
+      const { code, name, section } = line.value;
+      const longer = `${name} (${section})`;
+      if (section)
+        line.value = { ...line.value, code: codeFrom(`${code} ${section}`), name: longer.length > 120 ? name : longer };
+    }
+  }
+}
+
 /** Without a code, a column that is not used may tell two articles apart. */
-const toCompare = ({ value, table, cells }: TakenLine<Meaning, ListedArticle>, hasCode: boolean) => [
+const toCompare = ({ value, table, cells }: Taken, isCoded: boolean) => [
   omit(value, ['section']),
-  hasCode ? [] : unusedColumns(table).map((index) => cells[index]),
+  isCoded ? [] : unusedColumns(table).map((index) => cells[index]),
 ];
 
 /** Catalogues list some articles twice, such as under "New". Without codes, one name can come in several cases. */
-function refuseRepeated(lines: readonly TakenLine<Meaning, ListedArticle>[]): void {
-  const seen = new Map<string, (typeof lines)[number]>();
+function refuseRepeated(lines: readonly Taken[]): void {
+  const seen = new Map<string, Taken>();
   for (const line of lines) {
     const { code, caseSize, unit } = line.value;
     const first = seen.get(code);
-    const hasCode = line.cells.some((cell) => `${cell}` === code && cell !== line.value.name);
-    const isOtherPack = first && !hasCode && (first.value.caseSize !== caseSize || first.value.unit !== unit);
+    const isCoded = hasCode(line);
+    const isOtherPack = first && !isCoded && (first.value.caseSize !== caseSize || first.value.unit !== unit);
     if (isOtherPack) line.value = { ...line.value, code: codeFrom(`${code} ${caseSize} x ${unit}`) };
     const same = seen.get(line.value.code);
     if (!same) seen.set(line.value.code, line);
-    else if (isEqual(toCompare(same, hasCode), toCompare(line, hasCode)))
+    else if (isEqual(toCompare(same, isCoded), toCompare(line, isCoded)))
       line.skip('SAME_ARTICLE', undefined, { first: same.place });
     else line.refuse('CODE_REPEATED', undefined, { code, first: same.place });
   }

@@ -51,7 +51,7 @@ function findKeys(table: PriceTable, texts: readonly string[]): string[] {
   const areKeys =
     (numbers.includes('2') && numbers.includes('1')) ||
     (table.hasMostly('tax', (text) => /^[012]$/.test(text)) && !texts.some((text) => /^[12]0$/.test(text)));
-  const keys = [...texts.filter((text) => /^[\p{L}*][\p{L}\d* ]{0,11}$/u.test(text)), ...(areKeys ? numbers : [])];
+  const keys = [...texts.filter((text) => /^[\p{L}*][\p{L}\d* -]{0,19}$/u.test(text)), ...(areKeys ? numbers : [])];
   return keys.length <= mostKeys ? keys : [];
 }
 
