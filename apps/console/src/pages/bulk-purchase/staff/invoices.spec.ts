@@ -14,6 +14,7 @@ function pageIn(phase: string, invoices: readonly object[]): string {
     currency: 'ETB',
     baselines: [],
     participants: [],
+    missingSellerDetails: [],
     viewerActions,
     invoices,
   };
