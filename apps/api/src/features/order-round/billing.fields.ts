@@ -1,7 +1,7 @@
 // The figures of a round's billing.
 import { Type } from '@sinclair/typebox';
 import { agreedInvoice, billsIn, borneIn, netAmountOf, standingInvoice } from '@jointly/domain';
-import { described, moneySchema, nullable } from '@jointly/kernel';
+import { described, moneySchema } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { sumFields } from './basket-shapes';
