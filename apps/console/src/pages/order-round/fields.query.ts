@@ -10,7 +10,10 @@ export const articleFields = graphql(`
     unit
     step
     caseSize
+    unitDecimals
+    weight
     taxRate
+    depositTaxRate
     deposit {
       amount
       currency

@@ -3,7 +3,7 @@ import { groupBy } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Hidden, Input, LinkButton, PrintSheet, Table, type Column } from '../../components';
+import { Hidden, LinkButton, PrintSheet, Table, type Column } from '../../components';
 import { checkBefore } from '../../forms/checks';
 import { readText } from '../../forms/form-text';
 import { unclear } from '../../texts/typed';
@@ -14,6 +14,7 @@ import { isCalledOff } from './progress';
 import { subpage } from './staff/head';
 import { roundFields } from './fields.query';
 import { isPositive } from './words';
+import { LineInput, SlipInput } from './article-lines';
 
 const roundDocument = graphql(
   `
@@ -142,9 +143,9 @@ function Weights({ round, articles }: SheetProps) {
     <div class="weights">
       {shares.map(({ article, at, name, quantity, expected }) => (
         <div>
-          <Hidden values={{ [`${at.line}.article`]: article.code }} />
-          <Input
-            name={`${at.line}.quantity`}
+          <LineInput
+            at={at.line}
+            code={article.code}
             label={`${name}: ${article.name}`}
             hint={`${name}: ${format.quantity(quantity)}`}
             isLabelHidden
@@ -172,7 +173,7 @@ function Weights({ round, articles }: SheetProps) {
       buttons={
         <>
           <Hidden values={Object.fromEntries(members)} />
-          <Input name="evidence" label={t('round.handOut.slip')} hint={t('round.handOut.slipHint')} />
+          <SlipInput />
           <button class="primary">{t('round.handOut.submit')}</button>
         </>
       }

@@ -7,9 +7,6 @@ import { joinWithDots } from '../../texts/join';
 
 export const getListPrice = ({ tiers }: Pick<Article, 'tiers'>): Money => priced(tiers[0]!.unitPrice);
 
-export const toQuantity = (value: string | null, { unit }: Pick<Article, 'unit'>) =>
-  value === null ? undefined : { value, unit };
-
 export const isPositive = (value: string | null | undefined): boolean => Number(value) > 0;
 
 type Packed = Pick<Article, 'code' | 'unit' | 'step' | 'caseSize'> & Partial<Pick<Article, 'deposit'>>;

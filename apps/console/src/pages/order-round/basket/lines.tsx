@@ -3,7 +3,8 @@ import { useVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
 import { ToFill } from './to-fill';
 import { priced } from '../../../parts/money/amounts';
-import { isPositive, shownCode, toQuantity } from '../words';
+import { isPositive, shownCode } from '../words';
+import { articleColumn, quantityColumn } from '../article-lines';
 
 interface LinesProps {
   readonly lines: Basket['lines'];
@@ -24,8 +25,7 @@ export function BasketLines({ lines, ...look }: LinesProps) {
       pageSize={Infinity}
       columns={{
         article: {
-          label: t('round.article'),
-          value: ({ article }) => article.name,
+          ...articleColumn(visit),
           cell: ({ article }) => (
             <>
               {article.name}
@@ -36,18 +36,14 @@ export function BasketLines({ lines, ...look }: LinesProps) {
         },
         price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
         wanted: {
-          label: t('round.wanted'),
-          value: (one) => toQuantity(one.quantity, one.article),
+          ...quantityColumn(t('round.wanted'), 'quantity'),
           note: ({ most, quantity }) => most !== quantity && t('round.basket.upTo', { most: format.number(most) }),
-          place: 'brief',
         },
         taken: isOrdered && {
-          label: t('round.toCollect'),
-          value: (one) => toQuantity(one.taken, one.article),
+          ...quantityColumn(t('round.toCollect'), 'taken'),
           note: ({ unsigned, article: { unit } }) =>
             isPositive(unsigned) &&
             t('round.basket.unsigned', { quantity: format.quantity({ value: unsigned!, unit }) }),
-          place: 'brief',
         },
         amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },
       }}

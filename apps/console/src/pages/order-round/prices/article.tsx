@@ -5,7 +5,7 @@ import type { PageContent } from '../../../frame';
 import { formPage, withHeader } from '../../../parts/page-content';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
 import { versionWith, type Agreement } from './agreement.query';
-import { wholeArticle, type WholeArticle } from './article.query';
+import { articleFields, type Article } from '../fields.query';
 import { articlesTable } from './price-list';
 
 const document = graphql(
@@ -13,17 +13,17 @@ const document = graphql(
     query ListedArticle($id: ID!, $code: String!) {
       priceList(id: $id) {
         article(code: $code) {
-          ...WholeArticle
+          ...ArticleFields
         }
       }
     }
   `,
-  [wholeArticle],
+  [articleFields],
 );
 
 const mostTiers = 5;
 
-function PriceFields({ article }: { readonly article: WholeArticle | null | undefined }) {
+function PriceFields({ article }: { readonly article: Article | null | undefined }) {
   const { t, who } = useMemberVisit();
   const { currency } = who.association!;
   const [first, ...lower] = article?.tiers ?? [];
@@ -66,7 +66,7 @@ function PriceFields({ article }: { readonly article: WholeArticle | null | unde
   );
 }
 
-function ArticleFields({ article }: { readonly article: WholeArticle | null | undefined }) {
+function ArticleFields({ article }: { readonly article: Article | null | undefined }) {
   const { t } = useMemberVisit();
   // An article whose quantities have fewer decimals than weighed goods keeps them.
   const kinds = { 0: t('round.oneArticle.counted'), [article?.unitDecimals || 3]: t('round.oneArticle.weighed') };

@@ -2,8 +2,7 @@
 import { graphql, type ResultField } from '../../../api/graphql';
 import { BeforeAndAfter, loadPage, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
-import type { Article } from '../fields.query';
-import { wholeArticle, type WholeArticle } from './article.query';
+import { articleFields, type Article } from '../fields.query';
 import { joinWithDots } from '../../../texts/join';
 import { getListPrice, describePack } from '../words';
 import { priced } from '../../../parts/money/amounts';
@@ -55,17 +54,17 @@ const document = graphql(
           nodes {
             kind
             before {
-              ...WholeArticle
+              ...ArticleFields
             }
             after {
-              ...WholeArticle
+              ...ArticleFields
             }
           }
         }
       }
     }
   `,
-  [wholeArticle],
+  [articleFields],
 );
 
 /** Undefined for a supplier's first list. */
@@ -105,7 +104,7 @@ export const describeTiers = ({ t, format }: Visit, { tiers }: Article): string 
   );
 
 /** All that can differ beside the list price. */
-function describeDetails(visit: Visit, article: WholeArticle | null, newName?: string): string | undefined {
+function describeDetails(visit: Visit, article: Article | null, newName?: string): string | undefined {
   const { t, format } = visit;
   if (!article) return undefined;
   const alone = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;

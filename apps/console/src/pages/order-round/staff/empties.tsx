@@ -5,12 +5,12 @@ import { Card, Checkbox, Form, Hidden, Input, Table } from '../../../components'
 import { checkBefore } from '../../../forms/checks';
 import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
-import { parties } from '../../../parts/pickers/parties';
+import { loadMembers } from '../../../parts/pickers/parties';
 import { unclear } from '../../../texts/typed';
 import type { MemberVisit } from '../../../visit';
-import { toQuantity } from '../words';
 import { tabPage } from './head';
 import type { StaffRound } from './query';
+import { quantityColumn } from '../article-lines';
 
 const document = graphql(`
   query RoundEmpties($id: ID!) {
@@ -47,7 +47,7 @@ export async function emptiesPage(visit: MemberVisit, round: StaffRound): Promis
   if (!orderRound || !round.receivedAt) return undefined;
   const articles = orderRound.depositArticles.map(({ code, name }) => ({ id: code, name }));
   // Those who hand out goods also take empties back.
-  const members = maySend(round, 'recordRoundHandOut') && format.namesById(await parties['enterpriseId']!(visit));
+  const members = maySend(round, 'recordRoundHandOut') && format.namesById(await loadMembers(visit));
   return tabPage(
     visit,
     round,
@@ -72,11 +72,7 @@ export async function emptiesPage(visit: MemberVisit, round: StaffRound): Promis
         columns={{
           member: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
           article: { label: t('round.article'), value: (one) => one.article.name, place: 'brief' },
-          quantity: {
-            label: t('common.quantity'),
-            value: (one) => toQuantity(one.quantity, one.article),
-            place: 'key',
-          },
+          quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
         }}
       />
     </>,

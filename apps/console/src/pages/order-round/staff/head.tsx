@@ -50,6 +50,11 @@ function Actions({ round }: StaffProps) {
   const { t, linkTo } = useMemberVisit();
   const { id, phase, orderedAt, receivedAt, agreement, deliveryNote, order } = round;
   const link = (part: string, text: string) => <a href={linkTo('rounds', id, part)}>{text}</a>;
+  const button = (part: string, text: string, icon?: 'people' | 'print') => (
+    <LinkButton href={linkTo('rounds', id, part)} {...(icon && { icon })}>
+      {text}
+    </LinkButton>
+  );
   const isOrdered = orderedAt && !isCalledOff(round);
   const more = present([
     isOrdered && order && phase !== 'ORDERED' && link('order', t('round.purchaseOrder.title')),
@@ -62,22 +67,12 @@ function Actions({ round }: StaffProps) {
   return (
     <>
       {more.length > 0 && <Menu label={t('common.more')}>{more}</Menu>}
-      {phase === 'OPEN' && maySend(round, 'changeRoundDeadline') && (
-        <LinkButton href={linkTo('rounds', id, 'meeting')} icon="people">
-          {t('round.meeting.title')}
-        </LinkButton>
-      )}
-      {phase === 'ORDERED' && order && (
-        <LinkButton href={linkTo('rounds', id, 'order')} icon="print">
-          {t('round.purchaseOrder.title')}
-        </LinkButton>
-      )}
-      {phase === 'RECEIVED' && <LinkButton href={linkTo('rounds', id, 'sheet')}>{t('round.sheet.title')}</LinkButton>}
-      {phase === 'RECEIVED' && (
-        <LinkButton href={linkTo('rounds', id, 'slips')} icon="print">
-          {t('round.slips.title')}
-        </LinkButton>
-      )}
+      {phase === 'OPEN' &&
+        maySend(round, 'changeRoundDeadline') &&
+        button('meeting', t('round.meeting.title'), 'people')}
+      {phase === 'ORDERED' && order && button('order', t('round.purchaseOrder.title'), 'print')}
+      {phase === 'RECEIVED' && button('sheet', t('round.sheet.title'))}
+      {phase === 'RECEIVED' && button('slips', t('round.slips.title'), 'print')}
     </>
   );
 }
@@ -91,14 +86,14 @@ export function tabPage(
 ): PageContent {
   const { id, title, reference, phase, order, billing } = round;
   const leftovers = leftoversOf(round).length;
+  const tab = (part: string, label: string, count?: number) => ({ href: linkTo('rounds', id, part), label, count });
   const tabs = [
     { href: linkTo('rounds', id), label: t('common.overview') },
-    { href: linkTo('rounds', id, 'baskets'), label: t('round.baskets'), count: order?.basketCount },
-    phase === 'OPEN' && { href: linkTo('rounds', id, 'no-answer'), label: t('round.answer.NO_ANSWER') },
-    leftovers > 0 && { href: linkTo('rounds', id, 'leftovers'), label: t('round.leftovers.title'), count: leftovers },
-    round.receivedAt &&
-      round.depositArticles.length > 0 && { href: linkTo('rounds', id, 'empties'), label: t('round.empties.title') },
-    billing && { href: linkTo('rounds', id, 'billing'), label: t('round.billing') },
+    tab('baskets', t('round.baskets'), order?.basketCount),
+    phase === 'OPEN' && tab('no-answer', t('round.answer.NO_ANSWER')),
+    leftovers > 0 && tab('leftovers', t('round.leftovers.title'), leftovers),
+    round.receivedAt && round.depositArticles.length > 0 && tab('empties', t('round.empties.title')),
+    billing && tab('billing', t('round.billing')),
   ];
   return withHeader(
     {

@@ -9,7 +9,7 @@ import { leftoversPage } from './leftovers';
 import { meetingPage } from './meeting';
 import { memberPage } from './member';
 import { overviewPage } from './overview';
-import { slipsPage } from './papers';
+import { slipsPage } from './slips';
 import { purchaseOrderPage } from './purchase-order';
 import { loadRound, type StaffRound } from './query';
 import { receiptPage } from './receipt';

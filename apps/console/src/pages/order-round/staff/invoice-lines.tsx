@@ -3,6 +3,7 @@ import { Card, FieldGroup, Hidden, Input, Table } from '../../../components';
 import { priced } from '../../../parts/money/amounts';
 import { useVisit } from '../../../visit';
 import type { DraftLine } from './invoice.query';
+import { articleColumn } from '../article-lines';
 
 interface LinesProps {
   readonly lines: readonly DraftLine[];
@@ -32,7 +33,7 @@ export function ArticleLines({ lines, note }: LinesProps) {
       rows={lines}
       pageSize={Infinity}
       columns={{
-        article: { label: t('round.article'), value: (one) => one.article.name, note: agreed },
+        article: articleColumn({ t }, agreed),
         quantity: {
           label: t('common.quantity'),
           cell: (one) => (

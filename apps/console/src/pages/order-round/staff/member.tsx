@@ -1,16 +1,31 @@
 // One member's part of a round, for officers: its basket from paper, or what it really took.
 import { maySend } from '../../../api/mutations';
-import { Card, EmptyState, Form, Hidden, Input } from '../../../components';
+import { Card, EmptyState, Form } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { BasketEditor } from '../basket/editor';
 import { loadEditing } from '../basket/editor.query';
 import { BasketLines } from '../basket/lines';
-import type { Basket } from '../fields.query';
+import { basketFields, type Basket } from '../fields.query';
 import { isPositive } from '../words';
 import { subpage } from './head';
 import { OtherArticles } from './other-articles';
-import { basketDocument, type StaffProps, type StaffRound } from './query';
+import { type StaffProps, type StaffRound } from './query';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
+import { LineInput, SlipInput } from '../article-lines';
+import { graphql } from '../../../api/graphql';
+
+const basketDocument = graphql(
+  `
+    query BasketOfMember($id: ID!, $enterpriseId: ID!) {
+      orderRound(id: $id) {
+        basket(enterpriseId: $enterpriseId) {
+          ...BasketFields
+        }
+      }
+    }
+  `,
+  [basketFields],
+);
 
 function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { readonly basket: Basket }) {
   const { t, linkTo } = useMemberVisit();
@@ -26,19 +41,17 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
         then={linkTo('rounds', round.id, 'baskets')}
       >
         {lines.map(({ article: { code, name, unit }, taken }, row) => (
-          <>
-            <Hidden values={{ [`members.0.lines.${row}.article`]: code }} />
-            <Input
-              name={`members.0.lines.${row}.quantity`}
-              label={`${name} (${unit})`}
-              value={taken ?? '0'}
-              unit={unit}
-              required
-            />
-          </>
+          <LineInput
+            at={`members.0.lines.${row}`}
+            code={code}
+            label={`${name} (${unit})`}
+            value={taken ?? '0'}
+            unit={unit}
+            required
+          />
         ))}
         <OtherArticles title={t('round.handOut.other')} list="members.0.lines" start={lines.length} articles={others} />
-        <Input name="evidence" label={t('round.handOut.slip')} hint={t('round.handOut.slipHint')} />
+        <SlipInput />
       </Form>
     </Card>
   );

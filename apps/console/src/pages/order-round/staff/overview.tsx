@@ -16,7 +16,7 @@ import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { CollectionFields } from '../collection';
 import { RoundDecisions } from '../decisions';
-import { comesInCases, isPositive, describePack, toQuantity } from '../words';
+import { comesInCases, describePack, isPositive } from '../words';
 import { priced } from '../../../parts/money/amounts';
 import { BillingCard } from './billing';
 import { isViewersStep, tabPage } from './head';
@@ -24,6 +24,7 @@ import { InvoiceForm } from './invoice';
 import { PlaceOrder } from './place-order';
 import type { OrderLine, StaffProps, StaffRound } from './query';
 import { ReceiptForm } from './receipt';
+import { articleColumn, quantityColumn } from '../article-lines';
 
 function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: OrderLine }) {
   const { t, format } = useVisit();
@@ -45,8 +46,6 @@ function Articles({ round: { order, receivedAt, orderedAt, reference } }: StaffP
   const visit = useMemberVisit();
   const { t } = visit;
   if (!order) return null;
-  const quantity = (label: string, name: 'wanted' | 'quantity' | 'received' | 'taken') =>
-    ({ label, value: (one: OrderLine) => toQuantity(one[name], one.article), place: 'brief' }) as const;
   return (
     <Table
       name={reference}
@@ -56,17 +55,13 @@ function Articles({ round: { order, receivedAt, orderedAt, reference } }: StaffP
       hasSearch={order.lines.length > 12}
       hasDownload
       columns={{
-        article: {
-          label: t('round.article'),
-          value: (one) => one.article.name,
-          note: (one) => describePack(visit, one.article),
-        },
+        article: articleColumn(visit, (one: OrderLine) => describePack(visit, one.article)),
         price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'wide-only' },
-        wanted: quantity(t('round.wanted'), 'wanted'),
-        ordered: quantity(t(orderedAt ? 'round.ordered' : 'round.toOrder'), 'quantity'),
+        wanted: quantityColumn(t('round.wanted'), 'wanted'),
+        ordered: quantityColumn(t(orderedAt ? 'round.ordered' : 'round.toOrder'), 'quantity'),
         cases: !orderedAt && { label: t('round.cases.title'), cell: (one) => <Cases line={one} />, place: 'brief' },
-        received: receivedAt !== null && quantity(t('round.received'), 'received'),
-        taken: receivedAt !== null && quantity(t('round.taken'), 'taken'),
+        received: receivedAt !== null && quantityColumn(t('round.received'), 'received'),
+        taken: receivedAt !== null && quantityColumn(t('round.taken'), 'taken'),
         amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },
       }}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}

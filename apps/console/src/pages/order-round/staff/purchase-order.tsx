@@ -7,11 +7,12 @@ import { isDownload, type MemberVisit } from '../../../visit';
 import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
 import { isCalledOff } from '../progress';
-import { describeSums, comesInCases, isPositive, toQuantity } from '../words';
+import { comesInCases, describeSums, isPositive } from '../words';
 import { priced } from '../../../parts/money/amounts';
 import { subpage } from './head';
 import { OrderSums } from './place-order';
 import type { OrderLine, StaffRound } from './query';
+import { articleColumn, quantityColumn } from '../article-lines';
 
 const sellerDocument = graphql(`
   query BuyerOfOrder {
@@ -90,13 +91,9 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
           isBare
           hasDownload
           columns={{
-            article: { label: t('round.article'), value: (one) => one.article.name },
+            article: articleColumn(visit),
             code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief' },
-            quantity: {
-              label: t('common.quantity'),
-              value: (one) => toQuantity(one.quantity, one.article),
-              place: 'brief',
-            },
+            quantity: quantityColumn(t('common.quantity'), 'quantity'),
             cases: {
               label: t('round.cases.title'),
               value: (one) => (comesInCases(one.article) ? Number(one.cases) : null),

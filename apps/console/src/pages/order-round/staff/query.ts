@@ -3,7 +3,7 @@ import { graphql, type ResultField } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import type { MemberVisit } from '../../../visit';
 import { waitingFields } from '../decisions';
-import { basketFields, roundFields } from '../fields.query';
+import { roundFields } from '../fields.query';
 import { paperFields } from './invoice.query';
 
 const document = graphql(
@@ -240,35 +240,3 @@ const answersDocument = graphql(`
 /** The members that have answered, or those that have not. */
 export const loadAnswers = ({ query }: MemberVisit, id: string, status: 'NO_ANSWER' | null = null) =>
   loadAll(async (after) => (await query(answersDocument, { id, after, status })).orderRound?.baskets);
-
-export const slipsDocument = graphql(
-  `
-    query RoundSlips($id: ID!, $after: String) {
-      orderRound(id: $id) {
-        baskets(first: 100, after: $after, status: FILLED) {
-          pageInfo {
-            hasNextPage
-            endCursor
-          }
-          nodes {
-            ...BasketFields
-          }
-        }
-      }
-    }
-  `,
-  [basketFields],
-);
-
-export const basketDocument = graphql(
-  `
-    query BasketOfMember($id: ID!, $enterpriseId: ID!) {
-      orderRound(id: $id) {
-        basket(enterpriseId: $enterpriseId) {
-          ...BasketFields
-        }
-      }
-    }
-  `,
-  [basketFields],
-);

@@ -1,11 +1,12 @@
 // Counts what arrived, or corrects the count.
-import { Card, FollowUpButton, Hidden, Input, MutationForm, Row, Stack, Table } from '../../../components';
+import { Card, FollowUpButton, Input, MutationForm, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { isPositive, describePack, toQuantity } from '../words';
+import { describePack, isPositive } from '../words';
 import { subpage } from './head';
 import { OtherArticles } from './other-articles';
 import type { OrderLine, StaffProps, StaffRound } from './query';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { articleColumn, LineInput, quantityColumn } from '../article-lines';
 
 export function ReceiptForm({ round: { id, order, articles, receivedAt } }: StaffProps) {
   const visit = useMemberVisit();
@@ -13,20 +14,18 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
   if (!order) return null;
   const lines = order.lines.filter(({ quantity, received }) => isPositive(quantity) || isPositive(received));
   const others = articles.nodes.filter(({ code }) => !lines.some(({ article }) => article.code === code));
-  const field = (line: OrderLine, at = `lines.${lines.indexOf(line)}`) => (
-    <>
-      <Hidden values={{ [`${at}.article`]: line.article.code }} />
-      <Input
-        name={`${at}.quantity`}
-        label={`${t('round.received')}: ${line.article.name}`}
-        value={line.received ?? line.quantity}
-        expected={isPositive(line.quantity) ? line.quantity : line.received}
-        unit={line.article.unit}
-        isLabelHidden
-        size={5}
-        required
-      />
-    </>
+  const field = (line: OrderLine) => (
+    <LineInput
+      at={`lines.${lines.indexOf(line)}`}
+      code={line.article.code}
+      label={`${t('round.received')}: ${line.article.name}`}
+      value={line.received ?? line.quantity}
+      expected={isPositive(line.quantity) ? line.quantity : line.received}
+      unit={line.article.unit}
+      isLabelHidden
+      size={5}
+      required
+    />
   );
   const footer = (
     <Stack isTight>
@@ -52,17 +51,9 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
           pageSize={Infinity}
           isBare
           columns={{
-            article: {
-              label: t('round.article'),
-              value: (one) => one.article.name,
-              note: (one) => describePack(visit, one.article),
-            },
-            ordered: {
-              label: t('round.ordered'),
-              value: (one) => toQuantity(one.quantity, one.article),
-              place: 'brief',
-            },
-            received: { label: t('round.received'), cell: (one) => field(one), place: 'key' },
+            article: articleColumn(visit, (one: OrderLine) => describePack(visit, one.article)),
+            ordered: quantityColumn(t('round.ordered'), 'quantity'),
+            received: { label: t('round.received'), cell: field, place: 'key' },
           }}
         />
       </Card>

@@ -2,13 +2,33 @@
 import { LinkButton, PrintSheet, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import type { Basket } from '../fields.query';
+import { basketFields, type Basket } from '../fields.query';
 import { isCalledOff } from '../progress';
-import { toQuantity } from '../words';
 import { joinWithDots } from '../../../texts/join';
 import { subpage } from './head';
-import { slipsDocument, type StaffProps, type StaffRound } from './query';
+import { type StaffProps, type StaffRound } from './query';
 import { linkToNextPage } from '../../../api/all';
+import { articleColumn, quantityColumn } from '../article-lines';
+import { graphql } from '../../../api/graphql';
+
+const slipsDocument = graphql(
+  `
+    query RoundSlips($id: ID!, $after: String) {
+      orderRound(id: $id) {
+        baskets(first: 100, after: $after, status: FILLED) {
+          pageInfo {
+            hasNextPage
+            endCursor
+          }
+          nodes {
+            ...BasketFields
+          }
+        }
+      }
+    }
+  `,
+  [basketFields],
+);
 
 /** Each member signs a slip of its own, and so sees no other member's quantities. */
 function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
@@ -33,9 +53,9 @@ function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
         pageSize={Infinity}
         isBare
         columns={{
-          article: { label: t('round.article'), value: (one) => one.article.name },
-          wanted: { label: t('round.wanted'), value: (one) => toQuantity(one.quantity, one.article), place: 'brief' },
-          planned: { label: t('round.toCollect'), value: (one) => toQuantity(one.taken, one.article), place: 'key' },
+          article: articleColumn(visit),
+          wanted: quantityColumn(t('round.wanted'), 'quantity'),
+          planned: quantityColumn(t('round.toCollect'), 'taken', 'key'),
           taken: { label: t('round.slips.taken') },
         }}
       />
