@@ -20,10 +20,10 @@ export { basketLineSchema, basketLinesSchema, frozenFields, roundFields, type Ba
 export * from './price-list/article';
 export * from './price-list/price-list';
 export { refusal as roundRefusal } from './refusals';
-export * from './rules/allotment';
 export { billsIn, borneIn } from './rules/billing';
 export * from './rules/invoice';
 export * from './rules/order';
+export * from './rules/quantities';
 export { unsignedBy } from './rules/slips';
 export { heaviestFor, isWeighed, lightestFor } from './rules/weighing';
 export * from './state';

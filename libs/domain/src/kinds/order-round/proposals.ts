@@ -4,7 +4,7 @@ import { absoluteAmount, type ProposalsOf } from '../../framework/proposals';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type Agreement } from './agreement/state';
 import type { RoundEvent } from './events';
-import { receivedOf } from './rules/allotment';
+import { receivedOf } from './rules/quantities';
 import { netAmountOf } from './rules/invoice';
 import type { Round } from './state';
 

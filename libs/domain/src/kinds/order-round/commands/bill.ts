@@ -8,7 +8,7 @@ import { ownAccountStream } from '../../../framework/streams';
 import type { RoundEvent } from '../events';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { takenInAll } from '../rules/allotment';
+import { takenInAll } from '../rules/quantities';
 import { billingOf, memberBillEvents } from '../rules/billing';
 import { awaitsInvoice } from '../rules/invoice';
 import { exceedsAgreed } from '../rules/invoice-approval';

@@ -8,7 +8,7 @@ import { articleQuantitySchema } from '../events/billing';
 import { minorAt, partRefusal } from '../price-list/article';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { takenOf } from '../rules/allotment';
+import { takenOf } from '../rules/quantities';
 import {
   decimalsRefusal,
   isNotBusy,

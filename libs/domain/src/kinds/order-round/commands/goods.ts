@@ -11,7 +11,8 @@ import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
 import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { allotmentEvents, isPlanFixed, orderedOf, receivedOf } from '../rules/allotment';
+import { allotmentEvents, isPlanFixed } from '../rules/allotment';
+import { orderedOf, receivedOf } from '../rules/quantities';
 import { isWeighed } from '../rules/weighing';
 import type { Round } from '../state';
 import {

@@ -13,7 +13,7 @@ import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt, partRefusal, type Article } from '../price-list/article';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { takenBy, takenInAll, takenOf } from '../rules/allotment';
+import { takenBy, takenInAll, takenOf } from '../rules/quantities';
 import { findLineToSign, unsignedParts } from '../rules/slips';
 import { isInOrder, type Round } from '../state';
 import {

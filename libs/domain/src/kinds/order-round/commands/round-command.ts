@@ -10,7 +10,7 @@ import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
 import type { Articles, PriceListLookups } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { receivedOf } from '../rules/allotment';
+import { receivedOf } from '../rules/quantities';
 import { isWeighed } from '../rules/weighing';
 import { isBusy, isCalledOff, type Basket, type Round } from '../state';
 

@@ -1,10 +1,11 @@
-// Who gets what: after the order, after the receipt, and in the end.
-import { allocateQuantity, Decimal, type EnterpriseId } from '@jointly/kernel';
+// Shares each article among the baskets: after the order, after the receipt, and when goods come late.
+import { allocateQuantity, Decimal } from '@jointly/kernel';
 import { firstThatFit } from '../../../parts/appends';
 import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
-import { basketsIn, takersIn, type Basket, type Round } from '../state';
+import { basketsIn, type Basket, type Round } from '../state';
+import { allottedTo, orderedOf, plannedFor, receivedOf, takenInAll, takenOf } from './quantities';
 import { heaviestFor, isWeighed, lightestFor, stepsIn } from './weighing';
 
 /** One basket's line for an article, in steps. */
@@ -84,17 +85,6 @@ function allotLateGoods(round: Round, article: Article, claims: readonly Claim[]
   return lacks.map(({ basket, kept }, at) => ({ basket, quantity: added[at]!.times(unit).plus(kept) }));
 }
 
-type WithGoods = Pick<Round, 'order' | 'receipt'>;
-
-export const orderedOf = ({ order }: WithGoods, article: string): string => order?.lines.get(article)?.quantity ?? '0';
-
-export const receivedOf = (round: WithGoods, article: string): string =>
-  round.receipt?.differences.get(article) ?? orderedOf(round, article);
-
-/** The articles that were ordered or received, in the order of the price list. */
-export const deliveredArticles = ({ order, receipt }: WithGoods, articles: Articles): Article[] =>
-  [...articles.values()].filter(({ code }) => order?.lines.has(code) || receipt?.differences.has(code));
-
 /**
  * The events for the next articles that wait to be allotted.
  * @param taken the part of the append that other events take, in lines
@@ -126,30 +116,4 @@ export function allotmentEvents(round: Round, articles: Articles, taken = 0): Ro
       articlesThatFit.length < claimants.size && { goesOn: true as const };
     return { type: 'ArticleAllotted', data: { roundId: round.roundId, article: code, of, shares, ...goesOn } };
   });
-}
-
-export const allottedTo = ({ allotted }: Round, member: EnterpriseId, article: string): string =>
-  allotted.get(article)?.get(member) ?? '0';
-
-export const plannedFor = ({ allotted, replanned }: Round, member: EnterpriseId, article: string): string =>
-  (replanned.get(article) ?? allotted.get(article))?.get(member) ?? '0';
-
-export const takenOf = (round: Round, member: EnterpriseId, article: string): string =>
-  round.handOuts.get(member)?.get(article)?.quantity ?? plannedFor(round, member, article);
-
-/** What a member takes of each article: its plan, except where a hand-out states another quantity. */
-export function takenBy(round: Round, { enterpriseId, lines }: Basket): Map<string, string> {
-  const taken = new Map(lines.map(({ article }) => [article, plannedFor(round, enterpriseId, article)]));
-  const handedOut = round.handOuts.get(enterpriseId)?.sortBy((_line, article) => article) ?? [];
-  for (const [article, { quantity }] of handedOut) taken.set(article, quantity);
-  return taken;
-}
-
-/** What all members take of each article. */
-export function takenInAll(round: Round): Map<string, Decimal> {
-  const sums = new Map<string, Decimal>();
-  for (const basket of takersIn(round))
-    for (const [article, quantity] of takenBy(round, basket))
-      sums.set(article, new Decimal(quantity).plus(sums.get(article) ?? 0));
-  return sums;
 }

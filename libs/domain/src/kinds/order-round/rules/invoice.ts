@@ -7,7 +7,7 @@ import type { FreeLine, InvoicedLine } from '../events/billing';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { isForGoods, type Round, type SupplierInvoice } from '../state';
-import { deliveredArticles, receivedOf } from './allotment';
+import { deliveredArticles, receivedOf } from './quantities';
 import { depositAmounts } from './order';
 
 /** What one invoice charges, or several together. */

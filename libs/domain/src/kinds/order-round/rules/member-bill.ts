@@ -7,7 +7,7 @@ import type { Sums } from '../events/billing';
 import { minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Basket, MemberBill, Round } from '../state';
-import { takenBy } from './allotment';
+import { takenBy } from './quantities';
 import { merged, takenBack } from './correction';
 import { membersPrices } from './invoice';
 import { basketValue, depositAmounts, limitWithTax } from './order';

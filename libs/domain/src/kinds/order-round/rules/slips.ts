@@ -5,7 +5,7 @@ import type { ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { isInOrder, type Basket, type MemberBill, type Round } from '../state';
-import { plannedFor, takenOf } from './allotment';
+import { plannedFor, takenOf } from './quantities';
 import { heaviestFor } from './weighing';
 
 /** The most that a basket accepts of each article. One that is not in the order accepts nothing. */

@@ -1,0 +1,42 @@
+// How much of an article was ordered and has arrived, and how much of it each member gets.
+import { Decimal, type EnterpriseId } from '@jointly/kernel';
+import type { Article } from '../price-list/article';
+import type { Articles } from '../price-list/price-list';
+import { takersIn, type Basket, type Round } from '../state';
+
+type WithGoods = Pick<Round, 'order' | 'receipt'>;
+
+export const orderedOf = ({ order }: WithGoods, article: string): string => order?.lines.get(article)?.quantity ?? '0';
+
+export const receivedOf = (round: WithGoods, article: string): string =>
+  round.receipt?.differences.get(article) ?? orderedOf(round, article);
+
+/** The articles that were ordered or received, in the order of the price list. */
+export const deliveredArticles = ({ order, receipt }: WithGoods, articles: Articles): Article[] =>
+  [...articles.values()].filter(({ code }) => order?.lines.has(code) || receipt?.differences.has(code));
+
+export const allottedTo = ({ allotted }: Round, member: EnterpriseId, article: string): string =>
+  allotted.get(article)?.get(member) ?? '0';
+
+export const plannedFor = ({ allotted, replanned }: Round, member: EnterpriseId, article: string): string =>
+  (replanned.get(article) ?? allotted.get(article))?.get(member) ?? '0';
+
+export const takenOf = (round: Round, member: EnterpriseId, article: string): string =>
+  round.handOuts.get(member)?.get(article)?.quantity ?? plannedFor(round, member, article);
+
+/** What a member takes of each article: its plan, except where a hand-out states another quantity. */
+export function takenBy(round: Round, { enterpriseId, lines }: Basket): Map<string, string> {
+  const taken = new Map(lines.map(({ article }) => [article, plannedFor(round, enterpriseId, article)]));
+  const handedOut = round.handOuts.get(enterpriseId)?.sortBy((_line, article) => article) ?? [];
+  for (const [article, { quantity }] of handedOut) taken.set(article, quantity);
+  return taken;
+}
+
+/** What all members take of each article. */
+export function takenInAll(round: Round): Map<string, Decimal> {
+  const sums = new Map<string, Decimal>();
+  for (const basket of takersIn(round))
+    for (const [article, quantity] of takenBy(round, basket))
+      sums.set(article, new Decimal(quantity).plus(sums.get(article) ?? 0));
+  return sums;
+}
