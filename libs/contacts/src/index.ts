@@ -1,2 +1,2 @@
 export { countryOf, type CountryCode } from './country';
-export { phonesIn, type PhoneFault } from './phones';
+export { phonesIn } from './phones';

@@ -2,7 +2,7 @@ import { findPhoneNumbersInText, validatePhoneNumberLength, type CountryCode } f
 import { uniq } from 'es-toolkit';
 
 /** Why a text is no valid telephone number. */
-export type PhoneFault =
+type PhoneFault =
   /** Words without digits. */
   | 'NO_PHONE'
   | 'PHONE_TOO_SHORT'

@@ -3,7 +3,7 @@ export * from './approval';
 export { BarChart, LineChart } from './chart';
 export * from './choices';
 export { Download, DownloadMenu } from './download';
-export { Expected, type ExpectedFigure, type GivenFigure } from './expected';
+export { Expected, type GivenFigure } from './expected';
 export * from './fields';
 export * from './figures';
 export * from './form';

@@ -37,7 +37,7 @@ describe('With the longest texts that commands accept, and blanks around them', 
   const all = { ...stories, 'a billed round': () => billed(new RoundStory().agreed([article('OATS', '5')])) };
   it.each(Object.entries(all))('%s is recorded to its end', (_name, play) => {
     const usualCount = play().world.log.length;
-    // oxlint-disable-next-line typescript/unbound-method -- it is called with its world below
+
     const { ask } = World.prototype;
     jest.spyOn(World.prototype, 'ask').mockImplementation(function (this: World, definition, data, ...rest) {
       return ask.call(this, definition, stretch(definition.input, data), ...rest);

@@ -1,6 +1,6 @@
 import { maxBy, range } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
-import type { ListRow } from './kind';
+import type { ListRow } from './reading';
 
 /** The filled cells of a row in one line. */
 export const rowText = (cells: readonly Cell[]): string => cells.map(textIn).filter(Boolean).join(' · ');

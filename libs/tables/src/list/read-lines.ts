@@ -1,9 +1,8 @@
 // Reads the lines of one table, after the checks that hold for every kind of list.
 import { textIn } from '../cell';
 import type { ListKind } from './kind';
-import { endOfLine, type ListLine } from './line';
 import { Unanswered, unlessUnanswered } from './report';
-import type { ListTable } from './table';
+import { endOfLine, type ListLine, type ListTable } from './table';
 
 /** What spreadsheets show for a formula that failed, in any language: #DIV/0!, #NAME?, #N/A, Err:502. */
 const failedFormula = /^(?:#[¡¿]?[\p{Lu}\d/_.]+[!?]|#N[/.]?[ABDV]\.?|Err:\d{3})$/u;

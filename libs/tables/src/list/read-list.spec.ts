@@ -1,7 +1,8 @@
 import type { ListChoices } from '../choices';
 import { editedRows } from './edited-rows';
 import { figureReader } from './figures';
-import type { ListKind, Remembered } from './kind';
+import type { ListKind } from './kind';
+import type { Remembered } from './reading';
 import { readList } from './read-list';
 
 const debts: ListKind<'name' | 'amount', string, null> = {

@@ -1,22 +1,13 @@
 // Reads a list of any kind: headings propose, cells decide, and nothing is dropped without a word.
 import { sortBy } from 'es-toolkit';
-import { describeColumns, type ListChoices } from '../choices';
+import { describeColumns } from '../choices';
 import { readSheets, type Sheets } from '../sheets';
-import type { ListKind, ListRow, Reading, Remembered, TakenLine } from './kind';
-import type { ListLine } from './line';
+import type { ListKind, TakenLine } from './kind';
+import type { ListRow, ListToRead, Reading } from './reading';
 import { readLines } from './read-lines';
 import { Report, unlessUnanswered } from './report';
-import type { ListTable } from './table';
+import type { ListLine, ListTable } from './table';
 import { missingIn, prepareTables, type Corrections } from './tables';
-
-export interface ListToRead<Known> {
-  /** A file, or pasted text. */
-  readonly content: Uint8Array | string;
-  readonly known: Known;
-  readonly choices?: ListChoices;
-  /** The choices for earlier lists. Those for the same headings apply where `choices` says nothing. */
-  readonly remembered?: readonly Remembered[];
-}
 
 /** @throws UnreadableTable */
 export async function readList<Meaning extends string, Value, Known, Summary>(

@@ -1,5 +1,5 @@
 import type { ListChoices } from '../choices';
-import type { Question, Remark } from './kind';
+import type { Question, Remark } from './reading';
 
 type Answers = NonNullable<ListChoices['answers']>;
 

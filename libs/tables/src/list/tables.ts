@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { corrected } from '../choices';
 import type { Sheets } from '../sheets';
 import { tableFinder } from './find-tables';
-import type { ListKind, ListRow } from './kind';
-import type { ListToRead } from './read-list';
+import type { ListKind } from './kind';
+import type { ListRow, ListToRead } from './reading';
 import { Report } from './report';
 import { ListTable, type FoundTable } from './table';
 

@@ -2,8 +2,9 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { UnreadableTable, type UnreadableReason } from '../unreadable';
-import type { ListKind, Reading } from './kind';
-import { readList, type ListToRead } from './read-list';
+import type { ListKind } from './kind';
+import type { ListToRead, Reading } from './reading';
+import { readList } from './read-list';
 
 /** Texts with fewer characters are read faster than a thread starts. A small file may unpack to a long list. */
 const shortText = 20_000;

@@ -5,7 +5,7 @@ import { textIn } from '../cell';
 import { isMeasured, namesMeasure } from '../units';
 import { unusedColumns } from './columns';
 import { decimal, Figures, isBlank, roughly } from './figures';
-import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './kind';
+import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { amountIn, measureOf } from './packs';
 import { Prices } from './prices';
 import type { Sale } from './sale';

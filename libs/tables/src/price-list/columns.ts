@@ -3,7 +3,7 @@ import { partition, sortBy, uniq } from 'es-toolkit';
 import { wordsOf, type Columns } from '../headings';
 import { isContainer } from '../units';
 import { holdsMostly, roughly } from './figures';
-import type { Meaning, PriceLine, PriceTable } from './kind';
+import type { Meaning, PriceLine, PriceTable } from './meanings';
 import { amountIn, packOf } from './packs';
 import { includesTax, means, mentions, pricedPer } from './words';
 

@@ -3,9 +3,9 @@ import { memoize, uniq } from 'es-toolkit';
 import type { Cell } from '../cell';
 import { writtenFigure } from '../figure';
 import { figureReader } from '../list/figures';
-import type { At } from '../list/line';
+import type { At } from '../list/table';
 import { namesMeasure, type Measure } from '../units';
-import type { Meaning, PriceLine, PriceTable } from './kind';
+import type { Meaning, PriceLine, PriceTable } from './meanings';
 import { pricedPer } from './words';
 
 /** Decimal text with at most six decimals. */

@@ -1,9 +1,10 @@
 import type { ListChoices } from '../choices';
 import { readList } from '../list/read-list';
 import { workbook } from '../workbook.fixture';
-import { prices, type PriceListKnown } from './kind';
+import { prices } from './kind';
 
-type Options = Partial<PriceListKnown> & Omit<ListChoices, 'answers'> & { readonly answers?: Record<string, string> };
+type Options = Partial<Parameters<typeof prices.rowReader>[1]> &
+  Omit<ListChoices, 'answers'> & { readonly answers?: Record<string, string> };
 
 function read(list: readonly string[] | Uint8Array, { answers = {}, ...options }: Options = {}) {
   const choices = { ...options, answers: Object.entries(answers).map(([question, answer]) => ({ question, answer })) };

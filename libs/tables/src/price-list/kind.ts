@@ -3,73 +3,20 @@ import { join } from 'node:path';
 import { groupBy, isEqual, omit } from 'es-toolkit';
 import { columnName } from '../choices';
 import type { ListKind, TakenLine } from '../list/kind';
-import type { ListLine } from '../list/line';
-import type { ListTable } from '../list/table';
 import { namesOtherCurrency } from '../units';
 import { ArticleReader, codeFrom, loneTextIn } from './article';
 import { withBnnHeadings } from './bnn';
 import { decideColumns, listPrices, decideChosenPrices, unusedColumns } from './columns';
 import { withOneHeadingRow } from './heading-rows';
+import {
+  meanings,
+  type ListedArticle,
+  type Meaning,
+  type PriceLine,
+  type PriceListKnown,
+  type PriceTable,
+} from './meanings';
 import { means, mentions } from './words';
-
-/** "number" is the code if no other column is. "article" is the name, or the code if another column has the name. */
-const meanings = [
-  'code',
-  'number',
-  'name',
-  'article',
-  'variety',
-  'section',
-  'unit',
-  'content',
-  'decimals',
-  'step',
-  'pack',
-  'caseName',
-  'weight',
-  'tax',
-  'price',
-  'unitPrice',
-  'casePrice',
-  'grossPrice',
-  'priceUnit',
-  'from',
-  'tierPrice',
-  'discount',
-  'priceAlone',
-  'deposit',
-  'currency',
-  'available',
-  'unavailable',
-] as const;
-
-export type Meaning = (typeof meanings)[number] | 'other';
-export type PriceTable = ListTable<Meaning>;
-export type PriceLine = ListLine<Meaning>;
-
-export interface PriceListKnown {
-  readonly currency: string;
-  /** The rate of tax of rows that have none, such as "0.06". */
-  readonly taxRate?: string | undefined;
-  /** Whether a person sees the result. Then loose goods are proposed in tenths. */
-  readonly isPreview?: boolean;
-}
-
-/** An article as a list states it. All figures are decimal text. Prices are for one unit, and without tax. */
-export interface ListedArticle {
-  readonly code: string;
-  readonly name: string;
-  readonly section?: string;
-  readonly unit: string;
-  readonly unitDecimals: number;
-  readonly step: string;
-  readonly caseSize: string;
-  readonly weight?: string;
-  readonly taxRate: string;
-  readonly tiers: readonly { readonly from: string; readonly price: string }[];
-  readonly priceAlone?: string;
-  readonly deposit?: string;
-}
 
 export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   name: 'prices',

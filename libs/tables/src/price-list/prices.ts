@@ -1,7 +1,7 @@
 // Reads the prices of an article: each for one unit, and without tax.
 import { countIn, quantityIn } from './columns';
 import { decimal, holdsMostly, roughly, type Figures } from './figures';
-import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './kind';
+import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { amountIn, measureOf } from './packs';
 import { isApproximate, saleIn, salePer, type Sale } from './sale';
 import { includesTax, means, mentions, pricedPer } from './words';

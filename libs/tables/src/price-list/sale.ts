@@ -1,7 +1,7 @@
 // Finds out in which unit an article is sold, and what its listed price is for.
 import { wordsOf } from '../headings';
 import { isBlank, roughly, type Figures } from './figures';
-import type { PriceLine } from './kind';
+import type { PriceLine } from './meanings';
 import { amountIn, described, measureOf, packOf, type Amount } from './packs';
 import { means, mentions } from './words';
 

@@ -3,7 +3,7 @@ import { sortBy, uniq } from 'es-toolkit';
 import { textIn } from '../cell';
 import { bnnTaxHeading, bnnTaxRates } from './bnn';
 import { isBlank, roughly, type Figures } from './figures';
-import type { PriceLine, PriceTable } from './kind';
+import type { PriceLine, PriceTable } from './meanings';
 import { means } from './words';
 
 /** A rate of 50 % or more is taken for a mistake. */

@@ -1,6 +1,6 @@
 // Connects a kind of list to `checkAnyList`.
 import type { ListChoices } from '../choices';
-import type { Reading } from '../list/kind';
+import type { Reading } from '../list/reading';
 import type { Outcome, TrueAnswers } from './any-list';
 
 export const withAnswers = (said: TrueAnswers | undefined): ListChoices =>

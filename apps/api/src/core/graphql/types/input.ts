@@ -57,9 +57,11 @@ export function domainData({ properties }: TObject, written: object): JsonObject
   return Object.fromEntries(given.map(([field, value]) => [field, domainValue(properties[field]!, value)]));
 }
 
+/** Only a schema that states a minimum below zero takes a negative amount. */
+const mayBeNegative = ({ properties }: TObject): boolean => (properties.minor!.minimum as number) < 0;
+
 function domainValue(schema: TSchema, written: unknown): JsonValue {
-  // Only a schema that states a minimum below zero takes a negative amount.
-  if (schema.title === 'Money') return parseAmount(parseMoney, written as Written, schema.properties.minor.minimum < 0);
+  if (schema.title === 'Money') return parseAmount(parseMoney, written as Written, mayBeNegative(schema as TObject));
   if (schema.title === 'UnitPrice') return parseAmount(unitPrice, written as Written);
   if (schema.title === 'Decimal') return canonical(written as string);
   if (schema.type === 'array') return (written as unknown[]).map((each) => domainValue(schema.items as TSchema, each));

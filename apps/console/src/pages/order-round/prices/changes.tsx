@@ -108,13 +108,13 @@ function describeDetails(visit: Visit, article: Article | null, newName?: string
   const { t, format } = visit;
   if (!article) return undefined;
   const alone = article.priceAlone && `${t('round.shopPrice')} ${format.exact(priced(article.priceAlone))}`;
-  const { name, step, weight, deposit, depositTaxRate } = article;
+  const { name, step, weight, depositTaxRate } = article;
   return joinWithDots(
     name !== (newName ?? name) && name,
     describePack(visit, article),
     step !== '1' && t('round.import.step', { step: format.number(step) }),
     weight && `${t('round.oneArticle.weight')} ${format.number(weight)}`,
-    deposit && t('round.import.deposit', { amount: format.exact(priced(deposit)) }),
+
     depositTaxRate && `${t('round.oneArticle.depositTax')} ${format.percent(depositTaxRate)}`,
     `${t('round.sum.tax')} ${format.percent(article.taxRate)}`,
     describeTiers(visit, article),

@@ -1,0 +1,69 @@
+// What is read from a list of any kind.
+import type { Cell } from '../cell';
+import type { ListChoices, ListColumn } from '../choices';
+import type { Hidden } from '../workbook';
+
+export interface ListToRead<Known> {
+  /** A file, or pasted text. */
+  readonly content: Uint8Array | string;
+  readonly known: Known;
+  readonly choices?: ListChoices;
+  /** The choices for earlier lists. Those for the same headings apply where `choices` says nothing. */
+  readonly remembered?: readonly Remembered[];
+}
+
+/** Something that the person is told. The pages have a sentence for each code, with `values` in it. */
+export interface Remark {
+  readonly code: string;
+  /** For a cell: `column` has its letters, `heading` its heading, and `text` its content. */
+  readonly values: Readonly<Record<string, string | number>>;
+}
+
+/** The list can be read in several ways. Without options, the answer is typed. */
+export interface Question extends Remark {
+  readonly options: readonly string[];
+  readonly answer: string | undefined;
+}
+
+export interface ListRow<Value> {
+  /** Its number in a spreadsheet: "6", or "Seed!6" in another sheet than that of the first table. */
+  readonly place: string;
+  /** `WRONG`: it can't be read. `SKIPPED`: it is no entry, as a total is none. `LEFT_OUT`: the person said so. */
+  readonly status: 'TAKEN' | 'WRONG' | 'SKIPPED' | 'LEFT_OUT';
+  /** Only a taken row has one. */
+  readonly value?: Value | undefined;
+  /** Why it is not taken, or else what is doubtful. */
+  readonly remarks: readonly Remark[];
+  readonly cells: readonly Cell[];
+  /** The headings of its table. Absent if the list is no table, and its rows can't be corrected. */
+  readonly headings?: readonly Cell[];
+  /** The indexes of the columns that are read. */
+  readonly used?: readonly number[];
+  /** Its cells in the file, if the person corrected one. */
+  readonly original?: readonly Cell[] | undefined;
+}
+
+/** What was chosen for an earlier list. */
+export interface Remembered extends Pick<ListChoices, 'columns' | 'answers'> {
+  /** Identifies the headings of that list. */
+  readonly layout: string;
+}
+
+export interface Reading<Value, Summary = undefined> {
+  /** In the order of the list. */
+  readonly rows: readonly ListRow<Value>[];
+  readonly summary: Summary | undefined;
+  /** The columns of the first table. */
+  readonly columns: readonly ListColumn[];
+  /** What a workbook hides. `notes` names it too. */
+  readonly hidden?: Hidden;
+  /** Why no row can be read. */
+  readonly faults: readonly Remark[];
+  readonly notes: readonly Remark[];
+  /** Also those that are answered. */
+  readonly questions: readonly Question[];
+  /** Absent if the list has no headings. */
+  readonly layout?: string | undefined;
+  /** The choices for an earlier list with these headings, if they were used. */
+  readonly remembered?: Remembered | undefined;
+}

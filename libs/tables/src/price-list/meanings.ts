@@ -1,0 +1,61 @@
+// What the columns of a price list can mean, and what is read from them.
+import type { ListLine, ListTable } from '../list/table';
+
+/** "number" is the code if no other column is. "article" is the name, or the code if another column has the name. */
+export const meanings = [
+  'code',
+  'number',
+  'name',
+  'article',
+  'variety',
+  'section',
+  'unit',
+  'content',
+  'decimals',
+  'step',
+  'pack',
+  'caseName',
+  'weight',
+  'tax',
+  'price',
+  'unitPrice',
+  'casePrice',
+  'grossPrice',
+  'priceUnit',
+  'from',
+  'tierPrice',
+  'discount',
+  'priceAlone',
+  'deposit',
+  'currency',
+  'available',
+  'unavailable',
+] as const;
+
+export type Meaning = (typeof meanings)[number] | 'other';
+export type PriceTable = ListTable<Meaning>;
+export type PriceLine = ListLine<Meaning>;
+
+export interface PriceListKnown {
+  readonly currency: string;
+  /** The rate of tax of rows that have none, such as "0.06". */
+  readonly taxRate?: string | undefined;
+  /** Whether a person sees the result. Then loose goods are proposed in tenths. */
+  readonly isPreview?: boolean;
+}
+
+/** An article as a list states it. All figures are decimal text. Prices are for one unit, and without tax. */
+export interface ListedArticle {
+  readonly code: string;
+  readonly name: string;
+  readonly section?: string;
+  readonly unit: string;
+  readonly unitDecimals: number;
+  readonly step: string;
+  readonly caseSize: string;
+  readonly weight?: string;
+  readonly taxRate: string;
+  readonly tiers: readonly { readonly from: string; readonly price: string }[];
+  readonly priceAlone?: string;
+  readonly deposit?: string;
+}
