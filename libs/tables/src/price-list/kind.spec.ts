@@ -1,35 +1,6 @@
-import type { ListChoices } from '../choices';
-import { readList } from '../list/read-list';
 import { workbook } from '../workbook.fixture';
-import { prices } from './kind';
+import { articles, read, remarks, taken, untaxed, type Options } from './reading.fixture';
 
-type Options = Partial<Parameters<typeof prices.rowReader>[1]> &
-  Omit<ListChoices, 'answers'> & { readonly answers?: Record<string, string> };
-
-function read(list: readonly string[] | Uint8Array, { answers = {}, ...options }: Options = {}) {
-  const choices = { ...options, answers: Object.entries(answers).map(([question, answer]) => ({ question, answer })) };
-  const content = list instanceof Uint8Array ? list : list.join('\n');
-  return readList(prices, { content, known: { currency: 'EUR', ...options }, choices });
-}
-
-/** What is said about a list and its rows, as in "3 SKIPPED NO_PRICE". */
-async function remarks(...list: Parameters<typeof read>) {
-  const { faults, questions, rows } = await read(...list);
-  return [
-    ...[...faults, ...questions.filter(({ answer }) => !answer)].map(({ code }) => code),
-    ...rows.flatMap(({ place, status, remarks: all }) => all.map(({ code }) => `${place} ${status} ${code}`)),
-  ];
-}
-
-const taken = async (...list: Parameters<typeof read>) =>
-  (await read(...list)).rows.flatMap(({ value }) => value ?? []);
-
-async function articles(...list: Parameters<typeof read>) {
-  expect(await remarks(...list)).toEqual([]);
-  return taken(...list);
-}
-
-const untaxed = { taxRate: '0' };
 const listPrice = (price: string) => ({ tiers: [{ from: '0', price }] });
 
 describe('reading a price list', () => {
@@ -270,32 +241,5 @@ describe('reading a price list', () => {
     const list = ['Code,Name,Unit price,Co-op,VAT', 'A1,Oats,5.00,3.00,7', 'A2,Rye,5.00,two,7'];
     const chosen = { columns: [{ column: 'D', meaning: 'price' }], cells: [{ cell: 'D3', text: '2' }] };
     expect(await articles(list, chosen)).toMatchObject([listPrice('3'), listPrice('2')]);
-  });
-});
-
-describe('rows and columns that only look alike', () => {
-  it.each([
-    ['its number', ['No,Name,Price', '1,Oats,2', '2,Rye,', '3,Tea,4']],
-    ['its category', ['Name,Category,Price', 'Oats,Grain,2', 'Rye,Grain,', 'Tea,,4']],
-    ['a section below it', ['Name,Price', 'Oats,2', 'Rye,', 'Drinks,', 'Tea,4']],
-  ])('names an article without a price that has %s', async (_, list) => {
-    expect(await remarks(list, untaxed)).toEqual(['3 SKIPPED NO_PRICE']);
-    expect((await taken(list, untaxed))[1]!.section).not.toBe('Rye');
-  });
-
-  it('keeps one name under several brands apart, in whatever order they come', async () => {
-    const [nila, aditi] = [
-      ['Nila,', 'Rice,9'],
-      ['Aditi,', 'Rice,9'],
-    ];
-    const found = await articles(['Name,Price', ...nila, ...aditi], untaxed);
-    expect(found.map(({ name }) => name)).toEqual(['Rice (Nila)', 'Rice (Aditi)']);
-    expect(await articles(['Name,Price', ...aditi, ...nila], untaxed)).toEqual(found.toReversed());
-  });
-
-  it('takes no code of a group, asks about a tax class, and reads a second column on stock', async () => {
-    const rows = ['A', 'B', 'C', 'D'].map((one) => `${one}7,Tea,902,2,reduced-rate,5,${one === 'B' ? 'sold out' : ''}`);
-    const list = ['Item,Name,Tariff code,Price,Tax,Stock,Status', ...rows];
-    expect(await remarks(list, { answers: { 'TAX_KEY:reduced-rate': '12' } })).toEqual(['3 TAKEN UNUSED_NOTE']);
   });
 });

@@ -1,0 +1,28 @@
+import { articles, remarks, taken, untaxed } from './reading.fixture';
+
+describe('rows and columns that only look alike', () => {
+  it.each([
+    ['its number', ['No,Name,Price', '1,Oats,2', '2,Rye,', '3,Tea,4']],
+    ['its category', ['Name,Category,Price', 'Oats,Grain,2', 'Rye,Grain,', 'Tea,,4']],
+    ['a section below it', ['Name,Price', 'Oats,2', 'Rye,', 'Drinks,', 'Tea,4']],
+  ])('names an article without a price that has %s', async (_, list) => {
+    expect(await remarks(list, untaxed)).toEqual(['3 SKIPPED NO_PRICE']);
+    expect((await taken(list, untaxed))[1]!.section).not.toBe('Rye');
+  });
+
+  it('keeps one name under several brands apart, in whatever order they come', async () => {
+    const [nila, aditi] = [
+      ['Nila,', 'Rice,9'],
+      ['Aditi,', 'Rice,9'],
+    ];
+    const found = await articles(['Name,Price', ...nila, ...aditi], untaxed);
+    expect(found.map(({ name }) => name)).toEqual(['Rice (Nila)', 'Rice (Aditi)']);
+    expect(await articles(['Name,Price', ...aditi, ...nila], untaxed)).toEqual(found.toReversed());
+  });
+
+  it('takes no code of a group, asks about a tax class, and reads a second column on stock', async () => {
+    const rows = ['A', 'B', 'C', 'D'].map((one) => `${one}7,Tea,902,2,reduced-rate,5,${one === 'B' ? 'sold out' : ''}`);
+    const list = ['Item,Name,Tariff code,Price,Tax,Stock,Status', ...rows];
+    expect(await remarks(list, { answers: { 'TAX_KEY:reduced-rate': '12' } })).toEqual(['3 TAKEN UNUSED_NOTE']);
+  });
+});
