@@ -38,7 +38,7 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
     "import '@jointly/event-store';",
   ],
   ['terminal-knows-itself-event-store', 'libs/terminal/src/a.ts', "import '@jointly/kernel';"],
-  ['tables-knows-itself', 'libs/tables/src/a.ts', "import '@jointly/kernel';"],
+  ['tables-knows-itself-languages', 'libs/tables/src/a.ts', "import '@jointly/kernel';"],
   ['contacts-knows-itself', 'libs/contacts/src/a.ts', "import '@jointly/kernel';"],
   ['languages-knows-itself', 'libs/languages/src/a.ts', "import '@jointly/kernel';"],
   ['bank-statements-knows-itself-kernel-domain-tables', 'libs/bank-statements/src/a.ts', "import '@jointly/privacy';"],

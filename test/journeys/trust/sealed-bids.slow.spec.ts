@@ -30,6 +30,8 @@ function everyQuestion(ids: Readonly<Record<string, string>>): string[] {
     terms: `{ title: "Dues", periodStartsAt: "2026-01-01T00:00:00Z", periodEndsAt: "2027-01-01T00:00:00Z", dueAt: "2027-02-01T00:00:00Z", rates: [{ amount: { amount: "100", currency: "ETB" } }] }`,
     sequence: '1',
     figure: 'SAVINGS',
+    code: '"F1"',
+    list: '"members"',
   } as object as Given;
   const { calendarFeed: _newSecretEachTime, ...queries } = schema.getQueryType()!.getFields();
   return Object.values(queries).flatMap((field) =>
