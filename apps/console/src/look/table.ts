@@ -73,7 +73,6 @@ h3:has(+ .sums) { padding-block-start: .5rem; font-size: 1rem }
   .select .meter { display: none }
   .table .ticks { max-inline-size: 6rem }
   .card > .table:first-child tbody tr:first-child { border: 0 }
-  .edit > summary { padding-block: .375rem; color: var(--link); text-decoration: underline; white-space: nowrap }
 .end .quiet { margin-block: -.5rem }
   .table .qty { margin-block-end: .125rem; margin-inline-start: .25rem }
   .end .meter { margin-inline-start: auto }

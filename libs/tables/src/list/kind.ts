@@ -1,5 +1,5 @@
 // What a kind of list declares.
-import type { Cell } from '../cell';
+import type { Rows } from '../cell';
 import type { Columns } from '../headings';
 import type { Reading } from './reading';
 import type { Report } from './report';
@@ -25,7 +25,7 @@ export interface ListKind<Meaning extends string, Value, Known, Summary = undefi
   /** Reads a text that is no table. Undefined if it is none of the kind's own formats. */
   ownFormat?(text: string, known: Known, report: Report): Pick<Reading<Value, Summary>, 'rows' | 'summary'> | undefined;
   /** Changes the rows of a sheet before tables are looked for. Cells keep their places. */
-  reshape?(rows: readonly (readonly Cell[])[]): readonly (readonly Cell[])[];
+  reshape?(rows: Rows): Rows;
   /** Corrects by the cells what the headings propose in `table.columns`. Columns that a person chose keep their meaning. */
   decide?(table: ListTable<Meaning>, known: Known): Columns<Meaning>;
   /** Looks at a whole table, and gives the function that reads its lines in order. That gives undefined for a line that is no row. */

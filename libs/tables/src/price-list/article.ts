@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { uniq } from 'es-toolkit';
 import { textIn } from '../cell';
 import { isMeasured, namesMeasure } from '../units';
-import { unusedColumns } from './columns';
+import { listPrices, unusedColumns } from './columns';
 import { decimal, Figures, isBlank, roughly } from './figures';
 import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { amountIn, measureOf } from './packs';
@@ -36,11 +36,7 @@ export function loneTextIn(line: PriceLine): string | undefined {
   const textsIn = (cells: readonly (string | number | undefined)[]) =>
     uniq(cells.map(textIn)).filter((text) => /[\p{L}1-9]/u.test(text));
   const texts = textsIn(used.map((index) => line.cells[index]));
-  if (
-    texts.length > 1 ||
-    (['price', 'unitPrice', 'casePrice', 'grossPrice'] as const).some((one) => roughly(line.cell(one)) >= 0)
-  )
-    return undefined;
+  if (texts.length > 1 || listPrices.some((one) => roughly(line.cell(one)) >= 0)) return undefined;
   return texts[0] ?? textsIn(line.cells).find((text) => /\p{L}/u.test(text) && !text.includes('://')) ?? '';
 }
 
@@ -51,6 +47,7 @@ export class ArticleReader {
   private readonly nameAt;
   private readonly codeAt;
   private readonly unused;
+  private hasMarks: boolean | undefined;
 
   constructor(
     table: PriceTable,
@@ -129,7 +126,6 @@ export class ArticleReader {
       table.hasMostly('available', (text) => means(text, 'yes')) &&
       !/status/i.test(table.headingOf(table.columns.available![0]!)));
   }
-  private hasMarks: boolean | undefined;
 
   /** The words for a weighed piece, and a unit that is too long, become part of the name. */
   private namesOf(line: PriceLine, name: string, { unit, piece }: Sale) {

@@ -1,8 +1,6 @@
 // BNN 3 is the price list of German organic wholesalers. It has no headings: each field has a fixed place.
 import { range } from 'es-toolkit';
-import type { Cell } from '../cell';
-
-type Rows = readonly (readonly Cell[])[];
+import type { Cell, Rows } from '../cell';
 
 export const bnnTaxHeading = 'MwSt (BNN)';
 /** The keys stand for the reduced and the full rate. These are the German ones. */

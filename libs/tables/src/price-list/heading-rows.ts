@@ -1,10 +1,8 @@
 // A printed order sheet spreads its headings over two rows, as in "Price" above "in euros".
 import { range } from 'es-toolkit';
-import { textIn, type Cell } from '../cell';
+import { textIn, type Rows } from '../cell';
 import { tableFinder } from '../list/find-tables';
 import { listPrices } from './columns';
-
-type Rows = readonly (readonly Cell[])[];
 
 /** If only two rows together name an article and a price, they become one. */
 export function withOneHeadingRow(rows: Rows): Rows {

@@ -1,5 +1,6 @@
 // Imports a supplier's price list from a file or from pasted cells.
 import { prices, type ListedArticle } from '@jointly/tables';
+import { Decimal } from 'decimal.js';
 import { Card, EmptyState, Field, FollowUpButton, LinkButton, type TableColumns } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import type { Page } from '../../../page';
@@ -19,7 +20,7 @@ const mostArticles = 10_000;
 function articleColumns({ t, format }: MemberVisit, currency: string): TableColumns<TakenRow<ListedArticle>> {
   const money = (amount: string) => format.exact(priced({ amount, currency }));
   const times = (amount: string, quantity: string) =>
-    money(`${Number((Number(amount) * Number(quantity)).toFixed(4))}`);
+    money(new Decimal(amount).times(quantity).toDecimalPlaces(4).toFixed());
   const column = (label: string, value: (one: ListedArticle) => string | undefined, note?: typeof value) => ({
     label,
     value: (row: TakenRow<ListedArticle>) => value(row.value),
