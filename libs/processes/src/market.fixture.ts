@@ -46,7 +46,7 @@ const openStall = defineCommand<
   StallEvent
 >({
   type: 'OpenStall',
-  description: 'Somebody opens a stall.',
+  description: 'Somebody opens a stall. One person is enough: it is only a test.',
   input: Type.Object({ stall: Type.String(), ends: Type.Array(Type.Any()) }),
   stream: ({ data }) => stallStream(data.stall),
   policies: [],
@@ -54,7 +54,7 @@ const openStall = defineCommand<
 });
 const sell = defineCommand<{ stall: string; sellers: string[] }, Stall, Record<string, never>, StallEvent>({
   type: 'Sell',
-  description: 'A stall sells for several.',
+  description: 'A stall sells for several. One person is enough: it is only a test.',
   input: Type.Object({ stall: Type.String(), sellers: Type.Array(Type.String()) }),
   stream: ({ data }) => stallStream(data.stall),
   policies: [],
@@ -81,7 +81,7 @@ const stall: Aggregate<Stall, StallEvent> = {
 
 const credit = defineCommand<{ purse: string }, number, Record<string, never>, EventOf<typeof Credited>>({
   type: 'Credit',
-  description: 'A purse is credited.',
+  description: 'A purse is credited. One person is enough: it is only a test.',
   input: Type.Object({ purse: Type.String() }),
   stream: ({ data }) => purseStream(data.purse),
   policies: [],

@@ -120,7 +120,7 @@ const disputeOn = ({ enterpriseId, lineId, line }: Pick<Opening, 'enterpriseId' 
 export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, DisputeEvent>({
   type: 'OpenDispute',
   description:
-    'A member disputes what it owes, is owed, or is said not to have kept, or the association disputes what it owes a member. Until the dispute is decided, for 30 days at most, the disputed item is not overdue. It still counts for reliability, unless it is excused. A member that pays it in the meantime gets back what it paid too much.',
+    'A member disputes what it owes, is owed, or is said not to have kept, or the association disputes what it owes a member. Until the dispute is decided, for 30 days at most, the disputed item is not overdue. It still counts for reliability, unless it is excused. A member that pays it in the meantime gets back what it paid too much. One person is enough: each side speaks for itself, and two others decide.',
   stream: ({ association, data }) => disputeStream(association, disputeOn(data)),
   onBehalfOf: enterpriseOfCommand,
   lookups: ({ association, data }) => ({
@@ -178,7 +178,7 @@ const hasRoom: DisputeRule = ({ statements }) => (statements < mostStatements ? 
 export const AddDisputeStatement = disputeCommand({
   type: 'AddDisputeStatement',
   description:
-    'The member, or a coordinator or treasurer for the association, adds a statement to a dispute. A person who does so can’t decide on it.',
+    'The member, or a coordinator or treasurer for the association, adds a statement to a dispute. A person who does so can’t decide on it. One person is enough: each side speaks for itself, and two others decide.',
   fields: { ...memberField, statement, evidence },
   lookups: withEnterprise,
   allowed: [speaksInIt],
@@ -189,7 +189,8 @@ export const AddDisputeStatement = disputeCommand({
 
 export const WithdrawDispute = disputeCommand({
   type: 'WithdrawDispute',
-  description: 'The side that opened a dispute withdraws it. The disputed item stays as it was.',
+  description:
+    'The side that opened a dispute withdraws it. The disputed item stays as it was. One person is enough: each side speaks for itself, and two others decide.',
   fields: { ...memberField, evidence },
   lookups: withEnterprise,
   rules: [isSameDispute, (dispute, command, known: MemberLookups) => speaksFor(dispute.side)(command, dispute, known)],

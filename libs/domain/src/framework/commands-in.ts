@@ -4,6 +4,7 @@ import type { Static, TObject, TProperties } from '@sinclair/typebox';
 import {
   defineCommand,
   type CommandDefinition,
+  type CommandDescription,
   type DomainEvent,
   type Policy,
   type StreamState,
@@ -33,8 +34,9 @@ export function commandsIn<
 
   interface Options<Fields, Input, Known extends Lookups = Lookups> extends Pick<
     CommandDefinition<Input, State, Known, E>,
-    'type' | 'description' | 'decide'
+    'type' | 'decide'
   > {
+    readonly description: CommandDescription;
     readonly fields?: Fields;
     /** For a command that needs more streams than the common ones. It names all of them. */
     readonly lookups?: NoInfer<CommandDefinition<Input, State, Known, E>['lookups'] & {}>;

@@ -104,7 +104,7 @@ const reason = described(reasonSchema, 'What happened.');
 export const CancelFunding = fundingCommand<PoolLookups, { fundingId: typeof anyFunding; reason: typeof reason }>({
   type: 'CancelFunding',
   description:
-    'A coordinator or treasurer records that the funded plan is given up. Grants and members’ contributions go back in the grants’ order of repayment, each less its part of the loss. The loss follows from the books: costs that were paid, and advances that were written off. Recording this again corrects the loss.',
+    'A coordinator or treasurer records that the funded plan is given up. Grants and members’ contributions go back in the grants’ order of repayment, each less its part of the loss. The loss follows from the books: costs that were paid, and advances that were written off. Recording this again corrects the loss. One person is enough: the amounts follow from the books, and each payment takes two people.',
   fields: { fundingId: anyFunding, reason },
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),

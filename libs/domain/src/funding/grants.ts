@@ -54,7 +54,8 @@ const hasRoomForGrant: FundRule = (fund) =>
 
 export const RecordGrant = fundingCommand({
   type: 'RecordGrant',
-  description: 'A coordinator or treasurer records a grant from an outside party.',
+  description:
+    'A coordinator or treasurer records a grant from an outside party. One person is enough: each payment that follows takes two people.',
   fields: {
     grantor: described(nameSchema, 'The grantor, such as a donor or a ministry.'),
     grantorId: optional(
@@ -113,7 +114,7 @@ const nothingCameIn: FundRule<{ readonly grantId: string }, OwnLookups> = (_fund
 export const WithdrawGrant = fundingCommand({
   type: 'WithdrawGrant',
   description:
-    'A coordinator or treasurer records that a grant does not come. Its grantor owes nothing. If somebody advanced it, they are owed the advance. While funding is open, pledges have to reach the target without it. After that, members owe no more than was called, and what is missing can be raised again.',
+    'A coordinator or treasurer records that a grant does not come. Its grantor owes nothing. If somebody advanced it, they are owed the advance. While funding is open, pledges have to reach the target without it. After that, members owe no more than was called, and what is missing can be raised again. One person is enough: each payment that follows takes two people.',
   fields: {
     grantId: described(idSchema, 'The grant, by the id that it got when it was recorded.'),
     reason: described(reasonSchema, 'Why it does not come.'),
@@ -171,7 +172,7 @@ const isWithinItsMandate: FundRule<{ readonly grantId: string }, BridgeLookups> 
 export const BridgeGrant = fundingCommand({
   type: 'BridgeGrant',
   description:
-    'Records who advances a grant until its grantor pays. A member’s delegate records it for the member, a coordinator or treasurer for others. The party owes the amount now, and is owed it back once the grant is paid or written off. Recording it again replaces the earlier record.',
+    'Records who advances a grant until its grantor pays. A member’s delegate records it for the member, a coordinator or treasurer for others. The party owes the amount now, and is owed it back once the grant is paid or written off. Recording it again replaces the earlier record. One person is enough: each payment that follows takes two people.',
   fields: {
     grantId: described(idSchema, 'The grant. Its grantor must have an account.'),
     partyId: optional(idSchema, 'The enterprise or supplier that advances it. Absent to remove it.'),

@@ -55,7 +55,7 @@ const targetIsAnAmount: Rule = (command, _state, { association }) =>
 export const OpenFunding = defineCommand<(typeof input)['static'], FundingState, Lookups, FundingEvent>({
   type: 'OpenFunding',
   description:
-    'A coordinator opens the funding of a joint action. Members can then pledge. Below the target, nobody owes anything.',
+    'A coordinator opens the funding of a joint action. Members can then pledge. Below the target, nobody owes anything. One person is enough: it binds no member that does not agree.',
   stream: ({ association, data }) => fundingStream(association, data.actionId),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
@@ -76,7 +76,7 @@ const targetIsReached: FundRule = (fund) =>
 export const CloseFunding = fundingCommand({
   type: 'CloseFunding',
   description:
-    'A coordinator closes a funding that has reached its target. Members then owe what is needed of their pledges.',
+    'A coordinator closes a funding that has reached its target. Members then owe what is needed of their pledges. One person is enough: it carries out what members agreed to.',
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
   rules: [noWithdrawalWaits, targetIsReached],
   decide: ({ now }, fund) => accept(...closingEvents(fund, 'COORDINATOR', now)),

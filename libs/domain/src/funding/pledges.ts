@@ -20,7 +20,8 @@ const hasRoomForPledge: FundRule<ByEnterprise> = (fund, { data }) => {
 
 export const Pledge = memberFundingCommand({
   type: 'Pledge',
-  description: 'A member pledges a contribution, which it owes if the target is reached.',
+  description:
+    'A member pledges a contribution, which it owes if the target is reached. It takes two people unless the member’s own delegate does it.',
   fields: { amount: described(amountSchema, 'The maximum of its contribution. It replaces an earlier pledge.') },
   mandate: 'PLEDGE',
   // If a pledge is recorded from a signed paper, another person has to confirm it.
@@ -41,7 +42,8 @@ const hasPledged: FundRule<ByEnterprise> = (fund, { data }) =>
 
 export const WithdrawPledge = memberFundingCommand({
   type: 'WithdrawPledge',
-  description: 'A member withdraws its pledge before the deadline.',
+  description:
+    'A member withdraws its pledge before the deadline. It takes two people unless the member’s own delegate does it.',
   mandate: 'PLEDGE',
   // Others rely on the pledge. If its withdrawal is recorded from a signed paper, another person has to confirm it.
   binds: true,

@@ -61,7 +61,7 @@ export const SetSellerDetails = defineCommand<
 >({
   type: 'SetSellerDetails',
   description:
-    'A treasurer or coordinator sets the legal name, address and tax number of the association, or of a consortium, for the invoices that it issues from now on.',
+    'A treasurer or coordinator sets the legal name, address and tax number of the association, or of a consortium, for the invoices that it issues from now on. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
   input: ofSeller,
   stream: ({ association, data }) => streamId(category, association, bookOfCommand(data)),
   lookups: withAssociation,
@@ -81,7 +81,7 @@ const isRegistered: PolicyOn<MemberLookups> = (_command, _state, known) => enter
 export const SetBuyerDetails = defineCommand<(typeof ofBuyer)['static'], NoState, MemberLookups, BillingDetailsEvent>({
   type: 'SetBuyerDetails',
   description:
-    'A delegate, a treasurer or a coordinator sets an enterprise’s legal name, address and tax number for the invoices that it gets from now on.',
+    'A delegate, a treasurer or a coordinator sets an enterprise’s legal name, address and tax number for the invoices that it gets from now on. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
   input: ofBuyer,
   stream: ({ association, data }) => streamId(category, association, data.enterpriseId),
   lookups: withEnterprise,

@@ -32,7 +32,7 @@ export const ReplaceMemberInvoice = defineCommand<
 >({
   type: 'ReplaceMemberInvoice',
   description:
-    'A treasurer or coordinator replaces a member’s invoice, so that it states the present details of both parties. A credit note cancels it, and the new one gets a new number. What the member owes stays the same.',
+    'A treasurer or coordinator replaces a member’s invoice, so that it states the present details of both parties. A credit note cancels it, and the new one gets a new number. What the member owes stays the same. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
   input: replacement,
   stream: numbersOfAction,
   lookups: (command) => ({ ...withAssociation(command), ...withLog(command) }),

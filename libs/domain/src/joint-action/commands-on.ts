@@ -18,6 +18,7 @@ import {
   type Policy,
   type Refusal,
   type StreamId,
+  type CommandDescription,
 } from '@jointly/kernel';
 import {
   consentOf,
@@ -70,8 +71,7 @@ type NamedStreams<Action> = (
 /** `Data` is the command's input, and `Decided` is the data that its decision gets. */
 interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> {
   readonly type: string;
-  /** One sentence for people. The API shows it as the description of the mutation. */
-  readonly description: string;
+  readonly description: CommandDescription;
   readonly lookups?: (command: Command<Data>) => { readonly [Name in keyof Lookups]: StreamId };
   /** More streams that the joint action names. */
   readonly lookupsOf?: NamedStreams<Action>;

@@ -1,6 +1,6 @@
 // What happens in a joint action when one of its members leaves the association. What binds nobody yet ends. What is
 // binding or owed stays.
-import type { CommandId, DomainEvent, EnterpriseId, Instant } from '@jointly/kernel';
+import type { CommandId, DomainEvent, EnterpriseId, Instant, CommandDescription } from '@jointly/kernel';
 import type { MemberLookups } from '../authority';
 import { rejectPapersOfLeaver, type UnconfirmedCommand, type PaperEvent } from '../authority/unconfirmed-commands';
 import { isMember } from '../parties/enterprise/state';
@@ -15,7 +15,7 @@ export interface Leaver {
 
 export interface Leaving<Action, E extends DomainEvent> {
   readonly type: string;
-  readonly description: string;
+  readonly description: CommandDescription;
   /** The events that end what is still open. None if nothing is, since the command is sent again and again. */
   readonly ends: (action: Action, leaver: Leaver) => readonly E[];
   /** Whether a record from the member's signed paper can't be confirmed any more, and is rejected. */

@@ -53,7 +53,7 @@ export type RememberedLists = { readonly lists: readonly Choices[] };
 export const RememberListChoices = defineCommand<Choices, RememberedLists, AssociationLookups, ChoicesEvent>({
   type: 'RememberListChoices',
   description:
-    'A person who keeps the books says how lists with certain headings are read. Previews propose this for the next such list, until it is replaced.',
+    'A person who keeps the books says how lists with certain headings are read. Previews propose this for the next such list, until it is replaced. One person is enough: it changes no money, rights or evidence.',
   stream: ({ association, data }) => listChoicesStream(association, bookOfCommand(data)),
   lookups: withAssociation,
   input,

@@ -23,7 +23,8 @@ export const newClusterId = newIdOf('cluster');
 
 export const CreateCluster = defineCommand<CreateClusterInput, ClusterState, AssociationLookups, ClusterEvent>({
   type: 'CreateCluster',
-  description: 'A coordinator enters a cluster: a territory and a sector.',
+  description:
+    'A coordinator enters a cluster: a territory and a sector. One person is enough: it changes no money, rights or evidence.',
   stream: ({ association, id }) => clusterStream(association, newClusterId(id)),
   lookups: withAssociation,
   input: createClusterInput,

@@ -10,7 +10,7 @@ import { clusterStageSchema } from './events';
 export const ChangeClusterStage = clusterCommand({
   type: 'ChangeClusterStage',
   description:
-    'A coordinator records that a cluster has reached another stage. With evidence, the change takes effect once another person has confirmed it.',
+    'A coordinator records that a cluster has reached another stage. With evidence, the change takes effect once another person has confirmed it. It takes two people if it is to count as evidenced.',
   fields: {
     stage: described(clusterStageSchema, 'The stage it has reached.'),
     evidence: optional(

@@ -35,7 +35,7 @@ export const AgreeOnSharing = defineCommand<
 >({
   type: 'AgreeOnSharing',
   description:
-    'A coordinator records how a joint action’s surplus is shared: reserves first, then interest on capital, then the rest. What came in earlier is shared by the earlier agreement. Without an agreement, everything is shared by use.',
+    'A coordinator records how a joint action’s surplus is shared: reserves first, then interest on capital, then the rest. What came in earlier is shared by the earlier agreement. Without an agreement, everything is shared by use. One person is enough: each distribution takes two people.',
   stream: ({ association, data }) => sharingOutStream(association, data.actionId),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),

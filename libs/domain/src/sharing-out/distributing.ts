@@ -91,7 +91,7 @@ const firstStep: Readonly<Record<Exclude<SharingMethod, 'KEPT'>, string>> = {
 export const ProposeDistribution = poolCommand<AllLookups, { undoes: typeof undoes }>({
   type: 'ProposeDistribution',
   description:
-    'A treasurer or coordinator proposes to share out a joint action’s surplus as agreed, from money that came in, or to take back the latest distribution.',
+    'A treasurer or coordinator proposes to share out a joint action’s surplus as agreed, from money that came in, or to take back the latest distribution. It takes two people.',
   fields: { undoes },
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
@@ -119,7 +119,8 @@ export const [ApproveDistribution, RejectDistribution] = poolApproval({
   proposerMayReject: true,
   approve: {
     type: 'ApproveDistribution',
-    description: 'A second person approves a distribution. Each enterprise’s part is credited to its account.',
+    description:
+      'A second person approves a distribution. Each enterprise’s part is credited to its account. It takes two people.',
     decide: ({ data: { distributionId } }, { action, proposed }) => {
       const { parts, surplus, putAside, undoes } = proposed!.distribution;
       const ids = { action, distributionId };

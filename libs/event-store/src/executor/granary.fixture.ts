@@ -56,7 +56,7 @@ export const granaryStream = (id: string) => streamId('granary', valley, id);
 const storeSack = (capacity: number) =>
   defineCommand<{ granary: string; sack: string; name: string }, Granary, Record<string, never>, GranaryEvent>({
     type: 'StoreSack',
-    description: 'A farmer brings a sack.',
+    description: 'A farmer brings a sack. One person is enough: it is only a test.',
     input: Type.Object({ granary: Type.String(), sack: Type.String(), name: Type.String() }),
     stream: ({ data }) => granaryStream(data.granary),
     policies: [],
@@ -69,7 +69,7 @@ const storeSack = (capacity: number) =>
 
 const fetchSack = defineCommand<{ granary: string; sack: string }, Granary, Record<string, never>, GranaryEvent>({
   type: 'FetchSack',
-  description: 'A farmer takes a sack away.',
+  description: 'A farmer takes a sack away. One person is enough: it is only a test.',
   input: Type.Object({ granary: Type.String(), sack: Type.String() }),
   stream: ({ data }) => granaryStream(data.granary),
   policies: [],

@@ -47,7 +47,7 @@ const addCoin = defineCommand<
   JarEvent
 >({
   type: 'AddCoin',
-  description: 'Somebody puts a coin into a jar.',
+  description: 'Somebody puts a coin into a jar. One person is enough: it is only a test.',
   stream: ({ data }) => jarStream(data.jar),
   input: Type.Object({
     jar: Type.String({ pattern: '^[a-z]+$' }),
@@ -74,7 +74,7 @@ const addCoin = defineCommand<
  */
 const fillJars = defineCommand<{ jar: string; like: string[] }, Jar, Record<string, StreamState>, JarEvent>({
   type: 'FillJars',
-  description: 'A jar is filled as others are.',
+  description: 'A jar is filled as others are. One person is enough: it is only a test.',
   stream: ({ data }) => jarStream(data.jar),
   input: Type.Object({ jar: Type.String(), like: Type.Array(Type.String()) }),
   lookups: ({ data }) => ({ shelf: shelfStream, ...Object.fromEntries(data.like.map((id) => [id, jarStream(id)])) }),
@@ -87,7 +87,7 @@ const fillJars = defineCommand<{ jar: string; like: string[] }, Jar, Record<stri
 
 const nameShelf = defineCommand<{ keeper: string }, Shelf, Record<string, never>, EventOf<typeof ShelfNamed>>({
   type: 'NameShelf',
-  description: 'The shelf gets a keeper.',
+  description: 'The shelf gets a keeper. One person is enough: it is only a test.',
   input: Type.Object({ keeper: Type.String() }),
   stream: () => shelfStream,
   policies: [],

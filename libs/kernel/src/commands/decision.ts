@@ -83,6 +83,15 @@ export interface Deadline {
   readonly due: Instant;
 }
 
+/**
+ * What a command does, for people who use the API. It has to say that a second person is needed, or why one is enough.
+ * A command of the system, and the second person's own step, say so with their first words. `docs/permissions.md`
+ * lists all answers.
+ */
+export type CommandDescription =
+  | `${'The system' | 'Another'} ${string}`
+  | `${string} ${'Once another person' | 'once another person' | 'It takes two people' | 'One person is enough: '}${string}.`;
+
 export interface CommandDefinition<
   Data = never,
   State = never,
@@ -90,7 +99,6 @@ export interface CommandDefinition<
   E extends DomainEvent = DomainEvent,
 > {
   readonly type: string;
-  /** One sentence for people who use the API. */
   readonly description: string;
   /** The schema of the command's data. It is checked before all rules. */
   readonly input: TObject;
@@ -121,7 +129,7 @@ export interface CommandDefinition<
 
 /** Defines a command and keeps its type parameters together. The aggregate lists the result. */
 export const defineCommand = <Data, State, Lookups extends Record<string, StreamState>, E extends DomainEvent>(
-  definition: CommandDefinition<Data, State, Lookups, E>,
+  definition: CommandDefinition<Data, State, Lookups, E> & { readonly description: CommandDescription },
 ): CommandDefinition<Data, State, Lookups, E> => definition;
 
 /** The definition of any command, for code that handles all commands alike, such as the executor. */

@@ -15,7 +15,7 @@ const refusal = (code: string): Refusal => ({ code, message: code, remedy: 'REFR
 
 const TakeCoins: CommandDefinition<Wish, { readonly shut: boolean }, Keepers, DomainEvent> = {
   type: 'TakeCoins',
-  description: 'Somebody takes coins.',
+  description: 'Somebody takes coins. One person is enough: it is only a test.',
   input: Type.Object({ jar: Type.String(), coins: Type.Integer(), note: optional(Type.String()) }),
   stream: ({ data }) => `jar-village.${data.jar}` as StreamId,
   lookups: ({ data }) => ({ keeper: `keeper-village.${data.jar}` as StreamId }),

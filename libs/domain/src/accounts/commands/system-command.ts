@@ -7,6 +7,7 @@ import {
   type CommandDefinition,
   type StreamState,
   type StreamId,
+  type CommandDescription,
 } from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
 import { idSchema, objectSchema } from '../../framework/schemas';
@@ -25,7 +26,7 @@ export type SystemCommandData<Fields extends TProperties> = Static<TObject<Field
 
 interface Definition<Fields extends TProperties, Lookups extends Record<string, StreamState>> {
   readonly type: string;
-  readonly description: string;
+  readonly description: CommandDescription;
   readonly fields: Fields;
   readonly lookups: (command: Pick<Command<SystemCommandData<Fields>>, 'association' | 'data'>) => {
     readonly [Name in keyof Lookups]: StreamId;

@@ -83,7 +83,7 @@ export const IssuePaymentRecord = defineCommand<
 >({
   type: 'IssuePaymentRecord',
   description:
-    'A delegate issues a signed record of the enterprise’s payments, for a lender. It has all bills of 24 months and all that is unpaid; nothing can be left out.',
+    'A delegate issues a signed record of the enterprise’s payments, for a lender. It has all bills of 24 months and all that is unpaid; nothing can be left out. One person is enough: it is the member’s own affair.',
   input: issuing,
   stream: ({ association, data }) => lenderRecordStream(association, data.enterpriseId),
   onBehalfOf: enterpriseOfCommand,
@@ -133,7 +133,7 @@ export const ShowPaymentRecord = defineCommand<
 >({
   type: 'ShowPaymentRecord',
   description:
-    'A delegate lets a consortium’s members read the enterprise’s latest payment record, such as before they decide on a loan or a guarantee. Without a consortium, it is shown to none.',
+    'A delegate lets a consortium’s members read the enterprise’s latest payment record, such as before they decide on a loan or a guarantee. Without a consortium, it is shown to none. One person is enough: it is the member’s own affair.',
   input: showing,
   stream: ({ association, data }) => lenderRecordStream(association, data.enterpriseId),
   onBehalfOf: enterpriseOfCommand,

@@ -60,7 +60,7 @@ const hasOpenNotice = ({ data }: { readonly data: { readonly itemId: string } },
 export const ReportPayment = delegateCommand({
   type: 'ReportPayment',
   description:
-    'A delegate says that the enterprise has paid a bill. This books nothing: an officer enters the payment, and another confirms it. The first notice of a bill pauses its reminders for 14 days at most.',
+    'A delegate says that the enterprise has paid a bill. This books nothing: an officer enters the payment, and another confirms it. The first notice of a bill pauses its reminders for 14 days at most. One person is enough: it is the member’s own affair.',
   fields: {
     amount: described(moneySchema, 'What was paid for this bill, in the association’s currency.'),
     paidAt: described(instantSchema, 'When the money was sent or handed over. It can’t be in the future.'),
@@ -81,7 +81,8 @@ export const ReportPayment = delegateCommand({
 
 export const WithdrawPaymentNotice = delegateCommand({
   type: 'WithdrawPaymentNotice',
-  description: 'A delegate takes back the notice that a bill was paid, unless an officer has entered the payment.',
+  description:
+    'A delegate takes back the notice that a bill was paid, unless an officer has entered the payment. One person is enough: it is the member’s own affair.',
   rules: [hasOpenNotice],
   decide: ({ data }) =>
     accept({ type: 'PaymentNoticeWithdrawn', data: { ...partyAndBook(data), itemId: data.itemId } }),
@@ -90,7 +91,7 @@ export const WithdrawPaymentNotice = delegateCommand({
 export const DismissPaymentNotice = accountCommand({
   type: 'DismissPaymentNotice',
   description:
-    'A treasurer or coordinator says that a payment which a member reported has not arrived. Reminders of the bill start again.',
+    'A treasurer or coordinator says that a payment which a member reported has not arrived. Reminders of the bill start again. One person is enough: it books nothing, and the member can report again.',
   fields: {
     itemId,
     reason: described(reasonSchema, 'What the officer checked, or what is wrong. The member reads it.'),

@@ -151,7 +151,7 @@ const numberedGroup = named(
 export const SetAccountNumbers = yearCommand({
   type: 'SetAccountNumbers',
   description:
-    'A treasurer or coordinator sets the numbers under which the journal lists accounts. Groups that are left out keep their numbers. No amount changes.',
+    'A treasurer or coordinator sets the numbers under which the journal lists accounts. Groups that are left out keep their numbers. No amount changes. One person is enough: it changes no money, rights or evidence.',
   fields: { numbers: described(Type.Array(numberedGroup, { minItems: 1, maxItems: 100 }), 'The new numbers.') },
   decide: ({ data }) => accept({ type: 'AccountNumbersSet', data }),
 });

@@ -45,7 +45,8 @@ export const OpenCampaign = defineCommand<
   CampaignEvent
 >({
   type: 'OpenCampaign',
-  description: 'A coordinator opens a campaign, such as a fair that members attend together.',
+  description:
+    'A coordinator opens a campaign, such as a fair that members attend together. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => campaignStream(association, newCampaignId(id)),
   lookups: withCluster,
   input: opening,

@@ -81,7 +81,7 @@ const fields = {
 export const EndCampaign = campaignCommand<MoneyLookups, typeof fields>({
   type: 'EndCampaign',
   description:
-    'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Ending it again counts the spending again; for a cancelled campaign, repeat the reason.',
+    'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Ending it again counts the spending again; for a cancelled campaign, repeat the reason. One person is enough: the amounts follow from the books, and each payment takes two people.',
   fields,
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),

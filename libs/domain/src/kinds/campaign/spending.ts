@@ -27,7 +27,7 @@ const namesBudgetLine: CampaignRule<{ readonly line: string; readonly amount: Mo
 export const RecordCampaignCost = campaignCommand({
   type: 'RecordCampaignCost',
   description:
-    'A treasurer or coordinator records a cost of a campaign. If it exceeds its approved line, it counts once another person has approved it.',
+    'A treasurer or coordinator records a cost of a campaign. If it exceeds its approved line, it counts once another person has approved it. It takes two people beyond the approved budget.',
   fields: { ...campaignCostFields, ...creditorFields, evidence: described(evidenceSchema, 'The invoice or receipt.') },
   lookups: withCreditor,
   allowed: [...mayKeepBooks, supplierIsKnown],
@@ -62,7 +62,7 @@ export const ApproveCampaignCost = campaignCommand({
 export const VoidCampaignCost = campaignCommand({
   type: 'VoidCampaignCost',
   description:
-    'A treasurer or coordinator voids a wrong cost. What was paid for it pays the cost that is recorded in its place, or the supplier owes it back.',
+    'A treasurer or coordinator voids a wrong cost. What was paid for it pays the cost that is recorded in its place, or the supplier owes it back. One person is enough: no money leaves, and the paper stays on record.',
   fields: { ...costIdField, reason: described(reasonSchema, 'What is wrong with it.') },
   allowed: mayKeepBooks,
   rules: [costStands],
@@ -72,7 +72,7 @@ export const VoidCampaignCost = campaignCommand({
 export const ReportCampaignSales = memberCampaignCommand({
   type: 'ReportCampaignSales',
   description:
-    'A member reports what it sold because of the campaign, by the campaign’s rule. This replaces its earlier report. A verifier is asked to check it, and it is shown apart from savings.',
+    'A member reports what it sold because of the campaign, by the campaign’s rule. This replaces its earlier report. A verifier is asked to check it, and it is shown apart from savings. One person is enough: it is the member’s own affair.',
   fields: { amount: described(amountSchema, 'The total so far. Zero withdraws the report.') },
   mandate: 'COMMIT',
   allowed: [requiresMembership],
@@ -97,7 +97,8 @@ const isReported: CampaignRule<{ readonly enterpriseId: EnterpriseId; readonly a
 
 export const VerifyCampaignSales = campaignCommand({
   type: 'VerifyCampaignSales',
-  description: 'A verifier who does not act for the member confirms its report, by its orders or invoices.',
+  description:
+    'A verifier who does not act for the member confirms its report, by its orders or invoices. It takes two people.',
   isStep: true,
   fields: {
     enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),

@@ -25,7 +25,8 @@ export const SetUpQualityMark = defineCommand<
   QualityMarkEvent
 >({
   type: 'SetUpQualityMark',
-  description: 'A coordinator creates a quality mark for members’ products, with its criteria.',
+  description:
+    'A coordinator creates a quality mark for members’ products, with its criteria. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => qualityMarkStream(association, newMarkId(id)),
   lookups: withAssociation,
   input: settingUp,
@@ -53,7 +54,8 @@ export type MarkRule<Data = unknown, Lookups = unknown> = ActionRule<QualityMark
 
 export const ChangeMarkCriteria = markCommand({
   type: 'ChangeMarkCriteria',
-  description: 'A coordinator gives a mark new criteria. Existing licences stay valid until they end.',
+  description:
+    'A coordinator gives a mark new criteria. Existing licences stay valid until they end. One person is enough: no licence changes without two people.',
   fields: criteria,
   allowed: [requiresRole('COORDINATOR')],
   // `years` has the duration of a licence for each version of the criteria, so its length is the latest version.
@@ -79,7 +81,7 @@ const isMemberOrGivesUp: MarkRule<Applying, MemberLookups> = (mark, command, kno
 export const ApplyForMark = memberMarkCommand({
   type: 'ApplyForMark',
   description:
-    'A member applies for a licence to use the mark. Once it has one, anybody can read its name and these products. Without products, the member withdraws its application or, if there is none, gives up its licence.',
+    'A member applies for a licence to use the mark. Once it has one, anybody can read its name and these products. Without products, the member withdraws its application or, if there is none, gives up its licence. One person is enough: it is the member’s own affair.',
   fields: licenceFields,
   mandate: 'COMMIT',
   rules: [isMemberOrGivesUp, isByLatestCriteria],

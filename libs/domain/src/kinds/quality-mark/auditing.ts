@@ -68,7 +68,7 @@ const isByAnotherAuditor: MarkRule<Audit> = (mark, { actor, data, now }) =>
 export const RecordMarkAudit = markCommand({
   type: 'RecordMarkAudit',
   description:
-    'An inspector or a verifier who does not act for the member records whether its products meet the criteria. Another person then decides to give, suspend, restore or revoke a licence. A decision against a member has to wait for its answer, or for 14 days.',
+    'An inspector or a verifier who does not act for the member records whether its products meet the criteria. Another person then decides to give, suspend, restore or revoke a licence. A decision against a member has to wait for its answer, or for 14 days. It takes two people.',
   fields: {
     enterpriseId: described(enterpriseIdSchema, 'The member whose products they are.'),
     ...auditFields,
@@ -94,7 +94,8 @@ const hasNotice: MarkRule<ByEnterprise> = (mark, { data }) => {
 
 export const AnswerMarkNotice = memberMarkCommand({
   type: 'AnswerMarkNotice',
-  description: 'A member answers findings against its licence, within 14 days.',
+  description:
+    'A member answers findings against its licence, within 14 days. One person is enough: it is the member’s own affair.',
   fields: { reply: described(reasonSchema, 'The answer. Stored encrypted.') },
   mandate: 'COMMIT',
   rules: [hasNotice],
@@ -138,7 +139,7 @@ export const [ApproveMarkDecision, TurnDownMarkDecision] = markApproval({
   approve: {
     type: 'ApproveMarkDecision',
     description:
-      'A person other than the auditor gives, suspends, restores or revokes a licence, as follows from the audit.',
+      'A person other than the auditor gives, suspends, restores or revokes a licence, as follows from the audit. It takes two people.',
     rules: [hadTimeToAnswer],
     decide: ({ id, now, data }, mark) => {
       const { application, licences, pending, code = newCode(id) } = holderIn(mark, data.enterpriseId);
@@ -154,7 +155,7 @@ export const [ApproveMarkDecision, TurnDownMarkDecision] = markApproval({
   },
   reject: {
     type: 'TurnDownMarkDecision',
-    description: 'A person other than the auditor decides that an audit has no consequence.',
+    description: 'A person other than the auditor decides that an audit has no consequence. It takes two people.',
     fields: { reason: described(reasonSchema, 'Why not. Stored encrypted.') },
     decide: recordAs('MarkDecisionTurnedDown'),
   },

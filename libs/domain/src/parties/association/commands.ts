@@ -94,7 +94,8 @@ const officersAreSeparatePeople: CreateAssociationRule = ({ data: { personId, of
 /** The operator who founds the association has no rights in it afterwards. */
 export const CreateAssociation = associationCommand({
   type: 'CreateAssociation',
-  description: 'An operator creates an association and names its first coordinator.',
+  description:
+    'An operator creates an association and names its first coordinator. One person is enough: operators have no rights in an association.',
   lookups: ({ association, data }): { readonly [Name in keyof Lookups]: StreamId } => ({
     platform: platformStream(),
     person: personStream(association, data.personId),

@@ -18,7 +18,7 @@ export function localeRefusal(locale: string): Refusal | undefined {
 export const ChangeLanguage = associationCommand({
   type: 'ChangeLanguage',
   description:
-    'A coordinator changes the association’s language. Suppliers, and people who have chosen no language, get their messages in it.',
+    'A coordinator changes the association’s language. Suppliers, and people who have chosen no language, get their messages in it. One person is enough: it changes no money, rights or evidence.',
   fields: {
     locale: described(Type.String({ minLength: 2, maxLength: 35 }), 'Its language, as a tag of BCP 47: am-ET, fr-SN.'),
   },

@@ -237,7 +237,7 @@ const reasonCanBeKept: RevokeRoleRule = ({ data: { reason } }, _association, { p
 
 export const RevokeRole = associationCommand({
   type: 'RevokeRole',
-  description: 'A coordinator revokes a role.',
+  description: 'A coordinator revokes a role. It takes two people unless the holder resigns.',
   lookups: lookUpPerson,
   fields: revokeRoleInput.properties,
   rules: [mayRevoke, roleIsHeld, anotherCoordinatorStays, reasonCanBeKept],

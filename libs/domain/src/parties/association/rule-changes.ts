@@ -58,7 +58,7 @@ const inItsCurrency: Policy<SomeRules, AssociationState, Record<never, never>> =
 export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<never, never>, AssociationEvent>({
   type: 'ChangeRules',
   description:
-    'A coordinator changes one or more of the association’s rules. Stricter limits apply at once. All other changes wait for another person. Rules that are left out stay as they are, and earlier decisions keep the version that they used.',
+    'A coordinator changes one or more of the association’s rules. Stricter limits apply at once. All other changes wait for another person. Rules that are left out stay as they are, and earlier decisions keep the version that they used. It takes two people unless it only makes limits stricter.',
   stream: ({ association }) => associationStream(association),
   input: someRulesSchema,
   policies: [byCoordinator, inItsCurrency],

@@ -29,7 +29,8 @@ const isPermitted: Policy<Input, AuditPermitState, AssociationLookups> = ({ acto
 /** Sent before each answer to an auditor, so that every access is recorded. */
 export const InspectLog = defineCommand<Input, AuditPermitState, AssociationLookups, AuditPermitEvent>({
   type: 'InspectLog',
-  description: 'An auditor looks at the log, within the scope of the permit and until it ends.',
+  description:
+    'An auditor looks at the log, within the scope of the permit and until it ends. One person is enough: two people gave this right before.',
   stream: ({ association, actor }) => auditPermitStream(association, actor),
   lookups: withAssociation,
   input,

@@ -54,7 +54,7 @@ const contactKinds = Object.keys(contactSchema.words) as Contact[];
 export const ConfirmFirstContacts = personCommand({
   type: 'ConfirmFirstContacts',
   description:
-    'The person who confirms a role or a mandate also confirms the telephone number and the e-mail address with which its holder was entered.',
+    'The person who confirms a role or a mandate also confirms the telephone number and the e-mail address with which its holder was entered. It takes two people.',
   fields: { personId: personIdSchema },
   rules: [requiresOffice],
   decide: ({ actor, data: { personId } }, { contacts }) =>

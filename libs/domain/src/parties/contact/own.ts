@@ -35,7 +35,7 @@ export const proposedContacts = (
 export const ChangeOwnContacts = defineCommand<ContactChanges, PersonState, PersonLookups, PersonEvent>({
   type: 'ChangeOwnContacts',
   description:
-    'A person enters their own telephone number or e-mail address. It replaces the old one once an officer has confirmed it. A removal applies at once.',
+    'A person enters their own telephone number or e-mail address. It replaces the old one once an officer has confirmed it. A removal applies at once. It takes two people unless it only removes a contact.',
   stream: ({ association, actor }) => personStream(association, actor),
   lookups: ({ association, actor }) => ({ person: personStream(association, actor) }),
   input,

@@ -111,7 +111,7 @@ const proposal = objectSchema(joinFields);
 export const JoinEntries = joinCommand({
   type: 'JoinEntries',
   description:
-    'A coordinator joins two entries of one enterprise or person, if the duplicate has no history. Once another officer confirms it, the duplicate leaves all lists, and its confirmed mandates pass to the original.',
+    'A coordinator joins two entries of one enterprise or person, if the duplicate has no history. Once another officer confirms it, the duplicate leaves all lists, and its confirmed mandates pass to the original. It takes two people.',
   lookups,
   fields: proposal.properties,
   rules: [
@@ -164,7 +164,8 @@ export const ConfirmJoin = joinCommand({
 
 export const RejectJoin = joinCommand({
   type: 'RejectJoin',
-  description: 'An officer rejects the joining of two entries, or its proposer takes it back.',
+  description:
+    'An officer rejects the joining of two entries, or its proposer takes it back. One person is enough: it stops something that has no effect yet.',
   fields: rejection.properties,
   rules: [
     requiresOffice,
@@ -177,7 +178,7 @@ export const RejectJoin = joinCommand({
 export const SeparateEntries = joinCommand({
   type: 'SeparateEntries',
   description:
-    'A coordinator takes back the joining of two entries. The duplicate is listed again, and the mandates that had passed end. Its membership and its own mandates have to be given anew.',
+    'A coordinator takes back the joining of two entries. The duplicate is listed again, and the mandates that had passed end. Its membership and its own mandates have to be given anew. One person is enough: the enterprises keep all their own rights.',
   fields: { duplicateId: duplicateIdSchema },
   rules: [
     requiresRole('COORDINATOR'),

@@ -62,7 +62,8 @@ const mustNotBeRegistered: RegisterEnterpriseRule = (_command, { status }) =>
 /** The second step of a registration, after the registration number was reserved for this record. */
 export const RegisterEnterprise = enterpriseCommand({
   type: 'RegisterEnterprise',
-  description: 'A coordinator enters an enterprise. Only a keyed hash of its registration number is stored.',
+  description:
+    'A coordinator enters an enterprise. Only a keyed hash of its registration number is stored. One person is enough: an entry can’t act or be paid until another person confirms that.',
   lookups: ({ association, data }) => ({
     association: associationStream(association),
     cluster: clusterStream(association, data.clusterId),
@@ -84,7 +85,8 @@ const mustBeMember: MembershipRule = (_command, enterprise) =>
 /** A former member gets back its old record with its history. */
 export const AdmitMember = enterpriseCommand({
   type: 'AdmitMember',
-  description: 'A coordinator admits an enterprise as a member, for the first time or again.',
+  description:
+    'A coordinator admits an enterprise as a member, for the first time or again. One person is enough: an entry can’t act or be paid until another person confirms that.',
   fields: { enterpriseId: enterpriseIdSchema },
   rules: [requiresRole('COORDINATOR'), isRegistered, mustNotBeMember],
   decide: recordAs('MemberAdmitted'),
@@ -94,7 +96,7 @@ export const AdmitMember = enterpriseCommand({
 export const EndMembership = enterpriseCommand({
   type: 'EndMembership',
   description:
-    'A coordinator ends a membership. Its demands, bookings, pledges and whatever else binds nobody yet end with it. What the enterprise owes stays owed.',
+    'A coordinator ends a membership. Its demands, bookings, pledges and whatever else binds nobody yet end with it. What the enterprise owes stays owed. It takes two people unless it is the person’s own.',
   fields: {
     enterpriseId: enterpriseIdSchema,
     reason: described(reasonSchema, 'Why the membership ends. Stored encrypted.'),

@@ -83,7 +83,7 @@ export const newMandateId = newIdOf('mandate');
 export const AppointDelegate = enterpriseCommand({
   type: 'AppointDelegate',
   description:
-    'An enterprise’s delegate passes the mandate on, or a coordinator records a mandate that the enterprise signed. The signed one takes effect once another person has confirmed it.',
+    'An enterprise’s delegate passes the mandate on, or a coordinator records a mandate that the enterprise signed. The signed one takes effect once another person has confirmed it. It takes two people unless the enterprise’s own delegate does it.',
   lookups: withPerson,
   fields: appointDelegateInput.properties,
   rules: [isRegistered, isAuthorised, personIsKnown, personIsNoDuplicate, isNoAgent, endsInTheFuture],
@@ -156,7 +156,8 @@ const hasNotEnded: EndMandateRule = ({ data }, enterprise) => {
 
 export const EndMandate = enterpriseCommand({
   type: 'EndMandate',
-  description: 'A coordinator or its holder ends a mandate. What was done under it stays valid.',
+  description:
+    'A coordinator or its holder ends a mandate. What was done under it stays valid. It takes two people unless it is the person’s own.',
   fields: endMandateInput.properties,
   rules: [isRegistered, mayEndMandate, hasNotEnded],
   decide: recordAs('MandateEnded'),

@@ -40,7 +40,7 @@ const mayLocate: Rule = (command, enterprise, { association }) =>
 export const LocatePlot = enterpriseCommand({
   type: 'LocatePlot',
   description:
-    'A delegate, a coordinator or an inspector records where a plot of an enterprise is. Recording it again replaces the earlier place. Stored encrypted.',
+    'A delegate, a coordinator or an inspector records where a plot of an enterprise is. Recording it again replaces the earlier place. Stored encrypted. One person is enough: it changes no money, rights or evidence.',
   fields: locating.properties,
   rules: [isRegistered, mayLocate, isOnEarth],
   decide: ({ data: { latitude, longitude, ...plotIds } }) => {

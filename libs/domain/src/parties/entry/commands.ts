@@ -140,7 +140,7 @@ export const CorrectEntry = defineCommand<
 >({
   type: 'CorrectEntry',
   description:
-    'A coordinator corrects a wrong name, title, telephone number, e-mail address or login. The old value stays on record. A person’s new name, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it.',
+    'A coordinator corrects a wrong name, title, telephone number, e-mail address or login. The old value stays on record. A person’s new name, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it. It takes two people for all but titles and details that identify nobody.',
   stream: (command) => titledStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
@@ -206,7 +206,7 @@ const isSettledEverywhere: ErasureRule = ({ data }, { status }, known) => {
 export const EraseEntry = defineCommand<Erasure, Entry, Lookups, EntryEvent>({
   type: 'EraseEntry',
   description:
-    'A coordinator erases the name and contact details of a person without a role, of an enterprise that is not a member, or of an inactive supplier. This can’t be undone. What they did stays, under their id.',
+    'A coordinator erases the name and contact details of a person without a role, of an enterprise that is not a member, or of an inactive supplier. This can’t be undone. What they did stays, under their id. One person is enough: the law demands it, and every amount and event stays.',
   stream: partyStream,
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),

@@ -25,7 +25,7 @@ const input = objectSchema({
 export const AnswerFinding = defineCommand<Static<typeof input>, FindingState, AssociationLookups, FindingEvent>({
   type: 'AnswerFinding',
   description:
-    'A coordinator or treasurer answers a finding with a note. The finding and the note stay on record. A later note can correct an earlier one.',
+    'A coordinator or treasurer answers a finding with a note. The finding and the note stay on record. A later note can correct an earlier one. One person is enough: it only adds a note.',
   stream: ({ association, data }) => findingStream(association, data.findingId),
   lookups: withAssociation,
   input,

@@ -78,7 +78,7 @@ const codeIsValid: Policy<SigningIn, IdentityState, SheetsLookups> = (command, _
 /** The installation sends this command after somebody has entered a valid code. Each code is a login of its own. */
 export const SignIn = defineCommand<SigningIn, IdentityState, SheetsLookups, IdentityEvent>({
   type: 'SignIn',
-  description: 'A person signs in by a one-time code.',
+  description: 'A person signs in by a one-time code. One person is enough: it is their own affair.',
   stream: ({ association, data }) => identityStream(association, data.identity),
   lookups: ({ association, data }) => ({
     signIn: signInStream(association),

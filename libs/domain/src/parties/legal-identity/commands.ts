@@ -19,7 +19,8 @@ type Input = Static<typeof input>;
  */
 export const ReserveLegalIdentity = defineCommand<Input, LegalIdentityState, AssociationLookups, LegalIdentityEvent>({
   type: 'ReserveLegalIdentity',
-  description: 'A coordinator reserves a registration number for one enterprise record.',
+  description:
+    'A coordinator reserves a registration number for one enterprise record. One person is enough: an entry can’t act or be paid until another person confirms that.',
   stream: ({ association, data }) => legalIdentityStream(association, data.legalIdentity),
   lookups: withAssociation,
   input,

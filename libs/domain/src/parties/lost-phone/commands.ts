@@ -33,7 +33,7 @@ const isRegistered: Policy<unknown, PersonState, unknown> = (_command, { status 
 export const ReportLostPhone = personCommand({
   type: 'ReportLostPhone',
   description:
-    'An officer reports that another person has lost their phone. The person is signed out on all devices at once. Another officer or a member’s delegate has three days to confirm the report.',
+    'An officer reports that another person has lost their phone. The person is signed out on all devices at once. Another officer or a member’s delegate has three days to confirm the report. One person is enough: protection can’t wait.',
   fields: reportInput.properties,
   rules: [requiresRole(...mayApproveSheets), isNotThePhoneOwner, isRegistered],
   decide: ({ id, data: { personId } }, person) =>
@@ -110,7 +110,7 @@ const isReported: Rule = ({ data }, { lostPhone }) => (lostPhone?.reportId === d
 export const CancelLostPhone = personCommand({
   type: 'CancelLostPhone',
   description:
-    'An officer, a member’s delegate or the person cancels the report of a lost phone, because it is wrong or the person has their number again. Its code is not valid, and codes are sent to their contacts again.',
+    'An officer, a member’s delegate or the person cancels the report of a lost phone, because it is wrong or the person has their number again. Its code is not valid, and codes are sent to their contacts again. One person is enough: it gives nobody a new way to sign in.',
   fields: decisionInput.properties,
   lookups,
   rules: [mayCancel, isReported],

@@ -10,6 +10,7 @@ import {
   type Aggregate,
   type Command,
   type Decision,
+  type CommandDescription,
 } from '@jointly/kernel';
 import { personIsKnown, type PersonLookups } from '../../authority';
 import { objectSchema } from '../../framework/schemas';
@@ -25,7 +26,7 @@ type DataOf<Event extends MessageEvent['type']> = Extract<MessageEvent, { type: 
 /** A command of the servers that send. It is decided on the stream of the person, or on that of the installation. */
 const serverCommand = <Data extends object>(
   type: string,
-  description: string,
+  description: CommandDescription,
   fields: TProperties,
   decide: (command: Command<Data>, state: MessagesState) => Decision<MessageEvent>,
 ) =>
@@ -41,7 +42,7 @@ const serverCommand = <Data extends object>(
 
 export const BeginMessages = serverCommand<DataOf<'MessagesBegun'>>(
   'BeginMessages',
-  'The installation begins to send messages.',
+  'The system begins to send messages.',
   MessagesBegun.schema.properties,
   recordAs('MessagesBegun'),
 );
@@ -58,7 +59,7 @@ export const sendingMark = ({ last }: MessagesState): string =>
  */
 export const ClaimMessage = serverCommand<Omit<DataOf<'MessageClaimed'>, 'messageId'> & { readonly seen?: string }>(
   'ClaimMessage',
-  'A server takes over sending a message to a person.',
+  'The system takes over sending a message to a person.',
   { ...claimFields, seen: optional(Type.String({ maxLength: 200 })) },
   ({ id, data: { seen, ...data }, now }, state) => {
     // Another server was faster. Accepting without an event tells this one not to send.
@@ -72,14 +73,14 @@ export const ClaimMessage = serverCommand<Omit<DataOf<'MessageClaimed'>, 'messag
 
 export const RecordMessageSent = serverCommand<DataOf<'MessageSent'>>(
   'RecordMessageSent',
-  'A server records that a message was accepted for delivery.',
+  'The system records that a message was accepted for delivery.',
   MessageSent.schema.properties,
   recordAs('MessageSent'),
 );
 
 export const RecordMessageRefused = serverCommand<DataOf<'MessageRefused'>>(
   'RecordMessageRefused',
-  'A server records that a person’s address does not exist.',
+  'The system records that a person’s address does not exist.',
   MessageRefused.schema.properties,
   recordAs('MessageRefused'),
 );
@@ -89,7 +90,7 @@ const choice = objectSchema(messageChoice);
 export const ChooseMessages = defineCommand<Static<typeof choice>, MessagesState, PersonLookups, MessageEvent>({
   type: 'ChooseMessages',
   description:
-    'A person chooses how messages reach them, at which hour, and in which language. An hour or a language that is left out stays as it is.',
+    'A person chooses how messages reach them, at which hour, and in which language. An hour or a language that is left out stays as it is. One person is enough: it is their own affair.',
   stream: ({ association, actor }) => messagesStream(association, actor),
   lookups: ({ association, actor }) => ({ person: personStream(association, actor) }),
   input: choice,

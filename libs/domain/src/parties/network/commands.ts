@@ -49,7 +49,8 @@ export const newNetworkId = newIdOf('network');
 
 export const FormNetwork = defineCommand<Static<typeof formNetworkInput>, NetworkState, ParentLookups, NetworkEvent>({
   type: 'FormNetwork',
-  description: 'A coordinator enters a network of enterprises or of other networks.',
+  description:
+    'A coordinator enters a network of enterprises or of other networks. One person is enough: it changes no money, rights or evidence.',
   stream: ({ association, id }) => networkStream(association, newNetworkId(id)),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
@@ -82,7 +83,7 @@ const parentIdField = ({ parentId }: Network) => ifSet({ parentId });
 export const JoinNetwork = memberNetworkCommand({
   type: 'JoinNetwork',
   description:
-    'A member joins a network. The network’s present and later leaders can act for the member within their mandate, and so can leaders of the larger networks that it belongs to.',
+    'A member joins a network. The network’s present and later leaders can act for the member within their mandate, and so can leaders of the larger networks that it belongs to. It takes two people unless the enterprise’s own delegate does it.',
   mandate: 'COMMIT',
   allowed: [requiresMembership],
   rules: [
@@ -106,7 +107,8 @@ const isLastToConfirm = ({ awaits, leadership }: Network, enterpriseId: Enterpri
 
 export const LeaveNetwork = memberNetworkCommand({
   type: 'LeaveNetwork',
-  description: 'A member leaves a network. Its leader can no longer act for the member.',
+  description:
+    'A member leaves a network. Its leader can no longer act for the member. One person is enough: it is the member’s own affair.',
   mandate: 'COMMIT',
   rules: [({ enterprises }, { data }) => (enterprises.has(data.enterpriseId) ? undefined : refusal('NOT_IN_NETWORK'))],
   decide: ({ data }, network) => {
@@ -240,7 +242,7 @@ const mayDismiss: Policy<{ readonly electionId?: string }, unknown, AssociationL
 export const DismissLeader = networkCommand({
   type: 'DismissLeader',
   description:
-    'A coordinator records that a network has no leader any more. Everybody who could confirm an election can also reject it here.',
+    'A coordinator records that a network has no leader any more. Everybody who could confirm an election can also reject it here. One person is enough: the enterprises keep all their own rights.',
   fields: {
     electionId: optional(idSchema, 'The election to reject. The present leader then stays. Absent to have no leader.'),
   },

@@ -80,7 +80,8 @@ export const newPersonId = (command: CommandId): PersonId => newId('person', com
 
 export const RegisterPerson = defineCommand<RegisterPersonInput, PersonState, Lookups, PersonEvent>({
   type: 'RegisterPerson',
-  description: 'A coordinator enters a person who acts for a party.',
+  description:
+    'A coordinator enters a person who acts for a party. One person is enough: an entry can’t act or be paid until another person confirms that.',
   stream: ({ association, id }) => personStream(association, newPersonId(id)),
   lookups: withPlatform,
   input: registerPersonInput,
@@ -99,7 +100,7 @@ export const guestSchema = objectSchema({
 export const RegisterGuest = defineCommand<Static<typeof guestSchema>, PersonState, AssociationLookups, PersonEvent>({
   type: 'RegisterGuest',
   description:
-    'Somebody who records a training enters a trainer or a worker who came. That person has no login and no contact.',
+    'Somebody who records a training enters a trainer or a worker who came. That person has no login and no contact. One person is enough: it changes no money, rights or evidence.',
   stream: ({ association, id }) => personStream(association, newPersonId(id)),
   lookups: ({ association }) => ({ association: associationStream(association) }),
   input: guestSchema,
@@ -144,7 +145,7 @@ export const ConfirmLogin = personCommand({
 export const SignOutEverywhere = personCommand({
   type: 'SignOutEverywhere',
   description:
-    'A person signs out on all devices, or a coordinator does it for them. Their earlier sessions, tokens and codes are refused from now on.',
+    'A person signs out on all devices, or a coordinator does it for them. Their earlier sessions, tokens and codes are refused from now on. One person is enough: protection can’t wait.',
   lookups: withPlatform,
   fields: { personId: personIdSchema },
   rules: [isSelfOrAdministrator, isRegistered],
@@ -155,8 +156,7 @@ const realTimeInput = objectSchema({ personId: personIdSchema, realTime: instant
 
 export const EndTokens = defineCommand<Static<typeof realTimeInput>, PersonState, Record<never, never>, PersonEvent>({
   type: 'EndTokens',
-  description:
-    'Where the clock is set by hand, the installation records the real time at which a person was signed out.',
+  description: 'The system records the real time at which a person was signed out, where the clock is set by hand.',
   stream: ({ association, data }) => personStream(association, data.personId),
 
   input: realTimeInput,

@@ -22,7 +22,8 @@ const ownSession = objectSchema({ sessionId });
 /** No policy is needed: the command goes to the stream of its sender. */
 export const EndSession = defineCommand<Static<typeof ownSession>, PersonState, NoLookups, PersonEvent>({
   type: 'EndSession',
-  description: 'A person signs out one of their browsers or apps. Its cookie or its tokens are refused from now on.',
+  description:
+    'A person signs out one of their browsers or apps. Its cookie or its tokens are refused from now on. One person is enough: it is their own affair.',
   stream: ({ association, actor }) => personStream(association, actor),
 
   input: ownSession,
@@ -35,7 +36,7 @@ const copiedSession = objectSchema({ personId: personIdSchema, sessionId });
 
 export const EndCopiedSession = defineCommand<Static<typeof copiedSession>, PersonState, NoLookups, PersonEvent>({
   type: 'EndCopiedSession',
-  description: 'The installation ends a session whose refresh token was sent again after its successor had been used.',
+  description: 'The system ends a session whose refresh token was sent again after its successor had been used.',
   stream: ({ association, data }) => personStream(association, data.personId),
 
   input: copiedSession,

@@ -13,7 +13,8 @@ type Input = Static<typeof input>;
 /** The installation itself appoints the first operator, who is registered in the association `platform`. */
 export const AppointOperator = defineCommand<Input, PlatformState, PersonLookups, PlatformEvent>({
   type: 'AppointOperator',
-  description: 'An operator makes a person an operator of the installation.',
+  description:
+    'An operator makes a person an operator of the installation. One person is enough: operators have no rights in an association.',
   stream: platformStream,
   lookups: lookUpPerson,
   input,

@@ -54,7 +54,7 @@ const isBelowKeyLimit: Rule = ({ now }, { keys }, known) =>
 export const CreateProgramKey = keyCommand({
   type: 'CreateProgramKey',
   description:
-    'A coordinator or treasurer makes a key with which a program reads `eventFeed`. It works once another of them has approved it, and ends with its maker’s role.',
+    'A coordinator or treasurer makes a key with which a program reads `eventFeed`. It works once another of them has approved it, and ends with its maker’s role. It takes two people.',
   fields: { ...keyFields, secretHash },
   rules: [
     isBelowKeyLimit,
@@ -99,7 +99,7 @@ const isSuspended: Rule<OfKey> = ({ data, now }, state, known) =>
 export const ResumeProgramKey = keyCommand({
   type: 'ResumeProgramKey',
   description:
-    'A coordinator or treasurer proposes to resume a key that a restore has suspended. Once another of them approves, its secret works again.',
+    'A coordinator or treasurer proposes to resume a key that a restore has suspended. Once another of them approves, its secret works again. It takes two people.',
   fields: { programKeyId },
   rules: [exists, hasNotEnded, isSuspended],
   decide: ({ data }, state) => {
@@ -110,7 +110,8 @@ export const ResumeProgramKey = keyCommand({
 
 export const RevokeProgramKey = keyCommand({
   type: 'RevokeProgramKey',
-  description: 'A coordinator or treasurer revokes a program’s key. It stops working at once, and for good.',
+  description:
+    'A coordinator or treasurer revokes a program’s key. It stops working at once, and for good. One person is enough: protection can’t wait.',
   fields: { programKeyId },
   rules: [exists, ({ data }, state) => findKey(state, data)!.isRevoked && refusal('KEY_ENDED')],
   decide: recordAs('ProgramKeyRevoked'),

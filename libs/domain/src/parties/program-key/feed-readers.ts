@@ -53,7 +53,7 @@ const isReader: Policy<Input, FeedReaderState, AssociationLookups> = ({ actor, n
 
 export const ReadFeed = defineCommand<Input, FeedReaderState, AssociationLookups, FeedReadEvent>({
   type: 'ReadFeed',
-  description: 'An auditor or a program reads the event feed.',
+  description: 'An auditor or a program reads the event feed. One person is enough: two people gave this right before.',
   stream: ({ association, data }) => feedReaderStream(association, data.readerId),
   lookups: withAssociation,
   input: objectSchema(fields),

@@ -115,7 +115,7 @@ type ActorLookups = { readonly person: StreamState<PersonState> };
 export const GiveOwnSignInCode = defineCommand<Record<string, never>, SignInState, ActorLookups, SignInEvent>({
   type: 'GiveOwnSignInCode',
   description:
-    'A person with a token of their own gets a one-time code to open the console in a browser. It is valid for three days.',
+    'A person with a token of their own gets a one-time code to open the console in a browser. It is valid for three days. One person is enough: it is their own affair.',
   stream: ({ association }) => signInStream(association),
   lookups: ({ association, actor }) => ({ person: personStream(association, actor) }),
   input: objectSchema({}),
@@ -141,7 +141,7 @@ const isConfirmed: Policy<Sending, SignInState, ActorLookups> = ({ data }, _stat
 export const SendSignInCode = defineCommand<Sending, SignInState, ActorLookups, SignInEvent>({
   type: 'SendSignInCode',
   description:
-    'The installation sends a one-time code to a telephone number or an e-mail address that another person has confirmed. It is valid for a day.',
+    'The system sends a one-time code to a telephone number or an e-mail address that another person has confirmed. It is valid for a day.',
   stream: ({ association }) => signInStream(association),
   lookups: ({ association, data }) => ({ person: personStream(association, data.personId) }),
   input: sendCodeInput,

@@ -32,7 +32,8 @@ export const newSupplierId = newIdOf('supplier');
 
 export const RegisterSupplier = defineCommand<RegisterSupplierInput, SupplierState, AssociationLookups, SupplierEvent>({
   type: 'RegisterSupplier',
-  description: 'A coordinator enters a supplier, or an institution that supports clusters.',
+  description:
+    'A coordinator enters a supplier, or an institution that supports clusters. One person is enough: an entry can’t act or be paid until another person confirms that.',
   stream: ({ association, id }) => supplierStream(association, newSupplierId(id)),
   lookups: withAssociation,
   input: registerSupplierInput,
@@ -60,7 +61,7 @@ export const DeactivateSupplier = defineCommand<
   SupplierEvent
 >({
   type: 'DeactivateSupplier',
-  description: 'A coordinator deactivates a supplier.',
+  description: 'A coordinator deactivates a supplier. One person is enough: nobody owes more because of it.',
   stream: ({ association, data }) => supplierStream(association, data.supplierId),
   lookups: withAssociation,
   input: deactivateSupplierInput,

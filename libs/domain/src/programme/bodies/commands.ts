@@ -10,7 +10,8 @@ import { refusal } from '../refusals';
 
 export const SeatClusterBody = clusterCommand({
   type: 'SeatClusterBody',
-  description: 'The seats of a commission or a steering committee are filled. They replace the previous ones.',
+  description:
+    'The seats of a commission or a steering committee are filled. They replace the previous ones. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: seatFields,
   allowed: plannersOnly,
   decide: recordAs('ClusterBodySeated'),
@@ -21,7 +22,8 @@ export const newMinutesId = newIdOf('minutes');
 
 export const RecordClusterMinutes = clusterCommand({
   type: 'RecordClusterMinutes',
-  description: 'The minutes of a commission or a steering committee are recorded.',
+  description:
+    'The minutes of a commission or a steering committee are recorded. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: { ...minutesFields, evidence: described(evidenceSchema, 'The signed minutes.') },
   allowed: plannersOnly,
   rules: [
@@ -34,7 +36,8 @@ export const RecordClusterMinutes = clusterCommand({
 
 export const VoidClusterMinutes = clusterCommand({
   type: 'VoidClusterMinutes',
-  description: 'Wrong minutes of a body are voided.',
+  description:
+    'Wrong minutes of a body are voided. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: {
     minutesId: described(idSchema, 'The minutes, by the id that they got when they were recorded.'),
     reason: described(reasonSchema, 'Why they are wrong.'),

@@ -97,7 +97,7 @@ export const ReportFirmFigures = defineCommand<Static<typeof reporting>, Years, 
   ...onReport,
   type: 'ReportFirmFigures',
   description:
-    'A member reports its jobs, sales and practices of a finished year, or corrects that report. Only the member, coordinators and treasurers see it.',
+    'A member reports its jobs, sales and practices of a finished year, or corrects that report. Only the member, coordinators and treasurers see it. One person is enough: it is the member’s own affair.',
   input: reporting,
   policies: [
     ...mayReport,
@@ -113,7 +113,8 @@ export const ReportFirmFigures = defineCommand<Static<typeof reporting>, Years, 
 export const WithdrawFirmReport = defineCommand<About, Years, Lookups, FirmReportEvent>({
   ...onReport,
   type: 'WithdrawFirmReport',
-  description: 'A member withdraws its report of a year, before the totals are published.',
+  description:
+    'A member withdraws its report of a year, before the totals are published. One person is enough: it is the member’s own affair.',
   input: withdrawing,
   policies: [...mayReport, ({ data }, years) => (years.includes(data.year) ? undefined : noSuch('report', 'year'))],
   decide(command, _years, known) {
@@ -135,7 +136,7 @@ export const firmReports: Aggregate<Years, FirmReportEvent> = {
 export const PublishFirmTotals = clusterCommand({
   type: 'PublishFirmTotals',
   description:
-    'A coordinator, a development agent or the commission publishes the totals of the firms’ reports of a year. It needs three reports. It can’t be taken back, since two totals of one year would reveal a firm.',
+    'A coordinator, a development agent or the commission publishes the totals of the firms’ reports of a year. It needs three reports. It can’t be taken back, since two totals of one year would reveal a firm. One person is enough: the totals are computed, and name no firm.',
   fields: { year: reportYearSchema },
   allowed: plannersOnly,
   rules: [yearRefusal],

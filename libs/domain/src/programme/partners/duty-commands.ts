@@ -15,7 +15,8 @@ const agreement = { ...dutyFields, evidence: described(evidenceSchema, 'The agre
 
 export const AgreeOnDuty = clusterCommand<AssociationLookups & SupplierLookups, typeof agreement>({
   type: 'AgreeOnDuty',
-  description: 'A partner of a cluster, such as a municipality or a bank, takes on a duty with a date.',
+  description:
+    'A partner of a cluster, such as a municipality or a bank, takes on a duty with a date. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: agreement,
   // The partner is entered in the register of suppliers.
   lookups: withSupplier,
@@ -25,7 +26,8 @@ export const AgreeOnDuty = clusterCommand<AssociationLookups & SupplierLookups, 
 
 export const SettleDuty = clusterCommand({
   type: 'SettleDuty',
-  description: 'A partner kept or missed its duty, or no longer has it. A wrong record is replaced by another one.',
+  description:
+    'A partner kept or missed its duty, or no longer has it. A wrong record is replaced by another one. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: {
     dutyId: described(idSchema, 'The duty, by the id that it got when it was agreed.'),
     outcome: described(dutyOutcomeSchema, 'What became of it.'),

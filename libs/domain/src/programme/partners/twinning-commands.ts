@@ -13,7 +13,8 @@ export const newTwinningResultId = newIdOf('twinResult');
 
 export const TwinCluster = clusterCommand({
   type: 'TwinCluster',
-  description: 'A coordinator, a development agent or the commission names a partner cluster.',
+  description:
+    'A coordinator, a development agent or the commission names a partner cluster. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: twinFields,
   allowed: plannersOnly,
   decide: ({ id, data }) => accept({ type: 'ClusterTwinned', data: { ...data, twinId: newTwinId(id) } }),
@@ -21,7 +22,8 @@ export const TwinCluster = clusterCommand({
 
 export const RecordTwinningResult = clusterCommand({
   type: 'RecordTwinningResult',
-  description: 'A visit, a partnership, a club or a joint venture with a partner cluster is recorded.',
+  description:
+    'A visit, a partnership, a club or a joint venture with a partner cluster is recorded. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: { ...twinningResultFields, evidence: optional(evidenceSchema, 'A report or an agreement. Absent for none.') },
   allowed: plannersOnly,
   rules: [
@@ -35,7 +37,8 @@ export const RecordTwinningResult = clusterCommand({
 
 export const RemoveTwinningRecord = clusterCommand({
   type: 'RemoveTwinningRecord',
-  description: 'A partner cluster is removed with its results, or one wrong result is.',
+  description:
+    'A partner cluster is removed with its results, or one wrong result is. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: {
     twinningId: described(idSchema, 'The partner cluster, or the result.'),
     reason: described(reasonSchema, 'What was wrong with the record. The reason stays in the history.'),

@@ -17,7 +17,7 @@ export const plannersOnly = [requiresPlanner];
 export const RecordClusterStudy = clusterCommand({
   type: 'RecordClusterStudy',
   description:
-    'A coordinator, a development agent or the commission records where a cluster stands. It replaces the previous study.',
+    'A coordinator, a development agent or the commission records where a cluster stands. It replaces the previous study. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: { ...studyFields, evidence: described(evidenceSchema, 'The document with the findings of the study.') },
   allowed: plannersOnly,
   decide: recordAs('ClusterStudied'),
@@ -30,7 +30,7 @@ const reporters = naming(({ targets = [] }: { readonly targets?: readonly { read
 export const AdoptClusterPlan = clusterCommand({
   type: 'AdoptClusterPlan',
   description:
-    'A coordinator, a development agent or the commission records the plan that a cluster has adopted. It replaces the previous version, which can still be read.',
+    'A coordinator, a development agent or the commission records the plan that a cluster has adopted. It replaces the previous version, which can still be read. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: {
     ...planFields,
     startsAt: optional(instantSchema, 'Targets begin with their figures at this time. Absent for now.'),
@@ -56,7 +56,7 @@ const isReporterOrPlanner: Policy<{ readonly name: string }, unknown, Associatio
 export const ReportClusterFigure = clusterCommand({
   type: 'ReportClusterFigure',
   description:
-    'A coordinator, a development agent, the commission or the person whom the plan names reports a figure that the log can’t know, such as jobs.',
+    'A coordinator, a development agent, the commission or the person whom the plan names reports a figure that the log can’t know, such as jobs. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: {
     ...figureFields,
     method: described(reasonSchema, 'How it was found, such as a survey of all workshops.'),
@@ -69,7 +69,8 @@ export const ReportClusterFigure = clusterCommand({
 
 export const VoidClusterFigure = clusterCommand({
   type: 'VoidClusterFigure',
-  description: 'A wrong figure is voided. The one before it applies again.',
+  description:
+    'A wrong figure is voided. The one before it applies again. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: {
     figureId: described(idSchema, 'The figure, by the id that it got when it was reported.'),
     reason: described(reasonSchema, 'Why it is wrong.'),

@@ -9,7 +9,7 @@ import { readinessOf } from '../state';
 export const StateReadiness = memberClusterCommand({
   type: 'StateReadiness',
   description:
-    'A member says that it would take part in an activity of a cluster’s plan, such as a joint facility. It binds the member to nothing.',
+    'A member says that it would take part in an activity of a cluster’s plan, such as a joint facility. It binds the member to nothing. One person is enough: it is the member’s own affair.',
   // This mandate also covers statements that bind nobody, such as demands.
   mandate: 'COMMIT',
   fields: readinessFields,
@@ -23,7 +23,8 @@ export const StateReadiness = memberClusterCommand({
 
 export const WithdrawReadiness = memberClusterCommand({
   type: 'WithdrawReadiness',
-  description: 'A member no longer says that it would take part in an activity of a cluster’s plan.',
+  description:
+    'A member no longer says that it would take part in an activity of a cluster’s plan. One person is enough: it is the member’s own affair.',
   mandate: 'COMMIT',
   fields: readinessFields,
   decide: ({ data }, { ready }) =>

@@ -13,6 +13,7 @@ import {
   type Decision,
   type Refusal,
   type StreamState,
+  type CommandDescription,
 } from '@jointly/kernel';
 import { roleRefusal, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
@@ -40,7 +41,7 @@ type Lookups = AssociationLookups & Readonly<Record<string, StreamState>>;
 
 interface Options<Fields extends TProperties, Data = Static<TObject<Fields>>> {
   readonly type: string;
-  readonly description: string;
+  readonly description: CommandDescription;
   readonly fields: Fields;
   readonly refuses: (data: Data, programme: Programme) => Refusal | undefined;
   readonly decide: (command: Command<Data>, programme: Programme) => Decision<ProgrammeEvent>;
@@ -82,7 +83,7 @@ function repeatedNameRefusal(names: readonly string[], field: string): Refusal |
 export const SetSelectionCriteria = programmeCommand({
   type: 'SetSelectionCriteria',
   description:
-    'A coordinator, a development agent or the commission records the steering committee’s criteria for choosing clusters. Marks stay with the criteria that keep their names.',
+    'A coordinator, a development agent or the commission records the steering committee’s criteria for choosing clusters. Marks stay with the criteria that keep their names. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: { criteria: criteriaSchema },
   refuses: ({ criteria }) =>
     repeatedNameRefusal(
@@ -94,7 +95,8 @@ export const SetSelectionCriteria = programmeCommand({
 
 export const MarkCandidate = programmeCommand({
   type: 'MarkCandidate',
-  description: 'A cluster gets its marks as a candidate, each with a source. They replace its earlier marks.',
+  description:
+    'A cluster gets its marks as a candidate, each with a source. They replace its earlier marks. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: { clusterId: clusterIdSchema, marks: marksSchema },
   refuses({ clusterId, marks }, { criteria, candidates }) {
     if (marks.some(({ criterion }) => !criteria.some(({ name }) => name === criterion)))
@@ -112,7 +114,7 @@ export const MarkCandidate = programmeCommand({
 export const SelectClusters = programmeCommand({
   type: 'SelectClusters',
   description:
-    'The steering committee’s choice among the candidates is recorded, with the ranking. It replaces the earlier choice. The diagnostic of each chosen cluster becomes a task.',
+    'The steering committee’s choice among the candidates is recorded, with the ranking. It replaces the earlier choice. The diagnostic of each chosen cluster becomes a task. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: {
     clusterIds: described(clusterIdsSchema, 'The chosen candidates. Empty to take the choice back.'),
     reason: optional(reasonSchema, 'Why the choice departs from the ranking. Required if it does.'),
@@ -137,7 +139,7 @@ export const SelectClusters = programmeCommand({
 export const AdoptProgrammeStrategy = programmeCommand({
   type: 'AdoptProgrammeStrategy',
   description:
-    'A strategy for several clusters is recorded, with targets that add up their figures. It replaces the previous one.',
+    'A strategy for several clusters is recorded, with targets that add up their figures. It replaces the previous one. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: strategyFields,
   refuses: ({ targets }) =>
     targets.some(({ indicator }) => indicator === 'KEPT') ? refusal('CANNOT_BE_ADDED_UP') : undefined,

@@ -27,7 +27,8 @@ const somebodyCame = (_cluster: unknown, { data: { enterpriseIds, guestIds = [] 
 
 export const RecordTraining = clusterCommand({
   type: 'RecordTraining',
-  description: 'A coordinator, a development agent or the commission records a training or a visit, and who came.',
+  description:
+    'A coordinator, a development agent or the commission records a training or a visit, and who came. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: { ...trainingFields, evidence: described(evidenceSchema, 'The list that those who came signed.') },
   allowed: plannersOnly,
   lookups,
@@ -38,7 +39,8 @@ export const RecordTraining = clusterCommand({
 
 export const CorrectTraining = clusterCommand({
   type: 'CorrectTraining',
-  description: 'The record of a training or a visit is replaced by a correct one.',
+  description:
+    'The record of a training or a visit is replaced by a correct one. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: {
     ...trainingIdField,
     ...trainingFields,
@@ -52,7 +54,8 @@ export const CorrectTraining = clusterCommand({
 
 export const RemoveTraining = clusterCommand({
   type: 'RemoveTraining',
-  description: 'The record of a training or a visit that did not take place is removed.',
+  description:
+    'The record of a training or a visit that did not take place is removed. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: { ...trainingIdField, reason: described(reasonSchema, 'Why it is wrong.') },
   allowed: plannersOnly,
   rules: [isRecorded('training')],

@@ -67,7 +67,8 @@ const isApprovedByOwner: PurchaseRule<unknown, AssociationLookups> = (purchase, 
 /** Closes the commitments before their deadline, at the price of the tier that they reach. */
 export const ConfirmPurchase = purchaseCommand({
   type: 'ConfirmPurchase',
-  description: 'A coordinator confirms a purchase whose threshold is met. This orders the goods.',
+  description:
+    'A coordinator confirms a purchase whose threshold is met. This orders the goods. One person is enough: it carries out what members agreed to.',
   fields: { reference: optional(nameSchema, 'The number of the order.') },
   allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct, isNotClusterAgent],
   rules: [

@@ -84,7 +84,7 @@ export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
   approve: {
     type: 'ApproveHandOut',
     description:
-      'A treasurer or coordinator who did not record a hand-out approves it. Members that were billed already get a credit note or another invoice for the difference.',
+      'A treasurer or coordinator who did not record a hand-out approves it. Members that were billed already get a credit note or another invoice for the difference. It takes two people.',
     rules: [everyMemberIsRecorded, isNotOwnQuantity],
     decide: ({ data }, purchase) => {
       const after = afterHandOut(purchase, purchase.recordedHandOut!.taken);

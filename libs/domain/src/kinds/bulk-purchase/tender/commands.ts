@@ -124,7 +124,8 @@ export const linksAwaitedFrom = (tender: Tender | undefined, now: Instant): Pers
 
 export const RecordLinksSent = purchaseCommand({
   type: 'RecordLinksSent',
-  description: 'An officer sent every invited supplier their half of its link.',
+  description:
+    'An officer sent every invited supplier their half of its link. One person is enough: all invited suppliers are treated alike.',
   allowed: [officers],
   rules: [
     ({ tender }, { now, actor }) =>
@@ -138,7 +139,8 @@ const officersOrSystem: typeof officers = (command, state, known) =>
 
 export const RemindSuppliers = purchaseCommand({
   type: 'RemindSuppliers',
-  description: 'An officer reminded the invited suppliers that no message reached, on the day before the deadline.',
+  description:
+    'An officer reminded the invited suppliers that no message reached, on the day before the deadline. One person is enough: all invited suppliers are treated alike.',
   fields: { supplierIds: optional(invitationFields.supplierIds, 'Absent for all that were not reminded yet.') },
   allowed: [officersOrSystem],
   rules: [
@@ -161,7 +163,8 @@ const noPaperWaits: PurchaseRule = ({ offers }) =>
 
 export const WithdrawInvitation = purchaseCommand({
   type: 'WithdrawInvitation',
-  description: 'An officer withdraws the invitation of suppliers before the bids are opened. Nobody ever reads them.',
+  description:
+    'An officer withdraws the invitation of suppliers before the bids are opened. Nobody ever reads them. One person is enough: it stops something that has no effect yet.',
   fields: { reason: described(reasonSchema, 'Why. Suppliers are not told.') },
   allowed: [officers],
   rules: [hasNoConflict, bidsAreSealed, noOpenedBids, noPaperWaits],
@@ -170,7 +173,8 @@ export const WithdrawInvitation = purchaseCommand({
 
 export const AnswerBidder = purchaseCommand({
   type: 'AnswerBidder',
-  description: 'A coordinator answers a supplier’s question before the deadline. All invited suppliers read both.',
+  description:
+    'A coordinator answers a supplier’s question before the deadline. All invited suppliers read both. One person is enough: all invited suppliers are treated alike.',
   fields: answerFields,
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [hasNoConflict, ({ tender }, { now }) => (takesBids(tender, now) ? undefined : refusal('BIDS_CLOSED'))],
@@ -184,7 +188,7 @@ const isSecondPerson: PurchaseRule = ({ tender }, { actor }) =>
 export const OpenBids = purchaseCommand({
   type: 'OpenBids',
   description:
-    'An officer agrees to open the bids after the deadline. When a second person does too, all bids are recorded at once.',
+    'An officer agrees to open the bids after the deadline. When a second person does too, all bids are recorded at once. It takes two people.',
   allowed: [officers],
   rules: [hasNoConflict, canBeOpened, isSecondPerson, noPaperWaits],
   decide: (command, purchase) =>
@@ -235,7 +239,7 @@ export type SentBid = Omit<OpenedBid, 'supplierId'>;
 /** Only the opening itself sends this: the API takes no bids from officers. */
 export const RecordBids = purchaseCommand({
   type: 'RecordBids',
-  description: 'The bids are recorded, after two people agreed to open them.',
+  description: 'The bids are recorded, after two people agreed to open them. It takes two people.',
   isStep: true,
   fields: { bids: Type.Array(openedBid, { maxItems: mostSuppliers }) },
   allowed: [officers],

@@ -69,7 +69,7 @@ const endsInTheFuture: Rule = ({ data, now }) =>
 export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookups, ConsortiumEvent>({
   type: 'ProposeConsortium',
   description:
-    'A coordinator proposes to found a consortium, such as an association, a joint company or a guarantee company.',
+    'A coordinator proposes to found a consortium, such as an association, a joint company or a guarantee company. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => consortiumStream(association, newConsortiumId(id)),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
@@ -95,7 +95,7 @@ const isCurrentVersion: ConsortiumRule<{ readonly statutesVersion: number }> = (
 export const DraftStatutes = consortiumCommand({
   type: 'DraftStatutes',
   description:
-    'A coordinator records the statutes that the founders agreed on. Members that have signed already have to sign again. After the founding, members decide on the statutes.',
+    'A coordinator records the statutes that the founders agreed on. Members that have signed already have to sign again. After the founding, members decide on the statutes. One person is enough: it binds no member that does not agree.',
   fields: {
     statutesVersion: described(statutesVersion, 'The version that you have read.'),
     rules: described({ ...statutesRulesSchema, minItems: 0 }, 'The rules that change. All others stay.'),
@@ -130,7 +130,7 @@ const isBelowMemberLimit: ConsortiumRule<ByEnterprise> = (consortium) =>
 export const SignStatutes = memberConsortiumCommand({
   type: 'SignStatutes',
   description:
-    'A member of the association agrees to the statutes and to take shares, as a founder. After the founding, the consortium decides on its admission.',
+    'A member of the association agrees to the statutes and to take shares, as a founder. After the founding, the consortium decides on its admission. It takes two people unless the member’s own delegate does it.',
   fields: { ...shareFields, statutesVersion },
   mandate: 'PLEDGE',
   // If this is recorded from a signed paper, another person has to confirm it.
@@ -160,7 +160,7 @@ const hasEnoughCapital: ConsortiumRule = (consortium) => {
 export const FoundConsortium = consortiumCommand({
   type: 'FoundConsortium',
   description:
-    'A coordinator founds the consortium once enough members have signed. Each founder then owes its shares.',
+    'A coordinator founds the consortium once enough members have signed. Each founder then owes its shares. One person is enough: it carries out what members agreed to.',
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
   rules: [isNotFounded, areStatutesComplete, hasEnoughMembers, hasEnoughCapital],
   decide: ({ id, now, data }, consortium) => {
@@ -186,7 +186,7 @@ const isRecordOfConsortium: ConsortiumRule<unknown, RecordLookups> = (
 export const RegisterConsortium = consortiumCommand({
   type: 'RegisterConsortium',
   description:
-    'A coordinator records that the consortium was registered as a legal person. Its officers can then act for it as an enterprise, as far as the statutes allow.',
+    'A coordinator records that the consortium was registered as a legal person. Its officers can then act for it as an enterprise, as far as the statutes allow. One person is enough: it records a paper that members can check.',
   fields: {
     enterpriseId: described(enterpriseIdSchema, 'Its own record as an enterprise of the kind CONSORTIUM.'),
     ...registeredFields,

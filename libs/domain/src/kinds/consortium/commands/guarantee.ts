@@ -46,7 +46,7 @@ export const RecordGuaranteedDebt = consortiumCommand({
   ...outstandingDebt,
   type: 'RecordGuaranteedDebt',
   description:
-    'An officer or a coordinator records the outstanding debt by the creditor’s list. Only this amount is covered.',
+    'An officer or a coordinator records the outstanding debt by the creditor’s list. Only this amount is covered. One person is enough: it stays within a guarantee that was decided before.',
   decide: recordAs('GuaranteedDebtRecorded'),
 });
 
@@ -54,7 +54,7 @@ export const CallGuarantee = consortiumCommand({
   ...outstandingDebt,
   type: 'CallGuarantee',
   description:
-    'An officer or a coordinator records a creditor’s claim for what a member did not pay. The consortium owes the covered part at once, regardless of the limit of guarantees. The member’s own contribution bears it first.',
+    'An officer or a coordinator records a creditor’s claim for what a member did not pay. The consortium owes the covered part at once, regardless of the limit of guarantees. The member’s own contribution bears it first. One person is enough: each payment that follows takes two people.',
   decide: ({ now, data: { debt, ...claim } }, consortium) => {
     const { enterpriseId: companyId, shares } = consortium;
     const guarantee = { ...consortium.guarantees.get(claim.guaranteeId)!, debt };

@@ -72,7 +72,7 @@ const hasSeats: ConsortiumRule<Calling> = (consortium, { data: { agenda = [] } }
 export const CallMeeting = consortiumCommand({
   type: 'CallMeeting',
   description:
-    'An officer or a coordinator calls the members to a meeting. Who can vote is fixed when it begins. The system carries out what passes.',
+    'An officer or a coordinator calls the members to a meeting. Who can vote is fixed when it begins. The system carries out what passes. One person is enough: only the members’ votes decide.',
   fields: {
     ...calledFields,
     agenda: optional(
@@ -123,7 +123,8 @@ const meetingId = described(idSchema, 'The meeting, by the id that it got when i
 
 export const CancelMeeting = consortiumCommand({
   type: 'CancelMeeting',
-  description: 'An officer or a coordinator cancels a meeting before it begins.',
+  description:
+    'An officer or a coordinator cancels a meeting before it begins. One person is enough: only the members’ votes decide.',
   fields: { meetingId },
   allowed: [isNotClusterAgent],
   rules: [isOfficerOrCoordinator, hasNotBegun],
@@ -132,7 +133,8 @@ export const CancelMeeting = consortiumCommand({
 
 export const RecordMinutes = consortiumCommand({
   type: 'RecordMinutes',
-  description: 'An officer or a coordinator adds the signed minutes of a meeting.',
+  description:
+    'An officer or a coordinator adds the signed minutes of a meeting. One person is enough: it records a paper that members can check.',
   fields: { meetingId, evidence: described(evidenceSchema, 'The signed minutes.') },
   allowed: [isNotClusterAgent],
   rules: [

@@ -36,7 +36,7 @@ const hasBuyerSigned: ConsortiumRule<ByEnterprise & { readonly buyerId: Enterpri
 export const AgreeToShareTransfer = memberConsortiumCommand({
   type: 'AgreeToShareTransfer',
   description:
-    'A member agrees to transfer shares to an enterprise that signed for them. The consortium has to consent.',
+    'A member agrees to transfer shares to an enterprise that signed for them. The consortium has to consent. It takes two people unless the member’s own delegate does it.',
   fields: { buyerId: described(enterpriseIdSchema, 'The enterprise that signed for them and named the seller.') },
   mandate: 'PLEDGE',
   // If this is recorded from a signed paper, another person has to confirm it.
@@ -60,7 +60,7 @@ const canLeave: ConsortiumRule<ByEnterprise & { readonly stays?: true }> = (cons
 export const LeaveConsortium = memberConsortiumCommand({
   type: 'LeaveConsortium',
   description:
-    'An enterprise withdraws its signature or, if it holds shares, leaves after the statutes’ notice period. Its shares are then paid back by the last accounts. What it owes stays owed.',
+    'An enterprise withdraws its signature or, if it holds shares, leaves after the statutes’ notice period. Its shares are then paid back by the last accounts. What it owes stays owed. It takes two people unless the member’s own delegate does it.',
   fields: { stays: optional(Type.Literal(true), 'Set this to withdraw the notice, so that the member stays.') },
   mandate: 'PLEDGE',
   binds: true,

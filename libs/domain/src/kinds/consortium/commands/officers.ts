@@ -29,7 +29,7 @@ const isNotOwnMatter: ConsortiumRule<Deciding, ConcernedLookups> = (_consortium,
 export const MakeOfficerDecision = consortiumCommand({
   type: 'MakeOfficerDecision',
   description:
-    'An officer takes a decision that the statutes leave to officers. Decisions that are reserved to a meeting are refused.',
+    'An officer takes a decision that the statutes leave to officers. Decisions that are reserved to a meeting are refused. One person is enough: the members’ statutes leave it to one officer.',
   fields: { motion: described(motionSchema, 'What the officers decide, in the form of a motion.') },
   lookups: ({ association, data }) => ({
     ...lookUpNamed(association, [data.motion]),

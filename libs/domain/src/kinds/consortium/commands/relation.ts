@@ -35,7 +35,7 @@ const areNotRelatedYet: ConsortiumRule<Relating> = (consortium, { data }) =>
 export const RecordRelation = consortiumCommand({
   type: 'RecordRelation',
   description:
-    'An officer or a coordinator records that an enterprise holds its shares together with another one, or as an outsider. Recording it again without either removes the relation. An enterprise that then holds too many shares keeps them but gets no more.',
+    'An officer or a coordinator records that an enterprise holds its shares together with another one, or as an outsider. Recording it again without either removes the relation. An enterprise that then holds too many shares keeps them but gets no more. One person is enough: the members’ statutes leave it to one officer.',
   fields: {
     enterpriseId: enterpriseIdSchema,
     ...relationFields,

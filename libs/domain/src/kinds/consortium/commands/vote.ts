@@ -52,7 +52,7 @@ const proxyWillCount: ConsortiumRule<Representing> = (consortium, { data: { meet
 export const GiveProxy = memberConsortiumCommand({
   type: 'GiveProxy',
   description:
-    'A member lets another one vote for it at one meeting. Its own ballot takes precedence. The statutes limit for how many others a member can vote.',
+    'A member lets another one vote for it at one meeting. Its own ballot takes precedence. The statutes limit for how many others a member can vote. It takes two people unless the member’s own delegate does it.',
   fields: {
     meetingId: described(idSchema, 'The meeting, by the id that it got when it was called.'),
     holderId: optional(enterpriseIdSchema, 'The member that votes for it. Absent to withdraw the proxy.'),
@@ -95,7 +95,8 @@ const itemId = described(idSchema, 'The item on the agenda.');
 
 export const CastBallot = memberConsortiumCommand({
   type: 'CastBallot',
-  description: 'A member votes on an item of the agenda. It can change its vote until the votes are counted.',
+  description:
+    'A member votes on an item of the agenda. It can change its vote until the votes are counted. It takes two people unless the member’s own delegate does it.',
   fields: { itemId, choice: BallotCast.schema.properties.choice },
   mandate: 'VOTE',
   binds: true,

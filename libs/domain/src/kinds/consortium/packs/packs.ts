@@ -32,7 +32,8 @@ export const newRulePackId = newIdOf('rules');
 
 export const WriteRulePack = defineCommand<RulePack, RulePackState, AssociationLookups, RulePackEvent>({
   type: 'WriteRulePack',
-  description: 'A coordinator records what a law that is not listed here requires of statutes, rule by rule.',
+  description:
+    'A coordinator records what a law that is not listed here requires of statutes, rule by rule. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => rulePackStream(association, newRulePackId(id)),
   lookups: withAssociation,
   input: packSchema,

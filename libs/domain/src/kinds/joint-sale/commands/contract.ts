@@ -43,7 +43,7 @@ const isInTheFuture: SaleRule<{ readonly deliveryDueAt: Instant; readonly expire
 export const RecordSaleOffer = saleCommand({
   type: 'RecordSaleOffer',
   description:
-    'A coordinator records a buyer’s price list by grade. It replaces the buyer’s earlier offer; without prices, that offer is withdrawn.',
+    'A coordinator records a buyer’s price list by grade. It replaces the buyer’s earlier offer; without prices, that offer is withdrawn. One person is enough: prices count only once another person approves them.',
   fields: { ...newSaleOfferFields, evidence: described(evidenceSchema, 'The offer as it was received.') },
   // Buyers are entered among the suppliers.
   lookups: ({ association, data }) => withSupplier({ association, data: { supplierId: data.buyerId } }),
@@ -58,7 +58,7 @@ export const RecordSaleOffer = saleCommand({
 export const NoteGatePrices = saleCommand({
   type: 'NoteGatePrices',
   description:
-    'A verifier who sells nothing in this sale records what traders pay at the gate, by the rule of the terms: before a contract, and when members hand over their goods.',
+    'A verifier who sells nothing in this sale records what traders pay at the gate, by the rule of the terms: before a contract, and when members hand over their goods. One person is enough: this person is impartial, and no payment depends on it.',
   fields: { ...gatePriceFields, evidence: described(evidenceSchema, 'The traders whose prices they are.') },
   allowed: [requiresRole('VERIFIER')],
   // With `all`, every grade needs a price.

@@ -87,7 +87,7 @@ export const advanceFor = (sale: Sale, { grade, quantity }: Pick<Weighed, 'grade
 export const RecordSaleDelivery = memberSaleCommand({
   type: 'RecordSaleDelivery',
   description:
-    'An inspector or a coordinator weighs and grades what a member hands over, with the weighing slip as evidence. Once the member or another person has confirmed it, it counts and the advance is credited.',
+    'An inspector or a coordinator weighs and grades what a member hands over, with the weighing slip as evidence. Once the member or another person has confirmed it, it counts and the advance is credited. It takes two people.',
   fields: {
     ...saleDeliveryFields,
     corrects: optional(

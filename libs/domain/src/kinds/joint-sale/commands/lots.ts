@@ -90,7 +90,7 @@ const isWeighedByOthers: SaleRule<Sending> = (sale, command, known) =>
 export const SendSaleLot = saleCommand({
   type: 'SendSaleLot',
   description:
-    'An inspector or a coordinator sends deliveries of one grade to the buyer as a lot, which keeps their origin traceable, or changes a lot that the buyer has not judged yet.',
+    'An inspector or a coordinator sends deliveries of one grade to the buyer as a lot, which keeps their origin traceable, or changes a lot that the buyer has not judged yet. It takes two people.',
   fields: {
     lotId: optional(idSchema, 'The lot to change. Absent for a new one.'),
     reference: described(nameSchema, 'The number of its waybill.'),
@@ -147,7 +147,7 @@ const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
 export const RecordSaleLotResult = saleCommand({
   type: 'RecordSaleLotResult',
   description:
-    'A person who did not send the lot records the buyer’s result: accepted, rejected, or accepted with a deduction. The buyer then owes the price. Recording it again replaces the earlier result.',
+    'A person who did not send the lot records the buyer’s result: accepted, rejected, or accepted with a deduction. The buyer then owes the price. Recording it again replaces the earlier result. It takes two people.',
   fields: {
     lotId: described(idSchema, 'The lot, by the id that it got when it was sent.'),
     ...lotResultFields,

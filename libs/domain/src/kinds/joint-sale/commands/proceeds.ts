@@ -52,7 +52,7 @@ const isOfTheSameParty: SaleRule<{ readonly costId?: string; readonly supplierId
 export const RecordSaleCost = saleCommand({
   type: 'RecordSaleCost',
   description:
-    'A treasurer or coordinator records a cost of selling, or what a buyer deducts for short delivery. Recording the same cost again replaces it. Above the association’s limit, another person has to share the proceeds.',
+    'A treasurer or coordinator records a cost of selling, or what a buyer deducts for short delivery. Recording the same cost again replaces it. Above the association’s limit, another person has to share the proceeds. It takes two people above the association’s limit.',
   fields: {
     costId: optional(idSchema, 'The earlier cost that this one replaces. Absent for a new cost.'),
     ...saleCostFields,
@@ -111,7 +111,7 @@ const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = ({ costs },
 export const ShareSaleProceeds = saleCommand({
   type: 'ShareSaleProceeds',
   description:
-    'A treasurer or coordinator shares what the buyer has paid so far, less costs. Each member is credited what it has not received yet. Once everything is judged and paid, the result is final, and a verifier is asked to check the gain.',
+    'A treasurer or coordinator shares what the buyer has paid so far, less costs. Each member is credited what it has not received yet. Once everything is judged and paid, the result is final, and a verifier is asked to check the gain. It takes two people above the association’s limit.',
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
     account: ownAccountStream(association),
@@ -166,7 +166,7 @@ const isProposedByAnother: SaleRule<{ readonly shareId: string }> = ({ shared },
 export const VerifySaleGain = saleCommand({
   type: 'VerifySaleGain',
   description:
-    'A verifier who sells nothing in this sale confirms what members gained over selling alone, by the documents of the buyer and of the traders’ prices.',
+    'A verifier who sells nothing in this sale confirms what members gained over selling alone, by the documents of the buyer and of the traders’ prices. It takes two people.',
   isStep: true,
   fields: { shareId: described(idSchema, 'The distribution.') },
   allowed: [requiresRole('VERIFIER')],

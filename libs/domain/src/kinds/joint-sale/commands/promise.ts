@@ -34,7 +34,7 @@ export const OpenJointSale = defineCommand<
 >({
   type: 'OpenJointSale',
   description:
-    'A coordinator opens a joint sale. Its terms never change, because members consent to them with their promise.',
+    'A coordinator opens a joint sale. Its terms never change, because members consent to them with their promise. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => jointSaleStream(association, newSaleId(id)),
   lookups: withCluster,
   input: opening,
@@ -71,7 +71,7 @@ const isValidPromise: SaleRule<Promising> = (sale, { data: { promised } }) =>
 export const PromiseToSell = memberSaleCommand({
   type: 'PromiseToSell',
   description:
-    'A member promises quantities by grade, each with a minimum price. This replaces its earlier promise, and is binding once a buyer’s contract pays these prices.',
+    'A member promises quantities by grade, each with a minimum price. This replaces its earlier promise, and is binding once a buyer’s contract pays these prices. It takes two people unless the member’s own delegate does it.',
   fields: promiseFields,
   mandate: 'COMMIT',
   // If a promise is recorded from a signed paper, another person has to confirm it.
@@ -112,7 +112,8 @@ const nothingIsHandedOver: SaleRule = ({ deliveries }) => (deliveries.isEmpty() 
 
 export const CancelJointSale = saleCommand({
   type: 'CancelJointSale',
-  description: 'A coordinator cancels a sale before anything is handed over.',
+  description:
+    'A coordinator cancels a sale before anything is handed over. One person is enough: nobody owes more because of it.',
   fields: { reason: described(reasonSchema, 'Why the sale is cancelled.') },
   allowed: [requiresRole('COORDINATOR')],
   rules: [nothingIsHandedOver],

@@ -42,7 +42,7 @@ export const [ApproveSupplyTerms, RejectSupplyTerms] = approval({
   approve: {
     type: 'ApproveSupplyTerms',
     description:
-      'A person other than the proposer approves a version of a supply agreement, with its prices alone. After the last approval, new rounds use it.',
+      'A person other than the proposer approves a version of a supply agreement, with its prices alone. After the last approval, new rounds use it. It takes two people.',
     rules: [isTheNamedVersion, canBeApproved],
     decide: ({ data }, { supplierId, proposed }) => {
       const approvalsOutstanding = proposed!.approvalsOutstanding - 1;
@@ -51,7 +51,7 @@ export const [ApproveSupplyTerms, RejectSupplyTerms] = approval({
   },
   reject: {
     type: 'RejectSupplyTerms',
-    description: 'A person other than the proposer rejects a version of a supply agreement.',
+    description: 'A person other than the proposer rejects a version of a supply agreement. It takes two people.',
     fields: { reason: described(reasonSchema, 'Why it is rejected.') },
     rules: [isTheNamedVersion],
     decide: ({ data }, { supplierId }) => accept({ type: 'SupplyTermsRejected', data: { ...data, supplierId } }),
@@ -61,7 +61,7 @@ export const [ApproveSupplyTerms, RejectSupplyTerms] = approval({
 export const EndSupplyAgreement = command({
   type: 'EndSupplyAgreement',
   description:
-    'A coordinator ends a supply agreement. No round can be opened or ordered under it until new terms are approved.',
+    'A coordinator ends a supply agreement. No round can be opened or ordered under it until new terms are approved. One person is enough: nobody owes more because of it.',
   fields: { reason: described(reasonSchema, 'The reason as plain text. It stays on record.') },
   allowed: [requiresRole('COORDINATOR')],
   decide: ({ data }, agreement) =>
@@ -74,7 +74,7 @@ export const EndSupplyAgreement = command({
 export const StateSupplierInterest = command({
   type: 'StateSupplierInterest',
   description:
-    'An officer states a personal interest in the supplier of an agreement. From then on, this person can neither propose its terms nor decide on them.',
+    'An officer states a personal interest in the supplier of an agreement. From then on, this person can neither propose its terms nor decide on them. One person is enough: it only limits their own rights.',
   fields: { reason: described(reasonSchema, 'How the person is connected to the party, in plain words.') },
   allowed: [officersWhoChoose],
   rules: [hasNoConflict],

@@ -113,7 +113,7 @@ export function lapsedTermsEvents(state: AgreementState): AgreementEvent[] {
 export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, AgreementEvent>({
   type: 'ProposeSupplyTerms',
   description:
-    'A coordinator proposes a price list and terms as the next version of the agreement with a supplier. Others approve it as they approve an award whose value is the ceiling.',
+    'A coordinator proposes a price list and terms as the next version of the agreement with a supplier. Others approve it as they approve an award whose value is the ceiling. It takes two people.',
   stream: ({ association, data }) => supplyAgreementStream(association, agreementIdOf(data.supplierId)),
   lookups: (command) => ({
     ...withSupplier(command),

@@ -89,7 +89,7 @@ export function pricedBasket(round: Round, articles: Articles, given: readonly B
 export const SetBasket = memberRoundCommand<RoundLookups & MemberLookups, typeof basketInput>({
   type: 'SetBasket',
   description:
-    'A member fills, changes or empties its basket. From the deadline on, it is bound to take anything from nothing to the most that it accepts, at no more than list prices.',
+    'A member fills, changes or empties its basket. From the deadline on, it is bound to take anything from nothing to the most that it accepts, at no more than list prices. It takes two people unless the member’s own delegate does it.',
   fields: basketInput,
   mandate: 'COMMIT',
   binds: true,

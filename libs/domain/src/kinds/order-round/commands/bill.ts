@@ -63,7 +63,7 @@ const newBillingId = newIdOf('billing');
 export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof billing>({
   type: 'BillRound',
   description:
-    'A treasurer who recorded none of the hand-outs bills the members for what they took. After a correction, only members whose invoice changed get the difference.',
+    'A treasurer who recorded none of the hand-outs bills the members for what they took. After a correction, only members whose invoice changed get the difference. It takes two people.',
   fields: billing,
   lookups: withRound,
   lookupsOf: (_round, association) => ({ account: ownAccountStream(association) }),

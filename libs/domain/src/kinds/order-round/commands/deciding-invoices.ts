@@ -64,7 +64,7 @@ const voiding = { ...anInvoice, reason: described(reasonSchema, 'What is wrong w
 export const VoidRoundInvoice = roundCommand<RoundLookups, typeof voiding>({
   type: 'VoidRoundInvoice',
   description:
-    'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing.',
+    'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing. One person is enough: no money leaves, and the paper stays on record.',
   fields: voiding,
   lookups: withRound,
   allowed: mayVoidInvoice(findInvoice),

@@ -57,7 +57,7 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
 export const RecordRoundEmpties = roundCommand<RoundLookups & MemberLookups, typeof empties>({
   type: 'RecordRoundEmpties',
   description:
-    'A coordinator or an inspector records the empties that a member returned. Another person bills it, and the member gets the deposit back.',
+    'A coordinator or an inspector records the empties that a member returned. Another person bills it, and the member gets the deposit back. It takes two people.',
   fields: empties,
   lookups: withRoundMember,
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],

@@ -65,7 +65,7 @@ function articlesToReplan(before: Round, after: Round, articles: Articles): stri
 export const RecordRoundReceipt = roundCommand<RoundLookups, typeof receipt>({
   type: 'RecordRoundReceipt',
   description:
-    'A coordinator or an inspector records what arrived, or corrects the count. A shortage, or a difference in weight, is shared among the baskets, unless goods were handed out or billed already. Goods that come after that go to those who ordered them.',
+    'A coordinator or an inspector records what arrived, or corrects the count. A shortage, or a difference in weight, is shared among the baskets, unless goods were handed out or billed already. Goods that come after that go to those who ordered them. One person is enough: another person bills the goods.',
   fields: receipt,
   lookups: withRound,
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],

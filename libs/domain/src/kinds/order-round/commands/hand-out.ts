@@ -128,7 +128,7 @@ const hasSlips: HandOutRule = (round, { data }, known) =>
 export const RecordRoundHandOut = roundCommand<RoundLookups & Enterprises, typeof handOut.properties>({
   type: 'RecordRoundHandOut',
   description:
-    'A coordinator or an inspector records what members took, where it differs from the plan: weighed goods, leftovers and replacements, also after the billing. Another person bills it.',
+    'A coordinator or an inspector records what members took, where it differs from the plan: weighed goods, leftovers and replacements, also after the billing. Another person bills it. It takes two people.',
   fields: handOut.properties,
   lookups: ({ association, data }) => ({
     ...withRound({ association, data }),

@@ -185,7 +185,7 @@ function passesCeiling({ terms }: Round, more: number, now: Instant, { agreement
 export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
   type: 'RecordRoundInvoice',
   description:
-    'A treasurer records an invoice or a credit note for a round, from any supplier. Another person has to approve it if the treasurer also recorded the receipt, if a rate of tax differs, or if the papers ask for more than was agreed or than the ceiling allows.',
+    'A treasurer records an invoice or a credit note for a round, from any supplier. Another person has to approve it if the treasurer also recorded the receipt, if a rate of tax differs, or if the papers ask for more than was agreed or than the ceiling allows. It takes two people unless it matches what two people agreed.',
   fields: invoice,
   lookups: withRound,
   lookupsOf: (round, association, data = {}) => ({

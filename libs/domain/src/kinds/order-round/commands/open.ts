@@ -55,7 +55,8 @@ const hasTheNextNumber: Rule = ({ data }, { status }, { previous }) =>
 
 export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundEvent>({
   type: 'OpenOrderRound',
-  description: 'A coordinator opens an order round under the newest approved version of a supply agreement.',
+  description:
+    'A coordinator opens an order round under the newest approved version of a supply agreement. One person is enough: it binds no member that does not agree.',
   stream: ({ association, data }) => orderRoundStream(association, roundIdOf(data.agreementId, data.number)),
   lookups: ({ association, data }) => ({
     ...withCluster({ association, data }),
@@ -82,7 +83,7 @@ const deadline = { closesAt: optional(instantSchema, 'The new deadline. Absent t
 export const ChangeRoundDeadline = roundCommand<RoundLookups, typeof deadline>({
   type: 'ChangeRoundDeadline',
   description:
-    'A coordinator moves the deadline for baskets, or closes ordering now. After the deadline, this opens the baskets again.',
+    'A coordinator moves the deadline for baskets, or closes ordering now. After the deadline, this opens the baskets again. One person is enough: members are bound only by what they asked for.',
   fields: deadline,
   lookups: withRound,
   allowed: [requiresRole('COORDINATOR')],
@@ -100,7 +101,7 @@ export const ChangeRoundDeadline = roundCommand<RoundLookups, typeof deadline>({
 export const ChangeRoundCollection = roundCommand<RoundLookups, typeof collectionFields>({
   type: 'ChangeRoundCollection',
   description:
-    'A coordinator changes when the goods come, or where members collect them. Members with a basket are told. A field that is left out stays as it is.',
+    'A coordinator changes when the goods come, or where members collect them. Members with a basket are told. A field that is left out stays as it is. One person is enough: it changes no money, rights or evidence.',
   fields: collectionFields,
   lookups: withRound,
   allowed: [requiresRole('COORDINATOR')],
@@ -115,7 +116,8 @@ const cancellation = { reason: described(reasonSchema, 'Why it is cancelled.') }
 
 export const CancelOrderRound = roundCommand<RoundLookups, typeof cancellation>({
   type: 'CancelOrderRound',
-  description: 'A coordinator cancels a round before its goods have arrived. Its baskets then bind nobody.',
+  description:
+    'A coordinator cancels a round before its goods have arrived. Its baskets then bind nobody. One person is enough: nobody owes more because of it.',
   fields: cancellation,
   lookups: withRound,
   allowed: [requiresRole('COORDINATOR')],

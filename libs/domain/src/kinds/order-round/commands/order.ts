@@ -74,7 +74,7 @@ export function orderRefusal(
 export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typeof ordering>({
   type: 'PlaceRoundOrder',
   description:
-    'A coordinator places the order, within 14 days after the deadline. Whole cases are ordered and shared among the baskets.',
+    'A coordinator places the order, within 14 days after the deadline. Whole cases are ordered and shared among the baskets. One person is enough: it carries out what members agreed to.',
   fields: ordering,
   lookups: withRound,
   lookupsOf: ({ agreementId }, association) => ({ agreement: supplyAgreementStream(association, agreementId) }),

@@ -36,7 +36,7 @@ const order = { enterpriseId: described(enterpriseIdSchema, 'The member that ord
 export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeof order>({
   type: 'RecordPhoneOrder',
   description:
-    'A coordinator or a treasurer enters a basket without a paper. It binds once the member or another officer confirms it with `decide`, or a day after the member was sent a message. It never replaces the member’s own basket.',
+    'A coordinator or a treasurer enters a basket without a paper. It binds once the member or another officer confirms it with `decide`, or a day after the member was sent a message. It never replaces the member’s own basket. It takes two people.',
   fields: order,
   lookups: withRoundMember,
   allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
@@ -52,7 +52,7 @@ const told = { wordId: idSchema, enterpriseId: enterpriseIdSchema, personId: per
 
 export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typeof told>({
   type: 'NotePhoneOrderTold',
-  description: 'A server records that it sent a member’s delegate a message about an order by phone.',
+  description: 'The system records that it sent a member’s delegate a message about an order by phone.',
   fields: told,
   lookups: withRoundMember,
   allowed: [systemOnly],

@@ -94,7 +94,7 @@ export const newPriceListId = newIdOf('priceList');
 export const ImportPriceList = defineCommand<Static<typeof part>, PriceListState, Lookups, PriceListEvent>({
   type: 'ImportPriceList',
   description:
-    'A coordinator imports a supplier’s price list, a long one in several requests. It has no effect until terms that name it are approved.',
+    'A coordinator imports a supplier’s price list, a long one in several requests. It has no effect until terms that name it are approved. One person is enough: prices count only once another person approves them.',
   stream: ({ association, id, data }) => priceListStream(association, data.priceListId ?? newPriceListId(id)),
   lookups: withSupplier,
   input: part,

@@ -89,7 +89,7 @@ const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[]
 export const RecordOffer = purchaseCommand({
   type: 'RecordOffer',
   description:
-    'A coordinator records a supplier’s offer on the pooled quantity. When sealed bids are opened, it is a bid on paper, which another person has to confirm.',
+    'A coordinator records a supplier’s offer on the pooled quantity. When sealed bids are opened, it is a bid on paper, which another person has to confirm. One person is enough: prices count only once another person approves them.',
   fields: { ...offerFields, evidence: described(evidenceSchema, 'The offer as it was received.') },
   lookups: withSupplier,
   allowed: mayRecordOffers,
@@ -138,7 +138,7 @@ const dearerOfferHasReason: PurchaseRule<{ readonly offerId: string; readonly re
 export const AwardDirectly = purchaseCommand({
   type: 'AwardDirectly',
   description:
-    'A coordinator proposes which offer to award. The award takes effect when other people have approved it: one up to the association’s limit, and above it as many as the rules require.',
+    'A coordinator proposes which offer to award. The award takes effect when other people have approved it: one up to the association’s limit, and above it as many as the rules require. It takes two people.',
   fields: {
     offerId: described(idSchema, 'The offer, by the id that it got when it was recorded.'),
     reason: optional(reasonSchema, 'Why this offer is chosen. Required if another one costs less in total.'),
@@ -202,7 +202,8 @@ export const [ApproveAward, RejectAward] = purchaseApproval({
   },
   approve: {
     type: 'ApproveAward',
-    description: 'A person other than the proposer approves the award. After the last approval, members can commit.',
+    description:
+      'A person other than the proposer approves the award. After the last approval, members can commit. It takes two people.',
     rules: [isTheNamedAward, isNotApprovedByActor, isOfferStillValid],
     decide: ({ data }, { award }) =>
       accept({
@@ -213,7 +214,7 @@ export const [ApproveAward, RejectAward] = purchaseApproval({
   reject: {
     type: 'RejectAward',
     description:
-      'A person other than the proposer rejects the award. Another offer can then be awarded, or the terms changed.',
+      'A person other than the proposer rejects the award. Another offer can then be awarded, or the terms changed. It takes two people.',
     fields: { reason: described(reasonSchema, 'Why the award is rejected.') },
     rules: [isTheNamedAward],
     decide: ({ data }, { award, offers }) => {

@@ -83,7 +83,7 @@ function memberPricesRefusal(purchase: Purchase, { basis, schedule, memberPrices
 export const DeclareBaseline = purchaseCommand({
   type: 'DeclareBaseline',
   description:
-    'A coordinator or a cluster development agent declares what members would pay alone, before the first offer is recorded.',
+    'A coordinator or a cluster development agent declares what members would pay alone, before the first offer is recorded. It takes two people.',
   fields: declaration,
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [noOfferYet, isQuotedAlready, isRecentEnough, hasThePricesOfItsBasis],
@@ -103,7 +103,7 @@ const isTheOnlyOneOfItsBasis: PurchaseRule<{ readonly baselineId: string }> = ({
 export const VerifyBaseline = purchaseCommand({
   type: 'VerifyBaseline',
   description:
-    'A verifier who did not declare the baseline confirms that the evidence supports it. This fixes the baseline, and offers can be recorded.',
+    'A verifier who did not declare the baseline confirms that the evidence supports it. This fixes the baseline, and offers can be recorded. It takes two people.',
   isStep: true,
   fields: oneBaseline,
   allowed: [requiresRole('VERIFIER')],
@@ -118,7 +118,7 @@ const canBeRejected = isDeclaredByAnother(() => false);
 export const RejectBaseline = purchaseCommand({
   type: 'RejectBaseline',
   description:
-    'A verifier rejects a baseline that the evidence does not support, or withdraws its verification, before the first offer is recorded. Another one can then be declared.',
+    'A verifier rejects a baseline that the evidence does not support, or withdraws its verification, before the first offer is recorded. Another one can then be declared. One person is enough: it stops something that has no effect yet.',
   isStep: true,
   fields: { ...oneBaseline, reason: described(reasonSchema, 'What is wrong with it.') },
   allowed: [requiresRole('VERIFIER')],

@@ -7,7 +7,7 @@ import { purchaseCommand } from '../purchase-command';
 export const StateConflictOfInterest = purchaseCommand({
   type: 'StateConflictOfInterest',
   description:
-    'An officer states a personal interest in a supplier, such as a relative who owns it. From then on, this person can neither record nor choose offers in this purchase.',
+    'An officer states a personal interest in a supplier, such as a relative who owns it. From then on, this person can neither record nor choose offers in this purchase. One person is enough: it only limits their own rights.',
   fields: { reason: described(reasonSchema, 'How the person is connected to the party, in plain words.') },
   allowed: [officersWhoChoose],
   decide: ({ actor, data }) => accept({ type: 'ConflictOfInterestStated', data: { ...data, personId: actor } }),

@@ -22,7 +22,7 @@ const isNotOrdered: PurchaseRule = (purchase) => {
 export const WithdrawAward = purchaseCommand({
   type: 'WithdrawAward',
   description:
-    'A coordinator records, before the order, that the awarded supplier will not deliver as offered. The next best valid offer is proposed in its place, and takes effect once it is approved.',
+    'A coordinator records, before the order, that the awarded supplier will not deliver as offered. The next best valid offer is proposed in its place, and takes effect once it is approved. One person is enough: no other supplier is awarded without approval.',
   fields: { reason: described(reasonSchema, 'Why the supplier will not deliver.') },
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
   rules: [hasNoConflict, isNotOrdered],

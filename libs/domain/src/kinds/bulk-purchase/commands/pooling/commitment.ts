@@ -81,7 +81,8 @@ const isWaivedByRecord = ({ terms, thresholdMet }: Purchase): boolean =>
  */
 export const MakeCommitment = memberPurchaseCommand({
   type: 'MakeCommitment',
-  description: 'A member commits to a quantity, up to a maximum price. A new commitment replaces the previous one.',
+  description:
+    'A member commits to a quantity, up to a maximum price. A new commitment replaces the previous one. It takes two people unless the member’s own delegate does it.',
   fields: commitmentFields,
   mandate: 'COMMIT',
   // If this is recorded from a signed paper, another person has to confirm it.

@@ -39,7 +39,7 @@ const mayTakePart: PurchaseRule<ByEnterprise> = (purchase, command, known) =>
 export const RegisterDemand = memberPurchaseCommand({
   type: 'RegisterDemand',
   description:
-    'A member states what it intends to buy. This is not a commitment, and replaces its previous demand. After a change of terms, it also renews the member’s consent.',
+    'A member states what it intends to buy. This is not a commitment, and replaces its previous demand. After a change of terms, it also renews the member’s consent. One person is enough: it is the member’s own affair.',
   fields: demandFields,
   mandate: 'COMMIT',
   replacesUnconfirmed: true,
@@ -51,7 +51,8 @@ export const RegisterDemand = memberPurchaseCommand({
 
 export const CloseDemand = purchaseCommand({
   type: 'CloseDemand',
-  description: 'A coordinator closes the demand before its deadline.',
+  description:
+    'A coordinator closes the demand before its deadline. One person is enough: members are bound only by what they asked for.',
   allowed: [requiresRole('COORDINATOR')],
   rules: [demandIsOpen, hasDemand],
   decide: (_command, purchase) => accept(demandClosedEvent(purchase, 'COORDINATOR')),

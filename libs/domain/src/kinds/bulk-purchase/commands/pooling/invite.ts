@@ -46,7 +46,7 @@ const canStillJoin: PurchaseRule = ({ thresholdMet }) =>
 export const InviteEnterprises = purchaseCommand({
   type: 'InviteEnterprises',
   description:
-    'A coordinator or a cluster development agent invites members. Members that are invited already are skipped.',
+    'A coordinator or a cluster development agent invites members. Members that are invited already are skipped. One person is enough: it binds no member that does not agree.',
   fields: invitation,
   lookups: ({
     association,
@@ -80,7 +80,7 @@ const takesNoPart: PurchaseRule<ByEnterprise> = (purchase, { data }) => {
 export const DeclineInvitation = memberPurchaseCommand({
   type: 'DeclineInvitation',
   description:
-    'An invited member declines, with a reason. After the award, a member that is not committed can decline too, and its demand no longer counts.',
+    'An invited member declines, with a reason. After the award, a member that is not committed can decline too, and its demand no longer counts. One person is enough: it is the member’s own affair.',
   fields: { reason: described(declineReasonSchema, 'Why the member does not take part, chosen from a fixed list.') },
   mandate: 'COMMIT',
   replacesUnconfirmed: true,

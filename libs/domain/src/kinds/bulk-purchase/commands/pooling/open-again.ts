@@ -65,7 +65,7 @@ const hasValidTerms: Policy<Again, unknown, Lookups> = ({ data, now }, _state, {
 export const OpenBulkPurchaseAgain = defineCommand<Again, BulkPurchaseState, Lookups, BulkPurchaseEvent>({
   type: 'OpenBulkPurchaseAgain',
   description:
-    'A coordinator opens a purchase with the item, the terms and the members of an earlier one. It names last time’s supplier, whose new offer is recorded and approved as usual.',
+    'A coordinator opens a purchase with the item, the terms and the members of an earlier one. It names last time’s supplier, whose new offer is recorded and approved as usual. One person is enough: it binds no member that does not agree.',
   input: again,
   stream: ({ association, id, data }) =>
     bulkPurchaseStream(association, newPurchaseId(id, bookOf(data.previousPurchaseId))),

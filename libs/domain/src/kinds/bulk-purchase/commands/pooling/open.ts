@@ -47,7 +47,7 @@ export const newPurchaseId = (command: CommandId, book?: string): string => owne
 
 export const OpenBulkPurchase = defineCommand<Opening, BulkPurchaseState, Lookups, BulkPurchaseEvent>({
   type: 'OpenBulkPurchase',
-  description: 'A coordinator opens a bulk purchase.',
+  description: 'A coordinator opens a bulk purchase. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id, data }) => bulkPurchaseStream(association, newPurchaseId(id, data.book)),
   lookups: withCluster,
   input: opening,
@@ -85,7 +85,7 @@ const nobodyIsCommitted: PurchaseRule = ({ commitments }) =>
 export const ChangeTerms = purchaseCommand({
   type: 'ChangeTerms',
   description:
-    'A coordinator changes the terms before an award. Demand opens again, and members that stated a demand have to consent to the new terms.',
+    'A coordinator changes the terms before an award. Demand opens again, and members that stated a demand have to consent to the new terms. One person is enough: it binds no member that does not agree.',
   fields: change,
   allowed: [requiresRole('COORDINATOR')],
   rules: [

@@ -27,7 +27,8 @@ const hasSomethingToWithdraw: PurchaseRule<Withdrawing> = (purchase, command, kn
  */
 export const WithdrawFromPurchase = memberPurchaseCommand({
   type: 'WithdrawFromPurchase',
-  description: 'A member withdraws its demand while demand is open, or its commitment before the commitment deadline.',
+  description:
+    'A member withdraws its demand while demand is open, or its commitment before the commitment deadline. It takes two people unless the member’s own delegate does it.',
   fields: {
     reason: described(reasonSchema, 'The member’s reason, as plain text.'),
     declines: optional(declineReasonSchema, 'Set this if the member declines the invitation too, with the reason.'),

@@ -59,7 +59,7 @@ const asLoss = optional(
 export const AbsorbExcessCost = purchaseCommand<AssociationLookups & AccountLookups, { asLoss: typeof asLoss }>({
   type: 'AbsorbExcessCost',
   description:
-    'A treasurer or coordinator who did not record the invoices lets the association’s free reserve bear the cost above members’ maximum prices, or the whole cost if no goods were accepted. The rest is shared among the members.',
+    'A treasurer or coordinator who did not record the invoices lets the association’s free reserve bear the cost above members’ maximum prices, or the whole cost if no goods were accepted. The rest is shared among the members. It takes two people.',
   fields: { asLoss },
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),

@@ -48,7 +48,7 @@ const nothingIsOwed: PurchaseRule = (purchase) =>
 export const CancelBulkPurchase = purchaseCommand({
   type: 'CancelBulkPurchase',
   description:
-    'A coordinator cancels a purchase before any goods are accepted. If the goods are ordered already, the order has to be cancelled too.',
+    'A coordinator cancels a purchase before any goods are accepted. If the goods are ordered already, the order has to be cancelled too. One person is enough: nobody owes more because of it.',
   fields: { reason: described(reasonSchema, 'Why the purchase is cancelled.') },
   allowed: [requiresRole('COORDINATOR')],
   rules: [nothingIsOwed, everyMemberIsRecorded],

@@ -71,7 +71,7 @@ const canBeVoided: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {
 export const VoidInvoice = purchaseCommand({
   type: 'VoidInvoice',
   description:
-    'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one.',
+    'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one. One person is enough: no money leaves, and the paper stays on record.',
   fields: { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') },
   allowed: mayVoidInvoice(({ invoices }: Purchase, id) => invoices.get(id)),
   rules: [canBeVoided, everyMemberIsRecorded],

@@ -47,7 +47,7 @@ export const RecordDelivery = purchaseCommand({
   type: 'RecordDelivery',
   mayBeRecordedLater: true,
   description:
-    'A coordinator or a cluster development agent records that goods arrived: all of them, a part, or replacements for rejected ones.',
+    'A coordinator or a cluster development agent records that goods arrived: all of them, a part, or replacements for rejected ones. It takes two people.',
   fields: {
     quantity: described(quantitySchema, 'The quantity that arrived.'),
     reference: optional(nameSchema, 'The number of the delivery note.'),
@@ -104,7 +104,7 @@ const isPossibleInspection: PurchaseRule<InspectionInput> = (purchase, { data })
 export const InspectDelivery = purchaseCommand({
   type: 'InspectDelivery',
   description:
-    'An inspector who did not record the delivery accepts and rejects quantities of it. When everything that was ordered has arrived, the last inspection completes the delivery.',
+    'An inspector who did not record the delivery accepts and rejects quantities of it. When everything that was ordered has arrived, the last inspection completes the delivery. It takes two people.',
   fields: {
     deliveryId: described(idSchema, 'The delivery, by the id that it got when it was recorded.'),
     ...inspectionFields,
@@ -132,7 +132,8 @@ const isInspected: PurchaseRule<{ readonly deliveryId: string }> = ({ deliveries
 
 export const WithdrawInspection = purchaseCommand({
   type: 'WithdrawInspection',
-  description: 'An inspector takes back a wrong inspection. The goods have to be inspected again.',
+  description:
+    'An inspector takes back a wrong inspection. The goods have to be inspected again. One person is enough: a new inspection is needed before anything counts.',
   fields: {
     deliveryId: described(idSchema, 'The delivery, by the id that it got when it was recorded.'),
     reason: described(reasonSchema, 'What was wrong with the inspection.'),
@@ -161,7 +162,7 @@ const nothingWaitsForInspection: PurchaseRule = ({ deliveries }) =>
 export const DeclareDeliveryComplete = purchaseCommand({
   type: 'DeclareDeliveryComplete',
   description:
-    'A coordinator completes a delivery although some goods are missing. What arrived is shared by the shortage rule.',
+    'A coordinator completes a delivery although some goods are missing. What arrived is shared by the shortage rule. One person is enough: only inspected goods are billed.',
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
   rules: [isOrdered, isIncomplete, nothingWaitsForInspection],
   decide: (_command, purchase) => accept(...deliveryCompletedEvents(purchase, 'COORDINATOR')),

@@ -155,7 +155,7 @@ const awaitsApproval = (purchase: Purchase, supplierId: string, net: Money, tole
 export const RecordInvoice = purchaseCommand({
   type: 'RecordInvoice',
   description:
-    'A treasurer records a supplier’s invoice or credit note. If it matches the agreement, it is owed and shared among the members at once, otherwise when another person has approved it.',
+    'A treasurer records a supplier’s invoice or credit note. If it matches the agreement, it is owed and shared among the members at once, otherwise when another person has approved it. It takes two people unless it matches what two people agreed.',
   fields: invoice,
   lookups: ({ association, data }) => ({
     ...withSupplier({ association, data }),

@@ -22,7 +22,7 @@ const somebodyHasNotPaid: PurchaseRule = (purchase) =>
 export const LeaveOutUnpaid = purchaseCommand({
   type: 'LeaveOutUnpaid',
   description:
-    'A coordinator leaves out the members that have not paid what was asked before the order. If this raises the price above another member’s maximum, that member can agree to the new price or withdraw.',
+    'A coordinator leaves out the members that have not paid what was asked before the order. If this raises the price above another member’s maximum, that member can agree to the new price or withdraw. One person is enough: it follows from the books and the agreed terms.',
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
   rules: [isUndecided, hadTimeToPay, somebodyHasNotPaid],
   decide: ({ id }, purchase) => {

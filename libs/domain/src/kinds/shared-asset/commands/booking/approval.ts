@@ -25,7 +25,8 @@ const waitsForApproval = onBooking(({ status }, { rules }) =>
  */
 export const ApproveBooking = assetCommand({
   type: 'ApproveBooking',
-  description: 'A custodian or coordinator who does not act for the enterprise approves its booking.',
+  description:
+    'A custodian or coordinator who does not act for the enterprise approves its booking. One person is enough: the enterprise asked, and this person has no interest in it.',
   isStep: true,
   fields: bookingIdFields,
   lookups: withEnterprise,
@@ -36,7 +37,7 @@ export const ApproveBooking = assetCommand({
 export const DeclineBooking = assetCommand({
   type: 'DeclineBooking',
   description:
-    'A custodian or coordinator who does not act for the enterprise declines its booking. The slot is free again.',
+    'A custodian or coordinator who does not act for the enterprise declines its booking. The slot is free again. One person is enough: the enterprise asked, and this person has no interest in it.',
   isStep: true,
   fields: { ...bookingIdFields, reason: described(reasonSchema, 'Why it is declined.') },
   lookups: withEnterprise,

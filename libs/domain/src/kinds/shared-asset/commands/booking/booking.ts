@@ -93,7 +93,7 @@ const joinsTheWaitlist = (asset: Asset, { data, now }: Pick<Request, 'data' | 'n
 export const RequestBooking = memberAssetCommand({
   type: 'RequestBooking',
   description:
-    'An enterprise books the asset, holds a slot, or waits for a slot that is taken. If approval is needed, the booking keeps its slot while it waits.',
+    'An enterprise books the asset, holds a slot, or waits for a slot that is taken. If approval is needed, the booking keeps its slot while it waits. It takes two people unless the member’s own delegate does it.',
   fields: {
     ...requestFields,
     insteadOf: optional(idSchema, 'The displaced booking that this one replaces.'),
@@ -132,7 +132,8 @@ const isHeld: AssetRule<{ readonly bookingId: string }> = ({ bookings }, { data 
 /** Also confirms a time that was offered from the waiting list, if the enterprise may still book. */
 export const ConfirmBooking = memberAssetCommand({
   type: 'ConfirmBooking',
-  description: 'An enterprise confirms a booking that is held for it. From then on the booking is binding.',
+  description:
+    'An enterprise confirms a booking that is held for it. From then on the booking is binding. It takes two people unless the member’s own delegate does it.',
   fields: bookingIdField,
   mandate: 'BOOK',
   binds: true,

@@ -30,7 +30,7 @@ const isShorterPart: AssetRule<Slot & { readonly bookingId: string }> = (asset, 
 export const ChangeBooking = memberAssetCommand({
   type: 'ChangeBooking',
   description:
-    'An enterprise keeps a shorter part of the time that it booked, and gives back the rest. After the cut-off, this counts as a late release of the rest.',
+    'An enterprise keeps a shorter part of the time that it booked, and gives back the rest. After the cut-off, this counts as a late release of the rest. One person is enough: it is the member’s own affair.',
   fields: { ...bookingIdField, ...requestFields },
   mandate: 'BOOK',
   rules: [isOwnBooking, isBooked, isShorterPart, mayBook],

@@ -20,7 +20,7 @@ const isToBeExcused = onBooking(({ blamedBy, excused }) => {
 export const ExcuseBooking = assetCommand({
   type: 'ExcuseBooking',
   description:
-    'A custodian or coordinator who does not act for the enterprise excuses its no-show or late release. This has no effect on its reliability, and the fee is returned.',
+    'A custodian or coordinator who does not act for the enterprise excuses its no-show or late release. This has no effect on its reliability, and the fee is returned. One person is enough: the enterprise asked, and this person has no interest in it.',
   fields: {
     ...bookingIdFields,
     reason: described(reasonSchema, 'Why it was not the enterprise’s fault, such as illness or a flood.'),

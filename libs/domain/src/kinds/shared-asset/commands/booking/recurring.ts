@@ -40,7 +40,8 @@ const endsInTime: AssetRule<Slot & Recurrence> = (asset, command) => {
 /** Requests all bookings of a series at once. Afterwards each is an ordinary booking. */
 export const RequestRecurringBooking = memberAssetCommand({
   type: 'RequestRecurringBooking',
-  description: 'An enterprise books a slot every day, week or month. Each occurrence that is not available is named.',
+  description:
+    'An enterprise books a slot every day, week or month. Each occurrence that is not available is named. It takes two people unless the member’s own delegate does it.',
   fields: seriesFields,
   mandate: 'BOOK',
   // If it is recorded from a signed paper, another person has to confirm it.

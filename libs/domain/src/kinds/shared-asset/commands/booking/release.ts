@@ -27,7 +27,7 @@ const isReleasable = onBooking((booking) =>
 export const ReleaseBooking = memberAssetCommand({
   type: 'ReleaseBooking',
   description:
-    'An enterprise releases a booking or its place on the waitlist. After the cut-off, this counts as a late release.',
+    'An enterprise releases a booking or its place on the waitlist. After the cut-off, this counts as a late release. One person is enough: it is the member’s own affair.',
   fields: {
     ...bookingIdField,
     andFollowing: optional(Type.Boolean(), 'Whether the later bookings of its series are released too.'),

@@ -55,7 +55,8 @@ const termsMakeSense: AssetRule<Static<TObject<typeof runTerms>>> = (_asset, { d
 
 export const ScheduleRun = assetCommand({
   type: 'ScheduleRun',
-  description: 'A coordinator schedules a joint production or testing run that members join.',
+  description:
+    'A coordinator schedules a joint production or testing run that members join. One person is enough: it binds no member that does not agree.',
   fields: runTerms,
   allowed: [requiresRole('COORDINATOR')],
   rules: [
@@ -73,7 +74,8 @@ export const ScheduleRun = assetCommand({
 
 export const JoinRun = memberAssetCommand({
   type: 'JoinRun',
-  description: 'A member joins a run with a quantity. Joining again replaces the quantity.',
+  description:
+    'A member joins a run with a quantity. Joining again replaces the quantity. It takes two people unless the member’s own delegate does it.',
   fields: { ...runIdField, quantity: described(quantitySchema, 'The quantity that it brings.') },
   mandate: 'BOOK',
   // If it is recorded from a signed paper, another person has to confirm it.
@@ -94,7 +96,7 @@ const takesPart = onRun<{ readonly runId: string; readonly enterpriseId: Enterpr
 
 export const LeaveRun = memberAssetCommand({
   type: 'LeaveRun',
-  description: 'A member leaves a run.',
+  description: 'A member leaves a run. One person is enough: it is the member’s own affair.',
   fields: runIdField,
   mandate: 'BOOK',
   rules: [runExists, runIsUnderway, joiningIsOpen, takesPart],
@@ -103,7 +105,8 @@ export const LeaveRun = memberAssetCommand({
 
 export const CancelRun = assetCommand({
   type: 'CancelRun',
-  description: 'A coordinator cancels a run. Its time is free again, and nobody owes anything.',
+  description:
+    'A coordinator cancels a run. Its time is free again, and nobody owes anything. One person is enough: nobody owes more because of it.',
   fields: runIdField,
   allowed: [requiresRole('COORDINATOR')],
   rules: [runExists, runIsUnderway],
@@ -139,7 +142,7 @@ export const CompleteRun = assetCommand({
   type: 'CompleteRun',
   mayBeRecordedLater: true,
   description:
-    'A coordinator records that a run took place at `occurredAt`. All members that had joined share its cost. If the cost is far above the estimate, another person has to approve it first.',
+    'A coordinator records that a run took place at `occurredAt`. All members that had joined share its cost. If the cost is far above the estimate, another person has to approve it first. It takes two people far above the estimate that members agreed to.',
   fields: completion,
   lookups: withCreditor,
   allowed: [requiresRole('COORDINATOR'), supplierIsKnown],
@@ -166,7 +169,7 @@ const isCompleted = onRun(({ completed }) => (completed ? undefined : refusal('R
 export const CorrectRunCost = assetCommand({
   type: 'CorrectRunCost',
   description:
-    'A coordinator or treasurer corrects the cost of a run. Each member owes the difference or gets it back. If the cost is far above the estimate, another person has to approve it first.',
+    'A coordinator or treasurer corrects the cost of a run. Each member owes the difference or gets it back. If the cost is far above the estimate, another person has to approve it first. It takes two people far above the estimate that members agreed to.',
   fields: { ...runIdField, cost: completion.cost },
   allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
   rules: [runExists, isCompleted, areValidAmounts('cost')],

@@ -43,7 +43,7 @@ export const RecordAcquisition = assetCommand({
   type: 'RecordAcquisition',
   mayBeRecordedLater: true,
   description:
-    'A coordinator records that the asset was acquired at `occurredAt`: bought, lent or donated. If it cost more than the association’s limit, another person has to approve it first. Recording it again corrects it, from the price to the supplier. The day of the acquisition stays, unless `occurredAt` is given. The price of an asset that an enterprise or an institution owns is not posted to the books.',
+    'A coordinator records that the asset was acquired at `occurredAt`: bought, lent or donated. If it cost more than the association’s limit, another person has to approve it first. Recording it again corrects it, from the price to the supplier. The day of the acquisition stays, unless `occurredAt` is given. The price of an asset that an enterprise or an institution owns is not posted to the books. It takes two people above the association’s limit.',
   fields: {
     price,
     salvage,
@@ -120,7 +120,8 @@ const isAcquiredAndNew: AssetRule = ({ acquisition, commissionedAt }) => {
 
 export const CommissionAsset = assetCommand({
   type: 'CommissionAsset',
-  description: 'A coordinator puts the asset into service. It can then be booked.',
+  description:
+    'A coordinator puts the asset into service. It can then be booked. One person is enough: members see its prices and rules before they book.',
   fields: AssetCommissioned.schema.properties,
   allowed: [requiresRole('COORDINATOR')],
   rules: [isAcquiredAndNew, fitsTheMeter],
@@ -160,7 +161,8 @@ const reason = described(reasonSchema, 'Why it is no longer shared.');
  */
 export const RetireAsset = assetCommand<AssociationLookups & FundingLookups, { reason: typeof reason }>({
   type: 'RetireAsset',
-  description: 'A coordinator retires the asset. Future bookings are displaced, and what is owed stays owed.',
+  description:
+    'A coordinator retires the asset. Future bookings are displaced, and what is owed stays owed. One person is enough: nobody owes more because of it.',
   fields: { reason },
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),

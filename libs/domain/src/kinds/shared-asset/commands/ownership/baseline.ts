@@ -65,7 +65,7 @@ const costPerUnit = ({ rate, ownership }: Pick<Declared, 'rate' | 'ownership'>):
 export const DeclareHireBaseline = assetCommand({
   type: 'DeclareHireBaseline',
   description:
-    'A coordinator or a cluster development agent declares the price that use is compared with, before the asset is handed over.',
+    'A coordinator or a cluster development agent declares the price that use is compared with, before the asset is handed over. It takes two people.',
   fields: {
     basis,
     per,
@@ -88,7 +88,7 @@ export const DeclareHireBaseline = assetCommand({
 export const VerifyHireBaseline = assetCommand({
   type: 'VerifyHireBaseline',
   description:
-    'A verifier who did not declare a rate of comparison confirms that the evidence supports it. It applies to uses handed over from now on.',
+    'A verifier who did not declare a rate of comparison confirms that the evidence supports it. It applies to uses handed over from now on. It takes two people.',
   isStep: true,
   fields: { baselineId: described(idSchema, 'The rate of comparison.') },
   allowed: [requiresRole('VERIFIER')],

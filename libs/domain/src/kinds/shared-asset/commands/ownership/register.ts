@@ -80,7 +80,8 @@ const rulesMakeSense: Rule = ({ data: { rules } }) => accessRulesRefusal(rules);
 
 export const RegisterAsset = defineCommand<Registration, SharedAssetState, Lookups, SharedAssetEvent>({
   type: 'RegisterAsset',
-  description: 'A coordinator proposes equipment, a facility or a specialist’s time to be shared.',
+  description:
+    'A coordinator proposes equipment, a facility or a specialist’s time to be shared. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id, data }) => sharedAssetStream(association, newAssetId(id, data.book)),
   lookups: ({ association, data }) => ({
     ...lookUpCustodians({ association, data }),

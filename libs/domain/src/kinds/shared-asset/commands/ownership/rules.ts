@@ -17,7 +17,8 @@ const changesTheRulesInForce: AssetRule<{ readonly rulesVersion: number }> = ({ 
 
 export const ChangeAccessRules = assetCommand({
   type: 'ChangeAccessRules',
-  description: 'A coordinator replaces the access rules. Existing bookings keep the rules under which they were made.',
+  description:
+    'A coordinator replaces the access rules. Existing bookings keep the rules under which they were made. It takes two people once the asset is in service.',
   fields: {
     rulesVersion: described(
       rulesVersionSchema,
@@ -32,7 +33,8 @@ export const ChangeAccessRules = assetCommand({
 
 export const NameCustodians = assetCommand({
   type: 'NameCustodians',
-  description: 'A coordinator names the people who hand the asset over and take it back from now on.',
+  description:
+    'A coordinator names the people who hand the asset over and take it back from now on. It takes two people once the asset is in service.',
   fields: CustodiansNamed.schema.properties,
   lookups: (command) => ({ ...withAssociation(command), ...lookUpCustodians(command) }),
   allowed: [requiresRole('COORDINATOR'), custodiansAreKnown],

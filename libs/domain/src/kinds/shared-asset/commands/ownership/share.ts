@@ -29,7 +29,8 @@ export const withFunding = (command: Command<Pick<Issue, 'enterpriseId'> & { rea
 
 export const IssueShare = assetCommand<MemberLookups & FundingLookups, typeof ShareIssued.schema.properties>({
   type: 'IssueShare',
-  description: 'A coordinator gives an enterprise shares in the asset.',
+  description:
+    'A coordinator gives an enterprise shares in the asset. It takes two people once the asset is in service.',
   fields: ShareIssued.schema.properties,
   lookups: withFunding,
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent, requiresMembership],
@@ -65,7 +66,8 @@ const transferFields = { to, shares };
 
 export const TransferShare = memberAssetCommand<ReceiverLookups, typeof transferFields>({
   type: 'TransferShare',
-  description: 'A holder gives shares in the asset to another enterprise.',
+  description:
+    'A holder gives shares in the asset to another enterprise. It takes two people unless the member’s own delegate does it.',
   fields: transferFields,
   mandate: 'PLEDGE',
   // If it is recorded from a signed paper, another person has to confirm it.

@@ -41,7 +41,8 @@ const hasNeededMeter: AssetRule<Pick<TariffTerms, 'basis'>> = ({ meterUnit }, { 
 /** A tariff that begins at the same time as another replaces it. */
 export const SetTariff = assetCommand({
   type: 'SetTariff',
-  description: 'A coordinator sets the price of use from a point in time on.',
+  description:
+    'A coordinator sets the price of use from a point in time on. It takes two people once the asset is in service.',
   fields: tariff,
   allowed: [requiresRole('COORDINATOR')],
   rules: [

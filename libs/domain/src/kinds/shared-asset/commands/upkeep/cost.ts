@@ -25,7 +25,7 @@ export const RecordAssetCost = assetCommand({
   type: 'RecordAssetCost',
   mayBeRecordedLater: true,
   description:
-    'A treasurer or coordinator records a cost of keeping or running the asset, incurred at `occurredAt`. Above the association’s limit, it counts once another person has approved it.',
+    'A treasurer or coordinator records a cost of keeping or running the asset, incurred at `occurredAt`. Above the association’s limit, it counts once another person has approved it. It takes two people above the association’s limit.',
   fields: {
     category,
     variable,
@@ -76,7 +76,7 @@ export const ApproveAssetCost = assetCommand({
 export const VoidAssetCost = assetCommand({
   type: 'VoidAssetCost',
   description:
-    'A treasurer or coordinator voids a wrong cost. The correct one is recorded as a new cost. What was paid for the wrong one pays that, or the supplier owes it back.',
+    'A treasurer or coordinator voids a wrong cost. The correct one is recorded as a new cost. What was paid for the wrong one pays that, or the supplier owes it back. One person is enough: no money leaves, and the paper stays on record.',
   fields: { ...costIdField, reason: described(reasonSchema, 'What is wrong with it.') },
   allowed: mayKeepBooks,
   rules: [costStands],

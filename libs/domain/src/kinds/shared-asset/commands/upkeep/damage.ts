@@ -14,7 +14,8 @@ const namedBookingWasUsed: AssetRule<{ readonly bookingId?: string }> = ({ booki
 export const ReportDamage = assetCommand({
   type: 'ReportDamage',
   mayBeRecordedLater: true,
-  description: 'A custodian or coordinator reports that the asset is damaged.',
+  description:
+    'A custodian or coordinator reports that the asset is damaged. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
   fields: {
     bookingId: optional(idSchema, 'The booking during or after which the damage was found.'),
     summary: described(nameSchema, 'A short description of the damage, as plain text.'),

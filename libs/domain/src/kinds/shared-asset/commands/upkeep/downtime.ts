@@ -68,7 +68,7 @@ export const ReportDowntime = assetCommand({
   type: 'ReportDowntime',
   mayBeRecordedLater: true,
   description:
-    'A custodian or coordinator reports that the asset is out of service since `occurredAt`, or extends an earlier report. Bookings until the expected end are displaced. Nobody pays for this time, except an enterprise whose own people alone reported it.',
+    'A custodian or coordinator reports that the asset is out of service since `occurredAt`, or extends an earlier report. Bookings until the expected end are displaced. Nobody pays for this time, except an enterprise whose own people alone reported it. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
   fields: {
     expectedEndAt: described(instantSchema, 'When the asset should work again. It is an estimate.'),
     cause: downtimeCauseSchema,
@@ -96,7 +96,8 @@ const isDown: AssetRule = ({ downtime }) => (downtime ? undefined : refusal('NOT
 export const EndDowntime = assetCommand({
   type: 'EndDowntime',
   mayBeRecordedLater: true,
-  description: 'A custodian or coordinator records that the asset is back in service since `occurredAt`.',
+  description:
+    'A custodian or coordinator records that the asset is back in service since `occurredAt`. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
   rules: [isCustodianOrCoordinator, isDown, isNotBefore(({ downtime }) => downtime!.start)],
   decide: ({ now, occurredAt: end, data }, asset) => {
     const { downtimeId } = asset.downtime!;

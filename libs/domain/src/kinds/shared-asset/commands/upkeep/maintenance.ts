@@ -49,7 +49,8 @@ const isPossiblePlan: AssetRule<Plan> = ({ meterUnit }, { data, now }) => {
 /** Maintenance is due at once if its date is in the past. */
 export const SetMaintenancePlan = assetCommand({
   type: 'SetMaintenancePlan',
-  description: 'A coordinator sets when maintenance is due: by the meter or by date, whichever comes first.',
+  description:
+    'A coordinator sets when maintenance is due: by the meter or by date, whichever comes first. One person is enough: it changes no money, rights or evidence.',
   fields: plan,
   allowed: [requiresRole('COORDINATOR')],
   rules: [isCommissioned, isPossiblePlan],
@@ -100,7 +101,8 @@ const displacesNoOwnLateBooking: AssetRule<Slot> = (asset, { actor, data }) =>
 
 export const ScheduleMaintenance = assetCommand({
   type: 'ScheduleMaintenance',
-  description: 'A custodian or coordinator schedules maintenance. Bookings in that time are displaced.',
+  description:
+    'A custodian or coordinator schedules maintenance. Bookings in that time are displaced. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
   fields: { title: described(nameSchema, 'The planned work.'), ...slotSchema.properties },
   rules: [
     isCustodianOrCoordinator,
@@ -125,7 +127,8 @@ const isScheduled: AssetRule<{ readonly maintenanceId?: string }> = ({ maintenan
 
 export const CancelMaintenance = assetCommand({
   type: 'CancelMaintenance',
-  description: 'A custodian or coordinator cancels scheduled maintenance. Its time is free again.',
+  description:
+    'A custodian or coordinator cancels scheduled maintenance. Its time is free again. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
   fields: { maintenanceId: described(idSchema, 'The scheduled maintenance.') },
   rules: [isCustodianOrCoordinator, isScheduled],
   decide: ({ now, data }, asset) => {
@@ -138,7 +141,7 @@ export const CompleteMaintenance = assetCommand({
   type: 'CompleteMaintenance',
   mayBeRecordedLater: true,
   description:
-    'A custodian or coordinator records that maintenance was done at `occurredAt`. The next one is counted from then.',
+    'A custodian or coordinator records that maintenance was done at `occurredAt`. The next one is counted from then. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
   fields: {
     maintenanceId: optional(idSchema, 'The scheduled maintenance. Absent if it was not scheduled.'),
     reading: optional(readingSchema, 'The meter reading.'),

@@ -14,7 +14,8 @@ const isReturnedAndUnbilled = onBooking(({ status }) => {
 
 export const BillBooking = assetCommand({
   type: 'BillBooking',
-  description: 'A custodian or coordinator bills a use before its review period ends.',
+  description:
+    'A custodian or coordinator bills a use before its review period ends. One person is enough: the tariff sets the price, and the member can dispute it.',
   fields: bookingIdField,
   rules: [
     isCustodianOrCoordinator,

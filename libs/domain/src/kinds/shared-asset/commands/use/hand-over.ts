@@ -89,7 +89,7 @@ export const RecordHandOver = assetCommand({
   type: 'RecordHandOver',
   mayBeRecordedLater: true,
   description:
-    'A custodian or coordinator who does not act for the enterprise hands the asset over to it. If the hand-over was in time according to `occurredAt` but is recorded late, the no-show becomes a use again, unless somebody else has taken the slot.',
+    'A custodian or coordinator who does not act for the enterprise hands the asset over to it. If the hand-over was in time according to `occurredAt` but is recorded late, the no-show becomes a use again, unless somebody else has taken the slot. One person is enough: the tariff sets the price, and the member can dispute it.',
   fields: handOverAndReturnFields,
   lookups: withEnterprise,
   rules: [...decidesForOthers, isNotErased, isConfirmed, canBeUsed, isTimeForIt, fitsTheMeter],

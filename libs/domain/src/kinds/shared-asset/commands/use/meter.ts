@@ -19,7 +19,8 @@ import { isKept } from '../../state/old-bookings';
 export const RecordMeterReading = assetCommand({
   type: 'RecordMeterReading',
   mayBeRecordedLater: true,
-  description: 'A custodian or coordinator reads the meter at `occurredAt`, outside a hand-over or a return.',
+  description:
+    'A custodian or coordinator reads the meter at `occurredAt`, outside a hand-over or a return. One person is enough: the tariff sets the price, and the member can dispute it.',
   fields: { reading: described(readingSchema, 'The meter reading. It can’t be lower than the previous one.') },
   rules: [isCustodianOrCoordinator, isCommissioned, fitsTheMeter],
   decide: ({ id, now, occurredAt, data }, asset) => {
@@ -65,7 +66,7 @@ const staysPlausible: AssetRule<Correction> = (asset, { data }) => {
 export const CorrectMeterReading = assetCommand({
   type: 'CorrectMeterReading',
   description:
-    'A custodian or coordinator corrects a wrong meter reading. A use that was billed by it is billed again.',
+    'A custodian or coordinator corrects a wrong meter reading. A use that was billed by it is billed again. One person is enough: the tariff sets the price, and the member can dispute it.',
   fields: {
     readingId: described(idSchema, 'The meter reading whose value was wrong.'),
     reading: described(readingSchema, 'The correct reading. It has to lie between the previous and the next one.'),

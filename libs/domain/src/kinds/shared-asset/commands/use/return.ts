@@ -67,7 +67,8 @@ const isPlausible: AssetRule<Return> = (asset, command) => {
 export const RecordReturn = assetCommand({
   type: 'RecordReturn',
   mayBeRecordedLater: true,
-  description: 'A custodian or coordinator who does not act for the enterprise takes the asset back, at `occurredAt`.',
+  description:
+    'A custodian or coordinator who does not act for the enterprise takes the asset back, at `occurredAt`. One person is enough: the tariff sets the price, and the member can dispute it.',
   fields: handOverAndReturnFields,
   lookups: withEnterprise,
   rules: [...decidesForOthers, isInUse, wasHandedOver, isBackBeforeTheNext, fitsTheMeter, isPlausible],
