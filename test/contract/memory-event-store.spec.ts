@@ -1,4 +1,4 @@
-import { openMemoryEventStore } from '@jointly/event-store';
+import { openMemoryEventStore } from '@jointly/event-store/testing';
 import { describeEventStoreContract } from './event-store.contract';
 
 describeEventStoreContract(

@@ -12,7 +12,6 @@ const specs = [
   'savings/savings',
   'participation/participation',
   'reliability/reliability',
-  'concentration',
   'assets/utilisation',
   'assets/cost-recovery',
 ]

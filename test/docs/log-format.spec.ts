@@ -18,16 +18,8 @@ import {
   type StoredEvent,
   type StreamId,
 } from '@jointly/kernel';
-import {
-  createSealer,
-  deriveSecrets,
-  fieldKey,
-  keyIdOf,
-  MemoryKeyStore,
-  openField,
-  sealValue,
-  type DataKey,
-} from '@jointly/privacy';
+import { createSealer, deriveSecrets, fieldKey, keyIdOf, openField, sealValue, type DataKey } from '@jointly/privacy';
+import { MemoryKeyStore } from '@jointly/privacy/testing';
 import { parseNoteKey, readCheckpoint, readExport, UntrustedNote, Verification } from '@jointly/audit';
 import { emptyFrontier, withLeaf, hashLeaf, leafParts, rootOf } from '@jointly/merkle';
 

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { allCommands, allEvents } from '@jointly/domain';
 import { EventRegistry, isSealed, leafBody, type RecordedEvent, type JsonObject, type StoredEvent } from '@jointly/kernel';
 import { hashLeaf } from '@jointly/merkle';
-import { createSealer, deriveSecrets, fieldKey, MemoryKeyStore, openField } from '@jointly/privacy';
+import { createSealer, deriveSecrets, fieldKey, openField } from '@jointly/privacy';
+import { MemoryKeyStore } from '@jointly/privacy/testing';
 
 // What logs out there hold, one file per event type and schema version. A new type or version adds a file and its leaf;
 // those that are here never change again: whoever has to change one has broken every log.

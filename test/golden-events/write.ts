@@ -3,7 +3,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { allEvents } from '@jointly/domain';
 import { EventRegistry, isSealed, leafBody, type StoredEvent } from '@jointly/kernel';
 import { hashLeaf } from '@jointly/merkle';
-import { createSealer, deriveSecrets, MemoryKeyStore } from '@jointly/privacy';
+import { createSealer, deriveSecrets } from '@jointly/privacy';
+import { MemoryKeyStore } from '@jointly/privacy/testing';
 
 // Part of `npm run generated`. A new golden event is written by hand, in plain text, as a story's log has it: this seals
 // what is personal in it, and writes every leaf anew.

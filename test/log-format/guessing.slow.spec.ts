@@ -1,4 +1,5 @@
-import { CommandExecutor, openMemoryEventStore } from '@jointly/event-store';
+import { CommandExecutor } from '@jointly/event-store';
+import { openMemoryEventStore } from '@jointly/event-store/testing';
 import { allAggregates, allEvents, newPersonId } from '@jointly/domain';
 import {
   canonicalJson,
@@ -9,7 +10,8 @@ import {
   type JsonObject,
   type StoredEvent,
 } from '@jointly/kernel';
-import { createSealer, deriveSecrets, MemoryKeyStore } from '@jointly/privacy';
+import { createSealer, deriveSecrets } from '@jointly/privacy';
+import { MemoryKeyStore } from '@jointly/privacy/testing';
 
 // Somebody who has a copy of the log, and perhaps the installation's secrets too, tries what people may have written.
 

@@ -15,7 +15,8 @@ import {
   type StoredEvent,
   type StreamId,
 } from '@jointly/kernel';
-import { CommandExecutor, openMemoryEventStore, type Outcome } from '@jointly/event-store';
+import { CommandExecutor, type Outcome } from '@jointly/event-store';
+import { openMemoryEventStore } from '@jointly/event-store/testing';
 import {
   allAggregates,
   allEvents,

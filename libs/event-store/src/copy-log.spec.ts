@@ -2,7 +2,7 @@ import { associationId, streamId } from '@jointly/kernel';
 import type { EventId, Instant, PersonId, StoredEvent, StreamId } from '@jointly/kernel';
 import fc from 'fast-check';
 import { copyLog, LogsDiffer } from './copy-log';
-import { openMemoryEventStore } from './memory/memory-event-store';
+import { openMemoryEventStore } from './testing/memory-event-store';
 import { noStream, type Append, type EventStore, type SequencedEvent } from './port';
 
 type Log = ReturnType<typeof openMemoryEventStore>;

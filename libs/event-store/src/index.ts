@@ -6,7 +6,6 @@ export { copyLog, LogsDiffer } from './copy-log';
 export * from './executor';
 export { ChangeSignal, upToHead } from './follow';
 export { announceRestore } from './restored';
-export { openMemoryEventStore } from './memory/memory-event-store';
 export { openSqliteEventStore } from './sqlite/sqlite-event-store';
 export { openSqliteFeed } from './sqlite/sqlite-feed';
 export { faultIn, LogRows, type LogRow, type LogTree } from './sqlite/log-rows';

@@ -1,5 +1,4 @@
 export * from './association-record';
-export * from './concentration';
 export * from './assets/cost-recovery';
 export { updatedTotal, countsAt, type CountTimeline } from './participation/count-timeline';
 export * from './figure';

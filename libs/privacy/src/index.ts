@@ -5,7 +5,6 @@ export * from './tokens/grant-token';
 export * from './keys/key-store';
 export * from './keys/keys';
 export { UnusableMasterKey } from './keys/master-key';
-export * from './keys/memory-key-store';
 export { UnsealableSchema } from './sealing/seal-plan';
 export * from './files/sealed-files';
 export * from './sealing/sealer';

@@ -16,7 +16,8 @@ import {
   type PersonId,
   type Sealer,
 } from '@jointly/kernel';
-import { CommandExecutor, openMemoryEventStore, type EventStore } from '@jointly/event-store';
+import { CommandExecutor, type EventStore } from '@jointly/event-store';
+import { openMemoryEventStore } from '@jointly/event-store/testing';
 import { ControlledClock } from './controlled-clock';
 import type { ProcessManager } from './process';
 

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
-import { openMemoryEventStore, OutcomeUnknown, Overloaded } from '@jointly/event-store';
+import { OutcomeUnknown, Overloaded } from '@jointly/event-store';
+import { openMemoryEventStore } from '@jointly/event-store/testing';
 import { market } from './market.fixture';
 import { ProcessRuns, toPurses, type Dispatch } from './process-runs.fixture';
 

@@ -1,6 +1,6 @@
 import type { AnyAggregate, DomainEvent, RecordedEvent } from '@jointly/kernel';
 import type { Position } from '@jointly/event-store';
-import { documents, type AnyTable, type DocumentTable, type Totals, type Writers } from './tables';
+import type { AnyTable, Totals, Writers } from './tables';
 
 /** An event in its current schema version, with its place in its association and in the log. */
 export type Recorded<E extends DomainEvent = DomainEvent> = RecordedEvent<E> & {
@@ -48,28 +48,3 @@ export interface AnyProjection extends Omit<Projection<any, any>, 'tables'> {
 export const defineProjection = <E extends DomainEvent, const Tables extends Readonly<Record<string, AnyTable>>>(
   projection: Projection<E, Tables>,
 ): Projection<E, Tables> => projection;
-
-/** The usual read model: one table, in which each event changes the documents that `keys` names. */
-export const documentProjection = <E extends DomainEvent, Document extends object, Column extends string = never>(
-  definition: Pick<Projection<E>, 'name' | 'foldVersion' | 'categories'> &
-    Pick<DocumentTable<Document, Column>, 'columns' | 'indexes'> & {
-      keys(event: Recorded<E>): readonly string[];
-      evolve(document: Document | undefined, event: Recorded<E>, key: string): Document | undefined;
-    },
-): Projection<E, { readonly documents: DocumentTable<Document, Column> }> => ({
-  name: definition.name,
-  foldVersion: definition.foldVersion,
-  categories: definition.categories,
-  tables: { documents: documents<Document, Column>(definition) },
-  fold(event, tables) {
-    const target = tables.documents as {
-      get(key: string): Document | undefined;
-      put(key: string, value: Document): void;
-    };
-    for (const key of definition.keys(event)) {
-      const known = target.get(key);
-      const next = definition.evolve(known, event, key);
-      if (next !== undefined && next !== known) target.put(key, next);
-    }
-  },
-});

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { openMemoryEventStore } from '@jointly/event-store';
+import { openMemoryEventStore } from '@jointly/event-store/testing';
 import { associationId } from '@jointly/kernel';
 import { AnswerCache, openReadModel, projectionPath, rebuildProjections } from '@jointly/projections';
 import type { AnyProjection, AnyTable } from '@jointly/projections';

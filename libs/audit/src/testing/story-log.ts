@@ -11,7 +11,8 @@ import {
 import { allEvents } from '@jointly/domain';
 import { PurchaseStory, testAssociation } from '@jointly/domain/testing';
 import { emptyFrontier, withLeaf, rootOf } from '@jointly/merkle';
-import { createSealer, deriveSecrets, MemoryKeyStore } from '@jointly/privacy';
+import { createSealer, deriveSecrets } from '@jointly/privacy';
+import { MemoryKeyStore } from '@jointly/privacy/testing';
 import {
   checkpointKey,
   entryOf,

@@ -1,6 +1,6 @@
 import { EventRegistry, instant, type Instant, type PersonId, type StoredEvent } from '@jointly/kernel';
 import { AppendTooLarge } from '../errors';
-import { openMemoryEventStore } from '../memory/memory-event-store';
+import { openMemoryEventStore } from '../testing/memory-event-store';
 import type { Append, EventStore } from '../port';
 import { CommandExecutor } from './executor';
 import { forgetfulSealer, granary, granaryEvents, granaryStream, valley } from './granary.fixture';

@@ -1,5 +1,5 @@
 import { EventRegistry, instant, type PersonId } from '@jointly/kernel';
-import { openMemoryEventStore } from '../memory/memory-event-store';
+import { openMemoryEventStore } from '../testing/memory-event-store';
 import { CommandExecutor } from './executor';
 import { jar, jarEvents, jarStream, plainSealer, shelf, village } from './jar.fixture';
 

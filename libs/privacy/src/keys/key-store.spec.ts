@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import Database from 'better-sqlite3';
 import { associationId } from '@jointly/kernel';
-import { MemoryKeyStore, SqliteKeyStore, SubjectErased, UnknownKey, WrongMasterKey } from '..';
+import { SqliteKeyStore, SubjectErased, UnknownKey, WrongMasterKey } from '..';
+import { MemoryKeyStore } from '../testing';
 import { deriveKey } from './secrets';
 
 const reop = associationId('reop');

@@ -15,7 +15,8 @@ import {
   type SealedField,
   type SealPlace,
 } from '@jointly/kernel';
-import { BrokenSeal, createSealer, deriveSecrets, erased, MemoryKeyStore, UnsealableSchema } from '..';
+import { BrokenSeal, createSealer, deriveSecrets, erased, UnsealableSchema } from '..';
+import { MemoryKeyStore } from '../testing';
 
 const reop = associationId('reop');
 const place: SealPlace = {

@@ -1,6 +1,7 @@
 import type { Aggregate } from '@jointly/kernel';
-import { defineProjection, documentProjection, type Recorded, type StreamStates } from '../projection';
+import { defineProjection, type Recorded, type StreamStates } from '../projection';
 import { documents, rows, wholeAssociation } from '../tables';
+import { documentProjection } from './document-projection';
 import type { Counted } from './fixture-log';
 
 interface Total {

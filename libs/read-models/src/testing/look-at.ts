@@ -2,7 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TSchema } from '@sinclair/typebox';
-import { openMemoryEventStore } from '@jointly/event-store';
+import { openMemoryEventStore } from '@jointly/event-store/testing';
 import { allEvents } from '@jointly/domain';
 import { testAssociation, type World } from '@jointly/domain/testing';
 import { EventRegistry, type JsonObject, type JsonValue, type SealedField } from '@jointly/kernel';

@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { EventRegistry, instant, later, type Instant, type PersonId, type StoredEvent } from '@jointly/kernel';
-import { openMemoryEventStore } from '../../memory/memory-event-store';
+import { openMemoryEventStore } from '../../testing/memory-event-store';
 import type { EventStore } from '../../port';
 import { CommandExecutor } from '../executor';
 import { forgetfulSealer, granary, granaryEvents, granaryStream } from '../granary.fixture';

@@ -5,8 +5,28 @@ import { committee, PurchaseStory, testAssociation, supplierId } from '../../../
 import * as commands from '../commands';
 import type { BulkPurchaseEvent } from '../events';
 import { evolveBulkPurchase } from './evolve';
-import { phaseOf, phaseTransitions, type BulkPurchasePhase } from './phase';
+import { phaseOf, type BulkPurchasePhase } from './phase';
 import { noPurchase } from './purchase';
+
+/** The phases that can follow each phase. `phaseOf` never moves in any other way. */
+const phaseTransitions: Readonly<Record<BulkPurchasePhase, readonly BulkPurchasePhase[]>> = {
+  DRAFT: ['OPEN', 'POOLED', 'FAILED', 'CANCELLED'],
+  OPEN: ['POOLED', 'TENDERING', 'FAILED', 'CANCELLED'],
+  // If the terms change, demand is opened again.
+  POOLED: ['DRAFT', 'OPEN', 'TENDERING', 'FAILED', 'CANCELLED'],
+  TENDERING: ['OPEN', 'AWARDED', 'FAILED', 'CANCELLED'],
+  // If an award is rejected, the offers stay valid.
+  AWARDED: ['TENDERING', 'COMMITTING', 'FAILED', 'CANCELLED'],
+  // If the awarded supplier will not deliver, the next best offer is proposed.
+  COMMITTING: ['TENDERING', 'ORDERED', 'FAILED', 'CANCELLED'],
+  ORDERED: ['DELIVERING', 'SETTLING', 'CANCELLED'],
+  DELIVERING: ['SETTLING', 'CANCELLED'],
+  // A later delivery or a withdrawn inspection opens the delivery again.
+  SETTLING: ['DELIVERING', 'CLOSED', 'CANCELLED'],
+  CLOSED: ['DELIVERING', 'SETTLING'],
+  FAILED: [],
+  CANCELLED: [],
+};
 
 /** What somebody may try at any time; what the purchase does not allow is refused or throws, and changes nothing. */
 const steps: Record<string, (story: PurchaseStory) => void> = {

@@ -22,26 +22,6 @@ export const bulkPurchasePhase = enumSchema(
 );
 export type BulkPurchasePhase = Static<typeof bulkPurchasePhase>;
 
-/** The phases that can follow each phase. `phaseOf` never moves in any other way. */
-export const phaseTransitions: Readonly<Record<BulkPurchasePhase, readonly BulkPurchasePhase[]>> = {
-  DRAFT: ['OPEN', 'POOLED', 'FAILED', 'CANCELLED'],
-  OPEN: ['POOLED', 'TENDERING', 'FAILED', 'CANCELLED'],
-  // If the terms change, demand is opened again.
-  POOLED: ['DRAFT', 'OPEN', 'TENDERING', 'FAILED', 'CANCELLED'],
-  TENDERING: ['OPEN', 'AWARDED', 'FAILED', 'CANCELLED'],
-  // If an award is rejected, the offers stay valid.
-  AWARDED: ['TENDERING', 'COMMITTING', 'FAILED', 'CANCELLED'],
-  // If the awarded supplier will not deliver, the next best offer is proposed.
-  COMMITTING: ['TENDERING', 'ORDERED', 'FAILED', 'CANCELLED'],
-  ORDERED: ['DELIVERING', 'SETTLING', 'CANCELLED'],
-  DELIVERING: ['SETTLING', 'CANCELLED'],
-  // A later delivery or a withdrawn inspection opens the delivery again.
-  SETTLING: ['DELIVERING', 'CLOSED', 'CANCELLED'],
-  CLOSED: ['DELIVERING', 'SETTLING'],
-  FAILED: [],
-  CANCELLED: [],
-};
-
 /** The phase of a purchase. It is derived from the state and never stored. Undefined before the purchase was opened. */
 export function phaseOf(state: BulkPurchaseState): BulkPurchasePhase | undefined {
   if (state.status === 'ABSENT') return undefined;

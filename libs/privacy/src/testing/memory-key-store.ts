@@ -1,7 +1,7 @@
 import type { AssociationId } from '@jointly/kernel';
-import { newDataKey, SubjectErased, UnknownKey, type DataKey, type KeyStore } from './key-store';
+import { newDataKey, SubjectErased, UnknownKey, type DataKey, type KeyStore } from '../keys/key-store';
 
-/** Keeps keys in memory only, for tests and temporary logs. */
+/** Keeps keys in memory only. */
 export class MemoryKeyStore implements KeyStore {
   private readonly bySubject = new Map<string, DataKey | 'destroyed'>();
   private readonly byId = new Map<string, DataKey | 'destroyed'>();
