@@ -31,8 +31,12 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
   it('shows a new coordinator what was saved, who takes no part, and whom not to give credit', async () => {
     const open = async (path: string) => (await coordinator().open(path)).text();
     const textOf = (html: string) => html.replaceAll(/(<[^>]*>|\s)+/g, ' ');
-    const data = await ask('{ savings { realised { saving { amount } } } }');
-    const saved = Number(data['savings'][0].realised.saving.amount).toLocaleString('en', { minimumFractionDigits: 2 });
+    const data = await ask('{ savings { class realised { saving { amount } } } }');
+    const all = data['savings'] as { class: string; realised: { saving: { amount: string } } | null }[];
+    const proven = all
+      .filter((one) => one.class === 'HARD')
+      .map(({ realised }) => Number(realised?.saving.amount ?? 0));
+    const saved = proven.reduce((sum, one) => sum + one).toLocaleString('en', { minimumFractionDigits: 2 });
     expect(textOf(await open('/reop'))).toContain(`Saved, last 12 months ${saved} ETB`);
     const results = await open('/reop/results');
     expect(textOf(results)).toMatch(/4 members did not take part .*Hamle Oil.* Not linked yet \(4\) Hamle Oil/);

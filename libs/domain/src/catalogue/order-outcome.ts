@@ -7,6 +7,8 @@ import type { Round } from '../kinds/order-round/state';
 
 export interface OrderOutcome {
   readonly actionId: string;
+  /** Only for a round. */
+  readonly supplierId?: string;
   readonly of: 'pricesHeld' | 'delivered';
   /** When the goods arrived. A later correction changes the result, but not its quarter. */
   readonly at: Instant;
@@ -59,10 +61,10 @@ function purchaseOutcome(purchase: Purchase, of: OrderOutcome['of']): OrderOutco
 }
 
 function roundOutcome(round: Round, of: OrderOutcome['of']): OrderOutcome {
-  const { roundId: actionId, deliveryAt } = round;
+  const { roundId: actionId, supplierId, deliveryAt } = round;
   const at = round.receipt!.receivedAt;
   const wasOnTime = () => (deliveryAt ? isOnTheDay(at, deliveryAt) : null);
-  return { actionId, of, at, isKept: of === 'delivered' ? wasOnTime : () => roundPricesHeld(round) };
+  return { actionId, supplierId, of, at, isKept: of === 'delivered' ? wasOnTime : () => roundPricesHeld(round) };
 }
 
 /** @param after the state of the event's stream after it */

@@ -64,6 +64,17 @@ describe('The participation funnel of a shared asset', () => {
     expect(participantsIn(fold(participation, released.slice(0, 3)), period).size).toBe(1);
   });
 
+  test.each([
+    ['0', 0],
+    ['1', 1],
+  ])('counts a payment for a booking with the outcome %s as %i participants', (outcome, count) => {
+    const [commitment, due] = books('abebe', 'a');
+    const paid = [owes('abebe', 'fee', {}, booking('a')), shows('abebe', 'fee', { outcome: '1' }, booking('a'))];
+    const facts = [commitment!, { ...due, of: 'BOOKING' } as Fact, ends('abebe', 'a', outcome), ...paid];
+    expect(participantsIn(fold(participation, facts), { from: day(-1), until: day(1) }).size).toBe(count);
+    expect(view(facts).members).toMatchObject([{ tookPart: count }]);
+  });
+
   test('counts a member as fulfilled only once its due bills are paid', () => {
     const used = [...books('abebe', 'a'), ends('abebe', 'a', '1')];
     expect(funnel(...used, owes('abebe', 'charge', { due: 9 }, booking('a')))).toEqual([1, 1]);

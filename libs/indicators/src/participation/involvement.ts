@@ -1,6 +1,6 @@
 // How far each enterprise got in each joint action.
 import type { ActionRef, EnterpriseId, Fact } from '@jointly/kernel';
-import { noteDuty, type Duties } from './duties';
+import { noteDuty, type Duties, isMissed, type Duty } from './duties';
 import { actionKey, type ByParty } from '../scope';
 
 /**
@@ -73,3 +73,13 @@ const updateInvolvement = (
   ...state,
   [keyOf(fact, enterprise)]: { ...getInvolvement(state, fact, enterprise), ...changes },
 });
+
+/**
+ * The obligations by which an enterprise takes part once it has met them. There are none if it withdrew. A payment is
+ * none if the enterprise met nothing else that it owed, such as a booking: it then pays a fee for staying away.
+ */
+export function dutiesOfTakingPart({ withdrawn, obligations }: Involvement): Duty[] {
+  const duties = withdrawn ? [] : Object.values(obligations);
+  const deeds = duties.filter(({ of }) => of !== 'PAYMENT');
+  return deeds.some(isMissed) && deeds.every(({ metAt }) => metAt === null) ? [] : duties;
+}

@@ -1,21 +1,17 @@
 import type { EnterpriseId } from '@jointly/kernel';
 import { ratio, type Ratio } from '../figure';
 import { eligibleIn, type MembershipState, type Period } from './membership';
-import type { ParticipationState } from './involvement';
+import { type ParticipationState, dutiesOfTakingPart } from './involvement';
 
 /**
- * The enterprises that fulfilled an obligation within a period. An invitation, a promise or a withdrawal does not
- * count.
+ * The enterprises that fulfilled an obligation within a period. An invitation, a promise, a withdrawal or a fee does
+ * not count.
  */
 export const participantsIn = (state: ParticipationState, period: Period): ReadonlySet<EnterpriseId> =>
   new Set(
     Object.values(state)
-      .filter(
-        ({ withdrawn, obligations }) =>
-          !withdrawn &&
-          Object.values(obligations).some(
-            ({ metAt }) => metAt !== null && metAt >= period.from && metAt < period.until,
-          ),
+      .filter((one) =>
+        dutiesOfTakingPart(one).some(({ metAt }) => metAt !== null && metAt >= period.from && metAt < period.until),
       )
       .map(({ enterprise }) => enterprise),
   );

@@ -83,7 +83,7 @@ export type Participation = FigureOf<typeof participationShape>;
 /** How many take part, and how far they get: invited, responded, committed, fulfilled. */
 export const participation: Indicator<ParticipationState, void, Participation> = {
   name: 'participation',
-  formulaVersion: 5,
+  formulaVersion: 6,
   initial: {},
 
   evolve: noteInvolvement,

@@ -3,29 +3,28 @@ import { uniq } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import { addCounts, timelineOf, momentsOf, type Counts, type CountTimeline } from './count-timeline';
 import { isLeftOut, isMet, isMissed, isOnTime, type Duty } from './duties';
-import type { Involvement } from './involvement';
+import { type Involvement, dutiesOfTakingPart } from './involvement';
 
 /**
  * The counts of one involvement at a moment. A shared asset has one involvement, or piece, for each booking, and their
- * counts are added up. `fulfilled` counts the obligations that were met, and `kept` those of them that follow from a
- * commitment that was not withdrawn.
+ * counts are added up. `fulfilled` counts the obligations that were met, and `kept` those of them by which the
+ * enterprise took part.
  */
 export function countsOf(involvement: Involvement, asOf: Instant): Counts {
-  const { response, intended, committed, withdrawn } = involvement;
+  const { response, intended, committed } = involvement;
   const countedDuties = Object.values(involvement.obligations).filter(
     (duty) => !isLeftOut(duty, asOf) && (isMet(duty, asOf) || isMissed(duty) || duty.dueAt <= asOf),
   );
   const payments = countedDuties.filter(({ of }) => of === 'PAYMENT');
   const count = (duties: readonly Duty[], condition: typeof isMet) =>
     duties.filter((duty) => condition(duty, asOf)).length;
-  const fulfilled = count(countedDuties, isMet);
   return {
     pieces: 1,
     responded: (response ?? intended) ? 1 : 0,
     committed: committed ? 1 : 0,
     due: countedDuties.length,
-    fulfilled,
-    kept: withdrawn ? 0 : fulfilled,
+    fulfilled: count(countedDuties, isMet),
+    kept: count(dutiesOfTakingPart(involvement), isMet),
     payments: payments.length,
     onTime: count(payments, isOnTime),
   };

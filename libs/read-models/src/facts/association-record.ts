@@ -27,6 +27,18 @@ export class AssociationRecordQueries {
     return (actionId) => byAction.get(actionId)?.map(({ enterprise }) => String(enterprise)) ?? [];
   }
 
+  /** The outcomes of the latest order rounds, two of each round that was billed. */
+  async latestRounds(count: number): Promise<OutcomeDocument[]> {
+    const found = await this.reader
+      .from('outcomes')
+      .select('document')
+      .where(sql<boolean>`document ->> 'supplierId' NOTNULL`)
+      .orderBy('at', 'desc')
+      .limit(2 * count)
+      .execute();
+    return found.map(parseDocument<OutcomeDocument>);
+  }
+
   /** The purchases and rounds whose goods arrived in the period. */
   async orders({ from, until }: Period): Promise<Observed[]> {
     const found = await this.reader

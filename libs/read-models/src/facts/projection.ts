@@ -67,7 +67,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 15,
+  foldVersion: 16,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -8,41 +8,28 @@ export interface Tie {
   readonly actionId: string;
   readonly parties: readonly string[];
   readonly recordedAt: Instant;
+  /** Whether one of the two hired the other's machine. */
+  readonly isHire: boolean;
 }
-
-type FactNamed<Name> = Extract<Fact, { fact: Name }>;
 
 /** Finds out who acted together with whom. */
 export class TieQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
 
-  /** In the order of recording. */
-  all(): Promise<Tie[]> {
-    return this.findTies('tie', ({ parties }) => parties);
-  }
-
-  /** Members that hired another member's machine. Each hire obliges them to return it. */
-  hires(): Promise<Tie[]> {
-    return this.findTies('obligationDue', ({ of, betweenMembers, enterprise, counterparty }) =>
-      betweenMembers && of === 'RETURN' ? [enterprise, counterparty] : [],
-    );
-  }
-
-  private async findTies<Name extends 'tie' | 'obligationDue'>(
-    fact: Name,
-    partiesOf: (fact: FactNamed<Name>) => readonly string[],
-  ): Promise<Tie[]> {
+  /** In the order of recording. A hire is known by the obligation to return the machine to another member. */
+  async all(): Promise<Tie[]> {
     const found = await this.reader
       .from('facts')
       .select(['actionId', 'asOf', 'body'])
-      // Of the obligations, only those between members are read.
-      .where(sql<boolean>`fact = ${fact} AND (fact = 'tie' OR body ->> '$.betweenMembers')`)
+      .where(
+        sql<boolean>`(fact = 'tie' OR fact = 'obligationDue' AND body ->> 'betweenMembers' AND body ->> 'of' = 'RETURN')`,
+      )
       .orderBy('sequence')
       .execute();
-    return found.map(({ actionId, asOf: recordedAt, body }) => ({
-      actionId,
-      recordedAt,
-      parties: partiesOf(JSON.parse(body) as FactNamed<Name>),
-    }));
+    return found.map(({ actionId, asOf: recordedAt, body }) => {
+      const fact = JSON.parse(body) as Extract<Fact, { fact: 'tie' | 'obligationDue' }>;
+      const isHire = fact.fact !== 'tie';
+      return { actionId, recordedAt, isHire, parties: isHire ? [fact.enterprise, fact.counterparty] : fact.parties };
+    });
   }
 }

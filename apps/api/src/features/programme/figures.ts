@@ -52,8 +52,9 @@ export async function figuresAt(
   const { currency } = (await directory.association())!;
   const isKnown = (at: Instant | undefined) => at !== undefined && (!asOf || at <= asOf);
   const trainings = await directory.trainings(cluster.id);
-  const hires = (await ties.hires()).filter(
-    ({ actionId, recordedAt }) => isKnown(recordedAt) && (!scope.action || scope.action.includes(actionId)),
+  const hires = (await ties.all()).filter(
+    ({ actionId, recordedAt, isHire }) =>
+      isHire && isKnown(recordedAt) && (!scope.action || scope.action.includes(actionId)),
   );
   const twinned = cluster.twins.flatMap(({ results }) => results).filter(({ happenedAt }) => isKnown(happenedAt));
   const computed: Readonly<Record<ClusterIndicator, Decimal | number | null>> = {

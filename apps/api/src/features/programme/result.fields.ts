@@ -12,7 +12,10 @@ import { listClusterActions } from './cluster-actions';
 
 const resultShape = defineDocument('ActionResult', 'What came of a joint action in a period.', {
   actionId: described(idSchema, 'The joint action.'),
-  members: described(Type.Integer(), 'The members that had met an obligation in it by the end of the period.'),
+  members: described(
+    Type.Integer(),
+    'The members that had met an obligation or taken goods in it by the period’s end.',
+  ),
   saved: described(moneySchema, 'What members saved or gained by it in the period.'),
 });
 
@@ -26,17 +29,22 @@ export const results = defineField(clusterShape, 'results', {
   async answer(viewer, { id, start, end }, models): Promise<Static<typeof resultShape>[] | null> {
     if (!viewer.seesTotals) return null;
     const { currency } = (await models.directory.association())!;
+    const ties = (await models.ties.all()).filter(({ recordedAt }) => !end || recordedAt < end);
     const found = (await listClusterActions(viewer, id, models)).map(async (actionId) => {
       const togetherUntil = (moment?: typeof end) =>
         readActedTogether({ action: actionId }, models.indicators, moment ?? undefined);
       const [before, after] = [start ? await togetherUntil(start) : undefined, await togetherUntil(end)];
-      const total = actedTogether(after, currency);
-      const saved = total.SAVED.minus(before ? actedTogether(before, currency).SAVED : 0);
+      const saved = actedTogether(after, currency).SAVED.minus(before ? actedTogether(before, currency).SAVED : 0);
       // Joint actions in which nothing happened in the period are left out.
       const isFunnelUnchanged =
         JSON.stringify(before?.participation.funnel) === JSON.stringify(after.participation.funnel);
       if (after.participation.actions === 0 || (isFunnelUnchanged && saved.isZero())) return [];
-      return [{ actionId, members: total.TAKING_PART.toNumber(), saved: roundMoney(saved, currency) }];
+      // Members that took their goods count before they have paid for them.
+      const members = new Set([
+        ...after.participation.members.flatMap(({ enterpriseId, tookPart }) => (tookPart > 0 ? enterpriseId : [])),
+        ...ties.flatMap((tie) => (tie.actionId === actionId ? tie.parties : [])),
+      ]).size;
+      return [{ actionId, members, saved: roundMoney(saved, currency) }];
     });
     return (await Promise.all(found)).flat();
   },

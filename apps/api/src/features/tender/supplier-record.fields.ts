@@ -6,7 +6,7 @@ import {
   type BulkPurchaseState,
   type Purchase,
 } from '@jointly/domain';
-import { bulkPurchases, supplierShape } from '@jointly/read-models';
+import { bulkPurchases, supplierShape, facts } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
@@ -28,12 +28,16 @@ export const record = defineField(supplierShape, 'record', {
   nullable: true,
   // A page of 100 suppliers reads up to 100 purchases once, so each supplier costs as much as one purchase.
   cost: 100,
-  waitsFor: [bulkPurchases],
+  waitsFor: [bulkPurchases, facts],
   async answer(viewer, { id }, models) {
     if (!viewer.seesTotals) return null;
-    // The empty text is the key of the answer, which is the same for all suppliers.
+    // The texts are the keys of the answers, which are the same for all suppliers.
     const all = await viewer.once(loadDelivered, '', () => loadDelivered(viewer, models));
     const orders = all.filter(({ confirmation }) => confirmation!.supplierId === id);
-    return supplierRecord(orders, viewer.rules.reliability.minimumObservations);
+    const rounds = await viewer.once(loadDelivered, 'rounds', () =>
+      models.associationRecord.latestRounds(maxPurchases),
+    );
+    const ownRounds = rounds.filter(({ supplierId }) => supplierId === id);
+    return supplierRecord(orders, viewer.rules.reliability.minimumObservations, ownRounds);
   },
 });

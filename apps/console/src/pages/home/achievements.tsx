@@ -3,8 +3,10 @@ import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Stat, Stats } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
-import { KeptChart, TookPartChart, basisText, SavingsChart, wordsFor } from '../../parts/results/charts';
+import { KeptChart, TookPartChart, SavingsChart } from '../../parts/results/charts';
 import { lastTwelveMonths, monthNames } from '../../parts/results/months';
+import { SavingsByBasis, splitSavings } from '../../parts/money/gain';
+import { plus } from '../../parts/money/amounts';
 
 const document = graphql(`
   query Achievements($start: DateTime!, $end: DateTime!) {
@@ -81,26 +83,26 @@ export function Achievements({ of }: Props) {
   );
 }
 
-/** The largest hard saving has the chart. Those on other bases have a line each, and are never added to it. */
 function Saved({ of: { savings, months } }: Props) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
-  const [largest, ...others] = savings.filter((one) => one.class === 'HARD');
-  if (!largest) return null;
+  const { t, linkTo } = visit;
+  const { added, total } = splitSavings(visit, savings);
+  if (!total) return null;
+  const byMonth = months.map((_, month) => ({ amount: added.map((one) => one.byMonth[month]!.amount).reduce(plus) }));
   return (
     <Stat
-      label={t('home.inTwelveMonths', { what: wordsFor(visit, largest).saving })}
+      label={t('home.inTwelveMonths', { what: t('results.saving') })}
       href={linkTo('results')}
-      value={largest.saving}
-      note={basisText(visit, largest.basis)}
+      value={total}
       isSaved
     >
-      <SavingsChart of={largest} months={monthNames(visit, months)} isUnfinished isSmall />
-      {others.map(({ basis, saving }) => (
-        <small>
-          <b>{format.money(saving)}</b> · {basisText(visit, basis)}
-        </small>
-      ))}
+      <SavingsChart
+        of={{ basis: '', saving: total, byMonth }}
+        months={monthNames(visit, months)}
+        isUnfinished
+        isSmall
+      />
+      <SavingsByBasis all={savings} />
     </Stat>
   );
 }

@@ -5,7 +5,7 @@ import { Card, Facts, Figure, LinkButton, Meter, Row } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
-import { provenByBuying, splitSavings, stageFields } from '../../parts/money/gain';
+import { splitSavings, stageFields, SavingsByBasis } from '../../parts/money/gain';
 import { RecordCard, loadRecord } from '../../parts/members/record';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
@@ -14,6 +14,8 @@ import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero, plus } from '../../parts/money/amounts';
+import { gatePrice } from '@jointly/kernel';
+import { folders } from '../../parts/joint-actions/folders';
 
 const document = graphql(
   `
@@ -135,35 +137,37 @@ function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Wait
   );
 }
 
-/** These joint actions show a member's saving on their own page. That of a purchase is explained at `/why`. */
-const pagesWithSaving: Readonly<Record<string, string>> = { Campaign: 'campaigns', OrderRound: 'rounds' };
-
-/** What was saved by buying together. Other gains have a line each and are never added to it. */
+/** All that the member saved and gained, by comparison and by joint action. That of a purchase is explained at `/why`. */
 function Saved({ firm, data }: Props) {
-  const { t, format, linkAs } = useMemberVisit();
-  const total = provenByBuying(data.enterprise?.savings)?.realised;
-  const { others } = splitSavings(t, data.enterprise?.savings);
-  const byAction = (data.jointActions?.nodes ?? []).flatMap(({ __typename, id, title, savings }) => {
-    const saving = provenByBuying(savings)?.realised?.saving;
-    const href = linkAs(firm.id, pagesWithSaving[__typename] ?? 'why', id);
-    return saving && isAboveZero(saving) ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
+  const visit = useMemberVisit();
+  const { t, format, linkAs } = visit;
+  const all = data.enterprise?.savings;
+  const { added, rest, total } = splitSavings(visit, all);
+  // Costs can be compared only on one basis, and a sale has none.
+  const only = added.length === 1 && added[0]!.basis !== gatePrice && added[0]!.realised;
+  const byAction = (data.jointActions?.nodes ?? []).flatMap(({ __typename: kind, id, title, savings }) => {
+    const saving = splitSavings(visit, savings).total;
+    const href = linkAs(firm.id, kind === 'BulkPurchase' ? 'why' : folders[kind], id);
+    return isAboveZero(saving) ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
   });
-  const gains = others.map(({ what, saving }) => [what, format.money(saving)] as const);
-  const hasUnproven = data.enterprise?.savings?.some((one) => one.realised && one.class !== 'HARD');
   return (
     <Card title={t('common.youSaved')}>
-      {!total && gains.length === 0 && <small>{t(hasUnproven ? 'home.savingsUnproven' : 'home.noSavingsYet')}</small>}
-      {total && (
+      {total ? (
+        <Figure value={total} />
+      ) : (
+        <small>{t(rest.length > 0 ? 'home.savingsUnproven' : 'home.noSavingsYet')}</small>
+      )}
+      {only && (
         <>
-          <Figure value={total.saving} />
-          <Meter value={Number(total.saving.amount)} of={Number(total.baselineCost.amount)} tone="gold" isThick />
+          <Meter value={Number(only.saving.amount)} of={Number(only.baselineCost.amount)} tone="gold" isThick />
           <small>
-            {t('home.paidAndAlone', { paid: format.money(total.jointCost), alone: format.money(total.baselineCost) })}{' '}
-            {isAboveZero(total.subsidy) && t('campaign.subsidy', { subsidy: format.money(total.subsidy) })}
+            {t('home.paidAndAlone', { paid: format.money(only.jointCost), alone: format.money(only.baselineCost) })}{' '}
+            {isAboveZero(only.subsidy) && t('campaign.subsidy', { subsidy: format.money(only.subsidy) })}
           </small>
         </>
       )}
-      {byAction.length + gains.length > 0 && <Facts of={[...byAction, ...gains]} />}
+      <SavingsByBasis all={all} />
+      {byAction.length > 0 && <Facts of={byAction} />}
     </Card>
   );
 }

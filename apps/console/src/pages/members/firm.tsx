@@ -17,8 +17,8 @@ import {
 } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
-import { isCoordinator, useVisit, useMemberVisit, type MemberVisit } from '../../visit';
-import { splitSavings } from '../../parts/money/gain';
+import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
+import { splitSavings, SavingsByBasis } from '../../parts/money/gain';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { EditFirm } from './edit-firm';
 import { EditPerson } from './edit-person';
@@ -87,22 +87,22 @@ function Figures({
   enterprise,
   kept,
 }: Parts & { readonly kept: { readonly k: number; readonly n: number } | undefined }) {
-  const { t, format } = useVisit();
+  const visit = useMemberVisit();
+  const { t, format } = visit;
   const [owed, part] = [unlessWithheld(() => enterprise.owed), unlessWithheld(() => enterprise.participation)];
-  const { total, others } = splitSavings(
-    t,
-    unlessWithheld(() => enterprise.savings),
-  );
+  const savings = unlessWithheld(() => enterprise.savings);
+  const { total, rest } = splitSavings(visit, savings);
   if (!owed && !part) return null;
   const overdue =
     owed && isAboveZero(owed.overdue) && t('people.members.overdue', { amount: format.exact(owed.overdue) });
   return (
     <Stats>
       {owed && <Stat label={t('people.members.owes')} value={owed.open} note={overdue} />}
-      {total && <Stat label={t('saving.saved')} value={total} isSaved />}
-      {others.map(({ what, saving }) => (
-        <Stat label={what} value={saving} />
-      ))}
+      {(total ?? rest[0]) && (
+        <Stat label={t('saving.saved')} value={total ?? '–'} isSaved>
+          <SavingsByBasis all={savings} />
+        </Stat>
+      )}
       {part && (
         <Stat
           label={t('people.members.tookPart')}

@@ -2,7 +2,6 @@
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Badge, EmptyState, LinkButton, Meter, loadPage, Table, Ticks, type Column } from '../../components';
-import { sumValues } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
@@ -11,6 +10,7 @@ import { listTicks } from '../../parts/members/record-in-brief';
 import { Phone } from '../../parts/members/phone';
 import { membersPage } from './header';
 import { isAboveZero } from '../../parts/money/amounts';
+import { splitSavings } from '../../parts/money/gain';
 
 /** The size of a page is fixed, since 100 members with all their figures would cost more than a request may. */
 const document = graphql(`
@@ -65,6 +65,7 @@ const document = graphql(`
           }
         }
         savings @include(if: $hasFigures) {
+          basis
           class
           realised {
             saving {
@@ -177,13 +178,7 @@ function contactColumns(visit: MemberVisit): Columns {
   };
 }
 
-/** All that a member saved or gained against hard baselines, which is what the API orders by. */
-function savedBy({ savings }: Member, currency: string) {
-  const hard = (savings ?? []).flatMap((one) => (one.class === 'HARD' && one.realised ? [one.realised.saving] : []));
-  return sumValues(hard.filter((saving) => saving.currency === currency)) ?? '–';
-}
-
-const figureColumns = ({ t, format, who }: MemberVisit): Columns => ({
+const figureColumns = (visit: MemberVisit, { t, format } = visit): Columns => ({
   tookPart: {
     label: t('people.members.tookPart'),
     cell: ({ participation: part }) =>
@@ -208,7 +203,7 @@ const figureColumns = ({ t, format, who }: MemberVisit): Columns => ({
         '–'
       ),
   },
-  saved: { label: t('audit.savings.saving'), value: (one) => savedBy(one, who.association!.currency) },
+  saved: { label: t('audit.savings.saving'), value: (one) => splitSavings(visit, one.savings).total ?? '–' },
   owed: {
     label: t('people.members.owes'),
     value: ({ owed }) => owed?.open ?? '–',

@@ -1,7 +1,7 @@
 import { campaignSales, groupBy } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, EmptyState, Notice, Task, TaskCard, Download } from '../../components';
+import { Card, EmptyState, Notice, Task, TaskCard, Download, Stat, Stats } from '../../components';
 import type { Page } from '../../page';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
@@ -17,6 +17,7 @@ import { choicesDocument, resultsDocument, type Clusters, type Results } from '.
 import { ByAction, ByMember, ByMonth, buildSheet, Totals, type Unpaid } from './savings';
 import type { Sheet } from '../../download';
 import { withHeader } from '../../parts/page-content';
+import { SavingsByBasis, splitSavings } from '../../parts/money/gain';
 
 /** What joint actions saved in a period, who took part, and how well commitments were kept. */
 export const results: Page = async (visit) => {
@@ -95,6 +96,7 @@ function AllSavings({ of, unpaid, isUnfinished }: AllSavingsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const groups = hardSavings(of);
+  const { total } = splitSavings(visit, of.savings);
   // The number of joint actions that have a saving, but no hard one.
   const unproven = collectActionIds(of.savings).size - collectActionIds(groups).size;
   return (
@@ -105,6 +107,13 @@ function AllSavings({ of, unpaid, isUnfinished }: AllSavingsProps) {
             {t('results.emptyHelp')}
           </EmptyState>
         </Card>
+      )}
+      {total && of.savings.length > 1 && (
+        <Stats>
+          <Stat label={t('saving.total')} value={total} isSaved>
+            <SavingsByBasis all={of.savings} />
+          </Stat>
+        </Stats>
       )}
       {groups.length > 1 && <small>{t('results.totalsHelp')}</small>}
       {unproven > 0 && <Notice>{t('results.unproven', { count: unproven })}</Notice>}

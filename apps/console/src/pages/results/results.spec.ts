@@ -55,6 +55,14 @@ describe('The results page', () => {
     expect(text).not.toContain('845.10');
   });
 
+  it('adds up proven savings and gains in the association’s currency, and names the rest beside them', async () => {
+    const who = { me: { roles: ['TREASURER'] }, association: { currency: 'USD' } };
+    const text = await textOf({ ...visitWith([buying, table, cocoa, owning]), who } as ReturnType<typeof visitWith>);
+    expect(text).toMatch(
+      /Saved and gained in all 47,756\.40 USD .* 845\.10 USD · Compared with owning one alone · not in/,
+    );
+  });
+
   it('explains the separate totals only if there are several bases', async () => {
     expect(await textWith(buying, table)).toContain('has its own total');
     expect(await textWith(buying)).not.toContain('has its own total');

@@ -1,10 +1,13 @@
 import type { ResultOf } from 'gql.tada';
-import type { Key, Translate } from '@jointly/languages';
+import type { Key } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
 import { Card, Figure, Meter } from '../../components';
-import { useVisit } from '../../visit';
-import { isAboveZero } from './amounts';
+import { useVisit, useMemberVisit, type MemberVisit } from '../../visit';
 import type { Money } from '../../texts/formatter';
+import { partition } from 'es-toolkit';
+import { sumValues } from '../../components/table/columns';
+import { joinWithDots } from '../../texts/join';
+import { basisText } from '../results/charts';
 
 /** What something costs or brings alone and together. */
 export const stageFields = graphql(`
@@ -57,29 +60,43 @@ export function Gain({ of, title, comparison, note }: GainProps) {
 export const provenSaving = <One extends { readonly class: string }>(all: readonly One[] | null | undefined) =>
   all?.find((one) => one.class === 'HARD');
 
+/** A saving on one basis: that of a period, or all that an enterprise has realised. */
 interface Savings {
   readonly basis: string;
   readonly class: string;
-  readonly realised: { readonly saving: Money } | null;
+  readonly saving?: Money;
+  readonly realised?: { readonly saving: Money } | null;
+}
+type AllSavings = readonly Savings[] | null | undefined;
+
+/** Savings and gains are added up if evidence proves them, and if they are in the association's currency. */
+export function splitSavings<One extends Savings>({ who }: MemberVisit, all: readonly One[] | null | undefined) {
+  const known = (all ?? []).flatMap((one) => {
+    const saving = one.saving ?? one.realised?.saving;
+    return saving ? { ...one, saving } : [];
+  });
+  const [added, rest] = partition(
+    known,
+    (one) => one.class === 'HARD' && one.saving.currency === who.association!.currency,
+  );
+  return { added, rest, total: sumValues(added.map(({ saving }) => saving)) as Money | undefined };
 }
 
-const otherGains = ['HIRE_RATE', 'GATE_PRICE', 'CAMPAIGN_SALES'] as const;
-
-/** Whether a figure with this basis is another advantage than a saving by buying together. */
-const isOtherGain = (basis: string): basis is (typeof otherGains)[number] => otherGains.some((one) => one === basis);
-
-/** The proven saving by buying together. */
-export const provenByBuying = <One extends Pick<Savings, 'basis' | 'class'>>(all: readonly One[] | null | undefined) =>
-  provenSaving(all?.filter(({ basis }) => !isOtherGain(basis)));
-
-/**
- * What an enterprise saved by buying together, and its other advantages, such as what it gained by selling together. These
- * figures are never added up.
- */
-export function splitSavings(t: Translate, all: readonly Savings[] | null | undefined) {
-  const others = (all ?? []).flatMap(({ basis, realised }) => {
-    const what = isOtherGain(basis) && t(`home.otherGains.${basis}`);
-    return what && realised && isAboveZero(realised.saving) ? [{ what, saving: realised.saving }] : [];
-  });
-  return { total: provenByBuying(all)?.realised?.saving, others };
+/** What the total of savings consists of, and what is not in it. */
+export function SavingsByBasis({ all }: { readonly all: AllSavings }) {
+  const visit = useMemberVisit();
+  const { added, rest } = splitSavings(visit, all);
+  return (
+    <>
+      {[...added, ...rest].map((one) => (
+        <small>
+          {joinWithDots(
+            visit.format.money(one.saving),
+            basisText(visit, one.basis),
+            rest.includes(one) && visit.t('saving.notAdded'),
+          )}
+        </small>
+      ))}
+    </>
+  );
 }

@@ -22,6 +22,15 @@ describe('A supplier’s record', () => {
     expect(supplierRecord(orders, 3)).toEqual({ orders: 4, onTime: '0.75', accepted: '0.88', priceHeld: '0.75' });
   });
 
+  it('counts order rounds like purchases', () => {
+    const rounds = [
+      { of: 'delivered', isKept: false },
+      { of: 'pricesHeld', isKept: true },
+      { of: 'delivered', isKept: null },
+    ];
+    expect(supplierRecord([ordered(10)], 2, rounds)).toEqual({ orders: 3, onTime: '0.5', priceHeld: '1' });
+  });
+
   it('omits each figure that has too few observations', () => {
     const usual = new PurchaseStory().charge().purchase;
     expect(supplierRecord([usual, ordered(10), usual], 3)).toEqual({ orders: 3, accepted: '1', priceHeld: '1' });

@@ -1,4 +1,4 @@
-// Says how a supplier kept its orders, from what happened in purchases.
+// Says how a supplier kept its orders, from what happened in purchases and order rounds.
 import { Type, type Static } from '@sinclair/typebox';
 import { days, Decimal, later, named, optional, quantityToDecimal, described } from '@jointly/kernel';
 import { objectSchema, shareSchema } from '../../../framework/schemas';
@@ -11,7 +11,7 @@ const nullIfFewOrders = 'Null while too few orders are known.';
 
 export const supplierRecordShape = named(
   'SupplierRecord',
-  'How a supplier kept its orders: the last 100 purchases whose delivery is complete count.',
+  'How a supplier kept its orders: the last 100 purchases and 100 order rounds that were delivered count.',
   objectSchema({
     orders: described(Type.Integer(), 'The number of its orders among them.'),
     onTime: optional(shareSchema, `The share of orders that arrived within the promised days. ${nullIfFewOrders}`),
@@ -46,11 +46,23 @@ const priceHeld = (purchase: Purchase): number[] => {
   return isInvoiced ? [Number(!isAboveContract(purchase, roundingTolerance))] : [];
 };
 
+/** Whether a round came on time, or kept its prices. Null if it says nothing about this. */
+interface RoundOutcome {
+  readonly of: string;
+  readonly isKept: boolean | null;
+}
+
 /**
  * @param orders purchases whose delivery is complete
  * @param least the fewest observations that say something
  */
-export function supplierRecord(orders: readonly Purchase[], least: number): SupplierRecord {
+export function supplierRecord(
+  orders: readonly Purchase[],
+  least: number,
+  rounds: readonly RoundOutcome[] = [],
+): SupplierRecord {
+  const kept = (name: string) =>
+    rounds.flatMap(({ of, isKept }) => (of === name && isKept !== null ? Number(isKept) : []));
   const average = (name: string, observed: readonly number[]) =>
     observed.length >= least && {
       [name]: Decimal.sum(...observed)
@@ -59,9 +71,9 @@ export function supplierRecord(orders: readonly Purchase[], least: number): Supp
         .toFixed(),
     };
   return {
-    orders: orders.length,
-    ...average('onTime', orders.flatMap(onTime)),
+    orders: orders.length + rounds.filter(({ of }) => of === 'delivered').length,
+    ...average('onTime', [...orders.flatMap(onTime), ...kept('delivered')]),
     ...average('accepted', orders.flatMap(accepted)),
-    ...average('priceHeld', orders.flatMap(priceHeld)),
+    ...average('priceHeld', [...orders.flatMap(priceHeld), ...kept('pricesHeld')]),
   };
 }
