@@ -1,7 +1,12 @@
 import type { Tie } from '@jointly/read-models';
 import { buildGraph, countLinked, countLinkedWithoutFirst, findNeighbours } from './tie-graph';
 
-const tie = (actionId: string, ...parties: string[]): Tie => ({ actionId, parties, recordedAt: '2026' as never });
+const tie = (actionId: string, ...parties: string[]): Tie => ({
+  actionId,
+  parties,
+  isHire: false,
+  recordedAt: '2026' as never,
+});
 const members = new Set(['a', 'b', 'c', 'd', 'e', 'f']);
 
 describe('The graph of members that acted together', () => {

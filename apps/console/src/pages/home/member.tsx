@@ -148,7 +148,7 @@ function Saved({ firm, data }: Props) {
   const byAction = (data.jointActions?.nodes ?? []).flatMap(({ __typename: kind, id, title, savings }) => {
     const saving = splitSavings(visit, savings).total;
     const href = linkAs(firm.id, kind === 'BulkPurchase' ? 'why' : folders[kind], id);
-    return isAboveZero(saving) ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
+    return saving && isAboveZero(saving) ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
   });
   return (
     <Card title={t('common.youSaved')}>
