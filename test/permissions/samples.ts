@@ -29,6 +29,7 @@ const byField: Readonly<Record<string, unknown>> = {
   'Int startsAt': 2000,
   'Int year': 2025,
   'LocalTime until': '18:00',
+  'String account': 'expense:rent',
   'String code': 'MILL',
   'String column': 'A',
   'String currency': 'ETB',

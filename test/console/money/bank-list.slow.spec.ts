@@ -119,13 +119,13 @@ test('A bank’s list in the console', async () => {
     expect(answer.statusCode).toBe(401);
   });
 
-  await step('is complemented by an opening cash balance, which a second person confirms', async () => {
+  await step('is complemented by cash that was found, which a second person confirms', async () => {
     await treasurer.goto(`${server.url}/village/money/surplus`);
     await treasurer.getByLabel('Account', { exact: true }).selectOption('Cash');
-    await send(treasurer, 'Record extra money', { Amount: '1,000', Reason: 'Opening balance' });
+    await send(treasurer, 'Record extra money', { Amount: '1,000', Reason: 'Found in the safe' });
     const entries = async () => {
       await coordinator.goto(`${server.url}/village/money/confirm`);
-      return coordinator.getByText('+1,000.00 in the reserve, +1,000.00 in cash').count();
+      return coordinator.getByText('Category: Extra money found').count();
     };
     expect(await eventually(entries, (count) => count > 0)).toBe(1);
     expect(await flawsOf(treasurer)).toEqual([]);

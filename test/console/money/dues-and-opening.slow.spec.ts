@@ -155,4 +155,86 @@ test('A treasurer who starts to keep the books here', async () => {
     await bring();
     expect(await text(treasurer)).toMatch(/2 entered already/);
   });
+
+  const record = async (category: string, fields: Record<string, string>, tick?: string) => {
+    await open(treasurer, 'money/entry');
+    await treasurer.getByLabel('Category').selectOption(category);
+    if (tick) await treasurer.getByRole('checkbox', { name: tick }).check();
+    await send(treasurer, 'Record income or an expense', fields);
+  };
+
+  await step('adds a category, records an unpaid bill of last year in it, and pays the bill', async () => {
+    await open(treasurer, 'money/categories');
+    await treasurer.getByLabel('Expense', { exact: true }).check();
+    await send(treasurer, 'Add category', { Name: 'Insurance' });
+    const bill = { Amount: '300', Date: '2025-12-20', 'What it was for': 'Fire policy', 'Voucher number': 'V-7' };
+    await record('Expense: Insurance', bill, 'Not paid yet');
+    expect(await approveEntries()).toMatch(/Unpaid bill.*Category: Insurance/);
+    await shows(treasurer, 'money/pay', /Insurance Fire policy.*300\.00/);
+    await treasurer.getByRole('link', { name: 'Insurance' }).click();
+    await send(treasurer, 'Record payment');
+    await approveEntries();
+    await booked({ bank: 8_508.75, 'party:association': 0 });
+  });
+
+  await step('records a refund of the rent', async () => {
+    const refund = { Amount: '200', 'What it was for': 'Water damage', 'Voucher number': 'V-8' };
+    await record('Expense: Rent and utilities', refund, 'It is a refund');
+    expect(await approveEntries()).toMatch(/Refund, received by bank/);
+    await booked({ 'expense:rent': 1_000, bank: 8_708.75 });
+    await shows(treasurer, 'money/payments?show=in', /Refund received.*\+200\.00/);
+  });
+
+  await step('renames and hides a category, whose entries stay', async () => {
+    await open(treasurer, 'money/categories');
+    const category = treasurer.locator('details', { hasText: 'Insurance' });
+    await category.locator('summary').click();
+    await category.getByLabel('Name').fill('Fire cover');
+    await category.getByLabel('Hide it').check();
+    await category.getByRole('button').click();
+    await open(treasurer, 'money/entry');
+    expect(await treasurer.getByLabel('Category').innerText()).not.toMatch(/Fire cover|Insurance/);
+  });
+
+  await step('is warned of a levy beside the dues, and charges it to all members', async () => {
+    await open(treasurer, 'money/charge');
+    await treasurer.getByLabel('Charge: they owe it').check();
+    await treasurer.getByLabel('Title').fill('Roof');
+    await treasurer.getByLabel('Amount for each member').fill('50');
+    await treasurer.getByLabel('All members').check();
+    await press(treasurer, 'Send for approval');
+    expect(await text(treasurer)).toContain('have “Dues 2026” for this period already');
+    await treasurer.getByLabel('Yes, this is in addition').check();
+    await send(treasurer, 'Send for approval');
+    await openTask(coordinator, 'Charge these members?');
+    expect(await text(coordinator)).toMatch(/already have for this period\s*Dues 2026/);
+    await press(coordinator, /^Approve/);
+    await booked({ 'revenue:dues': -300 });
+    await shows(member, 'money', /Roof.*50\.00/);
+  });
+
+  await step('credits a member a part of its dues', async () => {
+    await open(treasurer, 'money/charge');
+    await treasurer.getByLabel('Credit: they get it').check();
+    await treasurer.getByLabel('Presser 0').check();
+    await send(treasurer, 'Send for approval', { Title: 'Half a year back', 'Amount for each member': '100' });
+    await approve('Credit these members?');
+    await booked({ 'revenue:dues': -200 });
+  });
+
+  await step('is offered the full rate for next year after a latecomer paid half', async () => {
+    const year = { periodStartsAt: '2025-12-31T21:00:00Z', periodEndsAt: '2026-12-31T21:00:00Z' };
+    const run = { title: 'Dues 2026', ...year, dueAt: year.periodEndsAt, rates: [{ amount: birr(100) }] };
+    const repeated = { ...run, idempotencyKey: 'latecomer' };
+    await by.treasurer.does('proposeDues', repeated);
+    await by.treasurer.does('proposeDues', repeated);
+    await approve('Charge these dues?');
+    await booked({ 'revenue:dues': -300 });
+    await open(treasurer, 'money/charge-dues');
+    await press(treasurer, 'Preview');
+    expect(await text(treasurer)).toMatch(/2 of 2 members will be charged\s*(ETB\s*)?400\.00/);
+    await send(treasurer, 'Send for approval');
+    await approve('Charge these dues?');
+    await booked({ 'revenue:dues': -700 });
+  });
 });

@@ -182,14 +182,14 @@ const ForeignCurrencyInput: Fields = [
   { name: 'rate', type: 'Decimal', isRequired: true },
   { name: 'source', type: 'String', isRequired: true },
 ];
-const ExpenseCategory = ['BANK_FEES', 'DIFFERENCES', 'EXCHANGE', 'FEES', 'INTEREST', 'MEETINGS', 'OFFICE', 'OTHER', 'RENT', 'SHORTFALL', 'STAFF', 'TRAVEL'];
 const MoneyPlace = ['BANK', 'CASH', 'MOBILE'];
-const IncomeCategory = ['DIFFERENCES', 'DONATIONS', 'DUES', 'EXCHANGE', 'GRANTS', 'INTEREST', 'JOINING_FEES', 'OTHER', 'OVERAGE', 'SERVICES'];
 const JointActionReferenceInput: Fields = [
   { name: 'id', type: 'ID', isRequired: true },
   { name: 'kind', type: 'ID', isRequired: true },
 ];
 const PaymentDirection = ['IN', 'OUT'];
+const ExpenseCategory = ['BANK_FEES', 'DIFFERENCES', 'EXCHANGE', 'FEES', 'INTEREST', 'MEETINGS', 'OFFICE', 'OTHER', 'RENT', 'SHORTFALL', 'STAFF', 'TRAVEL'];
+const IncomeCategory = ['DIFFERENCES', 'DONATIONS', 'DUES', 'EXCHANGE', 'GRANTS', 'INTEREST', 'JOINING_FEES', 'OTHER', 'OVERAGE', 'SERVICES'];
 const PayingParty = ['BOOK', 'MEMBER', 'SUPPLIER'];
 const PartyInput: Fields = [
   { name: 'id', type: 'ID', isRequired: true },
@@ -197,6 +197,7 @@ const PartyInput: Fields = [
 ];
 const Till = ['BANK', 'CASH', 'MOBILE', 'TAX'];
 const PaymentInput: Fields = [
+  { name: 'account', type: 'String' },
   { name: 'advanceFor', type: 'JointActionReferenceInput', fields: JointActionReferenceInput },
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'book', type: 'ID' },
@@ -875,28 +876,20 @@ export const forms = {
     { name: 'agreementId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
-  enterExpense: [
+  enterIncomeOrExpense: [
+    { name: 'account', type: 'String', isRequired: true },
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'book', type: 'ID' },
-    { name: 'category', type: 'ExpenseCategory', isRequired: true, codes: ExpenseCategory },
     { name: 'correctedFrom', type: 'String' },
+    { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'isRefund', type: 'Boolean' },
+    { name: 'isUnpaid', type: 'Boolean' },
     { name: 'leftOutRows', type: 'String' },
     { name: 'paidAt', type: 'DateTime', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
     { name: 'reference', type: 'String' },
-    { name: 'through', type: 'MoneyPlace', codes: MoneyPlace },
-  ] as Fields,
-  enterIncome: [
-    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
-    { name: 'book', type: 'ID' },
-    { name: 'category', type: 'IncomeCategory', isRequired: true, codes: IncomeCategory },
-    { name: 'correctedFrom', type: 'String' },
-    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
-    { name: 'leftOutRows', type: 'String' },
-    { name: 'paidAt', type: 'DateTime', isRequired: true },
-    { name: 'reason', type: 'String', isRequired: true },
-    { name: 'reference', type: 'String' },
+    { name: 'supplierId', type: 'ID' },
     { name: 'through', type: 'MoneyPlace', codes: MoneyPlace },
   ] as Fields,
   enterPayments: [
@@ -1132,6 +1125,18 @@ export const forms = {
     { name: 'campaignId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'lines', type: 'BudgetLineInput', isRequired: true, isList: true, fields: BudgetLineInput },
+  ] as Fields,
+  proposeCharges: [
+    { name: 'account', type: 'String', isRequired: true },
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'book', type: 'ID' },
+    { name: 'dueAt', type: 'DateTime', isRequired: true },
+    { name: 'isCredit', type: 'Boolean' },
+    { name: 'isRepeated', type: 'Boolean' },
+    { name: 'memberIds', type: 'ID', isRequired: true, isList: true },
+    { name: 'periodEndsAt', type: 'DateTime', isRequired: true },
+    { name: 'periodStartsAt', type: 'DateTime', isRequired: true },
+    { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
   proposeConsortium: [
     { name: 'clusterId', type: 'ID' },
@@ -1663,6 +1668,12 @@ export const forms = {
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'legalName', type: 'String' },
     { name: 'taxNumber', type: 'String' },
+  ] as Fields,
+  setCategory: [
+    { name: 'account', type: 'String', isRequired: true },
+    { name: 'book', type: 'ID' },
+    { name: 'isHidden', type: 'Boolean' },
+    { name: 'name', type: 'String' },
   ] as Fields,
   setMaintenancePlan: [
     { name: 'assetId', type: 'ID', isRequired: true },

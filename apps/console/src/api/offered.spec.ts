@@ -18,6 +18,7 @@ const withoutPage: Readonly<Record<string, string>> = {
   'The operator of the installation does this, and has no pages': 'createAssociation',
   'For programs that sign in with tokens; in the pages, two officers hand out codes': 'giveOwnSignInCode',
   'The pages do the same with a list of one, or with a file': 'registerEnterprise importPriceList',
+  'The pages have one form for both, with the book’s own categories': 'enterExpense enterIncome',
   'The pages enter a person together with a role or a mandate': 'registerPerson',
   'The preview of a list does this by itself': 'rememberListChoices',
   'A use is billed by itself when its review period ends': 'billBooking',

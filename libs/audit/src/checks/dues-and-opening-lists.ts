@@ -16,11 +16,11 @@ const overlap = ({ period: one }: Charge, { period: other }: Charge): boolean =>
   !one || !other || (one.periodStartsAt < other.periodEndsAt && other.periodStartsAt < one.periodEndsAt);
 
 /**
- * An approval repeats what was proposed, each posting is its approved line, and no member is charged twice for a period
- * or for joining. Batches that an export hides are not checked.
+ * An approval repeats what was proposed, each posting is its approved line, and no member is charged dues twice for a
+ * period, or twice for joining. Batches that an export hides are not checked.
  */
 export function postedAsApproved(): Invariant {
-  const proposed = new Map<string, DataOf<'DuesProposed' | 'OpeningListProposed'>>();
+  const proposed = new Map<string, DataOf<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>>();
   const approved = new Map<string, BatchLine>();
   const reversed = new Set<string>();
   const charges = new Map<string, readonly Charge[]>();
@@ -31,7 +31,7 @@ export function postedAsApproved(): Invariant {
     for (const line of lines) approved.set(line.itemId, line);
     if (!batch) return [];
     if (canonicalJson(batch.lines) !== canonicalJson(lines)) return ['it approves other lines than were proposed'];
-    return 'periodStartsAt' in batch ? lines.flatMap((line) => chargeFaults(event, line, batch)) : [];
+    return 'rates' in batch ? lines.flatMap((line) => chargeFaults(event, line, batch)) : [];
   }
 
   function chargeFaults(event: RecordedEvent, line: BatchLine, run: DataOf<'DuesProposed'>): string[] {
@@ -57,7 +57,8 @@ export function postedAsApproved(): Invariant {
 
   return (event) => {
     const { type, data } = event as RecordedEvent<BatchEvent | AccountEvent>;
-    if (type === 'DuesProposed' || type === 'OpeningListProposed') proposed.set(data.batchId, data);
+    if (type === 'DuesProposed' || type === 'ChargesProposed' || type === 'OpeningListProposed')
+      proposed.set(data.batchId, data);
     if (type === 'BatchReversed') for (const { itemId } of data.lines) reversed.add(itemId);
     if (type === 'BatchApproved') return approvalFaults(event, data);
     return type === 'ItemPosted' ? postingFaults(data) : [];

@@ -1,4 +1,5 @@
 // The chart of accounts: the names of the accounts in a book, and the class of each.
+import { Type } from '@sinclair/typebox';
 import { enumSchema } from '@jointly/kernel';
 
 export const incomeCategorySchema = enumSchema('IncomeCategory', 'What income of the book itself is from.', {
@@ -37,9 +38,26 @@ export const incomeAccount = (category: IncomeCategory): string => `revenue:${ca
 /** Such as `expense:bank_fees`. */
 export const expenseAccount = (category: ExpenseCategory): string => `expense:${category.toLowerCase()}`;
 
-/** The category of an account of the book's own income or expenses. Other accounts have none. */
-export const categoryOfAccount = (account = ''): IncomeCategory | ExpenseCategory | undefined =>
-  /^(?:revenue|expense):(\w+)$/.exec(account)?.[1]!.toUpperCase() as IncomeCategory | ExpenseCategory | undefined;
+/** The categories that every book has, by their accounts. */
+export const standardCategories: ReadonlyMap<string, IncomeCategory | ExpenseCategory> = new Map([
+  ...(Object.keys(incomeCategorySchema.words) as IncomeCategory[]).map((one) => [incomeAccount(one), one] as const),
+  ...(Object.keys(expenseCategorySchema.words) as ExpenseCategory[]).map((one) => [expenseAccount(one), one] as const),
+]);
+
+const accountOfCategory = /^(revenue|expense):[a-z_]{1,40}$/;
+
+/** A category is known by its account, which never changes. */
+export const categoryAccountSchema = Type.String({
+  pattern: accountOfCategory.source,
+  must: 'be "revenue:" or "expense:" with up to 40 small letters or underscores, such as "expense:rent"',
+});
+
+/**
+ * The standard category of an account of the book's own income or expenses: OTHER for one that the book added. Other
+ * accounts have none.
+ */
+export const categoryOfAccount = (account = '') =>
+  accountOfCategory.test(account) ? (standardCategories.get(account) ?? 'OTHER') : undefined;
 
 /**
  * The pattern of accounts that a book has only once. `equity` is capital that members paid into the book itself, and

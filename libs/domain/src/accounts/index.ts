@@ -9,7 +9,7 @@ export { ReverseItem, WriteOff } from './commands/correcting';
 export { differenceId, isSmallDifference, paymentOfDifference } from './state/item-ids';
 export { FreeAdvances } from './commands/free-advances';
 export { makePaymentReference, findPaymentReferences } from './rules/payment-reference';
-export { EnterExpense, EnterIncome } from './commands/own-entries';
+export { EnterExpense, EnterIncome, EnterIncomeOrExpense } from './commands/own-entries';
 export { PostObligation } from './commands/post-obligation';
 export { EnterTransfer } from './commands/enter-transfer';
 export { getAccountingDate } from './state/dates';

@@ -1,5 +1,6 @@
 import { categoryOfAccount, classOfAccount } from './chart';
 import type { AccountEvent } from './events';
+import { categoryCodeField } from './years/categories';
 import { ifSet, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../framework/proposals';
 
@@ -15,13 +16,16 @@ function transferAccounts({ amount, against, to, action }: Entry): { readonly fr
   return { from: from.toUpperCase(), to: target.toUpperCase() };
 }
 
-/** An income or an expense of the book itself is a transfer between its money and the account of a category. */
-function describeOwnEntry({ amount, against = 'bank', to = '' }: Entry) {
-  const category = categoryOfAccount(to);
+/**
+ * An income or an expense of the book itself is a transfer between its money and the account of a category. If it is
+ * not paid yet, it is a bill or a claim.
+ */
+function describeOwnEntry({ kind, amount, against = 'bank', to = against }: Entry) {
+  if (!categoryOfAccount(to)) return undefined;
+  const category = categoryCodeField(to);
+  if (kind === 'OBLIGATION') return { kind: amount.minor > 0 ? 'CLAIM' : 'BILL', ...category };
   const direction = amount.minor > 0 ? 'OUT' : 'IN';
-  if (!category) return undefined;
-  const kind = classOfAccount(to);
-  return { kind, [`${kind.toLowerCase()}Category`]: category, direction, through: against.toUpperCase() };
+  return { kind: classOfAccount(to), ...category, direction, through: against.toUpperCase() };
 }
 
 /**
@@ -81,6 +85,7 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
         return {
           party,
           ...own,
+          ...(entry.categoryName && { incomeCategory: undefined, expenseCategory: undefined }),
           kind: undoes ? 'REVERSAL' : (own?.kind ?? kind),
           amount: absoluteAmount(amount),
           ...payment,

@@ -120,6 +120,7 @@ export const eventSentences: Readonly<Record<string, string>> = {
   PaymentEvidenceAdded: 'evidence was added to a payment of {amount}',
   WaiverChanged: 'the cost that need not be paid ahead was set to {amount}',
   DuesProposed: 'it was proposed to charge the dues “{title}”, due {dueAt}',
+  ChargesProposed: 'it was proposed to charge or credit members for “{title}”, due {dueAt}',
   OpeningListProposed: 'an opening list as of {datedAt} was proposed',
   BatchApproved: 'the entries dated {datedAt} were approved[ for the dues “{title}”]',
   BatchReversalProposed: 'it was proposed to take back entries dated {datedAt}[ of the dues “{title}”]',

@@ -2,7 +2,7 @@ import { days, instant, later, type PersonId } from '@jointly/kernel';
 import * as batches from '../accounts/dues-and-opening-lists';
 import { secondTreasurer, treasurer } from './cast';
 import type { Story } from './story';
-import { idIn, morning, testAssociation, type Answer } from './world';
+import { idIn, morning, type Answer } from './world';
 
 export const year2026 = {
   periodStartsAt: instant('2026-01-01T00:00:00Z'),
@@ -38,11 +38,10 @@ export class Bookkeepers {
   /** What the API would send for these terms now. */
   run(given: Partial<batches.DuesTerms> & Pick<batches.DuesTerms, 'rates'>) {
     const terms = { title: 'Dues 2026', ...year2026, dueAt: later(morning, days(30)), ...given };
-    const state = this.story.world.state<batches.Batches>(batches.batchStream(testAssociation, this.inBook.book));
     return {
       ...terms,
       ...this.inBook,
-      charges: batches.computeDues(terms, this.payers, state).flatMap(({ charges }) => charges),
+      payers: [...this.payers],
     };
   }
 

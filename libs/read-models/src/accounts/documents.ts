@@ -46,6 +46,8 @@ export const itemKindSchema = enumSchema('AccountItemKind', 'The kind of an acco
     'A line of an opening list: money, capital, a loan, or what was owed in either direction when the books began.',
   INCOME: 'Income of the book itself, such as a donation.',
   EXPENSE: 'An expense of the book itself, such as rent, or a shortfall.',
+  INCOME_REFUND: 'Income of the book itself was paid back.',
+  EXPENSE_REFUND: 'Money came back for an expense of the book itself.',
 });
 export type AccountItemKind = keyof (typeof itemKindSchema)['words'];
 
@@ -141,7 +143,11 @@ export const itemShape = defineDocument(
       idSchema,
       'The run of dues or the opening list that it is from. Null for other items, and for people who do not keep the book.',
     ),
-    purpose: optional(Type.String(), 'For dues and joining fees: the title of their run. Null for other items.'),
+    purpose: optional(Type.String(), 'For a line of a batch: its title. Null for other items.'),
+    categoryAccount: optional(
+      Type.String(),
+      'For income, an expense, a bill or a claim of the book itself: its category, as `categories` lists it.',
+    ),
     incomeCategory: optional(
       incomeCategorySchema,
       'For income of the book itself and its reversal: what it is from. Null for other items.',

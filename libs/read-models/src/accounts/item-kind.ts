@@ -2,7 +2,6 @@
 import {
   categoryOfAccount,
   classOfAccount,
-  duesKind,
   incomeAccount,
   isJointAction,
   openingKind,
@@ -31,21 +30,26 @@ export function classifyItem(item: ItemData): AccountItemKind {
 }
 
 /** The kinds of item that are the book's own business, and come from no joint action. */
-function classifyOwnBusiness(item: ItemData): AccountItemKind | undefined {
-  const { action, against } = item;
+function classifyOwnBusiness({ action, amount, against, to = '' }: ItemData): AccountItemKind | undefined {
+  const isDebit = amount.minor > 0;
   if (action?.kind === openingKind) return 'OPENING';
-  if (action?.kind === duesKind) return against === incomeAccount('JOINING_FEES') ? 'JOINING_FEE' : 'DUES';
-  const { incomeCategory, expenseCategory } = describeOwnBusiness(item);
-  if (incomeCategory) return 'INCOME';
-  return expenseCategory ? 'EXPENSE' : undefined;
+  if (isDebit && against === incomeAccount('DUES')) return 'DUES';
+  if (isDebit && against === incomeAccount('JOINING_FEES')) return 'JOINING_FEE';
+  if (!categoryOfAccount(to)) return undefined;
+  if (classOfAccount(to) === 'INCOME') return isDebit ? 'INCOME_REFUND' : 'INCOME';
+  return isDebit ? 'EXPENSE' : 'EXPENSE_REFUND';
 }
 
-type OwnFields = Pick<ItemDocument, 'batchId' | 'purpose' | 'incomeCategory' | 'expenseCategory'>;
+type OwnFields = Pick<ItemDocument, 'batchId' | 'purpose' | 'categoryAccount' | 'incomeCategory' | 'expenseCategory'>;
 
 /** What an item is for if it comes from no joint action: a run of dues, an opening list, an income or an expense. */
 export function describeOwnBusiness({ kind, action, purpose, against, to }: ItemData): OwnFields {
   if (action && !isJointAction(action)) return { batchId: action.id, ...(purpose && { purpose }) };
-  const account = kind === 'TRANSFER' ? [to, against].find((one) => categoryOfAccount(one)) : undefined;
-  if (account === undefined) return {};
-  return { [classOfAccount(account) === 'INCOME' ? 'incomeCategory' : 'expenseCategory']: categoryOfAccount(account) };
+  const categoryAccount = kind === 'OBLIGATION' ? against : to;
+  const category = categoryOfAccount(categoryAccount);
+  if (!categoryAccount || !category) return {};
+  return {
+    categoryAccount,
+    [classOfAccount(categoryAccount) === 'INCOME' ? 'incomeCategory' : 'expenseCategory']: category,
+  };
 }

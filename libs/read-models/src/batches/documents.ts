@@ -6,6 +6,7 @@ import { bookId, defineDocument, evidence, id, sealedText, type DocumentOf } fro
 
 const batchKindSchema = enumSchema('BatchKind', 'The kind of a batch.', {
   DUES: 'A run of dues and joining fees.',
+  CHARGES: 'Another charge or a credit for chosen members.',
   OPENING_LIST: 'What a book had, was owed and owed when it began.',
 });
 
@@ -32,11 +33,11 @@ export const batchShape = defineDocument(
     datedAt: described(instantSchema, 'The accounting date of its lines.'),
     dues: nullable(
       defineDocument('DuesRun', 'The period and the amounts of a run of dues.', duesFields),
-      'What was decided about the dues. Null for an opening list.',
+      'What was decided about the dues. Other charges and credits have no rates. Null for an opening list.',
     ),
     total: described(
       moneySchema,
-      'What dues charge, or what an opening list leaves for the free reserve, without lines that were taken back.',
+      'What it charges, below zero for credits, or what an opening list leaves for the free reserve, without lines that were taken back.',
     ),
     evidence: nullable(evidence, 'The paper behind an opening list. Null if there is none.'),
     proposedById: described(personIdSchema, 'Who entered it.'),

@@ -2,7 +2,7 @@
 import { batchCategory, totalOfLines, type BatchEvent } from '@jointly/domain';
 import { sealedAt, subtractMoney } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type Writers, type Change } from '@jointly/projections';
-import { omit } from 'es-toolkit';
+import { omit, pick } from 'es-toolkit';
 import { applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import { proposalOn } from '../proposals';
 import type { BatchDocument, BatchLineDocument } from './documents';
@@ -19,7 +19,7 @@ type Tables = Writers<typeof tables>;
 type EventOfType<Type extends BatchEvent['type']> = Recorded<Extract<BatchEvent, { type: Type }>>;
 
 function addBatch(
-  event: EventOfType<'DuesProposed' | 'OpeningListProposed'>,
+  event: EventOfType<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>,
   tables: Tables,
   ofKind: Pick<BatchDocument, 'kind' | 'dues' | 'evidence'>,
 ): void {
@@ -52,6 +52,10 @@ const folds: FoldsInto<Tables, BatchEvent> = {
   DuesProposed: (event, tables) => {
     const dues = omit(event.data, ['batchId', 'book', 'datedAt', 'lines']);
     addBatch(event, tables, { kind: 'DUES', dues, evidence: null });
+  },
+  ChargesProposed: (event, tables) => {
+    const terms = pick(event.data, ['title', 'periodStartsAt', 'periodEndsAt', 'dueAt']);
+    addBatch(event, tables, { kind: 'CHARGES', dues: { ...terms, rates: [] }, evidence: null });
   },
   OpeningListProposed: (event, tables) =>
     addBatch(event, tables, {

@@ -2,8 +2,10 @@ import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { MalformedCommand } from '@jointly/event-store';
 import {
+  categoryAccountSchema,
   EnterExpense,
   EnterIncome,
+  EnterIncomeOrExpense,
   EnterPayment,
   evidenceSchema,
   expenseCategorySchema,
@@ -32,6 +34,10 @@ const payment = named(
   'A payment, such as a row of the bank’s statement.',
   objectSchema({
     ...EnterPayment.input.properties,
+    account: optional(
+      categoryAccountSchema,
+      'Enters it in this category as `enterIncomeOrExpense` does, as a refund if it goes the other way. The party must be BOOK.',
+    ),
     incomeCategory: optional(
       incomeCategorySchema,
       'Enters money that came in as `enterIncome` does. The party must be BOOK.',
@@ -52,7 +58,7 @@ const enterPayment: MutationHandler = async ({ send, ask }, data) => {
 
 /** A row with a category is the book's own income or expense. The bank's text says what it was for. */
 const enterRow: MutationHandler = (work, { incomeCategory, expenseCategory, ...data }) => {
-  if (!incomeCategory && !expenseCategory) return enterPayment(work, data);
+  if (!incomeCategory && !expenseCategory && !data['account']) return enterPayment(work, data);
   const { party, direction, ...entry } = data;
   const [command, category, other] =
     direction === 'IN'
@@ -61,7 +67,10 @@ const enterRow: MutationHandler = (work, { incomeCategory, expenseCategory, ...d
   if (other) throw new MalformedCommand([inputRefusal('direction', 'must be IN for income, and OUT for an expense')]);
   if ((party as JsonObject)['kind'] !== 'BOOK')
     throw new MalformedCommand([inputRefusal('party', 'must be BOOK for income or an expense')]);
-  return work.send(command, { ...entry, category: category!, reason: entry['reference']! });
+  const reason = entry['reference']!;
+  if (category) return work.send(command, { ...entry, category, reason });
+  const isRefund = (entry['account'] as string).startsWith('expense') === (direction === 'IN');
+  return work.send(EnterIncomeOrExpense, { ...entry, isRefund, reason });
 };
 
 /** One payment of the input, as far as this mutation reads it. */

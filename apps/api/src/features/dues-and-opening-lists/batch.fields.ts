@@ -13,12 +13,12 @@ import { keepsBook, requireBookkeeper } from '../accounts/book-rights';
 export const batchesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
   filterAsync(await models.batches.byIds(ids), ({ bookId }) => keepsBook(viewer, bookId));
 
-const batchesOfKind = (kind: BatchDocument['kind']) =>
+const batchesOfKind = (...kinds: BatchDocument['kind'][]) =>
   defineQuery({
     waitsFor: [batches],
     async answer(viewer, { book }: BookArgs, models): Promise<BatchDocument[]> {
       await requireBookkeeper(viewer, book);
-      return models.batches.inBook(toStoredBook(book), kind);
+      return models.batches.inBook(toStoredBook(book), ...kinds);
     },
   });
 
@@ -32,7 +32,12 @@ export const linesOfBatch = defineField(batchShape, 'lines', {
 
 /** In minor units. A list of runs reads the open items once. */
 async function owedByBatch(book: string | null, models: ReadModels) {
-  const only = { book, open: true, inFavourOf: 'ASSOCIATION', kinds: ['DUES', 'JOINING_FEE', 'OPENING'] } as const;
+  const only = {
+    book,
+    open: true,
+    inFavourOf: 'ASSOCIATION',
+    kinds: ['DUES', 'JOINING_FEE', 'CHARGE', 'OPENING'],
+  } as const;
   const owed = new Map<string | undefined, number>();
   for (const { batchId, open } of (await models.accounts.items(wholeList, only)).entries)
     owed.set(batchId, (owed.get(batchId) ?? 0) + open.minor);
@@ -52,10 +57,10 @@ export const openOfBatch = defineField(batchShape, 'open', {
 });
 
 export const duesRuns = defineField('Query', 'duesRuns', {
-  description: 'The runs of dues in a book, the latest first, 500 at most.',
+  description: 'The runs of dues, other charges and credits in a book, the latest first, 500 at most.',
   type: [batchShape],
   args: BookArgs,
-  ...batchesOfKind('DUES'),
+  ...batchesOfKind('DUES', 'CHARGES'),
 });
 
 export const openingLists = defineField('Query', 'openingLists', {

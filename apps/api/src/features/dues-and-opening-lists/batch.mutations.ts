@@ -3,20 +3,20 @@ import {
   associationBook,
   bookOf,
   newBatchId,
+  ProposeCharges,
   ProposeDues,
   ProposeOpeningList,
   refusal,
   ReverseBatch,
-  type DuesTerms,
   type Party,
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
 import type { CreatedId } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
-import { defineQuery } from '../../core/queries/query';
+import { defineQuery, type Ask } from '../../core/queries/query';
 import { keepsBook } from '../accounts/book-rights';
-import { duesOfMembers } from './dues-preview.fields';
+import { payersOfDues } from './dues-preview.fields';
 
 /** The stream of a book's batches has the id of the book. */
 const createdId: CreatedId = (command, stream) => newBatchId(command, parseStreamId(stream).id);
@@ -49,25 +49,33 @@ const lineOfUnknownParty = defineQuery({
   },
 });
 
+async function requireKnownParties(ask: Ask, list: object, fieldAt: (place: number) => string): Promise<void> {
+  const { place } = await ask(lineOfUnknownParty, list as List);
+  if (place >= 0)
+    throw new MalformedCommand([refusal('NOT_FOUND', { thing: 'member or supplier', field: fieldAt(place) })]);
+}
+
 /** Another person decides on each of these, with the mutation `decide`. */
 export const batchMutations = [
   mutation(ProposeDues, {
-    // The server finds out what each member owes.
-    omit: ['charges'],
+    // The server finds the members. The command works out what they owe, so that it is the same if it is repeated.
+    omit: ['payers'],
+    creates,
+    handle: async ({ send, ask }, data) => send(ProposeDues, { ...data, payers: await ask(payersOfDues, data) }),
+  }),
+  mutation(ProposeCharges, {
     creates,
     handle: async ({ send, ask }, data) => {
-      const found = await ask(duesOfMembers, data as unknown as DuesTerms);
-      return send(ProposeDues, { ...data, charges: found.flatMap(({ charges }) => charges) });
+      const lines = (data['memberIds'] as string[]).map((id) => ({ party: { kind: 'MEMBER', id } }));
+      await requireKnownParties(ask, { ...data, lines }, (place) => `memberIds.${place}`);
+      return send(ProposeCharges, data);
     },
   }),
   mutation(ProposeOpeningList, {
     creates,
     handle: async ({ send, ask }, data) => {
-      const { place } = await ask(lineOfUnknownParty, data as unknown as List);
-      if (place < 0) return send(ProposeOpeningList, data);
-      throw new MalformedCommand([
-        refusal('NOT_FOUND', { thing: 'member or supplier', field: `lines.${place}.party` }),
-      ]);
+      await requireKnownParties(ask, data, (place) => `lines.${place}.party`);
+      return send(ProposeOpeningList, data);
     },
   }),
   mutation(ReverseBatch, {

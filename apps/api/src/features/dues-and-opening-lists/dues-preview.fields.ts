@@ -1,4 +1,4 @@
-// Finds out what a run of dues would charge each member. The preview and the proposal both come from here.
+// Finds out what a run of dues would charge each member. The preview and the proposal have the same members.
 import { ArgsType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { Allow } from 'class-validator';
@@ -63,14 +63,11 @@ async function findPayers(book: string | null, models: ReadModels): Promise<Dues
 }
 
 /** Empty for people who do not keep the book. */
-export const duesOfMembers = defineQuery({
+export const payersOfDues = defineQuery({
   waitsFor: [directory, consortia],
   latest: true,
-  async answer(viewer, { book, ...terms }: DuesTerms & { readonly book?: string | undefined }, models) {
-    if (!(await keepsBook(viewer, book))) return [];
-    const { state } = await models.load<Batches>(batchStream(viewer.association, book));
-    return computeDues(terms, await findPayers(book ?? null, models), state);
-  },
+  answer: async (viewer, { book }: BookArgs, models) =>
+    (await keepsBook(viewer, book)) ? findPayers(toStoredBook(book), models) : [],
 });
 
 function toPreview(found: ReturnType<typeof computeDues>, currency: string) {
@@ -101,7 +98,7 @@ export const duesPreview = defineField('Query', 'duesPreview', {
   type: duesPreviewShape,
   args: PreviewArgs,
   cost: 1_000,
-  waitsFor: duesOfMembers.waitsFor,
+  waitsFor: payersOfDues.waitsFor,
   async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
     const book = toStoredBook(args.book) ?? undefined;
@@ -111,6 +108,7 @@ export const duesPreview = defineField('Query', 'duesPreview', {
     const [malformed] = inputRefusals(termsSchema, terms);
     if (malformed || amounts.some((amount) => amount && amount.currency !== currency))
       throw badInput(malformed?.message ?? `All amounts must be in ${currency}.`);
-    return toPreview(await duesOfMembers.answer(viewer, { ...terms, book }, models), currency);
+    const { state } = await models.load<Batches>(batchStream(viewer.association, book));
+    return toPreview(computeDues(terms, await findPayers(book ?? null, models), state), currency);
   },
 });

@@ -1,22 +1,33 @@
-// The years of a book, its journal and its account numbers.
+// The years of a book, its journal, its account numbers and its categories.
 import { ArgsType } from '@nestjs/graphql';
-import { accountGroups, momentBefore } from '@jointly/domain';
+import {
+  accountGroups,
+  associationBook,
+  categoryFields,
+  financialYearsStream,
+  momentBefore,
+  standardCategories,
+  type YearsState,
+} from '@jointly/domain';
 import { earliest, money, type Instant } from '@jointly/kernel';
 import {
   accountAmountShape,
   accountNumberShape,
   balancesOfYear,
+  defineDocument,
   financialYearShape,
   journalEntryShape,
   type AccountAmount,
   type FinancialYearDocument,
 } from '@jointly/read-models';
+import { uniq } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { requireBookkeeper } from '../accounts/book-rights';
 import { BookArg, BookArgs } from '../accounts/book.args';
 import { requireBook, describeAccount, describeYear, accountNumber, waitsFor } from './book-years';
 
@@ -107,5 +118,19 @@ export const accountNumbers = defineField('Query', 'accountNumbers', {
   async answer(viewer, args, models) {
     const book = await requireBook(viewer, args, models);
     return accountGroups.map((group) => ({ group, number: accountNumber(book, group) }));
+  },
+});
+
+/** @throws Fault FORBIDDEN */
+export const categories = defineField('Query', 'categories', {
+  description: 'The categories of a book’s own income and expenses: the standard ones, and then those that it added.',
+  type: [defineDocument('Category', 'A category of a book’s own income or expenses.', categoryFields)],
+  args: BookArgs,
+  waitsFor: [],
+  async answer(viewer, { book }, models) {
+    await requireBookkeeper(viewer, book);
+    const { state } = await models.load<YearsState>(financialYearsStream(viewer.association, book ?? associationBook));
+    const { categories: set = {} } = state;
+    return uniq([...standardCategories.keys(), ...Object.keys(set)]).map((account) => ({ account, ...set[account] }));
   },
 });

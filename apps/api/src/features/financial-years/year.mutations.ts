@@ -1,4 +1,4 @@
-import { CloseYear, ReopenYear, SetAccountNumbers } from '@jointly/domain';
+import { CloseYear, ReopenYear, SetAccountNumbers, SetCategory } from '@jointly/domain';
 import { mutation } from '../../core/commands/mutation';
 
-export const yearMutations = [mutation(CloseYear), mutation(ReopenYear), mutation(SetAccountNumbers)];
+export const yearMutations = [CloseYear, ReopenYear, SetAccountNumbers, SetCategory].map((one) => mutation(one));

@@ -78,7 +78,7 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
         }}
         empty={<EmptyState icon="truck" title={t('people.suppliers.empty')} />}
       />
-      {isCoordinator(visit) && (
+      {keepsBooks(visit) && (
         <Card>
           <Form mutation="registerSupplier" submit={t('people.suppliers.add')}>
             <FieldGroup label={t('people.suppliers.new')}>

@@ -1,6 +1,7 @@
 // What the pages of one book share: whose it is, the header and the tabs.
 import { graphql } from '../../api/graphql';
 import { LinkButton, Menu, Notice, PageHeader, Tabs } from '../../components';
+import { categoryName } from '../../parts/money/group-name';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 
 const document = graphql(`
@@ -13,6 +14,11 @@ const document = graphql(`
     entered: accountItems(first: 1, status: ENTERED, book: $book) {
       totalCount
     }
+    categories(book: $book) {
+      account
+      name
+      isHidden
+    }
     proposals(kinds: [PAYMENT]) {
       kind
     }
@@ -24,13 +30,19 @@ export type Book = Awaited<ReturnType<typeof loadBook>>;
 /** @throws Withheld if the viewer may not see the book */
 export async function loadBook(visit: MemberVisit, consortium: string | undefined) {
   const id = consortium ?? 'association';
-  const { owner, entered, proposals } = await visit.query(document, { book: id, isConsortium: Boolean(consortium) });
+  const { owner, entered, proposals, categories } = await visit.query(document, {
+    book: id,
+    isConsortium: Boolean(consortium),
+  });
   return {
     id,
     /** Absent for the association's own book. */
     consortium,
     name: (owner && 'title' in owner && owner.title) || '',
     currency: visit.who.association?.currency ?? '',
+    categories: categories ?? [],
+    nameCategory: (account: string) =>
+      categoryName(visit.t, account, categories?.find((one) => one.account === account)?.name),
     /** A consortium's book is kept by its elected officers, who need no role. */
     mayRecord: Boolean(consortium) || keepsBooks(visit),
     /** No page shows it. Reading `entered` is the check that the viewer may see the book. */
@@ -87,11 +99,9 @@ function Actions({ book }: InBook) {
     <>
       <Menu label={t('common.more')}>
         <a href={book.linkTo('bank')}>{t('money.importStatement')}</a>
-        <a href={book.linkTo('expense')}>{t('money.forms.expense.title')}</a>
-        <a href={book.linkTo('income')}>{t('money.forms.income.title')}</a>
+        <a href={book.linkTo('entry')}>{t('money.forms.entry.title')}</a>
         <a href={book.linkTo('transfer')}>{t('money.forms.transfer.title')}</a>
-        <a href={book.linkTo('surplus')}>{t('money.forms.surplus.title')}</a>
-        <a href={book.linkTo('shortfall')}>{t('money.forms.shortfall.title')}</a>
+        <a href={book.linkTo('charge')}>{t('charges.title')}</a>
         <hr />
         <a href={book.linkTo('payments')}>{t('money.tabs.payments')}</a>
         <a href={book.linkTo('ageing')}>{t('money.ageing.title')}</a>
@@ -100,6 +110,7 @@ function Actions({ book }: InBook) {
         <a href={linkTo('disputes')}>{t('dispute.list.title')}</a>
         {!consortium && <a href={linkTo('people', 'suppliers')}>{t('people.suppliers.title')}</a>}
         {!consortium && <a href={book.linkTo('details')}>{t('money.paymentAccount.details')}</a>}
+        <a href={book.linkTo('categories')}>{t('money.categories.title')}</a>
         <a href={book.linkTo('opening')}>{t('opening.page')}</a>
       </Menu>
       <LinkButton href={book.linkTo(consortium ? 'lend' : 'cash')} look="primary" icon="add">

@@ -3,9 +3,11 @@ import { isDownload, type MemberVisit } from '../../visit';
 import { ageing } from './open-items/ageing';
 import { bank } from './bank/bank';
 import { chargeDues } from './dues-and-opening-lists/charge-dues';
+import { chargeMembers } from './dues-and-opening-lists/charge-members';
 import { dues } from './dues-and-opening-lists/dues';
 import { opening } from './dues-and-opening-lists/opening';
 import { loadBook, type Book } from './book';
+import { categories } from './categories';
 import { cash } from './payments/cash';
 import { cashBook } from './cash-book/cash-book';
 import { lend } from './payments/lend';
@@ -47,11 +49,15 @@ const years: BookPages = {
 const forms: BookPages = {
   bank,
   'account-numbers': accountNumbers,
-  transfer: transfer('transfer'),
-  surplus: transfer('surplus'),
-  shortfall: ownEntry('shortfall'),
-  expense: ownEntry('expense'),
-  income: ownEntry('income'),
+  transfer,
+  categories,
+  entry: ownEntry('entry'),
+  // Saved links lead to the same form, with fewer categories.
+  surplus: ownEntry('surplus', 'revenue:overage'),
+  shortfall: ownEntry('shortfall', 'expense:shortfall'),
+  expense: ownEntry('expense', 'expense'),
+  income: ownEntry('income', 'revenue'),
+  charge: chargeMembers,
   'charge-dues': chargeDues,
 };
 const ofConsortium: BookPages = { lend };

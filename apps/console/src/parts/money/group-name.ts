@@ -5,3 +5,7 @@ export function groupName(t: Translate, group: string): string {
   const [, side, category] = /^(INCOME|EXPENSE)_(.+)$/.exec(group) ?? [];
   return t.optional(side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${group}`) ?? group;
 }
+
+/** The name that the book gave a category, or else its standard name. */
+export const categoryName = (t: Translate, account: string, name?: string | null): string =>
+  name ?? groupName(t, account.replace('revenue', 'income').replace(':', '_').toUpperCase());

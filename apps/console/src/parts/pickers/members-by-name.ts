@@ -36,3 +36,5 @@ async function allByName(visit: MemberVisit, which: Omit<VariablesOf<typeof docu
 /** All members by name, or those of one cluster. */
 export const membersByName = (visit: MemberVisit, clusterId?: string) =>
   allByName(visit, clusterId ? { clusterId } : {});
+
+export const formerMembersByName = (visit: MemberVisit) => allByName(visit, { membership: 'FORMER' });

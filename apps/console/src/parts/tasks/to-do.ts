@@ -48,9 +48,9 @@ const countCodes = (task: Waiting): number => Number(findTerm(task, 'people'));
 
 function findGroup(task: Waiting): (typeof groups)[number]['name'] | undefined {
   const { command, subject } = task;
-  // Other payments to enter are for a supplier, or were reported by a member.
+  // Other payments to enter are for a supplier or for no named party, or were reported by a member.
   if (command === 'enterPayments' && subject?.__typename === 'AccountItem')
-    return subject.party?.__typename === 'Supplier' || subject.paymentNotice ? undefined : 'refunds';
+    return subject.party?.__typename === 'Enterprise' && !subject.paymentNotice ? 'refunds' : undefined;
   if (subject?.__typename !== 'Proposal') return undefined;
   if (subject.kind === 'PAYMENT') return findTerm(task, 'kind') === 'REVERSAL' ? 'reversals' : 'payments';
   if (subject.kind === 'SIGN_IN' && countCodes(task) > 0) return 'codes';

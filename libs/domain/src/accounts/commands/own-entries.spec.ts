@@ -1,7 +1,10 @@
 import { days, later } from '@jointly/kernel';
 import { associationBook } from '../../framework/streams';
 import { etb, idIn, morning, paper, Story, treasurer } from '../../testing';
-import { EnterExpense, EnterIncome } from './own-entries';
+import { ownAccount } from '../settlement/postings';
+import { groupOfAccount, SetCategory } from '../years';
+import { EnterPayment } from './enter-payment';
+import { EnterExpense, EnterIncome, EnterIncomeOrExpense } from './own-entries';
 
 const paidAt = later(morning, -days(6));
 const rent = { category: 'RENT', amount: etb(120), paidAt, reason: 'Store, December' } as const;
@@ -38,5 +41,62 @@ describe('The book’s own income and expenses', () => {
   it('can’t be paid in the future', () => {
     const tomorrow = { ...rent, evidence: paper, paidAt: later(morning, days(1)) };
     expect(new Story().tries(EnterExpense, tomorrow, treasurer).refusal?.code).toBe('OCCURRED_IN_THE_FUTURE');
+  });
+});
+
+describe('Income or an expense in any category', () => {
+  const store = { account: 'expense:rent', amount: etb(120), paidAt, reason: 'Store, December', evidence: paper };
+  const enter = (story: Story, given: object) =>
+    story.confirm(story.does(EnterIncomeOrExpense, { ...store, ...given }, treasurer));
+  const refusalOf = (story: Story, given: object) =>
+    story.tries(EnterIncomeOrExpense, { ...store, ...given }, treasurer).refusal?.code;
+
+  it.each([
+    ['expense:rent', false, 120_00],
+    ['expense:rent', true, -120_00],
+    ['revenue:donations', false, -120_00],
+    ['revenue:donations', true, 120_00],
+  ])('changes %s, as a refund: %s, by %d whether it is paid or not', (account, isRefund, minor) => {
+    for (const isUnpaid of [false, true]) {
+      const story = new Story();
+      enter(story, { account, isRefund, isUnpaid });
+      const other = isUnpaid ? `party:${associationBook}` : 'bank';
+      expect([story.balance(account), story.balance(other)]).toEqual([minor, -minor]);
+      expect(story.account(associationBook).items.first()).toMatchObject({
+        datedAt: paidAt,
+        open: isUnpaid ? 120_00 : 0,
+      });
+    }
+  });
+
+  it('keeps a bill and a claim without a party apart, until each is paid', () => {
+    const story = new Story();
+    enter(story, { isUnpaid: true, account: 'revenue:services', amount: etb(50) });
+    const obligationId = idIn(enter(story, { isUnpaid: true }), 'itemId');
+    const open = () => [...story.account(associationBook).items.values()].map((item) => item.open);
+    expect(open()).toEqual([50_00, 120_00]);
+    const payment = { direction: 'OUT', amount: etb(120), paidAt: morning, reference: 'Rent', obligationId } as const;
+    story.confirm(story.does(EnterPayment, { party: ownAccount(), ...payment }, treasurer));
+    expect([open(), story.balance('expense:rent'), story.balance('bank')]).toEqual([[50_00, 0, 0], 120_00, -120_00]);
+  });
+
+  it('names only a supplier that exists, and only if it is unpaid', () => {
+    const story = new Story();
+    expect(refusalOf(story, { supplierId: 'supplier_unknown', isUnpaid: true })).toBe('NOT_FOUND');
+    expect(refusalOf(story, { dueAt: morning })).toBe('INVALID_INPUT');
+  });
+
+  it('takes a category once the book has added it, under a name of its own', () => {
+    const story = new Story();
+    const insurance = { account: 'expense:insurance', name: 'Insurance' };
+    expect(refusalOf(story, { account: insurance.account })).toBe('NOT_FOUND');
+    story.does(SetCategory, insurance, treasurer);
+    const twins = [{ account: 'expense:cover', name: 'insurance' }, { account: 'expense:cover' }];
+    expect(twins.map((one) => story.tries(SetCategory, one, treasurer).refusal?.code)).toEqual([
+      'CATEGORY_EXISTS',
+      'INVALID_INPUT',
+    ]);
+    enter(story, { account: insurance.account });
+    expect([story.balance(insurance.account), groupOfAccount(insurance.account)]).toEqual([120_00, 'EXPENSE_OTHER']);
   });
 });

@@ -5,8 +5,9 @@ import { commandsIn } from '../../framework/commands-in';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
 import { objectSchema } from '../../framework/schemas';
 import { associationBook, enterpriseStream, ownedId } from '../../framework/streams';
-import type { EnterpriseState } from '../../parties/enterprise/state';
+import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
 import type { BatchEvent, BatchLine } from './events';
+import { refusal } from './refusals';
 import { batchStream, type Batches } from './state';
 
 type Lookups = AssociationLookups & { readonly member?: StreamState<EnterpriseState> };
@@ -15,11 +16,15 @@ type InBook = { readonly book?: string };
 export type BatchRule<Data = unknown> = Policy<Data & InBook, Batches, Lookups>;
 
 /** A command that is about one member only names it as `partyId`. */
-function withMember({ association, data }: Pick<Command<object>, 'association' | 'data'>) {
+export function withMember({ association, data }: Pick<Command<object>, 'association' | 'data'>) {
   const { partyId } = data as { readonly partyId?: string };
   const member = partyId?.startsWith('enterprise_') && { member: enterpriseStream(association, partyId) };
   return { ...withAssociation({ association, data }), ...member };
 }
+
+/** Nobody decides on a batch that is about their own enterprise alone. One for several members is about all alike. */
+export const isNotOwnAccount: BatchRule = ({ actor }, _state, { member }) =>
+  member && everMandated(member.state, actor) ? refusal('OWN_PAYMENT') : undefined;
 
 export const { command: batchCommand, approval: batchApproval } = commandsIn<Batches, BatchEvent, Lookups, InBook>({
   stream: ({ association, data }) => batchStream(association, bookOfCommand(data)),

@@ -5,8 +5,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
-import { everMandated } from '../../parties/enterprise/state';
-import { batchCommand, batchApproval, type BatchRule } from './batch-command';
+import { batchCommand, batchApproval, isNotOwnAccount, type BatchRule } from './batch-command';
 import { refusal } from './refusals';
 import type { Batch, Batches } from './state';
 
@@ -32,11 +31,7 @@ function findBatchOrReversal(state: Batches, data: OnBatch): Proposed | Refusal 
   return postings.lines.length === 0 ? refusal('ALREADY_DECIDED', { status: 'rejected' }) : { by: proposedBy };
 }
 
-/** Nobody releases their own enterprise alone from a debt. A whole batch is about all members alike. */
-const isNotOwnAccount: BatchRule<OnBatch> = ({ actor }, _state, { member }) =>
-  member && everMandated(member.state, actor) ? refusal('OWN_PAYMENT') : undefined;
-
-/** Otherwise the rule above would look at another member. */
+/** Otherwise `isNotOwnAccount` would look at another member. */
 const namesItsParty: BatchRule<OnBatch> = ({ data }, state) => {
   const { reversal } = getBatch(state, data);
   return !reversal || reversal.partyId === (data.partyId ?? bookOfCommand(data)) ? undefined : noSuch('proposal');

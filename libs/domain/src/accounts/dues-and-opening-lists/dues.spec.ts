@@ -58,7 +58,7 @@ describe('Dues', () => {
     books.proposeDues({ rates });
     const december = { periodStartsAt: instant('2026-12-01T00:00:00Z'), periodEndsAt: instant('2027-02-01T00:00:00Z') };
     expect(books.proposeDues({ rates, ...december }).refusal?.code).toBe('NOBODY_TO_CHARGE');
-    expect(story.tries(ProposeDues, stale, treasurer).refusal?.code).toBe('CHARGED_ALREADY');
+    expect(story.tries(ProposeDues, stale, treasurer).refusal?.code).toBe('NOBODY_TO_CHARGE');
     expect(books.proposeDues({ rates, ...december, periodStartsAt: year2026.periodEndsAt }).refusal).toBeUndefined();
   });
 

@@ -1,29 +1,28 @@
 // A run of dues: who is charged what, and the command that proposes it.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, described, inputRefusal, later, latest, moneySchema, type Instant, type Money } from '@jointly/kernel';
-import { idSchema, objectSchema, oneOfSchema } from '../../framework/schemas';
+import { omit } from 'es-toolkit';
+import { accept, described, inputRefusal, later, latest, type Instant, type Money } from '@jointly/kernel';
+import { idSchema, instantSchema, objectSchema } from '../../framework/schemas';
+import { enterpriseKindSchema, enterpriseSizeSchema } from '../../parties/enterprise/events';
 import { entryAmountRefusal } from '../commands/entries';
 import { memberParty } from '../settlement/postings';
 import { batchCommand, newBatch, type BatchRule } from './batch-command';
 import { duesFields, mostBatchLines, type DuesTerms } from './events';
 import { refusal } from './refusals';
-import { findChargedMembers, type Batches } from './state';
-
-const chargeSchema = objectSchema({
-  memberId: idSchema,
-  kind: oneOfSchema(['DUES', 'JOINING_FEE']),
-  amount: moneySchema,
-});
-type DuesCharge = Static<typeof chargeSchema>;
+import { findChargedMembers, type Batches, type Period } from './state';
 
 type Rate = DuesTerms['rates'][number];
 
 /** A present member of the association, or of the consortium whose book it is. */
-export interface DuesPayer extends Required<Omit<Rate, 'amount'>> {
-  readonly id: string;
+const payerSchema = objectSchema({
+  id: idSchema,
+  size: enterpriseSizeSchema,
+  kind: enterpriseKindSchema,
+  clusterId: idSchema,
   /** When it was first admitted. */
-  readonly joinedAt: Instant;
-}
+  joinedAt: instantSchema,
+});
+export type DuesPayer = Static<typeof payerSchema>;
 
 /** A rate applies to all members, unless it names a size, a kind or a cluster. */
 const rateApplies = (
@@ -45,53 +44,52 @@ export function computeDues(terms: DuesTerms, members: readonly DuesPayer[], sta
     const rate = rates.find((one) => rateApplies(member, one))?.amount;
     const withoutDues = whyWithoutDues(member, rate);
     const isNew = joinedSinceAt <= joinedAt && joinedAt < periodEndsAt && !charged.JOINING_FEE.has(memberId);
-    const charges: DuesCharge[] = [
-      ...(withoutDues ? [] : [{ memberId, kind: 'DUES' as const, amount: rate! }]),
-      ...(isNew && joiningFee?.minor ? [{ memberId, kind: 'JOINING_FEE' as const, amount: joiningFee }] : []),
+    const party = memberParty(memberId);
+    const charges = [
+      ...(withoutDues ? [] : [{ party, kind: 'DUES' as const, amount: rate! }]),
+      ...(isNew && joiningFee?.minor ? [{ party, kind: 'JOINING_FEE' as const, amount: joiningFee }] : []),
     ];
     return { memberId, charges, withoutDues };
   });
 }
 
-type Run = DuesTerms & { readonly charges: readonly DuesCharge[] };
+type Run = DuesTerms & { readonly payers: readonly DuesPayer[] };
 
-const hasValidTerms: BatchRule<DuesTerms> = ({ data, now }, _state, { association }) => {
+const linesOfRun = (run: Run, state: Batches) => computeDues(run, run.payers, state).flatMap(({ charges }) => charges);
+
+export const hasValidPeriod: BatchRule<Period & Pick<DuesTerms, 'dueAt'>> = ({ data, now }) => {
   if (data.periodEndsAt <= data.periodStartsAt)
     return inputRefusal('periodEndsAt', 'must be after the start of the period');
-  if (data.dueAt <= now) return refusal('DEADLINE_PASSED', { field: 'dueAt' });
+  return data.dueAt <= now ? refusal('DEADLINE_PASSED', { field: 'dueAt' }) : undefined;
+};
+
+const hasValidAmounts: BatchRule<DuesTerms> = ({ data }, _state, { association }) => {
   const amounts = [...data.rates.map(({ amount }) => amount), ...(data.joiningFee ? [data.joiningFee] : [])];
   // An amount of zero exempts members, and still has to be in the book's currency.
   return amounts.map((one) => entryAmountRefusal(association.state, { ...one, minor: one.minor || 1 })).find(Boolean);
 };
 
-const hasCharges: BatchRule<Run> = ({ data: { charges } }) => {
+const hasCharges: BatchRule<Run> = ({ data }, state) => {
+  const charges = linesOfRun(data, state);
   if (charges.length === 0) return refusal('NOBODY_TO_CHARGE');
   return charges.length > mostBatchLines ? refusal('TOO_MANY_CHARGES', { most: mostBatchLines }) : undefined;
 };
 
-/** A run that waits for approval counts too, so that nothing has to be checked again then. */
-const chargesOnce: BatchRule<Run> = ({ data }, state) => {
-  const charged = findChargedMembers(state, data);
-  for (const { memberId, kind } of data.charges) {
-    if (charged[kind].has(memberId)) return refusal('CHARGED_ALREADY');
-    charged[kind].add(memberId);
-  }
-  return undefined;
-};
-
 /** Dues count on the day of the run, or else on the nearest day of their period. So they are income of the right year. */
-const accountingDate = ({ periodStartsAt, periodEndsAt }: DuesTerms, now: Instant): Instant =>
+export const dateInPeriod = ({ periodStartsAt, periodEndsAt }: Period, now: Instant): Instant =>
   now < periodEndsAt ? latest(periodStartsAt, now) : later(periodEndsAt, -1);
 
 export const ProposeDues = batchCommand({
   type: 'ProposeDues',
   description:
     'A treasurer or coordinator proposes the dues for a period, and the joining fee of new members. Members are charged once another person approves. A member that was charged for any part of the period is left out, so the same run can be repeated for members who joined since.',
-  fields: { ...duesFields, charges: described(Type.Array(chargeSchema), 'What the API found that each member owes.') },
-  rules: [hasValidTerms, hasCharges, chargesOnce],
-  decide: ({ id, now, data: { charges, book, ...terms } }) => {
-    const lines = charges.map(({ memberId, ...charge }) => ({ party: memberParty(memberId), ...charge }));
-    const data = { ...terms, ...newBatch(id, book, lines), datedAt: accountingDate(terms, now) };
-    return accept({ type: 'DuesProposed', data });
+  fields: { ...duesFields, payers: described(Type.Array(payerSchema), 'The present members, as the API found them.') },
+  rules: [hasValidPeriod, hasValidAmounts, hasCharges],
+  decide: ({ id, now, data }, state) => {
+    const batch = newBatch(id, data.book, linesOfRun(data, state));
+    return accept({
+      type: 'DuesProposed',
+      data: { ...omit(data, ['payers']), ...batch, datedAt: dateInPeriod(data, now) },
+    });
   },
 });

@@ -13,6 +13,7 @@ import {
 import { amountSchema, idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
 import { editedRowsAbout } from '../../lists/edited-rows';
 import { evidenceAbout } from '../../parts/evidence';
+import { categoryAccountSchema } from '../chart';
 import { partySchema } from '../events';
 import { enterpriseKindSchema, enterpriseSizeSchema } from '../../parties/enterprise/events';
 
@@ -58,12 +59,16 @@ const duesRateSchema = named(
   }),
 );
 
-/** What the treasurer decides about a run of dues. */
-export const duesFields = {
+const runFields = {
   title: described(nameSchema, 'What members read on their accounts, such as "Dues 2027".'),
   periodStartsAt: described(instantSchema, 'The first moment of the period that the dues are for.'),
   periodEndsAt: described(instantSchema, 'The first moment after that period.'),
   dueAt: described(instantSchema, 'When members have to have paid.'),
+};
+
+/** What the treasurer decides about a run of dues. */
+export const duesFields = {
+  ...runFields,
   rates: described(
     Type.Array(duesRateSchema, { maxItems: 100 }),
     'A member pays the first rate that fits it, and no dues if none does.',
@@ -74,6 +79,16 @@ export const duesFields = {
     'Members that were first admitted from then on pay the joining fee. Absent for the start of the period.',
   ),
 };
+
+export const chargesFields = {
+  ...runFields,
+  account: described(categoryAccountSchema, 'The category in which it counts, as `categories` lists it.'),
+  isRepeated: optional(
+    Type.Boolean(),
+    'True to go ahead although some were charged or credited for the period before.',
+  ),
+};
+
 export const duesTermsSchema = objectSchema(duesFields);
 export type DuesTerms = Static<typeof duesTermsSchema>;
 
@@ -88,8 +103,13 @@ const entries = {
   lines: Type.Array(lineSchema, { minItems: 1, maxItems: mostBatchLines }),
 };
 
-/** What the accounts need to post the lines. Dues have a title and one due date. */
-const postings = { ...entries, title: optional(nameSchema), dueAt: optional(instantSchema) };
+/** What the accounts need to post the lines. Dues and other charges have a title and one due date. */
+const postings = {
+  ...entries,
+  title: optional(nameSchema),
+  dueAt: optional(instantSchema),
+  account: optional(categoryAccountSchema, 'For other charges than dues, and for credits: their category.'),
+};
 
 const ownerId = described(idSchema, 'The owner of the book, as the subject of the encrypted fields.');
 
@@ -97,6 +117,12 @@ export const DuesProposed = defineEvent(
   'DuesProposed',
   'Somebody proposed to charge members their dues for a period, and new members their joining fee.',
   { ...entries, ...duesFields },
+);
+
+export const ChargesProposed = defineEvent(
+  'ChargesProposed',
+  'Somebody proposed to charge chosen members an amount beside their dues, or to credit them one.',
+  { ...entries, ...chargesFields, categoryName: optional(nameSchema, 'What the book called the category then.') },
 );
 
 export const OpeningListProposed = defineEvent(
@@ -112,7 +138,7 @@ export const OpeningListProposed = defineEvent(
 
 export const BatchApproved = defineEvent(
   'BatchApproved',
-  'A second person approved a run of dues or an opening list. Its lines are posted to the accounts.',
+  'A second person approved a run of dues, charges or credits, or an opening list. Its lines are posted to the accounts.',
   postings,
 );
 

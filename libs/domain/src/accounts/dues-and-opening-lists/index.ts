@@ -1,4 +1,5 @@
 export { newBatchId } from './batch-command';
+export * from './charges';
 export * from './deciding';
 export * from './dues';
 export * from './events';

@@ -3,6 +3,7 @@ import type { Aggregate } from '@jointly/kernel';
 import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import { collectEvents } from '../../framework/collect';
+import { ProposeCharges } from './charges';
 import { ApproveBatch, RejectBatch, ReverseBatch } from './deciding';
 import { ProposeDues } from './dues';
 import * as batchEvents from './events';
@@ -17,7 +18,7 @@ const batches: Aggregate<Batches, BatchEvent> = {
   category: batchCategory,
   initial: noBatches,
   evolve: evolveBatches,
-  commands: [ProposeDues, ProposeOpeningList, ReverseBatch, ApproveBatch, RejectBatch],
+  commands: [ProposeDues, ProposeCharges, ProposeOpeningList, ReverseBatch, ApproveBatch, RejectBatch],
 };
 
 export const batchKind: Kind = {

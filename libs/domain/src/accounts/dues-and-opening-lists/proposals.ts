@@ -3,10 +3,12 @@ import { ifSet, money, type Money } from '@jointly/kernel';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { associationBook } from '../../framework/streams';
 import { editedRowsShown } from '../../lists/edited-rows';
-import type { BatchEvent, BatchLine, BatchPostings } from './events';
-import { asDebit, isOfDues, totalOfLines } from './totals';
+import { categoryCodeField } from '../years/categories';
+import type { BatchEvent, BatchLine, BatchPostings, DuesTerms } from './events';
+import { findSimilarRuns, type Batches } from './state';
+import { asDebit, totalOfLines } from './totals';
 
-type Listed = Pick<BatchPostings, 'batchId' | 'book' | 'lines'>;
+type Listed = Pick<BatchPostings, 'batchId' | 'book' | 'title' | 'lines'>;
 
 /** The amount of an opening list is all that the book has and is owed, which is the total of its balance sheet. */
 function balanceSheetTotal(lines: readonly BatchLine[]): Money {
@@ -25,14 +27,30 @@ const batchProposal = (kind: Proposal['kind'], { batchId, book, lines }: Listed,
 });
 
 /** The lines come last, since there may be thousands. */
-const totalAndLines = ({ lines }: Listed) => ({
-  [isOfDues(lines[0]!) ? 'total' : 'toReserve']: totalOfLines(lines),
+const totalAndLines = ({ title, lines }: Listed) => ({
+  [title ? 'total' : 'toReserve']: totalOfLines(lines),
   entries: lines.map(({ party, kind, amount, dueAt, document }) => ({ party, kind, amount, dueAt, document })),
 });
 
-export const batchProposals: ProposalsOf<BatchEvent> = {
+type Run = Listed & Pick<BatchPostings, 'datedAt'> & Omit<DuesTerms, 'rates'>;
+
+const changesOfRun = {
+  // These are listed in the order in which people read them.
+  leftOut: ['title', 'periodStartsAt', 'periodEndsAt', 'dueAt', 'datedAt', 'lines'] as const,
+  adds: (run: Run) => {
+    const { title, periodStartsAt, periodEndsAt, dueAt, datedAt } = run;
+    return { title, periodStartsAt, periodEndsAt, dueAt, datedAt, ...totalAndLines(run) };
+  },
+  effects: (run: Run, state: Batches) => ({ similarRuns: findSimilarRuns(state, run) }),
+};
+
+export const batchProposals: ProposalsOf<BatchEvent, Batches> = {
   opened: {
     DuesProposed: (run) => batchProposal('DUES', run),
+    ChargesProposed: (run) => {
+      const [{ kind, party }, another] = run.lines as [BatchLine, BatchLine?];
+      return batchProposal(kind === 'PAYABLE' ? 'CREDITS' : 'CHARGES', run, another ? {} : { partyId: party!.id });
+    },
     OpeningListProposed: (list) => batchProposal('OPENING_LIST', list),
     BatchReversalProposed: ({ reversalId, partyId, ...batch }) => {
       const whose = partyId !== (batch.book ?? associationBook) && { partyId };
@@ -40,19 +58,17 @@ export const batchProposals: ProposalsOf<BatchEvent> = {
     },
   },
   changes: {
-    DuesProposed: {
-      // These are listed in the order in which people read them.
-      leftOut: ['title', 'periodStartsAt', 'periodEndsAt', 'dueAt', 'datedAt', 'lines'],
-      adds: (run) => {
-        const { title, periodStartsAt, periodEndsAt, dueAt, datedAt } = run;
-        return { title, periodStartsAt, periodEndsAt, dueAt, datedAt, ...totalAndLines(run) };
-      },
+    DuesProposed: changesOfRun,
+    ChargesProposed: {
+      ...changesOfRun,
+      leftOut: [...changesOfRun.leftOut, 'account', 'isRepeated'],
+      adds: (run) => ({ ...(!run.categoryName && categoryCodeField(run.account)), ...changesOfRun.adds(run) }),
     },
     OpeningListProposed: {
       leftOut: ['lines', 'ownerId', 'editedRows'],
       adds: (list) => ({ editedRows: editedRowsShown(list.editedRows), ...totalAndLines(list) }),
     },
-    BatchReversalProposed: { leftOut: ['lines', 'partyId'], adds: totalAndLines },
+    BatchReversalProposed: { leftOut: ['lines', 'partyId', 'account'], adds: totalAndLines },
   },
   approved: { BatchApproved: 'batchId', BatchReversed: 'reversalId' },
   rejected: { BatchRejected: ({ batchId, reversalId = batchId }) => reversalId },

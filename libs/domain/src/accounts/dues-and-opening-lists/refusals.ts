@@ -4,7 +4,10 @@ import { commonRefusals } from '../../framework/refusals';
 export const batchRefusals = {
   NOBODY_TO_CHARGE:
     'There is nobody to charge. All members that these rates are for were charged for this period already.',
-  CHARGED_ALREADY: ['A member was charged for this period in the meantime. Preview the dues again.', 'REFRESH'],
+  CHARGED_ALREADY: [
+    'Some of these members have “{title}” for this period already. Confirm that this is in addition.',
+    'isRepeated',
+  ],
   OPENED_ALREADY: [
     'Line {line} is in an earlier opening list already. Remove the line, or take that list back first.',
     'lines',

@@ -6,7 +6,7 @@ import type { AccountEvent, Action } from '../events';
 import { postCancellation, postDebt, postTransfer } from '../settlement/postings';
 import { cancellationId, isChangeByDispute } from '../state/item-ids';
 import type { BatchEvent, BatchLine, BatchPostings } from './events';
-import { asDebit, isOfDues, totalOfLines } from './totals';
+import { asDebit, totalOfLines } from './totals';
 
 /** For a line on a party's account, the opposite account. For the others, the account that they open. */
 const accounts: Readonly<Record<BatchLine['kind'], string>> = {
@@ -21,12 +21,10 @@ const accounts: Readonly<Record<BatchLine['kind'], string>> = {
   LOAN: 'loan',
 };
 
-const isOnPartyAccount = (line: BatchLine): boolean => isOfDues(line) || accounts[line.kind] === 'opening';
+const isOnPartyAccount = ({ kind }: BatchLine): boolean => /^(opening|revenue)/.test(accounts[kind]);
 
-const asAction = ({ batchId: id, lines }: BatchPostings): Action => ({
-  kind: isOfDues(lines[0]!) ? duesKind : openingKind,
-  id,
-});
+/** Only an opening list has no title. */
+const asAction = ({ batchId: id, title }: BatchPostings): Action => ({ kind: title ? duesKind : openingKind, id });
 
 function postLine(batch: BatchPostings, line: BatchLine): Reaction[] {
   const { itemId, kind, party, amount, dueAt = batch.dueAt, document } = line;
@@ -38,7 +36,7 @@ function postLine(batch: BatchPostings, line: BatchLine): Reaction[] {
   };
   if (!isOnPartyAccount(line)) return postTransfer({ ...item, against: 'opening', to: accounts[kind] });
   const names = { ...(batch.title && { purpose: batch.title }), ...(document && { document }) };
-  return postDebt(party!, { ...item, ...names, against: accounts[kind], dueAt });
+  return postDebt(party!, { ...item, ...names, against: batch.account ?? accounts[kind], dueAt });
 }
 
 function reverseLine(batch: BatchPostings, line: BatchLine): Reaction[] {

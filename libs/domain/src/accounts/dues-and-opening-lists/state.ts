@@ -1,14 +1,6 @@
 // The batches of one book. They share a stream, so that two runs of dues can't charge a member for the same period.
 import { Map } from 'immutable';
-import {
-  ifSet,
-  streamId,
-  type AssociationId,
-  type Instant,
-  type PersonId,
-  type RecordedEvent,
-  type StreamId,
-} from '@jointly/kernel';
+import { ifSet, streamId, type AssociationId, type PersonId, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { associationBook } from '../../framework/streams';
@@ -26,7 +18,7 @@ export interface Batch {
   readonly proposedBy: PersonId;
   /** Its lines are those that count or wait: none after a rejection, and none that were taken back. */
   readonly postings: BatchPostings;
-  /** Only dues have one. */
+  /** An opening list has none. */
   readonly period?: Period;
   /** The reversal that waits for a second person. */
   readonly reversal?: Reversal | undefined;
@@ -46,13 +38,20 @@ export interface Batches {
 
 export const noBatches: Batches = { status: 'OPEN', batches: Map() };
 
-type Proposed = RecordedEvent<Extract<BatchEvent, { type: 'DuesProposed' | 'OpeningListProposed' }>>;
+type Proposed = RecordedEvent<
+  Extract<BatchEvent, { type: 'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed' }>
+>;
 
 function withProposedBatch(state: Batches, { data, metadata }: Proposed): Batches {
   const { batchId, book, datedAt, lines } = data;
   const postings = { batchId, ...ifSet({ book }), datedAt, lines };
   const dues = 'title' in data && {
-    postings: { ...postings, title: data.title, dueAt: data.dueAt },
+    postings: {
+      ...postings,
+      title: data.title,
+      dueAt: data.dueAt,
+      ...('account' in data && { account: data.account }),
+    },
     period: { periodStartsAt: data.periodStartsAt, periodEndsAt: data.periodEndsAt },
   };
   const batch = { isApproved: false, proposedBy: metadata.actor, postings, ...dues };
@@ -66,6 +65,7 @@ function withChangedBatch(state: Batches, id: string, change: (batch: Batch) => 
 
 export const evolveBatches = evolveByType<Batches, BatchEvent>({
   DuesProposed: withProposedBatch,
+  ChargesProposed: withProposedBatch,
   OpeningListProposed: withProposedBatch,
   BatchApproved: (state, { data }) => withChangedBatch(state, data.batchId, () => ({ isApproved: true })),
   BatchRejected: (state, { data: { batchId, reversalId } }) =>
@@ -87,16 +87,30 @@ export const evolveBatches = evolveByType<Batches, BatchEvent>({
 export const listLines = ({ batches }: Batches, isCounted: (batch: Batch) => boolean = () => true): BatchLine[] =>
   [...batches.values()].filter(isCounted).flatMap(({ postings }) => postings.lines);
 
+/** Whether a batch is for any part of this period. */
+const overlapsWith =
+  ({ periodStartsAt: start, periodEndsAt: end }: Period) =>
+  ({ period }: Batch): boolean =>
+    period !== undefined && period.periodStartsAt < end && start < period.periodEndsAt;
+
 /** The members that are charged dues for any part of a period, and those that were ever charged the joining fee. */
-export function findChargedMembers(state: Batches, { periodStartsAt: start, periodEndsAt: end }: Period) {
-  const overlaps = ({ period }: Batch): boolean =>
-    isBefore(period?.periodStartsAt, end) && isBefore(start, period?.periodEndsAt);
+export function findChargedMembers(state: Batches, period: Period) {
   const membersWith = (kind: BatchLine['kind'], lines: readonly BatchLine[]) =>
     new Set(lines.flatMap((line) => (line.kind === kind ? line.party!.id : [])));
   return {
-    DUES: membersWith('DUES', listLines(state, overlaps)),
+    DUES: membersWith('DUES', listLines(state, overlapsWith(period))),
     JOINING_FEE: membersWith('JOINING_FEE', listLines(state)),
   };
 }
 
-const isBefore = (one?: Instant, other?: Instant): boolean => one !== undefined && other !== undefined && one < other;
+/** The titles of the batches that charge one of the same members for the period or, beside credits, credit one. */
+export function findSimilarRuns(
+  { batches }: Batches,
+  run: Period & Pick<BatchPostings, 'batchId' | 'lines'>,
+): string[] {
+  const keyOf = ({ party, kind }: BatchLine) => `${party!.id} ${kind === 'PAYABLE'}`;
+  const keys = new Set(run.lines.map(keyOf));
+  return [...batches.delete(run.batchId).filter(overlapsWith(run)).values()].flatMap(({ postings }) =>
+    postings.lines.some((line) => keys.has(keyOf(line))) ? postings.title! : [],
+  );
+}

@@ -4,8 +4,6 @@ import type { BatchLine } from './events';
 
 type Line = Pick<BatchLine, 'kind' | 'amount'>;
 
-export const isOfDues = ({ kind }: Pick<BatchLine, 'kind'>): boolean => kind === 'DUES' || kind === 'JOINING_FEE';
-
 /** In minor units. Above zero for what the book has or is owed, and below zero for debts, loans and capital. */
 export const asDebit = ({ kind, amount: { minor } }: Line): number =>
   kind === 'PAYABLE' || kind === 'CAPITAL' || kind === 'LOAN' ? -minor : minor;

@@ -83,6 +83,7 @@ export const ItemEntered = defineEvent(
   {
     ...item,
     partyId: described(idSchema, 'The party’s id again, as the subject of the encrypted fields below.'),
+    categoryName: optional(nameSchema, 'What the book called the category then, if it had given it a name.'),
     meantFor: optional(idSchema, 'The item that it pays first.'),
     alsoFor: optional(Type.Array(idSchema, { maxItems: 50 }), 'The items that it pays next.'),
     takesUp: optional(Type.Array(idSchema, { maxItems: 51 }), 'The bills whose notices of payment it answers.'),

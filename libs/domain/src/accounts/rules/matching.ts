@@ -99,7 +99,8 @@ function matchablePairs({ account, by: postedId }: Draft): { debit: Item; credit
  */
 function canBeSetOff({ whose: { party, book = associationBook } }: OpenAccount, debit: Item, credit: Item): boolean {
   if (party.id !== book || debit.kind !== 'OBLIGATION' || credit.kind !== 'OBLIGATION') return true;
+  const { action, against } = credit;
   return (
-    isOfAction(debit, credit.action!) && debit.action!.part === credit.action!.part && debit.against === credit.against
+    action !== undefined && isOfAction(debit, action) && debit.action!.part === action.part && debit.against === against
   );
 }

@@ -19,7 +19,7 @@ import {
 import { getAccountingDate } from './dates';
 
 /** They are for people to read, and no decision needs them. */
-const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows'] as const;
+const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName'] as const;
 
 export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemEntered: {

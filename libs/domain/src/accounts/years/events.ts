@@ -1,8 +1,9 @@
 // The events about the financial years of a book. They contain no balances: those follow from the postings before them.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, described, moneySchema, optional, personal, type EventOf } from '@jointly/kernel';
-import { idSchema, instantSchema, objectSchema, reasonSchema } from '../../framework/schemas';
+import { idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
+import { categoryAccountSchema } from '../chart';
 
 const book = optional(idSchema, 'The book, by its owner’s id. Absent for the association’s own.');
 const yearChangeId = described(idSchema, 'The proposal to close or reopen a year.');
@@ -69,6 +70,18 @@ export const AccountNumbersSet = defineEvent(
       },
     ),
   },
+);
+
+export const categoryFields = {
+  account: described(categoryAccountSchema, 'Its account in the books, such as "expense:rent" or "revenue:donations".'),
+  name: optional(nameSchema, 'What the book calls it. Absent for a standard category that keeps its usual name.'),
+  isHidden: optional(Type.Boolean(), 'True if forms do not offer it. Its entries stay in the books.'),
+};
+
+export const CategorySet = defineEvent(
+  'CategorySet',
+  'A category of a book’s own income or expenses was added, renamed, hidden or shown again.',
+  { book, ...categoryFields },
 );
 
 export type YearEvent = EventOf<typeof import('./events')>;

@@ -1,4 +1,6 @@
 export * from './calendar';
+export { SetCategory } from './categories';
 export * from './commands';
-export { type YearEvent } from './events';
+export { categoryFields, type YearEvent } from './events';
 export * from './groups';
+export type { YearsState } from './state';

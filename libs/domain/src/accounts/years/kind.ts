@@ -4,6 +4,7 @@ import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { collectEvents } from '../../framework/collect';
+import { SetCategory } from './categories';
 import { CloseYear, ConfirmYearChange, RejectYearChange, ReopenYear, SetAccountNumbers } from './commands';
 import * as yearEvents from './events';
 import type { YearEvent } from './events';
@@ -14,7 +15,7 @@ const financialYears: Aggregate<YearsState, YearEvent> = {
   category: 'financialYears',
   initial: noClosedYears,
   evolve: evolveYears,
-  commands: [CloseYear, ReopenYear, ConfirmYearChange, RejectYearChange, SetAccountNumbers],
+  commands: [CloseYear, ReopenYear, ConfirmYearChange, RejectYearChange, SetAccountNumbers, SetCategory],
 };
 
 type Proposed = Extract<YearEvent, { type: 'YearClosingProposed' | 'YearReopeningProposed' }>['data'];

@@ -1,7 +1,7 @@
 import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
 import { commonRefusals } from '../../framework/refusals';
 
-/** Refusals about closing and reopening a year. */
+/** Refusals about closing and reopening a year, and about categories. */
 export const yearRefusals = {
   NOT_A_YEAR_END: ['No financial year ends then. The next one ends at {expected}.', 'yearEndsAt'],
   YEAR_NOT_OVER: ['This year has not ended yet. You can close it from {from}.', 'WAIT'],
@@ -12,6 +12,8 @@ export const yearRefusals = {
     'A proposal to close or reopen a year waits for a decision. Ask another person to approve or reject it first.',
     'ASK_SOMEBODY',
   ],
+  CATEGORY_EXISTS: ['There is a category with this name already. Choose another name.', 'name'],
+  TOO_MANY_CATEGORIES: 'A book can name {most} categories at most. Rename one that has no entries.',
 } as const satisfies RefusalTable;
 
 export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...yearRefusals });

@@ -1,4 +1,5 @@
-// Which years of a book are closed, and what waits for a second person.
+// Which years of a book are closed, what waits for a second person, and the categories that the book has set.
+import { omit } from 'es-toolkit';
 import type { Instant, PersonId, RecordedEvent } from '@jointly/kernel';
 import type { FinancialYear } from './calendar';
 import type { YearEvent } from './events';
@@ -15,18 +16,27 @@ export interface YearsState {
   /** How often each year has been closed, by its start. */
   readonly statements: Readonly<Record<Instant, number>>;
   readonly waiting?: WaitingChange;
+  /** Those that the book added or changed, by their accounts. */
+  readonly categories?: Readonly<Record<string, { readonly name?: string; readonly isHidden?: boolean }>>;
 }
 
 export const noClosedYears: YearsState = { closed: [], statements: {} };
 
 export function evolveYears(state: YearsState, { type, data, metadata }: RecordedEvent<YearEvent>): YearsState {
   if (type === 'AccountNumbersSet') return state;
+  if (type === 'CategorySet')
+    return { ...state, categories: { ...state.categories, [data.account]: omit(data, ['book', 'account']) } };
+  const decided = omit(state, ['waiting']);
   const { closed, statements } = state;
-  if (type === 'YearChangeRejected') return { closed, statements };
+  if (type === 'YearChangeRejected') return decided;
   const year = { startsAt: data.yearStartsAt, endsAt: data.yearEndsAt };
   if (type === 'YearClosed')
-    return { closed: [...closed, year], statements: { ...statements, [year.startsAt]: data.statementNumber } };
-  if (type === 'YearReopened') return { closed: closed.slice(0, -1), statements };
+    return {
+      ...decided,
+      closed: [...closed, year],
+      statements: { ...statements, [year.startsAt]: data.statementNumber },
+    };
+  if (type === 'YearReopened') return { ...decided, closed: closed.slice(0, -1) };
   const isReopening = type === 'YearReopeningProposed';
-  return { closed, statements, waiting: { ...year, yearChangeId: data.yearChangeId, by: metadata.actor, isReopening } };
+  return { ...state, waiting: { ...year, yearChangeId: data.yearChangeId, by: metadata.actor, isReopening } };
 }

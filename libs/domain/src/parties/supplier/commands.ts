@@ -33,11 +33,11 @@ export const newSupplierId = newIdOf('supplier');
 export const RegisterSupplier = defineCommand<RegisterSupplierInput, SupplierState, AssociationLookups, SupplierEvent>({
   type: 'RegisterSupplier',
   description:
-    'A coordinator enters a supplier, or an institution that supports clusters. One person is enough: an entry can’t act or be paid until another person confirms that.',
+    'A coordinator or treasurer enters a supplier, or an institution that supports clusters. One person is enough: an entry can’t act or be paid until another person confirms that.',
   stream: ({ association, id }) => supplierStream(association, newSupplierId(id)),
   lookups: withAssociation,
   input: registerSupplierInput,
-  policies: [requiresRole('COORDINATOR')],
+  policies: [requiresRole('COORDINATOR', 'TREASURER')],
   // The id is derived from the command, so an existing supplier with this id was registered by this very command.
   decide: ({ id, data }, { status }) =>
     status === 'ABSENT'

@@ -2,7 +2,7 @@
 import { associationBook, type YearEvent } from '@jointly/domain';
 import { latest, type Instant } from '@jointly/kernel';
 import { withChange, type Recorded, type Change } from '@jointly/projections';
-import { withSealPlaces, type FoldsInto } from '../../documents';
+import { documentsUnchanged, withSealPlaces, type FoldsInto } from '../../documents';
 import { localDay } from '../days';
 import type { AccountTables } from '../tables';
 import type { BookYears, Closing } from './documents';
@@ -74,6 +74,7 @@ export const yearFolds: FoldsInto<AccountTables, YearEvent> = {
     returnLatePostings(event, tables);
   },
   YearChangeRejected: (event, tables) => changeYears(event, tables, { proposed: null, waiting: null }),
+  CategorySet: documentsUnchanged,
   AccountNumbersSet: (event, tables) => {
     const given = Object.fromEntries(event.data.numbers.map(({ group, number }) => [group, number]));
     changeYears(event, tables, ({ numbers }) => ({ numbers: { ...numbers, ...given } }));

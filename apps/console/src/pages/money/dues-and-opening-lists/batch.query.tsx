@@ -8,6 +8,7 @@ import { useVisit, type MemberVisit } from '../../../visit';
 export const batchFields = graphql(`
   fragment BatchFields on Batch {
     id
+    kind
     status
     datedAt
     total {

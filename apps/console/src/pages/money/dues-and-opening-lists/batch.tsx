@@ -77,13 +77,15 @@ interface Props {
   readonly batch: Batch;
 }
 
-export async function batchPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+/** @param leaverId a member that left before the period began. The form that takes its lines back is filled in. */
+export async function batchPage(visit: MemberVisit, id: string, leaverId?: string): Promise<PageContent | undefined> {
   const { t, format } = visit;
   const { node: batch } = await visit.query(document, { id });
   if (batch?.__typename !== 'Batch') return undefined;
   const props = { batch, book: await loadBook(visit, batch.book?.id) };
   const { dues, status, proposal, reason } = batch;
   const toDecide = proposal?.waitsFor.some((person) => person.id === visit.who.me?.person?.id) ? [proposal] : [];
+  const takeBack = props.book.mayRecord && toDecide.length === 0 && <TakeBack {...props} leaverId={leaverId} />;
   return withHeader(
     {
       back: dues
@@ -105,9 +107,10 @@ export async function batchPage(visit: MemberVisit, id: string): Promise<PageCon
       {reason && (
         <Notice>{t(status === 'REJECTED' ? 'batch.rejectedBecause' : 'batch.reversedBecause', { reason })}</Notice>
       )}
-      {status === 'APPROVED' && <Totals {...props} />}
+      {leaverId && takeBack}
+      {status === 'APPROVED' && (!dues || isAboveZero(batch.total)) && <Totals {...props} />}
       {!(status === 'PROPOSED' && toDecide.length > 0) && <Lines {...props} />}
-      {props.book.mayRecord && toDecide.length === 0 && <TakeBack {...props} />}
+      {!leaverId && takeBack}
     </>,
   );
 }
@@ -120,11 +123,11 @@ const describeDecisions = ({ t, format }: MemberVisit, { batch: { proposedBy, de
     }),
 ];
 
-function Actions({ book, batch: { id, dues, status, evidence } }: Props) {
+function Actions({ book, batch: { id, kind, dues, status, evidence } }: Props) {
   const { t } = useVisit();
   if (!dues) return evidence?.path ? <LinkButton href={evidence.path}>{t('common.viewPaper')}</LinkButton> : null;
   const label = t(status === 'APPROVED' ? 'dues.chargeNew' : 'dues.chargeAgain');
-  return book.mayRecord && status !== 'PROPOSED' ? (
+  return book.mayRecord && kind === 'DUES' && status !== 'PROPOSED' ? (
     <LinkButton href={withQuery(book.linkTo('charge-dues'), { like: id })}>{label}</LinkButton>
   ) : null;
 }
@@ -185,7 +188,10 @@ function Lines({ batch: { lines, status, dues } }: Props) {
 }
 
 /** The form that withdraws a waiting proposal, or that reverses an approved batch for all parties or for one. */
-function TakeBack({ batch: { id, status, proposal, lines } }: Props) {
+function TakeBack({
+  batch: { id, status, proposal, lines },
+  leaverId,
+}: Props & { readonly leaverId: string | undefined }) {
   const visit = useMemberVisit();
   const { t } = visit;
   if (proposal)
@@ -211,12 +217,13 @@ function TakeBack({ batch: { id, status, proposal, lines } }: Props) {
         title={t('batch.takeBack')}
         submit={t('batch.takeBack')}
         look="danger"
+        isOpen={Boolean(leaverId)}
         values={{ batchId: id }}
         done={t('batch.takenBack')}
       >
         <p>{t('batch.takeBackHelp')}</p>
-        <Input name="partyId" label={t('batch.whose')} options={options} />
-        <Input name="reason" />
+        <Input name="partyId" label={t('batch.whose')} options={options} value={leaverId} />
+        <Input name="reason" value={leaverId && t('batch.leftBefore')} />
       </FoldedForm>
     </Card>
   );

@@ -1,4 +1,5 @@
 // Charges dues: fill in the run, see what each member would pay, and send it for approval.
+import { sortBy } from 'es-toolkit';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Card, Columns, Figure, Form, Notice, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -37,13 +38,15 @@ const previewDocument = graphql(`
 type Preview = ResultField<typeof previewDocument, 'duesPreview'>;
 
 /**
- * What the fields contain at first: the run that `?like=<id>` names, or else the period after the latest approved run.
+ * What the fields contain at first: the run that `?like=<id>` names, or else the period after the latest one that was
+ * charged. That has the amounts of its largest run, since a latecomer's may be lower.
  */
 async function firstTexts(visit: MemberVisit, book: Book) {
   const runs = await loadDuesRuns(visit, book);
   const repeated = runs.find(({ id }) => id === visit.address.searchParams.get('like'))?.dues;
-  const latest = runs.find(({ status }) => status === 'APPROVED')?.dues ?? undefined;
-  return repeated ? textsLike(visit, repeated) : textsAfter(visit, latest);
+  const approved = runs.filter(({ kind, status }) => kind === 'DUES' && status === 'APPROVED');
+  const latest = sortBy(approved, [({ dues }) => dues!.periodEndsAt, ({ total }) => Number(total.amount)]).at(-1);
+  return repeated ? textsLike(visit, repeated) : textsAfter(visit, latest?.dues ?? undefined);
 }
 
 export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageContent> {
@@ -95,7 +98,12 @@ interface SummaryProps {
 function Summary({ book, preview: { total, members }, values }: SummaryProps) {
   const { t, linkTo } = useMemberVisit();
   const count = members.filter(({ dues, joiningFee }) => dues ?? joiningFee).length;
-  if (count === 0) return <Notice tone="wait">{t('dues.nobody')}</Notice>;
+  if (count === 0)
+    return (
+      <Notice tone="wait">
+        {t('dues.nobody')} <a href={book.linkTo('charge')}>{t('charges.title')}</a>
+      </Notice>
+    );
   return (
     <Card title={t('dues.chargedCount', { count, all: members.length })}>
       <Figure value={total} />

@@ -1,6 +1,6 @@
-// The tab of a book with its runs of dues, and how much of each is still open.
+// The tab of a book with its runs of dues, other charges and credits, and how much of each is still open.
 import { graphql } from '../../../api/graphql';
-import { EmptyState, LinkButton, Table } from '../../../components';
+import { EmptyState, LinkButton, Row, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
@@ -25,9 +25,12 @@ export async function dues(visit: MemberVisit, book: Book): Promise<PageContent>
   const { t, linkTo } = visit;
   const runs = await loadDuesRuns(visit, book);
   const charge = book.mayRecord && (
-    <LinkButton href={book.linkTo('charge-dues')} icon="add">
-      {t('dues.charge')}
-    </LinkButton>
+    <Row>
+      <LinkButton href={book.linkTo('charge-dues')} icon="add">
+        {t('dues.charge')}
+      </LinkButton>
+      <LinkButton href={book.linkTo('charge')}>{t('charges.title')}</LinkButton>
+    </Row>
   );
   const body = (
     <>

@@ -16,8 +16,8 @@ import { isZero } from '../../../parts/money/amounts';
 export const isCredit = ({ kind }: Pick<Item, 'kind'>): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
 
 /** In a consortium's book, an item without a party that is owed to the book is a debt of the association. */
-const isOfAssociation = (book: Book, { party, kind }: Item): boolean =>
-  !party && Boolean(book.consortium) && kind === 'CHARGE';
+const isOfAssociation = (book: Book, { party, kind, categoryAccount }: Item): boolean =>
+  !party && !categoryAccount && Boolean(book.consortium) && kind === 'CHARGE';
 
 /** The member or supplier; undefined for an item on the book's own account. */
 export function getPartyName({ format, who }: MemberVisit, book: Book, item: Item): string | undefined {
@@ -25,21 +25,17 @@ export function getPartyName({ format, who }: MemberVisit, book: Book, item: Ite
   return isOfAssociation(book, item) ? who.association?.name : undefined;
 }
 
-const getCategoryName = ({ t }: MemberVisit, { incomeCategory, expenseCategory }: Item): string | undefined =>
-  incomeCategory
-    ? t(`code.incomeCategory.${incomeCategory}`)
-    : expenseCategory
-      ? t(`code.expenseCategory.${expenseCategory}`)
-      : undefined;
-
 /** The two lines that name an item. Without a party, the first is its joint action, its category or its kind. */
 export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   const party = getPartyName(visit, book, item);
   const kind = entryName(visit.t, { kind: item.kind, item });
-  const purpose = joinWithCommas(billFor(visit, item), item.note);
+  const category = item.categoryAccount ? book.nameCategory(item.categoryAccount) : undefined;
+  // Lists of payments show the reason themselves.
+  const note = category && item.dueAt ? item.reason : item.note;
+  const purpose = joinWithCommas(billFor(visit, item), item.dueAt && category, note);
   if (party) return { name: party, details: purpose, purpose, kind };
-  const details = joinWithCommas(billFor(visit, { ...item, action: null }), item.note);
-  return { name: item.action?.title ?? getCategoryName(visit, item) ?? kind, details, purpose, kind };
+  const details = joinWithCommas(billFor(visit, { ...item, action: null }), note);
+  return { name: item.action?.title ?? category ?? kind, details, purpose, kind };
 }
 
 /** "Due 13 Nov", "25 days overdue" or "In dispute". */
@@ -69,4 +65,4 @@ export function findFlaw({ status, amount }: Item) {
 
 /** Whether a receipt can be printed: for payments that count, but not for the book's own income and expenses. */
 export const hasReceipt = (item: Item): boolean =>
-  Boolean(item.paidAt) && item.kind !== 'EXPENSE' && item.kind !== 'INCOME' && !findFlaw(item);
+  Boolean(item.paidAt) && !/^(EXPENSE|INCOME)/.test(item.kind) && !findFlaw(item);

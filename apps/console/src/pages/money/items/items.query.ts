@@ -17,8 +17,7 @@ export const itemFields = graphql(`
     isPrepayment
     isReserved
     purpose
-    incomeCategory
-    expenseCategory
+    categoryAccount
     batch {
       id
     }

@@ -1,11 +1,55 @@
-// The book's own income and expenses, and money that is missing.
-import { Card, Form, Input } from '../../../components';
+// The one form for the book's own income and expenses: paid, not paid yet, or refunded.
+import { Card, Checkbox, CheckboxWithFields, Form, Input } from '../../../components';
+import { loadActiveSuppliers } from '../../../parts/pickers/parties';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
+import { listCategories as listOffered } from '../categories';
 import { bookFormPage } from '../form-page';
 import { TillField } from '../till';
 
-/** The categories that people choose from. The others are booked with dues, payments and counts. */
+/** @param prefix the beginning of the accounts of the categories that it offers */
+export const ownEntry =
+  (kind: 'entry' | 'income' | 'expense' | 'shortfall' | 'surplus', prefix?: string) =>
+  async (visit: MemberVisit, book: Book) => {
+    const { t, format } = visit;
+    const title = t(`money.forms.${kind}.title`);
+    const options = listOffered(visit, book, prefix);
+    const isCount = prefix?.includes(':');
+    return bookFormPage(
+      visit,
+      book,
+      { title, note: t('money.forms.entry.help') },
+      <Card footer={<a href={book.linkTo('categories')}>{t('money.categories.change')}</a>}>
+        <Form
+          mutation="enterIncomeOrExpense"
+          submit={title}
+          values={{ book: book.consortium }}
+          then={book.linkTo()}
+          cancel={book.linkTo()}
+          done={t('money.forms.entry.done')}
+        >
+          <Input name="account" label={t('money.category')} options={{ '': '', ...options }} value={prefix} required />
+          <Input name="amount" currency={book.currency} size={14} />
+          <Input name="reason" label={t(isCount ? 'money.reason' : 'money.own.purpose')} />
+          <Input name="paidAt" day="start" label={t('common.date')} value={format.now} />
+          <TillField name="through" label={t('money.transfer.account')} value={isCount ? 'CASH' : 'BANK'} />
+          <CheckboxWithFields name="isUnpaid" label={t('money.own.unpaid')}>
+            <Input name="dueAt" day="end" label={t('money.own.dueAt')} />
+            <Input
+              name="supplierId"
+              label={t('money.own.party')}
+              options={[{ id: '', name: '' }, ...(await loadActiveSuppliers(visit))]}
+            />
+          </CheckboxWithFields>
+          <Checkbox name="isRefund">{t('money.own.refund')}</Checkbox>
+          <Input name="evidence" label={t('money.own.receipt')} />
+          <Input name="reference" label={t('money.own.voucher')} hint={t('money.own.voucherHelp')} size={24} />
+        </Form>
+      </Card>,
+    );
+  };
+
+/** The standard categories for the rows of a bank's list. */
 export const listCategories = (t: MemberVisit['t'], kind: 'income' | 'expense') =>
   kind === 'income'
     ? t.labels('code.incomeCategory', ['DONATIONS', 'GRANTS', 'SERVICES', 'INTEREST', 'OTHER'] as const)
@@ -20,42 +64,3 @@ export const listCategories = (t: MemberVisit['t'], kind: 'income' | 'expense') 
         'INTEREST',
         'OTHER',
       ] as const);
-
-export const ownEntry = (kind: 'income' | 'expense' | 'shortfall') => (visit: MemberVisit, book: Book) => {
-  const { t, format } = visit;
-  const { currency } = book;
-  const title = t(`money.forms.${kind}.title`);
-  const isShortfall = kind === 'shortfall';
-  return bookFormPage(
-    visit,
-    book,
-    { title, note: t(`money.forms.${kind}.help`) },
-    <Card>
-      <Form
-        mutation={kind === 'income' ? 'enterIncome' : 'enterExpense'}
-        submit={title}
-        values={{ book: book.consortium, category: isShortfall ? 'SHORTFALL' : undefined }}
-        then={book.linkTo()}
-        cancel={book.linkTo()}
-        done={t(`money.forms.${kind}.done`)}
-      >
-        {!isShortfall && (
-          <Input
-            name="category"
-            label={t('money.category')}
-            options={{ '': '', ...listCategories(t, kind) }}
-            required
-          />
-        )}
-        <Input name="amount" currency={currency} size={14} />
-        <Input name="reason" label={t(isShortfall ? 'money.reason' : 'money.own.purpose')} />
-        <Input name="paidAt" day="start" label={t('common.date')} value={format.now} />
-        <TillField name="through" label={t('money.transfer.account')} value={isShortfall ? 'CASH' : 'BANK'} />
-        <Input name="evidence" label={t(isShortfall ? 'money.own.countSheet' : 'money.own.receipt')} />
-        {!isShortfall && (
-          <Input name="reference" label={t('money.own.voucher')} hint={t('money.own.voucherHelp')} size={24} />
-        )}
-      </Form>
-    </Card>,
-  );
-};

@@ -10,8 +10,8 @@ import { noReference } from './pay';
 import { withHeader } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
 
-const moneyIn = ['PAYMENT_IN', 'DEPOSIT', 'INCOME'] as const;
-const moneyOut = ['PAYMENT_OUT', 'ADVANCE', 'EXPENSE'] as const;
+const moneyIn = ['PAYMENT_IN', 'DEPOSIT', 'INCOME', 'EXPENSE_REFUND'] as const;
+const moneyOut = ['PAYMENT_OUT', 'ADVANCE', 'EXPENSE', 'INCOME_REFUND'] as const;
 const corrections = ['TRANSFER', 'WRITE_OFF', 'SMALL_DIFFERENCE', 'EXCHANGE_DIFFERENCE', 'REVERSAL'] as const;
 
 const filters = {

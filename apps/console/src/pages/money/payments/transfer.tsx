@@ -1,43 +1,35 @@
-// Money that was moved, and money that the records lack, which is added to the reserve.
+// Money that was moved between the book's own accounts.
 import { Card, Form, Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { bookFormPage } from '../form-page';
 import { AccountingDate } from './pay';
-import { TillField, tills } from '../till';
+import { tills } from '../till';
 
-const fixed = { transfer: {}, surplus: { from: 'RESERVE' } };
-
-export const transfer = (kind: keyof typeof fixed) => (visit: MemberVisit, book: Book) => {
+export function transfer(visit: MemberVisit, book: Book) {
   const { t } = visit;
   const { currency } = book;
-  const title = t(`money.forms.${kind}.title`);
+  const title = t('money.forms.transfer.title');
   const accounts = { ...t.labels('money.till', tills), ...t.labels('money.transfer', ['LOAN', 'EQUITY'] as const) };
   return bookFormPage(
     visit,
     book,
-    { title, note: t(`money.forms.${kind}.help`) },
+    { title, note: t('money.forms.transfer.help') },
     <Card>
       <Form
         mutation="enterTransfer"
         submit={title}
-        values={{ book: book.consortium, ...fixed[kind] }}
+        values={{ book: book.consortium }}
         then={book.linkTo()}
         cancel={book.linkTo()}
-        done={t(`money.forms.${kind}.done`)}
+        done={t('money.forms.transfer.done')}
       >
         <Input name="amount" currency={currency} size={14} />
-        {kind === 'transfer' ? (
-          <>
-            <Input name="from" label={t('money.transfer.from')} options={accounts} value="CASH" />
-            <Input name="to" label={t('money.transfer.to')} options={accounts} value="BANK" />
-          </>
-        ) : (
-          <TillField name="to" label={t('money.transfer.account')} />
-        )}
+        <Input name="from" label={t('money.transfer.from')} options={accounts} value="CASH" />
+        <Input name="to" label={t('money.transfer.to')} options={accounts} value="BANK" />
         <Input name="reason" />
         <AccountingDate />
       </Form>
     </Card>,
   );
-};
+}

@@ -1,0 +1,34 @@
+// What former members were charged for a period that began only after they had left.
+import type { ReadModels } from '@jointly/installation';
+import { wholeList } from '@jointly/read-models';
+import { flatMapAsync } from 'es-toolkit';
+import type { FindTasks } from '../joint-actions/tasks';
+
+/** Those in the association's own book that were not taken back, until their period is over. */
+export async function findChargesAfterLeaving(models: ReadModels, memberId?: string) {
+  const enterprises = memberId
+    ? await models.directory.enterprisesById([memberId])
+    : (await models.directory.enterprises(wholeList, { membership: 'FORMER' })).entries;
+  const leftAt = new Map<string | null, string>(
+    enterprises.flatMap(({ id, memberships }) => {
+      const end = memberships.at(-1)?.end;
+      return end ? [[id, end]] : [];
+    }),
+  );
+  const runs = leftAt.size > 0 ? await models.batches.inBook(null, 'DUES', 'CHARGES') : [];
+  const current = runs.filter(({ status, dues }) => status === 'APPROVED' && models.clock.now() < dues!.periodEndsAt);
+  return flatMapAsync(current, async ({ id, dues, proposalId }) =>
+    (await models.batches.lines(id))
+      .filter(
+        ({ kind, isReversed, partyId }) =>
+          kind !== 'PAYABLE' && !isReversed && leftAt.has(partyId) && leftAt.get(partyId)! <= dues!.periodStartsAt,
+      )
+      .map((line) => ({ ...line, isWaiting: proposalId !== null })),
+  );
+}
+
+/** People who keep the books are asked to take them back. Nobody does that for an enterprise for which they act. */
+export const findChargesToTakeBack: FindTasks = async ({ viewer, own, models }) =>
+  (viewer.isCoordinatorOrTreasurer ? await findChargesAfterLeaving(models) : [])
+    .filter(({ partyId, isWaiting }) => !isWaiting && !own.some((id) => id === partyId))
+    .map(({ itemId: subjectId, dueAt }) => ({ command: 'reverseBatch', subjectId, dueAt }));

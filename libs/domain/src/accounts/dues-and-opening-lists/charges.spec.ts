@@ -1,0 +1,79 @@
+import { days, instant, later } from '@jointly/kernel';
+import {
+  Bookkeepers,
+  delegateOf,
+  etb,
+  memberId,
+  morning,
+  secondTreasurer,
+  Story,
+  treasurer,
+  year2026,
+} from '../../testing';
+import { ApproveBatch, ProposeCharges } from '.';
+
+const [first, second] = [memberId(1), memberId(2)];
+const levy = { title: 'Roof', ...year2026, dueAt: later(morning, days(30)), account: 'revenue:other', amount: etb(50) };
+
+function withDues() {
+  const story = new Story();
+  const books = new Bookkeepers(story);
+  books.approve(books.proposeDues({ rates: [{ amount: etb(120) }] }));
+  const propose = (given: object, by = treasurer) =>
+    story.world.ask(ProposeCharges, { ...levy, memberIds: [first, second], ...given }, by);
+  return { story, books, propose, debts: () => story.members.map((id) => story.owes(id)) };
+}
+
+describe('A charge or credit for chosen members', () => {
+  it('warns of the dues of the same period, and counts beside them once a second person approves', () => {
+    const { story, books, propose, debts } = withDues();
+    expect(propose({}).refusal).toMatchObject({
+      code: 'CHARGED_ALREADY',
+      message: expect.stringContaining('Dues 2026') as string,
+    });
+    const run = propose({ isRepeated: true });
+    expect([books.approve(run, treasurer).refusal?.code, debts()]).toEqual(['SAME_PERSON', [120_00, 120_00, 120_00]]);
+    books.approve(run);
+    expect([debts(), story.balance('revenue:other')]).toEqual([[170_00, 170_00, 120_00], -100_00]);
+    expect([story.balance('reserve'), story.world.startOver()]).toEqual([0, []]);
+  });
+
+  it('gives half of the dues back, warns of a second credit, and is taken back', () => {
+    const { story, books, propose, debts } = withDues();
+    story.pay(first, 120_00);
+    const half = { isCredit: true, amount: etb(60), account: 'revenue:dues' };
+    const run = propose(half);
+    expect(propose(half).refusal?.code).toBe('CHARGED_ALREADY');
+    books.approve(run);
+    expect([debts(), story.balance('revenue:dues')]).toEqual([[-60_00, 60_00, 120_00], -240_00]);
+    books.approve(books.proposeReversal(run));
+    expect([debts(), story.balance('revenue:dues')]).toEqual([[0, 120_00, 120_00], -360_00]);
+  });
+
+  it('counts in its period, and leaves the dues of that period to be charged', () => {
+    const { story, books, propose, debts } = withDues();
+    const next = { periodStartsAt: year2026.periodEndsAt, periodEndsAt: instant('2028-01-01T00:00:00Z') };
+    books.approve(propose(next));
+    books.approve(books.proposeDues({ rates: [{ amount: etb(10) }], ...next }));
+    expect(debts()).toEqual([180_00, 180_00, 130_00]);
+    expect(story.account(first).items.toList().get(1)!.datedAt).toBe(next.periodStartsAt);
+  });
+
+  it('is not proposed or approved for one member by a person who acts for it', () => {
+    const { story, propose } = withDues();
+    story.grant(delegateOf(first), 'TREASURER');
+    const credit = { isCredit: true, memberIds: [first] };
+    expect(propose(credit, delegateOf(first)).refusal?.code).toBe('OWN_PAYMENT');
+    const approval = { batchId: propose(credit).events[0]!.data['batchId'] as string, partyId: first };
+    expect(story.tries(ApproveBatch, approval, delegateOf(first)).refusal?.code).toBe('OWN_PAYMENT');
+    expect(story.tries(ApproveBatch, approval, secondTreasurer).refusal).toBeUndefined();
+  });
+
+  it.each([
+    ['an unknown category', { account: 'revenue:roof' }, 'NOT_FOUND'],
+    ['no amount', { amount: etb(0) }, 'AMOUNT_NOT_POSITIVE'],
+    ['a due date that has passed', { dueAt: year2026.periodStartsAt }, 'DEADLINE_PASSED'],
+  ])('is refused with %s', (_what, given, code) => {
+    expect(withDues().propose(given).refusal?.code).toBe(code);
+  });
+});

@@ -1,0 +1,50 @@
+// Charges or credits chosen members one amount, beside their dues.
+import { Type } from '@sinclair/typebox';
+import { accept, described, money, moneySchema, optional, refuse, type StreamState } from '@jointly/kernel';
+import { spendingRefusal } from '../../book-owner/spending';
+import { enterpriseIdSchema } from '../../framework/schemas';
+import type { EnterpriseState } from '../../parties/enterprise/state';
+import { isValidAmount } from '../commands/entries';
+import { memberParty } from '../settlement/postings';
+import { categoryExists, categoryNameField, withCategories, type CategoryLookups } from '../years/categories';
+import { batchCommand, isNotOwnAccount, newBatch, withMember } from './batch-command';
+import { dateInPeriod, hasValidPeriod } from './dues';
+import { chargesFields, mostBatchLines } from './events';
+import { refusal } from './refusals';
+import { findSimilarRuns } from './state';
+
+const fields = {
+  ...chargesFields,
+  memberIds: described(
+    Type.Array(enterpriseIdSchema, { minItems: 1, maxItems: mostBatchLines, uniqueItems: true }),
+    'The present or former members.',
+  ),
+  amount: described(moneySchema, 'The amount for each of them.'),
+  isCredit: optional(Type.Boolean(), 'True if the book owes them the amount. It first settles what they owe.'),
+};
+
+export const ProposeCharges = batchCommand<
+  typeof fields,
+  CategoryLookups & { readonly member?: StreamState<EnterpriseState> }
+>({
+  type: 'ProposeCharges',
+  description:
+    'A treasurer or coordinator charges chosen members an amount, such as a levy, or credits them one. It takes two people. If one of them was charged for the period before, or credited beside a credit, it needs `isRepeated`. `reverseBatch` takes it back.',
+  fields,
+  lookups: ({ association, data }) => {
+    const partyId = data.memberIds.length === 1 ? data.memberIds[0] : undefined;
+    return { ...withMember({ association, data: { partyId } }), ...withCategories({ association, data }) };
+  },
+  rules: [isNotOwnAccount, categoryExists, isValidAmount, hasValidPeriod],
+  decide: ({ id, now, data: { memberIds, amount, isCredit, ...terms } }, state, known) => {
+    const kind = isCredit ? ('PAYABLE' as const) : ('RECEIVABLE' as const);
+    const lines = memberIds.map((member) => ({ party: memberParty(member), kind, amount }));
+    const run = { ...terms, ...newBatch(id, terms.book, lines), datedAt: dateInPeriod(terms, now) };
+    const overspent =
+      isCredit && spendingRefusal(known, { total: money(amount.minor * lines.length, amount.currency) });
+    if (overspent) return refuse(overspent);
+    const title = findSimilarRuns(state, run).at(-1);
+    if (title && !terms.isRepeated) return refuse(refusal('CHARGED_ALREADY', { title }));
+    return accept({ type: 'ChargesProposed', data: { ...run, ...categoryNameField(terms.account, known) } });
+  },
+});

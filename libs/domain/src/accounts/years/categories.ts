@@ -1,0 +1,74 @@
+// The categories of a book's own income and expenses. Each is an account, so a new name changes no entry.
+import type { Static } from '@sinclair/typebox';
+import {
+  accept,
+  defineCommand,
+  ifSet,
+  inputRefusal,
+  type Command,
+  type Policy,
+  type StreamState,
+} from '@jointly/kernel';
+import { mayKeepBooks, type AssociationLookups } from '../../authority';
+import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
+import { objectSchema } from '../../framework/schemas';
+import { financialYearsStream } from '../../framework/streams';
+import { categoryOfAccount, classOfAccount, standardCategories } from '../chart';
+import { categoryFields, type YearEvent } from './events';
+import { refusal } from './refusals';
+import type { YearsState } from './state';
+
+const mostCategories = 200;
+
+const input = objectSchema({ ...bookField, ...categoryFields });
+type Category = Static<typeof input>;
+
+const yearsOfCommand = ({ association, data }: Pick<Command<unknown>, 'association' | 'data'>) =>
+  financialYearsStream(association, bookOfCommand(data));
+
+/** A standard category has a name already. Income and expenses may have the same. */
+const hasOwnName: Policy<Category, YearsState, unknown> = ({ data: { account, name } }, { categories = {} }) => {
+  if (!name) return standardCategories.has(account) ? undefined : inputRefusal('name', 'is required');
+  const others = Object.entries(categories).filter(([other]) => other !== account);
+  if (others.length >= mostCategories) return refusal('TOO_MANY_CATEGORIES', { most: mostCategories });
+  const isTaken = others.some(
+    ([other, one]) =>
+      one.name?.toLowerCase() === name.toLowerCase() && classOfAccount(other) === classOfAccount(account),
+  );
+  return isTaken ? refusal('CATEGORY_EXISTS') : undefined;
+};
+
+export const SetCategory = defineCommand<Category, YearsState, AssociationLookups, YearEvent>({
+  type: 'SetCategory',
+  description:
+    'A treasurer or coordinator adds a category of income or expenses under an account that the book does not have yet, or renames or hides one. One person is enough: no amount changes.',
+  stream: yearsOfCommand,
+  lookups: withAssociation,
+  input,
+  policies: [...mayKeepBooks, hasOwnName],
+  decide: ({ data }) => accept({ type: 'CategorySet', data }),
+});
+
+/** What a command needs that names a category by its `account`. */
+export type CategoryLookups = AssociationLookups & { readonly years: StreamState<YearsState> };
+
+export const withCategories = (command: Pick<Command<unknown>, 'association' | 'data'>) => ({
+  ...withAssociation(command),
+  years: yearsOfCommand(command),
+});
+
+/** Events repeat the name that the book gave a category, for the person who approves. */
+export const categoryNameField = (account: string, { years }: CategoryLookups) =>
+  ifSet({ categoryName: years.state.categories?.[account]?.name });
+
+export const categoryExists: Policy<{ readonly account: string }, unknown, CategoryLookups> = (
+  { data: { account } },
+  _state,
+  { years },
+) => (standardCategories.has(account) || years.state.categories?.[account] ? undefined : noSuch('category', 'account'));
+
+/** The code of a category as a field of a proposal, such as `expenseCategory`. */
+export const categoryCodeField = (account: string) => ({
+  [`${classOfAccount(account).toLowerCase()}Category`]: categoryOfAccount(account),
+});
