@@ -9,22 +9,18 @@ export async function findChargesAfterLeaving(models: ReadModels, memberId?: str
   const enterprises = memberId
     ? await models.directory.enterprisesById([memberId])
     : (await models.directory.enterprises(wholeList, { membership: 'FORMER' })).entries;
-  const leftAt = new Map<string | null, string>(
-    enterprises.flatMap(({ id, memberships }) => {
-      const end = memberships.at(-1)?.end;
-      return end ? [[id, end]] : [];
-    }),
-  );
-  const runs = leftAt.size > 0 ? await models.batches.inBook(null, 'DUES', 'CHARGES') : [];
+  const leavers = enterprises.filter(({ membership }) => membership === 'FORMER');
+  const runs = leavers.length > 0 ? await models.batches.inBook(null, 'DUES', 'CHARGES') : [];
   const current = runs.filter(({ status, dues }) => status === 'APPROVED' && models.clock.now() < dues!.periodEndsAt);
-  return flatMapAsync(current, async ({ id, dues, proposalId }) =>
-    (await models.batches.lines(id))
-      .filter(
-        ({ kind, isReversed, partyId }) =>
-          kind !== 'PAYABLE' && !isReversed && leftAt.has(partyId) && leftAt.get(partyId)! <= dues!.periodStartsAt,
-      )
-      .map((line) => ({ ...line, isWaiting: proposalId !== null })),
-  );
+  return flatMapAsync(current, async ({ id, dues, proposalId }) => {
+    const gone = new Set<string | null>(
+      leavers.flatMap((one) => (one.memberships.at(-1)!.end! <= dues!.periodStartsAt ? one.id : [])),
+    );
+    const lines = await models.batches.lines(id);
+    return lines
+      .filter(({ kind, isReversed, partyId }) => kind !== 'PAYABLE' && !isReversed && gone.has(partyId))
+      .map((line) => ({ ...line, isWaiting: proposalId !== null }));
+  });
 }
 
 /** People who keep the books are asked to take them back. Nobody does that for an enterprise for which they act. */

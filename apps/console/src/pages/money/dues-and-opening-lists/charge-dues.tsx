@@ -92,7 +92,7 @@ export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageCo
 interface SummaryProps {
   readonly book: Book;
   readonly preview: Preview;
-  readonly values: Readonly<Record<string, string>>;
+  readonly values: ReturnType<typeof toInputFields>;
 }
 
 function Summary({ book, preview: { total, members }, values }: SummaryProps) {

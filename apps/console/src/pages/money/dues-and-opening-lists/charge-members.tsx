@@ -1,16 +1,15 @@
 // Charges or credits chosen members one amount, beside their dues.
-import { Card, Checkbox, CheckboxList, FieldGroup, Form, Input } from '../../../components';
+import { Card, Checkbox, CheckboxList, Form, Input } from '../../../components';
 import { formerMembersByName, membersByName } from '../../../parts/pickers/members-by-name';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { listCategories } from '../categories';
 import { bookFormPage } from '../form-page';
-import { textsAfter } from './dues-terms';
+import { RunFields, textsAfter } from './dues-terms';
 
 export async function chargeMembers(visit: MemberVisit, book: Book) {
   const { t, linkTo, refused } = visit;
   const [members, former] = await Promise.all([membersByName(visit), formerMembersByName(visit)]);
-  const thisYear = textsAfter(visit, undefined);
   const categories = { 'revenue:dues': book.nameCategory('revenue:dues'), ...listCategories(visit, book) };
   const isWarned = refused?.form.has('isRepeated') || refused?.reasons.some(({ path }) => path === 'isRepeated');
   return bookFormPage(
@@ -33,14 +32,9 @@ export async function chargeMembers(visit: MemberVisit, book: Book) {
           options={{ false: t('charges.charge'), true: t('charges.credit') }}
           required
         />
-        <Input name="title" label={t('common.title')} hint={t('dues.titleHelp')} />
+        <RunFields texts={{ ...textsAfter(visit, undefined), 'run.title': '' }} />
         <Input name="amount" label={t('dues.amount', { currency: book.currency })} currency={book.currency} size={14} />
         <Input name="account" label={t('money.category')} options={categories} />
-        <FieldGroup label={t('dues.periodLabel')}>
-          <Input name="periodStartsAt" day="start" label={t('dues.firstDay')} text={thisYear['run.first']} />
-          <Input name="periodEndsAt" day="end" label={t('dues.lastDay')} text={thisYear['run.last']} />
-        </FieldGroup>
-        <Input name="dueAt" day="end" label={t('dues.dueOn')} text={thisYear['run.due']} />
         {!book.consortium && (
           <Checkbox name="all.memberIds" value={JSON.stringify(members.map(({ id }) => id))}>
             {t('charges.all', { count: members.length })}

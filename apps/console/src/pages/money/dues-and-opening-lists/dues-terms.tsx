@@ -1,4 +1,5 @@
 // The fields of a run of dues: what they contain at first, and what they mean.
+import { mapKeys } from 'es-toolkit';
 import { Temporal } from 'temporal-polyfill';
 import { Field, FieldGroup } from '../../../components';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -34,11 +35,11 @@ export function textsLike({ format }: MemberVisit, run: Run): Texts {
   return {
     ...Object.fromEntries(rates),
     'run.title': run.title,
-    'run.first': format.field(run.periodStartsAt),
-    'run.last': format.field(lastMomentBefore(run.periodEndsAt)),
-    'run.due': run.dueAt > format.now ? format.field(lastMomentBefore(run.dueAt)) : inAMonth(format),
-    'run.fee': run.joiningFee ? format.typed(run.joiningFee.amount) : '',
-    'run.since': run.joinedSinceAt ? format.field(run.joinedSinceAt) : '',
+    'run.periodStartsAt.start': format.field(run.periodStartsAt),
+    'run.periodEndsAt.end': format.field(lastMomentBefore(run.periodEndsAt)),
+    'run.dueAt.end': run.dueAt > format.now ? format.field(lastMomentBefore(run.dueAt)) : inAMonth(format),
+    'run.joiningFee.amount': run.joiningFee ? format.typed(run.joiningFee.amount) : '',
+    'run.joinedSinceAt.start': run.joinedSinceAt ? format.field(run.joinedSinceAt) : '',
   };
 }
 
@@ -56,9 +57,9 @@ export function textsAfter(visit: MemberVisit, lastRun: Run | undefined): Texts 
   return {
     ...(lastRun && textsLike(visit, lastRun)),
     'run.title': isYear ? t('dues.titleOfYear', { year: `${first.year}` }) : '',
-    'run.first': first.toString(),
-    'run.last': lastDay.toString(),
-    'run.due': inAMonth(format),
+    'run.periodStartsAt.start': first.toString(),
+    'run.periodEndsAt.end': lastDay.toString(),
+    'run.dueAt.end': inAMonth(format),
   };
 }
 
@@ -68,29 +69,52 @@ export function readTerms(typed: Typed, classes: Classes) {
   const rates = [...classRates, { amount: typed.money('run.amount') }].flatMap(({ amount, ...of }) =>
     amount ? [{ ...of, amount }] : [],
   );
-  const [periodStartsAt, periodEndsAt] = [typed.moment('run.first', 'start'), typed.moment('run.last', 'end')];
-  const [title, dueAt] = [typed.text('run.title'), typed.moment('run.due', 'end')];
-  const fee = { joiningFee: typed.money('run.fee') ?? null, joinedSinceAt: typed.moment('run.since', 'start') ?? null };
+  const [periodStartsAt, periodEndsAt] = [
+    typed.moment('run.periodStartsAt.start', 'start'),
+    typed.moment('run.periodEndsAt.end', 'end'),
+  ];
+  const [title, dueAt] = [typed.text('run.title'), typed.moment('run.dueAt.end', 'end')];
+  const fee = {
+    joiningFee: typed.money('run.joiningFee.amount') ?? null,
+    joinedSinceAt: typed.moment('run.joinedSinceAt.start', 'start') ?? null,
+  };
   const isComplete = title && periodStartsAt && periodEndsAt && dueAt && typed.refused.reasons.length === 0;
   return isComplete ? { title, periodStartsAt, periodEndsAt, dueAt, rates, ...fee } : undefined;
 }
-export type Terms = NonNullable<ReturnType<typeof readTerms>>;
+type Terms = NonNullable<ReturnType<typeof readTerms>>;
 
-/** The run as the fields of the form that proposes it. */
-export function toInputFields({ format }: MemberVisit, typed: Typed, { title, rates, joiningFee }: Terms) {
-  const money = (name: string, { amount, currency }: Terms['rates'][number]['amount']) => ({
-    [`${name}.amount`]: format.typed(amount),
-    [`${name}.currency`]: currency,
-  });
+/** The run as the fields of the form that proposes it. Without `run.`, most names are paths in its input. */
+export function toInputFields({ format }: MemberVisit, typed: Typed, { rates, joiningFee }: Terms) {
+  const rows = rates.map(({ amount: { amount, currency }, ...of }) => ({
+    ...of,
+    'amount.amount': format.typed(amount),
+    'amount.currency': currency,
+  }));
+  const fields = typed.fields('run.');
   return {
-    ...typed.fields('run.'),
-    title,
-    'periodStartsAt.start': typed.text('run.first'),
-    'periodEndsAt.end': typed.text('run.last'),
-    'dueAt.end': typed.text('run.due'),
-    'packed.rates': JSON.stringify(rates.map(({ amount, ...of }) => ({ ...of, ...money('amount', amount) }))),
-    ...(joiningFee && { ...money('joiningFee', joiningFee), 'joinedSinceAt.start': typed.text('run.since') }),
+    ...fields,
+    ...mapKeys(fields, (_text, name) => name.replace('run.', '')),
+    'joiningFee.currency': joiningFee?.currency,
+    'packed.rates': JSON.stringify(rows),
   };
+}
+
+const day = { type: 'date', max: '9999-12-31', required: true } as const;
+
+/** The title, the period and the due date, which dues and other charges have alike. */
+export function RunFields({ texts, prefix = '' }: { readonly texts: Texts; readonly prefix?: string }) {
+  const { t } = useVisit();
+  const of = (name: string) => ({ name: prefix + name, value: texts[`run.${name}`] });
+  return (
+    <>
+      <Field {...of('title')} label={t('common.title')} hint={t('dues.titleHelp')} required />
+      <FieldGroup label={t('dues.periodLabel')}>
+        <Field {...of('periodStartsAt.start')} {...day} label={t('dues.firstDay')} />
+        <Field {...of('periodEndsAt.end')} {...day} label={t('dues.lastDay')} />
+      </FieldGroup>
+      <Field {...of('dueAt.end')} {...day} label={t('dues.dueOn')} />
+    </>
+  );
 }
 
 interface FieldsProps {
@@ -102,15 +126,9 @@ interface FieldsProps {
 export function DuesFields({ texts, classes, currency }: FieldsProps) {
   const { t } = useVisit();
   const of = (name: string) => ({ name, value: texts[name] });
-  const day = { type: 'date', max: '9999-12-31' } as const;
   return (
     <>
-      <Field {...of('run.title')} label={t('common.title')} hint={t('dues.titleHelp')} required />
-      <FieldGroup label={t('dues.periodLabel')}>
-        <Field {...of('run.first')} {...day} label={t('dues.firstDay')} required />
-        <Field {...of('run.last')} {...day} label={t('dues.lastDay')} required />
-      </FieldGroup>
-      <Field {...of('run.due')} {...day} label={t('dues.dueOn')} required />
+      <RunFields texts={texts} prefix="run." />
       <Field {...of('run.amount')} type="decimal" label={t('dues.amount', { currency })} size={14} />
       <details open={eachClass(classes).some(({ field }) => texts[field])}>
         <summary>{t('dues.byClass')}</summary>
@@ -125,10 +143,16 @@ export function DuesFields({ texts, classes, currency }: FieldsProps) {
             </FieldGroup>
           ))}
       </details>
-      <details open={Boolean(texts['run.fee'])}>
+      <details open={Boolean(texts['run.joiningFee.amount'])}>
         <summary>{t('dues.addFee')}</summary>
-        <Field {...of('run.fee')} type="decimal" label={t('dues.fee', { currency })} size={14} />
-        <Field {...of('run.since')} {...day} label={t('dues.since')} hint={t('dues.sinceHelp')} />
+        <Field {...of('run.joiningFee.amount')} type="decimal" label={t('dues.fee', { currency })} size={14} />
+        <Field
+          {...of('run.joinedSinceAt.start')}
+          {...day}
+          label={t('dues.since')}
+          hint={t('dues.sinceHelp')}
+          required={false}
+        />
       </details>
     </>
   );

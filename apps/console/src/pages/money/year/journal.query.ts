@@ -109,20 +109,24 @@ export const fitsInFile = async (visit: MemberVisit, { id: book }: Book, period:
 export const loadOpening = async (visit: MemberVisit, { id: book }: Book, start: string): Promise<AccountAmount[]> =>
   (await visit.query(openingDocument, { book, start })).openingBalances ?? [];
 
-/** The name of an account's group and, if it has one, of its party or joint action. */
-export const getAccountNames = ({ t, format }: MemberVisit, { group, party, action }: AccountAmount) => ({
-  name: groupName(t, group),
+/** The name of an account's category or group and, if it has one, of its party or joint action. */
+export const getAccountNames = (
+  { t, format }: MemberVisit,
+  book: Book,
+  { account, group, party, action }: AccountAmount,
+) => ({
+  name: book.categories.find((one) => one.account === account)?.name ?? groupName(t, group),
   of: party ? format.name(party) : (action?.title ?? ''),
 });
 
 /** Such as "Payment received, Ama's Farm" and "Transfer 17". */
 export function getEntryWords(visit: MemberVisit, { item, lines }: Entry) {
   if (!item) return { title: '', details: '' };
-  const party = lines.find((line) => line.party);
+  const party = lines.find((line) => line.party)?.party;
   const action = lines.find((line) => line.action)?.action ?? null;
   const reference = item.reference !== noReference && item.reference;
   return {
-    title: joinWithCommas(entryName(visit.t, { kind: item.kind, item }), party && getAccountNames(visit, party).of),
+    title: joinWithCommas(entryName(visit.t, { kind: item.kind, item }), party && visit.format.name(party)),
     details: joinWithCommas(billFor(visit, { ...item, action }), reference, item.reason),
   };
 }

@@ -38,7 +38,7 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
     const text = hledgerJournal(name, await loadTransactions(visit, book, period.start, entries.nodes));
     return { title, body: null, file: { name, extension: 'journal', text } };
   }
-  if (download) return { title, body: <Download sheet={() => buildSheet(visit, name, entries.nodes)} /> };
+  if (download) return { title, body: <Download sheet={() => buildSheet(visit, book, name, entries.nodes)} /> };
   return withHeader(
     {
       back: [book.linkTo('statement'), t('money.tabs.statement')],
@@ -52,7 +52,7 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
       <Table
         name={title}
         rows={entries}
-        columns={buildColumns(visit)}
+        columns={buildColumns(visit, book)}
         empty={<EmptyState title={t('year.journal.empty')} />}
       />
     </>,
@@ -79,11 +79,11 @@ function Actions({ book, hasDownload }: { book: Book; hasDownload: boolean }) {
 
 const isCredit = ({ amount }: AccountAmount): boolean => amount.amount.startsWith('-');
 
-function buildColumns(visit: MemberVisit): TableColumns<Entry> {
+function buildColumns(visit: MemberVisit, book: Book): TableColumns<Entry> {
   const { t, format, linkTo } = visit;
   const side = (isOnSide: (line: AccountAmount) => boolean) => (entry: Entry) =>
     entry.lines.filter(isOnSide).map((line) => {
-      const { name, of } = getAccountNames(visit, line);
+      const { name, of } = getAccountNames(visit, book, line);
       return <div>{joinWithCommas(`${line.number} ${name}`, of)}</div>;
     });
   return {
@@ -109,7 +109,7 @@ function buildColumns(visit: MemberVisit): TableColumns<Entry> {
 }
 
 /** One row for each side of an entry. */
-function buildSheet(visit: MemberVisit, name: string, entries: readonly Entry[]): Sheet {
+function buildSheet(visit: MemberVisit, book: Book, name: string, entries: readonly Entry[]): Sheet {
   const { t, format } = visit;
   const day = (at: string | null) => at && { day: format.field(at) };
   const columns = [
@@ -128,7 +128,7 @@ function buildSheet(visit: MemberVisit, name: string, entries: readonly Entry[])
   const rows = entries.flatMap((entry) => {
     const text = describeEntry(visit, entry);
     return entry.lines.map((line) => {
-      const { name: account, of } = getAccountNames(visit, line);
+      const { name: account, of } = getAccountNames(visit, book, line);
       const amount = { amount: line.amount.amount.replace('-', '') };
       const sides = isCredit(line) ? [null, amount] : [amount, null];
       const more = [line.amount.currency, day(entry.belongsAt), day(entry.recordedAt)];
@@ -147,7 +147,7 @@ async function loadTransactions(
 ): Promise<Transaction[]> {
   const { t, format } = visit;
   const postingsOf = (lines: readonly AccountAmount[]) =>
-    lines.map((line) => ({ ...line, ...getAccountNames(visit, line) }));
+    lines.map((line) => ({ ...line, ...getAccountNames(visit, book, line) }));
   const opening = start ? postingsOf(await loadOpening(visit, book, start)) : [];
   return [
     ...(start && opening.length > 0
