@@ -34,7 +34,7 @@ export const ownEntry =
           <Input name="paidAt" day="start" label={t('common.date')} value={format.now} />
           <TillField name="through" label={t('money.transfer.account')} value={isCount ? 'CASH' : 'BANK'} />
           <CheckboxWithFields name="isUnpaid" label={t('money.own.unpaid')}>
-            <Input name="dueAt" day="end" label={t('money.own.dueAt')} />
+            <Input name="dueAt" day="end" label={t('money.own.dueAt')} hint={t('money.own.unpaidHelp')} />
             <Input
               name="supplierId"
               label={t('money.own.party')}
