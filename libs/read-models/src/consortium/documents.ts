@@ -109,6 +109,7 @@ const ballot = defineDocument('Ballot', 'A member’s vote on an item of the age
     choiceSchema,
     'The vote. Null until the member has voted. For other members, null until the votes are counted.',
   ),
+  hasVoted: described(Type.Boolean(), 'Whether the member itself has voted. This is known before the count.'),
   proxyId: optional(enterpriseIdSchema, 'The member that votes for it, unless it votes itself.'),
 });
 

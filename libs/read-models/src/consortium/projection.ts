@@ -51,7 +51,7 @@ const tables = {
 /** The read model of consortia: their present state, their meetings, and the history of their shares. */
 export const consortia = defineProjection({
   name: 'consortia',
-  foldVersion: 6,
+  foldVersion: 7,
   categories: [aggregate.category, rulePack.category],
   aggregates: [aggregate],
   tables,
@@ -165,6 +165,7 @@ function toMeeting(consortium: Consortium, id: string, lists: ReturnType<typeof 
 const toBallot = ({ choice, proxyId, ...ballot }: ReturnType<typeof ballotsOn>[number]) => ({
   ...ballot,
   choice: choice ?? null,
+  hasVoted: choice !== undefined,
   ...ifSet({ proxyId }),
 });
 

@@ -8,12 +8,13 @@ import { collectFields } from '../../core/fields/define-field';
 import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
 import { consortiumMutations, returns } from './consortium.mutations';
+import * as booksFields from './books.fields';
 import * as consortiumFields from './consortium.fields';
 import { consortiaShownTo, meetingsShownTo } from './consortium.fields';
 import { consortiumKind } from './kind';
 
 /** Members found a company together, and govern it in meetings. */
-@Module({ providers: [...consortiumMutations, ...collectFields(consortiumFields)] })
+@Module({ providers: [...consortiumMutations, ...collectFields(consortiumFields, booksFields)] })
 @RegisterCommands(consortium, returns)
 @RegisterKind(consortiumKind)
 @RegisterEntities(

@@ -7,17 +7,22 @@ import {
   newConsortiumId,
   newMeetingId,
   newRulePackId,
+  NoteNetAssets,
   ProposeConsortium,
   RecordGuaranteedDebt,
   RecordMinutes,
   ReportVotes,
   WriteRulePack,
+  type Motion,
 } from '@jointly/domain';
+import { money, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 import { consortiumShape } from '@jointly/read-models';
+import { allOrNothing } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import { mutationInCluster } from '../parties/first-cluster.mutations';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
+import { latestBooks } from './books.fields';
 import { registerConsortium } from './register.mutations';
 
 export const returns = [changedEntity(consortiumShape)];
@@ -26,6 +31,19 @@ export const returns = [changedEntity(consortiumShape)];
 const guaranteePart: Part = { field: 'guaranteeId', follows: ['consortiumId'] };
 const meetingPart: Part = { field: 'meetingId', follows: ['consortiumId'] };
 const agendaItemPart: Part = { field: 'itemId', follows: ['consortiumId'] };
+
+/** Notes the net assets in the books before the command. Accounts on an agenda that name no amount get these. */
+const byTheBooks = (command: Pick<AnyCommandDefinition, 'type'>) =>
+  allOrNothing(async ({ send, ask }, data) => {
+    const { consortiumId, agenda } = data as { consortiumId: string; agenda?: Motion[] };
+    const { netAssets } = (await ask(latestBooks, { id: consortiumId })) ?? {};
+    if (!netAssets) return send(command, data);
+    // A repeated request may find other net assets, so each figure has a key of its own.
+    await send(NoteNetAssets, { consortiumId, netAssets } as JsonObject, `${netAssets.minor}`);
+    const amount = money(Math.max(0, netAssets.minor), netAssets.currency);
+    const motions = agenda?.map((one) => (one.subject === 'APPROVE_ACCOUNTS' ? { amount, ...one } : one));
+    return send(command, { ...data, ...(motions && { agenda: motions }) } as JsonObject);
+  });
 
 export const consortiumMutations = [
   mutation(WriteRulePack, { creates: ['rulePackId', newRulePackId] }),
@@ -36,10 +54,10 @@ export const consortiumMutations = [
   mutation(RecordGuaranteedDebt, { returns, part: guaranteePart }),
   mutation(CallGuarantee, { returns, part: guaranteePart }),
 
-  mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId] }),
+  mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId], handle: byTheBooks(CallMeeting) }),
   mutation(CancelMeeting, { returns, part: meetingPart }),
   mutation(GiveProxy, { returns, part: meetingPart }),
-  mutation(CastBallot, { returns, part: agendaItemPart }),
-  mutation(ReportVotes, { returns, part: agendaItemPart }),
+  mutation(CastBallot, { returns, part: agendaItemPart, handle: byTheBooks(CastBallot) }),
+  mutation(ReportVotes, { returns, part: agendaItemPart, handle: byTheBooks(ReportVotes) }),
   mutation(RecordMinutes, { returns, part: meetingPart }),
 ];

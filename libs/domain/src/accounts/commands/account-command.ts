@@ -11,7 +11,7 @@ import {
   type Policy,
   type StreamId,
 } from '@jointly/kernel';
-import { mayKeepBooks, type AssociationLookups } from '../../authority';
+import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { bookOfCommand, bookField, withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
@@ -99,6 +99,22 @@ const partyExists: Policy<OfParty, unknown, PartyLookups> = ({ data }, _state, {
 const isNotOwnAccount: Policy<OfParty, unknown, PartyLookups> = ({ actor }, _state, { party }) =>
   'mandates' in party.state && everMandated(party.state, actor) ? refusal('OWN_PAYMENT') : undefined;
 
+const isBookkeeper = requiresRole('TREASURER', 'COORDINATOR');
+
+/**
+ * An entry takes two people. So the association's bookkeepers help in a consortium's book while it has no two officers
+ * who may handle this account: before its first election, or for the firm of one of two officers.
+ */
+const keepsAccount: Policy<OfParty, unknown, PartyLookups> = (command, state, known) => {
+  const { owner, ...ofAssociation } = known;
+  const party = known.party.state;
+  const needsHelp =
+    owner &&
+    'officers' in owner.state &&
+    owner.state.officers.count(({ office }, id) => office !== 'BOARD' && !('mandates' in party && everMandated(party, id))) < 2;
+  return needsHelp && !isBookkeeper(command, state, ofAssociation) ? undefined : isBookkeeper(command, state, known);
+};
+
 /** A rule about the account. */
 export type AccountRule<Data = unknown> = Policy<Data & OfParty, AccountState, PartyLookups>;
 
@@ -115,5 +131,5 @@ export const { command: accountCommand, approval: accountApproval } = commandsIn
   stream: ({ association, data }) => accountStream(association, data.party.id, bookOfCommand(data)),
   lookups: withParty,
   input: (fields) => objectSchema({ ...ofParty, ...fields }),
-  allowed: [...mayKeepBooks, partyExists, isNotOwnAccount],
+  allowed: [keepsAccount, isNotClusterAgent, partyExists, isNotOwnAccount],
 });

@@ -41,6 +41,7 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
   SharesRedeemed: noFacts,
   RedemptionCorrected: noFacts,
   AccountsApproved: noFacts,
+  NetAssetsNoted: noFacts,
   DecisionTaken: noFacts,
   DividendShared: noFacts,
   LoanReceived: noFacts,

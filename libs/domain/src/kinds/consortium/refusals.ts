@@ -114,7 +114,7 @@ export const consortiumRefusals = {
     'ASK_SOMEBODY',
   ],
   ABOVE_SURPLUS: [
-    'The last accounts show {surplus} beyond capital and reserves. Pay out that amount at most.',
+    'The books and the approved accounts allow a payout of {surplus} at most. Pay out less, or approve new accounts first.',
     'amount',
   ],
   NOT_ITS_OWN: 'This does not belong to the consortium. Open it in the consortium’s own book.',

@@ -52,7 +52,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       return [
         ...postCredit(memberParty(enterpriseId), owed),
         ...unpaid.flatMap(({ chargeId, paid }) =>
-          cancelCharge(consortiumAction(data), { enterpriseId, chargeId }, paid),
+          cancelCharge(consortiumAction(data), { enterpriseId, chargeId }, associationBook, paid),
         ),
       ];
     },
@@ -80,7 +80,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       return postCredit(supplierParty(supplierId), { itemId, action: consortiumAction(event.data), amount, dueAt });
     },
     GuaranteeCalled: ({ data }) => postCalledGuarantee(data),
-    ConsortiumAbandoned: ({ data }) => data.charges.flatMap((charge) => cancelCharge(consortiumAction(data), charge)),
+    ConsortiumAbandoned: ({ data }) => data.charges.flatMap((charge) => cancelCharge(consortiumAction(data), charge, data.book)),
     DecisionTaken: ({ data }) => {
       const { consortiumId: actionId, decisionId, motion } = data;
       const { subject, amount, supplierId, closesAt } = motion;
@@ -121,15 +121,15 @@ const kind = 'consortium';
 
 const consortiumAction = ({ consortiumId: id }: { readonly consortiumId: string }) => ({ kind, id });
 
-/** Before the registration, the association holds the consortium's money and owes it to the consortium. */
+/** The association can collect the founders' money. It then owes that to the consortium. */
 const inAssociationBook = { book: associationBook };
 
-/** Reverses what a founder owes or has paid to the association for shares, except what the consortium keeps. */
-const cancelCharge = (action: Action, { enterpriseId, chargeId: undoes }: FounderCharge, kept?: Money): Reaction[] =>
+/** Reverses what a founder owes or has paid for shares, except what the consortium keeps. */
+const cancelCharge = (action: Action, { enterpriseId, chargeId: undoes }: FounderCharge, book = associationBook, kept?: Money): Reaction[] =>
   postCancellation(memberParty(enterpriseId), {
     itemId: cancellationId(undoes),
     action,
-    ...inAssociationBook,
+    book,
     undoes,
     ...ifSet({ leaves: kept }),
   });

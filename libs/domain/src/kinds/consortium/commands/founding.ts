@@ -1,5 +1,5 @@
 // From the proposal of a consortium to its registration as a legal person.
-import type { Static } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { sumBy, pick } from 'es-toolkit';
 import {
   accept,
@@ -161,11 +161,17 @@ export const FoundConsortium = consortiumCommand({
   type: 'FoundConsortium',
   description:
     'A coordinator founds the consortium once enough members have signed. Each founder then owes its shares. One person is enough: it carries out what members agreed to.',
+  fields: {
+    isPaidDirectly: optional(
+      Type.Literal(true),
+      'Set if founders pay the consortium, in its own book. Otherwise the association collects the capital and passes it on.',
+    ),
+  },
   allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
   rules: [isNotFounded, areStatutesComplete, hasEnoughMembers, hasEnoughCapital],
-  decide: ({ id, now, data }, consortium) => {
+  decide: ({ id, now, data: { isPaidDirectly, ...data } }, consortium) => {
     const allFounders = founders(consortium);
-    const founding = { decisionId: newId('founding', id), now };
+    const founding = { decisionId: newId('founding', id), now, isHeld: !isPaidDirectly };
     return accept<ConsortiumEvent>(
       { type: 'ConsortiumFounded', data: { ...data, members: allFounders.length } },
       ...allFounders.map(([enterpriseId, { shares }]) => sharesIssuedEvent(consortium, enterpriseId, shares, founding)),
@@ -201,7 +207,7 @@ export const RegisterConsortium = consortiumCommand({
   ],
   decide: ({ id, data }, consortium, _known: RecordLookups) => {
     const { charges, currency } = consortium;
-    const paid = charges.valueSeq().map(({ amount, open }) => subtractMoney(amount, open));
+    const paid = charges.valueSeq().flatMap(({ amount, open, isHeld }) => (isHeld ? [subtractMoney(amount, open)] : []));
     const registered = { ...data, held: sumMoney([...paid], currency) };
     // The elections are repeated, so that officers get a mandate for the consortium's own record as an enterprise.
     return accept<ConsortiumEvent>(

@@ -9,9 +9,10 @@ import { firstRefusalIn } from '../../../framework/first-refusal';
 import { withAssociation } from '../../../framework/lookups';
 import { idSchema } from '../../../framework/schemas';
 import { calendarLater } from '../../../parts/time-zone';
-import { calledFields, motionSchema, type Motion } from '../events';
+import { calledFields, motionSchema, NetAssetsNoted, type Motion } from '../events';
 import { refusal } from '../refusals';
 import { motionRefusal } from '../rules/motions';
+import { afterAccounts, shareCapital } from '../rules/share-value';
 import { freeSeats } from '../rules/votes';
 import { amendedRules, neededRule, ruleValue } from '../state/statutes';
 import type { Consortium } from '../state/consortium';
@@ -52,8 +53,13 @@ const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
   return isCalledAgain ? refusal('SECOND_CALL_ALREADY') : undefined;
 };
 
-const canBeDecided: ConsortiumRule<Calling> = (consortium, { data, now }) =>
-  firstRefusalIn(data.agenda ?? [], (motion) => motionRefusal(consortium, motion, now));
+/** A payout can rest on accounts that an earlier item of the same meeting approves. */
+const canBeDecided: ConsortiumRule<Calling> = (consortium, { data: { agenda = [] }, now }) =>
+  firstRefusalIn(agenda, (motion) => {
+    const refused = motionRefusal(consortium, motion, now);
+    const accounts = agenda.slice(0, agenda.indexOf(motion)).findLast(({ subject }) => subject === 'APPROVE_ACCOUNTS');
+    return refused && accounts ? motionRefusal(afterAccounts(consortium, accounts.amount!), motion, now) : refused;
+  });
 
 /** Refused before the members vote: on a board that is full, no candidate could get a seat. */
 const hasSeats: ConsortiumRule<Calling> = (consortium, { data: { agenda = [] } }) => {
@@ -107,6 +113,19 @@ export const CallMeeting = consortiumCommand({
     }));
     return accept({ type: 'MeetingCalled', data: { ...called, meetingId, items } });
   },
+});
+
+/** Votes are counted without a look at other streams, so the server sends this first when somebody calls or votes. */
+export const NoteNetAssets = consortiumCommand({
+  type: 'NoteNetAssets',
+  description: 'The net assets in the consortium’s books are noted, as the limit of a payout. One person is enough: the server takes the figure from the books.',
+  fields: { netAssets: NetAssetsNoted.schema.properties.netAssets },
+  isStep: true,
+  allowedWhenClosed: true,
+  decide: ({ data }, consortium) =>
+    consortium.bookSurplus === data.netAssets.minor - shareCapital(consortium).minor
+      ? accept()
+      : accept({ type: 'NetAssetsNoted', data }),
 });
 
 interface OnMeeting {

@@ -29,7 +29,7 @@ export const motionSchema = named(
     rules: optional(statutesRulesSchema, 'CHANGE_STATUTES: the rules that change. All others stay.'),
     amount: optional(
       amountSchema,
-      'APPROVE_ACCOUNTS: the net assets, including capital and reserves. CALL_CAPITAL, INVEST, AWARD, SPEND, BORROW, PAY_OUT: the amount. GUARANTEE: the debt.',
+      'APPROVE_ACCOUNTS: the net assets, including capital and reserves; leave it out for those in the books. CALL_CAPITAL, INVEST, AWARD, SPEND, BORROW, PAY_OUT: the amount. GUARANTEE: the debt.',
     ),
     assetId: optional(idSchema, 'INVEST: the asset, which has to be in the consortium’s book.'),
     purchaseId: optional(idSchema, 'AWARD: the purchase, which has to be in the consortium’s book.'),

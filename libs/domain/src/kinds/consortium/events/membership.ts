@@ -53,7 +53,7 @@ export const SharesIssued = defineEvent(
     /** What the member owes for the shares, and when; absent if a pledge was called for them. */
     amount: optional(amountSchema),
     dueAt: optional(instantSchema),
-    /** Set before the registration: the association holds the money that is paid for the shares. */
+    /** Set if the association collects the money for the shares, and passes it on after the registration. */
     held: optional(Type.Literal(true)),
     /**
      * Present if a funding asked the member for the money: the funding, and the part of the amount that is less than a
@@ -137,6 +137,12 @@ export const AccountsApproved = defineEvent(
     reserves: described(amountSchema, 'The reserves that nobody can withdraw.'),
     perShare: described(amountSchema, 'The value at which a share is paid back.'),
   },
+);
+
+export const NetAssetsNoted = defineEvent(
+  'NetAssetsNoted',
+  'The net assets were taken from the consortium’s books, for a meeting. They limit what it can pay out.',
+  { consortiumId: idSchema, netAssets: described(moneySchema, 'What it owns, less what it owes.') },
 );
 
 export const DividendShared = defineEvent(

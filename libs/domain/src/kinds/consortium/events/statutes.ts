@@ -123,5 +123,6 @@ export const ConsortiumAbandoned = defineEvent(
   {
     consortiumId: idSchema,
     charges: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, chargeId: idSchema }), { maxItems: 1000 }),
+    book: optional(idSchema, 'The book that has these charges. Absent for the association’s own.'),
   },
 );

@@ -27,15 +27,15 @@ export function sharesIssuedEvent(
   consortium: Consortium,
   enterpriseId: EnterpriseId,
   shares: number,
-  { decisionId, now }: { readonly decisionId: string; readonly now: Instant },
+  { decisionId, now, isHeld }: { readonly decisionId: string; readonly now: Instant; readonly isHeld?: boolean },
 ): ConsortiumEvent {
   const { consortiumId, paymentDueDays } = consortium;
   const charge = {
     chargeId: partId('charge', decisionId, enterpriseId),
     amount: multiplyMoney(sharePrice(consortium), shares),
     dueAt: later(now, days(paymentDueDays)),
-    // Before the registration, the association receives the money and holds it for the consortium.
-    ...(consortium.enterpriseId === undefined && { held: true as const }),
+    // The association receives the money and holds it for the consortium.
+    ...(isHeld && { held: true as const }),
   };
   return { type: 'SharesIssued', data: { consortiumId, enterpriseId, shares, ...charge } };
 }
@@ -64,7 +64,8 @@ export function sharesRedeemedEvent(
 /** The consortium is not founded. Founders no longer owe their shares, and get back what they paid. */
 export const abandonedEvent = ({ consortiumId, charges }: Consortium): ConsortiumEvent => {
   const cancelledCharges = [...charges].map(([chargeId, { enterpriseId }]) => ({ enterpriseId, chargeId }));
-  return { type: 'ConsortiumAbandoned', data: { consortiumId, charges: cancelledCharges } };
+  const book = charges.some(({ isHeld }) => !isHeld) && { book: consortiumId };
+  return { type: 'ConsortiumAbandoned', data: { consortiumId, charges: cancelledCharges, ...book } };
 };
 
 /**

@@ -1,5 +1,5 @@
 // Which fields each kind of motion needs, and when it is possible.
-import type { Instant, Refusal } from '@jointly/kernel';
+import { money, type Instant, type Refusal } from '@jointly/kernel';
 import type { Subject } from '../../../book-owner/schemas';
 import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { moneyRefusal } from '../../../parts/amounts';
@@ -9,7 +9,7 @@ import type { Consortium } from '../state/consortium';
 import { amendedRules, incompleteRefusal, lawRefusal, neededRule } from '../state/statutes';
 import { guaranteedAmount, leverageRefusal } from './guarantees';
 import { memberLimitRefusal, hasPaid, holdingRefusal } from './members';
-import { freeSurplus } from './share-value';
+import { largestPayout, shareCapital } from './share-value';
 
 type Field = Exclude<keyof Motion, 'subject'>;
 /**
@@ -97,9 +97,18 @@ const hasValidAmount: Refuses = (consortium, motion, now) =>
 const canBeBorrowed: Refuses = (consortium, motion, now) =>
   motion.dueAt! > now ? hasValidAmount(consortium, motion, now) : refusal('DEADLINE_PASSED', { field: 'dueAt' });
 
-/** The amount must be covered by the net assets in the last accounts above capital and reserves. */
+/** The last accounts of a consortium that is wound up are paid out, so they can't show more than its books. */
+const canBeApproved: Refuses = (consortium, motion, now) => {
+  const { status, bookSurplus = Infinity, currency } = consortium;
+  const inBooks = Math.max(0, bookSurplus + shareCapital(consortium).minor);
+  const isTooHigh = status === 'DISSOLVING' && motion.amount!.minor > inBooks;
+  return isTooHigh
+    ? refusal('ABOVE_SURPLUS', { surplus: money(inBooks, currency) })
+    : isInItsCurrency(consortium, motion, now);
+};
+
 const isCoveredBySurplus: Refuses = (consortium, motion, now) => {
-  const surplus = freeSurplus(consortium);
+  const surplus = largestPayout(consortium);
   return (
     hasValidAmount(consortium, motion, now) ??
     (motion.amount!.minor <= surplus.minor ? undefined : refusal('ABOVE_SURPLUS', { surplus }))
@@ -126,7 +135,7 @@ const kinds: Readonly<Record<Subject, Kind>> = {
   ELECT: { takes: ['personId', 'office'], refuses: alwaysPossible, ...byMeetingAtAnyTime },
   DISMISS: { takes: ['personId'], refuses: isOfficer, ...byMeetingAtAnyTime },
   CHANGE_STATUTES: { takes: ['rules'], refuses: keepsTheLaw, ...byMeetingAtAnyTime },
-  APPROVE_ACCOUNTS: { takes: ['amount'], refuses: isInItsCurrency, byMeetingOnly: true },
+  APPROVE_ACCOUNTS: { takes: ['amount'], refuses: canBeApproved, byMeetingOnly: true },
   CALL_CAPITAL: { takes: ['amount', 'closesAt'], refuses: canBeCalled },
   INVEST: { takes: ['assetId', 'amount'], refuses: hasValidAmount },
   AWARD: { takes: ['purchaseId', 'amount'], refuses: hasValidAmount },

@@ -46,6 +46,13 @@ export function freeSurplus(consortium: Consortium): Money {
   return money(Math.max(0, assets - lastAccounts.reserves.minor - shareCapital(consortium).minor), currency);
 }
 
+/** The largest payout: the free surplus by the last accounts, as far as the books show it too. */
+export function largestPayout(consortium: Consortium): Money {
+  const { bookSurplus = Infinity, accounts, currency } = consortium;
+  const inBooks = Math.max(0, bookSurplus - (accounts?.reserves.minor ?? 0));
+  return money(Math.min(freeSurplus(consortium).minor, inBooks), currency);
+}
+
 /**
  * The reserves that nobody can withdraw, with the part of the earnings since the last accounts that goes into them. A
  * loss does not reduce them. `assets` and `shares` include those of members who left since the last accounts.
@@ -81,3 +88,17 @@ export function drawUpAnnualAccounts(consortium: Consortium, netAssets: Money): 
   const perShare = money(Math.min(sharePrice(consortium).minor, valuePerShare), currency);
   return { netAssets, reserves: money(reserves, currency), perShare };
 }
+
+/**
+ * These accounts settle the shares of members who left before. Members who leave from now on are settled by the next
+ * ones.
+ */
+export const withApprovedAccounts = (consortium: Consortium, approved: Omit<AnnualAccounts, 'shares'>): Consortium => ({
+  ...consortium,
+  accounts: { ...approved, shares: sharesWithValue(consortium) },
+  redeemed: consortium.redeemed.clear(),
+});
+
+/** The consortium as it would be if a meeting approved these net assets. */
+export const afterAccounts = (consortium: Consortium, netAssets: Money): Consortium =>
+  withApprovedAccounts(consortium, drawUpAnnualAccounts(consortium, netAssets));

@@ -214,9 +214,13 @@ export function voteEnded(consortium: Consortium, meetingId: string, itemId: str
 /** Whether an item's count is final. Its result may still wait for the counts of other candidates. */
 export const isCounted = ({ report, result }: Item): boolean => result !== undefined || report?.isConfirmed === true;
 
+/** Who is elected depends on the votes for all candidates for the office, and a payout depends on the accounts. */
+const groupOf = ({ motion: { office, subject } }: Item) =>
+  office ?? (subject === 'APPROVE_ACCOUNTS' || subject === 'PAY_OUT');
+
 /**
- * The events when another person confirms the tellers' count of an item. Who is elected depends on the votes for all
- * candidates for the office, so these are decided together, with the last of their counts.
+ * The events when another person confirms the tellers' count of an item. The items of a group are decided together, in
+ * the order of the agenda, with the last of their counts.
  */
 export function countConfirmed(
   consortium: Consortium,
@@ -225,8 +229,8 @@ export function countConfirmed(
 ): ConsortiumEvent[] {
   const { meetingId, itemId } = confirmed;
   const { items } = consortium.meetings.get(meetingId)!;
-  const { office } = items.get(itemId)!.motion;
-  const others = items.filter(({ motion }, id) => office !== undefined && motion.office === office && id !== itemId);
+  const group = groupOf(items.get(itemId)!);
+  const others = items.filter((item, id) => group && groupOf(item) === group && id !== itemId);
   if (!others.every(isCounted)) return [{ type: 'ReportConfirmed', data: confirmed }];
   const undecided = items.filter(({ result }, id) => id === itemId || (others.has(id) && !result));
   let current = consortium;

@@ -58,7 +58,7 @@ interface Charge {
   readonly amount: Money;
   /** The unpaid part. */
   readonly open: Money;
-  /** Set for founders: they owe it to the association, which passes on what they pay. */
+  /** Set if a founder owes it to the association, which passes on what is paid. */
   readonly isHeld: boolean;
 }
 
@@ -125,6 +125,8 @@ export interface Consortium extends BookOwner {
   readonly leaving: Map<EnterpriseId, Instant>;
   readonly redeemed: Map<string, Redemption>;
   readonly accounts?: AnnualAccounts;
+  /** What its books showed beyond the capital when they were last read, less what was decided since. In minor units. */
+  readonly bookSurplus?: number;
   readonly guarantees: Map<string, Guarantee>;
   readonly loans: Map<string, Loan>;
   readonly relations: Map<EnterpriseId, Relation>;

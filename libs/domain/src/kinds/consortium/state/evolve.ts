@@ -5,6 +5,7 @@ import { withUnconfirmedCommands } from '../../../authority';
 import { evolveByType, unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent, Motion } from '../events';
+import { shareCapital, withApprovedAccounts } from '../rules/share-value';
 import {
   sharesWithValue,
   type AnnualAccounts,
@@ -97,6 +98,8 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     // Officers spend within a limit of their own, so their decisions approve nothing more.
     ...(by === 'MEETING' && { approved: withApproved(consortium.approved, motion) }),
     ...(motion.subject === 'BORROW' && { loans: consortium.loans.set(loanItemId(decisionId), loanFrom(motion)) }),
+    ...((motion.subject === 'PAY_OUT' || motion.subject === 'SPEND') &&
+      consortium.bookSurplus !== undefined && { bookSurplus: consortium.bookSurplus - motion.amount!.minor }),
     ...(motion.subject === 'DISSOLVE' && { status: 'DISSOLVING' }),
     ...(motion.subject === 'CALL_CAPITAL' && { calledUntil: motion.closesAt! }),
   }),
@@ -109,7 +112,6 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
       held,
       amount = multiplyMoney(sharePrice(consortium), shares),
     } = data;
-    // Before the registration, the association receives the money and holds it for the consortium.
     const charge = { enterpriseId, shares, isHeld: held === true, amount, open: amount };
     return {
       // Shares for called capital need no signature, so a signature for other shares stays.
@@ -152,14 +154,10 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     }),
   }),
   RedemptionCorrected: unchanged,
-  /**
-   * These accounts settle the shares of members who left before. Members who leave from now on are settled by the next
-   * ones.
-   */
-  AccountsApproved: (consortium, { data: { consortiumId: _, ...approved } }) => ({
+  AccountsApproved: (consortium, { data: { consortiumId: _, ...approved } }) => withApprovedAccounts(consortium, approved),
+  NetAssetsNoted: (consortium, { data: { netAssets } }) => ({
     ...consortium,
-    accounts: { ...approved, shares: sharesWithValue(consortium) },
-    redeemed: consortium.redeemed.clear(),
+    bookSurplus: netAssets.minor - shareCapital(consortium).minor,
   }),
   DividendShared: (consortium, { data: { amount } }) =>
     withAccounts(consortium, ({ netAssets }) => ({ netAssets: subtractMoney(netAssets, amount) })),

@@ -1,0 +1,51 @@
+// What a consortium's books show, for its meetings.
+import { afterAccounts, consortiumStream, freeSurplus, type ConsortiumState } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { described, moneySchema, subtractMoney } from '@jointly/kernel';
+import {
+  accounts,
+  buildSection,
+  consortia,
+  consortiumShape,
+  defineDocument,
+  directory,
+  sectionShape,
+} from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { defineQuery } from '../../core/queries/query';
+import { consortiumVisibility } from './consortium.fields';
+
+const booksShape = defineDocument('ConsortiumBooks', 'What a consortium owns and owes by its books today.', {
+  assets: described(sectionShape, 'What it owns, and what it is owed.'),
+  liabilities: described(sectionShape, 'What it owes.'),
+  netAssets: described(moneySchema, 'The assets less the liabilities.'),
+  surplus: described(moneySchema, 'What it can pay out once a meeting has approved these net assets.'),
+});
+
+/** Null until the consortium is registered. */
+async function readBooks(book: string, models: ReadModels) {
+  const { state } = await models.load<ConsortiumState>(consortiumStream(models.association, book));
+  if (state.status === 'ABSENT' || !state.enterpriseId) return null;
+  const all = await models.accounts.balances({ book });
+  const balances = new Map(all.map(({ account, balance }) => [account, balance.minor]));
+  const assets = buildSection('ASSET', balances, new Map(), state.currency);
+  const liabilities = buildSection('LIABILITY', balances, new Map(), state.currency);
+  const netAssets = subtractMoney(assets.total, liabilities.total);
+  return { assets, liabilities, netAssets, surplus: freeSurplus(afterAccounts(state, netAssets)) };
+}
+
+export const consortiumBooks = defineField(consortiumShape, 'books', {
+  description: 'Its assets and debts. Only for those who may see the shareholders, and null before its registration.',
+  type: booksShape,
+  nullable: true,
+  waitsFor: [accounts, consortia, directory],
+  answer: async (viewer, { id }, models) =>
+    (await consortiumVisibility(viewer, id, models)).all ? readBooks(id, models) : null,
+});
+
+/** For mutations, whose commands check who may send them. */
+export const latestBooks = defineQuery({
+  waitsFor: [accounts],
+  latest: true,
+  answer: (_viewer, { id }: { readonly id: string }, models) => readBooks(id, models),
+});
