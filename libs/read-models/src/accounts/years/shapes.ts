@@ -56,7 +56,7 @@ const rowShape = defineDocument('AnnualStatementRow', 'A row of an annual statem
   previous: described(moneySchema, 'The same of the year before.'),
 });
 
-const sectionShape = defineDocument('AnnualStatementSection', 'A part of an annual statement, such as the income.', {
+export const sectionShape = defineDocument('AnnualStatementSection', 'A part of an annual statement, such as the income.', {
   rows: described(Type.Array(rowShape), 'The rows that have an amount in either year.'),
   total: described(moneySchema, 'The sum of this year.'),
   previousTotal: described(moneySchema, 'The sum of the year before.'),
