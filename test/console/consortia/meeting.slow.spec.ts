@@ -79,7 +79,7 @@ test('A meeting', async () => {
       () => coordinator.reload().then(() => passed.count()),
       (count) => count > 0,
     );
-    await coordinator.getByText('Needed: 1/2, which is 2 (art. 7).').waitFor();
+    await coordinator.getByText('Votes needed: 2 (1/2, art. 7).').waitFor();
   });
 
   await step(

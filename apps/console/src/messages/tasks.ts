@@ -54,10 +54,11 @@ function writeBill(visit: MemberVisit, waiting: Waiting, { withAmounts }: Messag
 function writeRequest(visit: MemberVisit, waiting: Waiting): Paragraph | undefined {
   const { t, format } = visit;
   const { command, dueAt, enterprise } = waiting;
-  const values = { title: nameSubject(waiting) ?? '' };
+  const values = { title: nameSubject(waiting) ?? '', time: dueAt ? format.dayAndTime(dueAt) : '' };
   const headline = enterprise && t.optional(`request.${command}.subject`, values);
   if (!headline) return undefined;
-  const day = dueAt && format.deadline(dueAt);
+  // An invitation to a meeting names its time, and needs no answer.
+  const day = dueAt && command !== 'giveProxy' && format.deadline(dueAt);
   return {
     headline: day ? t('message.withDeadline', { headline, day }) : headline,
     sentences: [t.optional(`request.${command}.text`, values), day && withFullStop(t('message.answerBy', { day }))],

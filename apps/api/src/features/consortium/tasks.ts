@@ -1,5 +1,5 @@
 // What officers and members have to do in consortia and their meetings.
-import { CastBallot, consortium, RecordMinutes, ReportVotes, SignStatutes } from '@jointly/domain';
+import { CastBallot, consortium, GiveProxy, RecordMinutes, ReportVotes, SignStatutes } from '@jointly/domain';
 import { days, later } from '@jointly/kernel';
 import { flatMapAsync } from 'es-toolkit';
 import type { CommandTarget } from '../joint-actions/kind';
@@ -11,6 +11,16 @@ export const consortiumCommands: CommandTarget = {
   aggregate: consortium,
   id: 'consortiumId',
   parts: partsOfConsortium,
+};
+
+/** The invitation to a meeting stays until it begins, or until the member has named a proxy. */
+export const findInvitations: FindTasks = async ({ own, models }) => {
+  const now = models.clock.now();
+  return (await models.consortia.meetingsUntil(now, searchLimit))
+    .filter(({ startsAt }) => startsAt > now)
+    .flatMap(({ id: subjectId, consortiumId, startsAt: dueAt, proxies }) =>
+      askToAnswer(own, proxies, { definition: GiveProxy, input: { consortiumId, meetingId: subjectId }, subjectId, dueAt }),
+    );
 };
 
 /** Meetings with an item on which an enterprise has not voted. Votes that tellers count are not cast here. */

@@ -12,6 +12,16 @@ export const callDocument = graphql(`
       id
       title
       currency
+      books {
+        netAssets {
+          amount
+          currency
+        }
+        surplus {
+          amount
+          currency
+        }
+      }
       rules {
         rule
         subject

@@ -13,15 +13,11 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
   const { t, linkTo } = visit;
   const data = await visit.query(callDocument, { id, supplier: searchedSupplier(visit) });
   if (!data.consortium || !maySend(data.consortium, 'callMeeting')) return undefined;
-  const { rules, law } = data.consortium;
-  // The law applies where the statutes have no rule.
-  const notice = [...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS');
   const [title, back] = [t('meeting.call.title'), linkTo('consortia', id)];
   return withHeader(
     {
       back: [back, data.consortium.title],
       title,
-      note: notice && t('meeting.call.notice', { days: notice.value, clause: notice.clause }),
       isNarrow: true,
     },
     <>
@@ -35,7 +31,7 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
         submit={t('meeting.call.submit')}
       >
         <Card>
-          <MeetingTimes />
+          <MeetingTimes of={data.consortium} />
         </Card>
         <Agenda of={data} />
       </Form>
@@ -43,15 +39,20 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
   );
 }
 
-/** The fields of a meeting without its agenda. */
-export function MeetingTimes() {
-  const { t } = useVisit();
+type Statutes = Readonly<Record<'rules' | 'law', readonly { readonly rule: string; readonly value: string }[]>>;
+
+/** The fields of a meeting without its agenda. They propose the first day that the notice period allows. */
+export function MeetingTimes({ of: { rules, law } }: { readonly of: Statutes }) {
+  const { t, format } = useVisit();
+  // The law applies where the statutes have no rule.
+  const days = Number([...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS')?.value) || 0;
+  const day = format.fieldInDays(days + 1);
   return (
     <>
-      <Input name="title" label={t('meeting.call.name')} />
+      <Input name="title" label={t('meeting.call.name')} hint={t('meeting.call.notice', { days })} value={t('meeting.call.usualName')} />
       <Row>
-        <Input name="startsAt" label={t('meeting.call.begins')} />
-        <Input name="endsAt" label={t('meeting.call.ends')} />
+        <Input name="startsAt" label={t('meeting.call.begins')} text={`${day}T10:00`} />
+        <Input name="endsAt" label={t('meeting.call.ends')} text={`${day}T18:00`} />
       </Row>
       <Input
         name="byTellers"

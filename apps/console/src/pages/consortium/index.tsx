@@ -1,13 +1,15 @@
-import { Badge, Card, LinkButton, Notice, Task, Tasks } from '../../components';
+import { Badge, Card, LinkButton, Notice } from '../../components';
 import type { Page } from '../../page';
 import { useMemberVisit, type Firm } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { Books } from './books';
 import { describeMotion } from './motion';
 import { SignedList, Why } from './outcome';
 import { meetingDocument, waitsForOthers, type Item, type Meeting } from './query';
 import { FreeSeats, Steps } from './steps';
 import { Ballot, Proxies } from './vote';
 import { onWall } from './wall';
+import { isAboveZero, subtract } from '../../parts/money/amounts';
 import { withHeader } from '../../parts/page-content';
 
 /**
@@ -78,7 +80,8 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
   const { t, format, linkTo } = visit;
   // `standing` is the presence while voting is open; before and after that, it is null.
   const { standing, result, ballots } = item;
-  const notVoted = ballots.filter(({ choice, proxy }) => !choice && !proxy);
+  const voters = ballots.filter(({ hasVoted }) => hasVoted).map(({ enterprise }) => enterprise?.id);
+  const notVoted = ballots.filter(({ hasVoted, proxy }) => !hasVoted && !(proxy && voters.includes(proxy.id)));
   return (
     <Card
       title={<span id={item.id}>{describeMotion(visit, item)}</span>}
@@ -113,6 +116,7 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
       {item.motion.subject === 'GUARANTEE' && item.motion.enterprise && (
         <a href={linkTo('records', item.motion.enterprise.id)}>{t('record.lender.open')}</a>
       )}
+      {!result && <Accounts meeting={meeting} item={item} />}
       {waitsForOthers(item) && <p>{t('meeting.countAwaitingOthers')}</p>}
       {firm && <Ballot meeting={meeting} item={item} firm={firm} />}
       {/* The tellers' count waits for a second person. */}
@@ -126,17 +130,29 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
           />
         </>
       )}
-      {/* Officers see who has not voted. If tellers count the votes in the room, nobody votes here. */}
-      {standing && !meeting.byTellers && !firm && notVoted.length > 0 && (
+      {/* If tellers count the votes in the room, nobody votes here. */}
+      {standing && !meeting.byTellers && notVoted.length > 0 && (
         <details>
           <summary>{t('meeting.notVotedCount', { count: notVoted.length })}</summary>
-          <Tasks>
-            {notVoted.map(({ enterprise }) => (
-              <Task title={format.name(enterprise)} href={linkTo('members', enterprise?.id ?? '')} />
-            ))}
-          </Tasks>
+          <p>{format.list(notVoted.map(({ enterprise }) => format.name(enterprise)))}</p>
         </details>
       )}
     </Card>
+  );
+}
+
+/** Those who vote on the accounts or on a payout see the books, and are warned of net assets above them. */
+function Accounts({ meeting, item: { motion } }: Pick<OnAgendaProps, 'meeting' | 'item'>) {
+  const { t } = useMemberVisit();
+  const { books } = meeting.consortium!;
+  if (!books || (motion.subject !== 'APPROVE_ACCOUNTS' && motion.subject !== 'PAY_OUT')) return null;
+  return (
+    <>
+      <b>{t('consortium.books.title')}</b>
+      <Books of={books} />
+      {isAboveZero(subtract(motion.amount!, motion.subject === 'PAY_OUT' ? books.surplus : books.netAssets)) && (
+        <Notice tone="bad">{t('meeting.aboveBooks')}</Notice>
+      )}
+    </>
   );
 }

@@ -1,5 +1,6 @@
 // The fields of a motion, for an agenda and for a decision of officers.
 import { Field, Input } from '../../components';
+import { isAboveZero } from '../../parts/money/amounts';
 import type { Named } from '../../parts/pickers/parties';
 import { useVisit, type Visit } from '../../visit';
 import type { MeetingCallData } from './call.query';
@@ -10,8 +11,8 @@ const fieldsOf = {
   ADMIT: [],
   TRANSFER: [],
   DISMISS: [],
-  APPROVE_ACCOUNTS: ['amount'],
-  PAY_OUT: ['amount'],
+  APPROVE_ACCOUNTS: [],
+  PAY_OUT: ['payout'],
   SPEND: ['amount'],
   CALL_CAPITAL: ['amount', 'closesAt'],
   INVEST: ['assetId', 'amount'],
@@ -64,23 +65,30 @@ const general = [
 ] as const;
 
 /**
- * A motion about each signer and each officer, and one of each other kind, unless it has nothing to choose from. A signer
+ * A motion about each signer and each officer, and one of each other kind, unless it is not possible now. A signer
  * joins the consortium or, if there is a `seller`, takes over that member's shares.
  */
 export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion[] {
-  const { signatures, officers } = data.consortium!;
+  const { signatures, officers, books, rules } = data.consortium!;
   const choices = listChoices(data);
   const about = (subject: 'ADMIT' | 'TRANSFER' | 'DISMISS', field: string, one: Named | null): Motion => ({
     label: t(`meeting.subjectsAbout.${subject}`, { who: format.name(one) }),
     values: { subject, [field]: one?.id ?? '' },
     fields: [],
   });
+  // A consortium has `books` from its registration on. Until then, nothing may change what anybody gets.
+  const isPossible = (subject: Subject): boolean =>
+    (Boolean(books) || subject === 'CHANGE_STATUTES' || subject === 'DISSOLVE') &&
+    (subject !== 'PAY_OUT' || isAboveZero(books?.surplus)) &&
+    (subject !== 'GUARANTEE' || rules.some(({ rule }) => rule === 'GUARANTEES_UP_TO')) &&
+    fieldsOf[subject].every((field) => choices[field]?.length !== 0);
+  const amount = books ? format.money(books.netAssets) : '';
   return [
-    ...signatures.map(({ enterprise, seller }) => about(seller ? 'TRANSFER' : 'ADMIT', 'enterpriseId', enterprise)),
+    ...(books ? signatures : []).map(({ enterprise, seller }) => about(seller ? 'TRANSFER' : 'ADMIT', 'enterpriseId', enterprise)),
     ...officers.map(({ person }) => about('DISMISS', 'personId', person)),
     ...general
-      .filter((subject) => fieldsOf[subject].every((field) => choices[field]?.length !== 0))
-      .map((subject) => ({ label: t(`meeting.subjects.${subject}`), values: { subject }, fields: fieldsOf[subject] })),
+      .filter(isPossible)
+      .map((subject) => ({ label: t(`meeting.subjects.${subject}`, { amount }), values: { subject }, fields: fieldsOf[subject] })),
   ];
 }
 
@@ -92,12 +100,14 @@ interface MotionFieldProps {
 }
 
 export function MotionField({ field, row, of }: MotionFieldProps) {
-  const { t } = useVisit();
-  const { currency } = of.consortium!;
+  const { t, format } = useVisit();
+  const { currency, books } = of.consortium!;
   const name = `${row}${field}`;
   switch (field) {
     case 'amount':
       return <Input name={name} currency={currency} />;
+    case 'payout':
+      return <Input name={`${row}amount`} currency={currency} hint={t('meeting.call.payoutHelp', { amount: format.money(books!.surplus) })} />;
     case 'closesAt':
     case 'dueAt':
       return <Input name={name} day="end" label={t(field === 'dueAt' ? 'meeting.call.until' : 'funding.lastDay')} />;

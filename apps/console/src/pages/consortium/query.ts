@@ -1,5 +1,6 @@
 import { graphql, type ResultField } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
+import { booksFields } from './books';
 
 /**
  * A meeting with its agenda, the current counts, and the viewer's actions. The `standing` of an item is the presence
@@ -71,6 +72,7 @@ export const meetingDocument = graphql(
             }
             ballots {
               choice
+              hasVoted
               enterprise {
                 id
                 name
@@ -113,6 +115,9 @@ export const meetingDocument = graphql(
             enterprise {
               name
             }
+            books {
+              ...BooksFields
+            }
             capTable {
               enterprise {
                 id
@@ -144,7 +149,7 @@ export const meetingDocument = graphql(
       }
     }
   `,
-  [proposalFields],
+  [booksFields, proposalFields],
 );
 
 export type Meeting = Extract<ResultField<typeof meetingDocument, 'node'>, { __typename: 'Meeting' }>;

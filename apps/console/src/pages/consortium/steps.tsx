@@ -39,7 +39,7 @@ export function Steps({ meeting }: StepsProps) {
           return (
             <>
               <Hidden values={{ then: visit.linkTo('consortia', consortium!.id) }} />
-              <MeetingTimes />
+              <MeetingTimes of={consortium!} />
             </>
           );
         if (step === 'recordMinutes') return <Input name="evidence" label={t('meeting.signedMinutes')} />;

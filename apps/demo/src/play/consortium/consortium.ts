@@ -25,7 +25,7 @@ export async function foundConsortium(scene: Scene, { rules, ...plan }: Plan): P
     await by.do('signStatutes', { consortiumId, enterpriseId, shares: 1, statutesVersion: 1 });
     step();
   });
-  await coordinator.do('foundConsortium', { consortiumId });
+  await coordinator.do('foundConsortium', { consortiumId, isPaidDirectly: true });
   const { sector } = cast.plan.cluster;
   const record = { name: plan.title, kind: 'CONSORTIUM', size: 'MICRO', sector, clusterId: cast.clusterId };
   const registrationNumber = `${cast.plan.registration}/C`;
@@ -42,17 +42,16 @@ export async function foundConsortium(scene: Scene, { rules, ...plan }: Plan): P
   });
   const play = { ...scene, consortiumId };
   await collectAll(play);
-  // After one day, all payments have reached the consortium.
   await clock.pass(1);
   return play;
 }
 
-/** Every founder pays for its share. */
+/** Every founder pays the consortium for its share. It has no officers yet, so the association's record this. */
 async function collectAll({ cast, clock, consortiumId, step }: ConsortiumInPlay): Promise<void> {
   const payments = await inParallel(cast.members, async (member) => {
     const [payment] = await paymentsDueFrom(member, consortiumId, 1);
     step();
-    return payment!;
+    return { ...payment!, book: consortiumId };
   });
   await payByBank(cast, clock, payments);
 }

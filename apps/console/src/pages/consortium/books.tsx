@@ -1,0 +1,63 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Facts } from '../../components';
+import { useVisit } from '../../visit';
+
+const rowFields = graphql(`
+  fragment BooksRowFields on AnnualStatementRow {
+    group
+    action {
+      title
+    }
+    amount {
+      amount
+      currency
+    }
+  }
+`);
+
+export const booksFields = graphql(
+  `
+    fragment BooksFields on ConsortiumBooks {
+      assets {
+        rows {
+          ...BooksRowFields
+        }
+      }
+      liabilities {
+        rows {
+          ...BooksRowFields
+        }
+      }
+      netAssets {
+        amount
+        currency
+      }
+      surplus {
+        amount
+        currency
+      }
+    }
+  `,
+  [rowFields],
+);
+
+/** What a consortium owns and owes today, as its members see it. */
+export function Books({ of }: { readonly of: ResultOf<typeof booksFields> }) {
+  const { t, format } = useVisit();
+  const rows = (['assets', 'liabilities'] as const).flatMap((side) =>
+    of[side].rows.map(({ group, action, amount }) => {
+      const name = action?.title ?? t.optional(`year.${side}.${group}`) ?? t.optional(`year.groups.${group}`);
+      return [name, `${side === 'assets' ? '' : '−'}${format.money(amount)}`] as const;
+    }),
+  );
+  return (
+    <Facts
+      of={[
+        ...rows,
+        [t('consortium.books.netAssets'), <b>{format.money(of.netAssets)}</b>],
+        [t('consortium.books.surplus'), format.money(of.surplus)],
+      ]}
+    />
+  );
+}
