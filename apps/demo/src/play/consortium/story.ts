@@ -50,15 +50,20 @@ async function company(scene: Scene): Promise<Founded> {
     chair.by,
   );
   const refinery = { subject: 'INVEST', assetId, amount: birr('900000.00') };
-  const second = await meet(play, 'General meeting: a refinery', [refinery], { byTellers: true });
+  const trialSeason = { subject: 'SPEND', amount: birr('200000.00') };
+  const second = await meet(play, 'General meeting: a refinery', [refinery, trialSeason], { byTellers: true });
   // 31 votes for it, 9 against it, and 3 abstentions.
-  await report(play, second.items[0]!, [31, 9, 3], chair);
-  const bought = { price: birr('900000.00'), salvage: birr('100000.00'), lifeYears: 15 };
+  for (const itemId of second.items) await report(play, itemId, [31, 9, 3], chair);
+  const bought = { price: birr('700000.00'), salvage: birr('100000.00'), lifeYears: 15 };
   const bill = { assetId, ...bought, evidence: paper('Bill for the refinery') };
   await chair.by.propose('recordAcquisition', bill, treasurer.by);
+  const paid = { party: { kind: 'BOOK', id: consortiumId }, book: consortiumId, direction: 'OUT', paidAt: clock.now };
+  const payments = [{ ...paid, amount: birr('900000.00'), reference: 'Refinery and trial season' }];
+  await chair.by.propose('enterPayments', { payments }, treasurer.by);
 
   await clock.pass(100);
-  const accounts = { subject: 'APPROVE_ACCOUNTS', amount: birr('800000.00') };
+  // The net assets come from the books: 800,000 birr.
+  const accounts = { subject: 'APPROVE_ACCOUNTS' };
   const yearly = await meet(play, 'Yearly meeting', [accounts], { byTellers: true });
   await report(play, yearly.items[0]!, [38, 2, 0], chair);
   await leaver.by.do('leaveConsortium', { consortiumId, enterpriseId: leaver.enterpriseId });

@@ -103,7 +103,8 @@ const isBookkeeper = requiresRole('TREASURER', 'COORDINATOR');
 
 /**
  * An entry takes two people. So the association's bookkeepers help in a consortium's book while it has no two officers
- * who may handle this account: before its first election, or for the firm of one of two officers.
+ * who may handle this account: before its first election, or for the firm of one of two officers. Its own account, on
+ * which it spends money, stays closed until it has an officer.
  */
 const keepsAccount: Policy<OfParty, unknown, PartyLookups> = (command, state, known) => {
   const { owner, ...ofAssociation } = known;
@@ -111,6 +112,7 @@ const keepsAccount: Policy<OfParty, unknown, PartyLookups> = (command, state, kn
   const needsHelp =
     owner &&
     'officers' in owner.state &&
+    (owner.state.officers.size > 0 || command.data.party.id !== command.data.book) &&
     owner.state.officers.count(({ office }, id) => office !== 'BOARD' && !('mandates' in party && everMandated(party, id))) < 2;
   return needsHelp && !isBookkeeper(command, state, ofAssociation) ? undefined : isBookkeeper(command, state, known);
 };

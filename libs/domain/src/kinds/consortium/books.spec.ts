@@ -4,6 +4,7 @@ import { EnterTransfer, netDebt, type AccountState, type OpenAccount } from '../
 import {
   AssetStory,
   ConsortiumStory,
+  delegateOf,
   Disputes,
   etb,
   idIn,
@@ -14,6 +15,7 @@ import {
   theCompany,
   treasurer,
 } from '../../testing';
+import { FoundConsortium } from './commands';
 
 const [first, second] = [memberId(1), memberId(2)];
 
@@ -93,6 +95,37 @@ describe('The capital that the founders of a consortium paid', () => {
     const party = { kind: 'BOOK', id: story.id } as const;
     story.pay(story.id, 90_000_00, { party, book: story.id, direction: 'OUT' } as never);
     expect(story.balance('bank')).toBe(-10_000_00);
+  });
+});
+
+describe('Capital that founders pay to the consortium itself', () => {
+  function founded() {
+    const story = new ConsortiumStory({ until: 'PROPOSED' });
+    for (const member of story.members) story.signs(member);
+    story.does(FoundConsortium, { isPaidDirectly: true });
+    story.pay(first, 20_000_00, { book: story.id });
+    return story;
+  }
+
+  it('is recorded once, and the association owes nothing of it', () => {
+    const story = founded().registers();
+    expect([first, second, 'association'].map((party) => ownBooks(story, party))).toEqual([0, 20_000_00, 0]);
+    expect([story.owes(first), story.owes(theCompany)]).toEqual([0, 0]);
+  });
+
+  it('is their credit if the consortium is not registered in time', () => {
+    const story = founded().wait(181);
+    expect([first, second].map((party) => ownBooks(story, party))).toEqual([-20_000_00, 0]);
+  });
+
+  it('is recorded by the association’s officers only where the consortium has no two of its own', () => {
+    const story = founded().registers().knows(officer).knows(delegateOf(second));
+    story.decides(
+      { subject: 'ELECT', personId: officer, office: 'CHAIR' },
+      { subject: 'ELECT', personId: delegateOf(second), office: 'TREASURER' },
+    );
+    const enters = (member: string) => story.enter(member, 100, { book: story.id }).refusal?.code;
+    expect([first, second].map(enters)).toEqual(['NOT_PERMITTED', undefined]);
   });
 });
 
