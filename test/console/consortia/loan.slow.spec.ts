@@ -42,6 +42,7 @@ test('A bank’s loan to shoemakers, in the pages of two officers of their conso
   await step('is lent on to the member, who sees what is due each month', async () => {
     await chair.goto(company);
     await chair.locator('main').getByRole('link', { name: 'Money' }).click();
+    await chair.getByRole('main').getByText('More', { exact: true }).click();
     await chair.getByRole('link', { name: 'Lend to a member' }).click();
     await chair.getByLabel('Member').selectOption({ label: 'Presser 2' });
     const lent = { Amount: '100,000', 'Last instalment due': '2026-12-31', 'Monthly instalments': '3' };

@@ -107,6 +107,22 @@ test('a consortium', async () => {
     expect(await open()).toEqual([]);
   });
 
+  await step('proposes these payments in the association’s book, unless somebody enters them there', async () => {
+    const { coordinator, cashier } = village.by;
+    const waiting = async () =>
+      (await coordinator.ask('{ proposals(kinds: [PAYMENT]) { id } }', {}, cashier.token)).proposals;
+    const company = (await look(coordinator, 'enterprise { id }')).enterprise.id;
+    cashier.token = village.members[2]!.by.token;
+    expect(await waiting()).toHaveLength(2);
+    const paid = { direction: 'OUT', amount: birr(40_000), paidAt: '2026-05-30T08:00:00Z', reference: 'Capital' };
+    await cashier.does('enterPayments', { payments: [{ ...paid, party: { kind: 'MEMBER', id: company } }] });
+    const both = await waiting();
+    expect(both).toHaveLength(2);
+    await coordinator.does('decide', verdict({ proposals: both }));
+    village.by.treasurer.token = coordinator.token;
+    expect([await waiting(), await paidBack(company)]).toEqual([[], []]);
+  });
+
   await step('gives the task to answer a dispute to its own officers, not to the association’s', async () => {
     const [chair, leaver] = village.members;
     const { enterpriseId, by } = leaver!;

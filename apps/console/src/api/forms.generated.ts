@@ -928,6 +928,7 @@ export const forms = {
   ] as Fields,
   foundConsortium: [
     { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'isPaidDirectly', type: 'Boolean' },
   ] as Fields,
   giveProxy: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },

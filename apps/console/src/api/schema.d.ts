@@ -407,6 +407,7 @@ export type introspection_types = {
       'unshared': { name: 'unshared'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'Ballot': { kind: 'OBJECT'; name: 'Ballot'; fields: { 'choice': { name: 'choice'; type: { kind: 'ENUM'; name: 'VoteChoice'; ofType: null; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'hasVoted': { name: 'hasVoted'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'proxy': { name: 'proxy'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'votes': { name: 'votes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'BankComparison': { kind: 'OBJECT'; name: 'BankComparison'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MoneyAccount'; ofType: null; }; } };
@@ -1087,6 +1088,7 @@ export type introspection_types = {
     'ConflictOfInterest': { kind: 'OBJECT'; name: 'ConflictOfInterest'; fields: { 'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } }; }; };
     'ConsistencyToken': unknown;
     'Consortium': { kind: 'OBJECT'; name: 'Consortium'; fields: { 'accounts': { name: 'accounts'; type: { kind: 'OBJECT'; name: 'ConsortiumAccounts'; ofType: null; } };
+      'books': { name: 'books'; type: { kind: 'OBJECT'; name: 'ConsortiumBooks'; ofType: null; } };
       'capTable': { name: 'capTable'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Holding'; ofType: null; }; }; }; } };
       'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
       'currency': { name: 'currency'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -1120,6 +1122,10 @@ export type introspection_types = {
     'ConsortiumAccounts': { kind: 'OBJECT'; name: 'ConsortiumAccounts'; fields: { 'netAssets': { name: 'netAssets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'perShare': { name: 'perShare'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'reserves': { name: 'reserves'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+    'ConsortiumBooks': { kind: 'OBJECT'; name: 'ConsortiumBooks'; fields: { 'assets': { name: 'assets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
+      'liabilities': { name: 'liabilities'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
+      'netAssets': { name: 'netAssets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'surplus': { name: 'surplus'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'ConsortiumConnection': { kind: 'OBJECT'; name: 'ConsortiumConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ConsortiumEdge'; ofType: null; }; }; }; } };
       'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; }; }; }; } };
       'pageInfo': { name: 'pageInfo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PageInfo'; ofType: null; }; } };
@@ -1649,7 +1655,7 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
-    'FoundConsortiumInput': { kind: 'INPUT_OBJECT'; name: 'FoundConsortiumInput'; isOneOf: false; inputFields: [{ name: 'consortiumId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
+    'FoundConsortiumInput': { kind: 'INPUT_OBJECT'; name: 'FoundConsortiumInput'; isOneOf: false; inputFields: [{ name: 'consortiumId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'isPaidDirectly'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; defaultValue: null }]; };
     'FoundConsortiumPayload': { kind: 'OBJECT'; name: 'FoundConsortiumPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
       'consortium': { name: 'consortium'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };

@@ -2,6 +2,7 @@ export { account } from './aggregate';
 export * from './dues-and-opening-lists';
 export * from './chart';
 export { checkEvent, emptyCheck, type CheckedAccount } from './check';
+export { findWaitingCounterpart } from './commands/counterpart';
 export { ConfirmItem, RejectItem } from './commands/deciding';
 export { EnterPayment, paymentDirectionSchema } from './commands/enter-payment';
 export { newItemId } from './commands/entries';

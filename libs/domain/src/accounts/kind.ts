@@ -3,6 +3,7 @@
 import { defineKind } from '../framework/kind';
 import { mergeProposals, type ProposalsOf } from '../framework/proposals';
 import { account } from './aggregate';
+import { counterpartProcess } from './commands/counterpart';
 import * as accountEvents from './events';
 import type { AccountEvent } from './events';
 import { evidenceProposals } from './evidence-proposals';
@@ -15,5 +16,6 @@ export const accountKind = defineKind({
   aggregates: [account],
   events: accountEvents,
   facts: accountFacts,
+  process: counterpartProcess,
   proposals: mergeProposals([accountProposals, evidenceProposals]) as ProposalsOf<AccountEvent>,
 });

@@ -73,7 +73,7 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
   },
   changes: {
     ItemEntered: {
-      leftOut: ['partyId', 'against', 'to', 'takesUp'],
+      leftOut: ['partyId', 'counterpart', 'against', 'to', 'takesUp'],
       adds: (entry) => {
         const { kind, undoes, amount, against = 'bank' } = entry;
         const payment = kind === 'PAYMENT' && {

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import { laws } from '@jointly/domain';
-import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
+import type { EnterpriseId, Instant } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type { ConsortiumDocument, HoldingDocument, MeetingDocument, RulePackDocument } from './documents';
@@ -23,9 +23,9 @@ export class ConsortiumQueries {
     return this.reader.byIds('consortia', ids);
   }
 
-  /** The consortia in which a person has an office. */
-  naming(person: PersonId): Promise<ConsortiumDocument[]> {
-    return this.reader.mentioning('consortia', person);
+  /** The consortia that name a person or an enterprise, such as an officer. */
+  naming(id: string): Promise<ConsortiumDocument[]> {
+    return this.reader.mentioning('consortia', id);
   }
 
   /** Returns the meetings that were called last first. */

@@ -13,27 +13,32 @@ import {
   incomeCategorySchema,
   newItemId,
   objectSchema,
+  RejectItem,
   type Evidence,
 } from '@jointly/domain';
-import { named, described, inputRefusal, optional, type JsonObject } from '@jointly/kernel';
+import { ifSet, named, described, inputRefusal, optional, type JsonObject } from '@jointly/kernel';
 import { asSignedList } from '@jointly/papers';
 import { proposalOn } from '@jointly/read-models';
 import { decodeText, isWorkbook } from '@jointly/tables';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { carryOutEach } from '../../core/commands/each';
-import type { Answer, MutationHandler } from '../../core/commands/handler';
+import { allOrNothing, type Answer, type MutationHandler } from '../../core/commands/handler';
 import { domainData } from '../../core/graphql/types/input';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
 import type { FieldRequest } from '../../core/fields/resolver';
 import { EvidenceFiles } from '../papers/evidence-files.service';
 import { evidenceAccess } from '../papers/evidence.fields';
-import { partyOfBill, type PaymentOfBill } from './party-of-bill.queries';
+import { otherBook, type Paid } from './other-book.queries';
+import { partyOfBill } from './party-of-bill.queries';
+
+/** The server finds the counterpart of a payment. */
+const { counterpart: _found, ...paymentFields } = EnterPayment.input.properties;
 
 const payment = named(
   'Payment',
   'A payment, such as a row of the bank’s statement.',
   objectSchema({
-    ...EnterPayment.input.properties,
+    ...paymentFields,
     account: optional(
       categoryAccountSchema,
       'Enters it in this category as `enterIncomeOrExpense` does, as a refund if it goes the other way. The party must be BOOK.',
@@ -49,11 +54,18 @@ const payment = named(
   }),
 );
 
-const enterPayment: MutationHandler = async ({ send, ask }, data) => {
-  const paid = data as JsonObject & PaymentOfBill;
+const enterPayment: MutationHandler = async (work, data) => {
+  const paid = data as JsonObject & Paid;
   // The command refuses what is no id of a book, and names the field.
-  if (paid.party.kind !== 'BOOK' || !Value.Check(idSchema, paid.book)) return send(EnterPayment, data);
-  return send(EnterPayment, { ...data, party: await ask(partyOfBill, paid) });
+  const party =
+    paid.party.kind === 'BOOK' && Value.Check(idSchema, paid.book) ? await work.ask(partyOfBill, paid) : paid.party;
+  const { counterpart, waitingId: itemId } = (await work.ask(otherBook, { ...paid, party })) ?? {};
+  const entry = { ...data, party, ...ifSet({ counterpart }) };
+  if (!itemId) return work.send(EnterPayment, entry);
+  return allOrNothing(async ({ send }) => {
+    await send(RejectItem, { party, ...ifSet({ book: paid.book }), itemId, reason: 'It was entered by hand.' });
+    return send(EnterPayment, entry);
+  })(work, data);
 };
 
 /** A row with a category is the book's own income or expense. The bank's text says what it was for. */

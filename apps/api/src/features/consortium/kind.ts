@@ -39,16 +39,21 @@ async function outcomesOfVotes(own: readonly EnterpriseId[], models: ReadModels)
   // Outcomes are reported for a week. `meetingsUntil` finds the meetings that end after the given time.
   const since = later(models.clock.now(), -days(7));
   const meetings = await models.consortia.meetingsUntil(since, searchLimit);
-  return flatMapAsync(meetings, async ({ id: subjectId, consortiumId, title, endsAt, items, isCancelled }): Promise<Outcome[]> => {
-    if (isCancelled && endsAt > models.clock.now()) {
-      const invited = (await models.consortia.capTable(consortiumId)).filter(({ enterpriseId }) => own.includes(enterpriseId));
-      return invited.map(({ enterpriseId }) => ({ subjectId, enterpriseId, title, became: 'CANCELLED' }));
-    }
-    if (!isRecent(endsAt, models) || items.some(({ result }) => !result)) return [];
-    const passed = items.filter(({ result }) => result!.outcome === 'PASSED').length;
-    // `COUNTED` means that some items passed and others did not.
-    const became = passed === items.length ? 'PASSED' : passed === 0 ? 'REJECTED' : 'COUNTED';
-    const voters = new Set(items.flatMap(({ ballots }) => ballots.map(({ enterpriseId }) => enterpriseId)));
-    return own.filter((id) => voters.has(id)).map((enterpriseId) => ({ subjectId, enterpriseId, title, became }));
-  });
+  return flatMapAsync(
+    meetings,
+    async ({ id: subjectId, consortiumId, title, endsAt, items, isCancelled }): Promise<Outcome[]> => {
+      if (isCancelled && endsAt > models.clock.now()) {
+        const invited = (await models.consortia.capTable(consortiumId)).filter(({ enterpriseId }) =>
+          own.includes(enterpriseId),
+        );
+        return invited.map(({ enterpriseId }) => ({ subjectId, enterpriseId, title, became: 'CANCELLED' }));
+      }
+      if (!isRecent(endsAt, models) || items.some(({ result }) => !result)) return [];
+      const passed = items.filter(({ result }) => result!.outcome === 'PASSED').length;
+      // `COUNTED` means that some items passed and others did not.
+      const became = passed === items.length ? 'PASSED' : passed === 0 ? 'REJECTED' : 'COUNTED';
+      const voters = new Set(items.flatMap(({ ballots }) => ballots.map(({ enterpriseId }) => enterpriseId)));
+      return own.filter((id) => voters.has(id)).map((enterpriseId) => ({ subjectId, enterpriseId, title, became }));
+    },
+  );
 }

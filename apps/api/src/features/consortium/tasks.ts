@@ -19,7 +19,12 @@ export const findInvitations: FindTasks = async ({ own, models }) => {
   return (await models.consortia.meetingsUntil(now, searchLimit))
     .filter(({ startsAt }) => startsAt > now)
     .flatMap(({ id: subjectId, consortiumId, startsAt: dueAt, proxies }) =>
-      askToAnswer(own, proxies, { definition: GiveProxy, input: { consortiumId, meetingId: subjectId }, subjectId, dueAt }),
+      askToAnswer(own, proxies, {
+        definition: GiveProxy,
+        input: { consortiumId, meetingId: subjectId },
+        subjectId,
+        dueAt,
+      }),
     );
 };
 

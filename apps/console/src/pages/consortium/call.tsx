@@ -49,7 +49,12 @@ export function MeetingTimes({ of: { rules, law } }: { readonly of: Statutes }) 
   const day = format.fieldInDays(days + 1);
   return (
     <>
-      <Input name="title" label={t('meeting.call.name')} hint={t('meeting.call.notice', { days })} value={t('meeting.call.usualName')} />
+      <Input
+        name="title"
+        label={t('meeting.call.name')}
+        hint={t('meeting.call.notice', { days })}
+        value={t('meeting.call.usualName')}
+      />
       <Row>
         <Input name="startsAt" label={t('meeting.call.begins')} text={`${day}T10:00`} />
         <Input name="endsAt" label={t('meeting.call.ends')} text={`${day}T18:00`} />

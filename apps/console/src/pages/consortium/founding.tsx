@@ -79,7 +79,14 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
       {maySend(of, 'foundConsortium') && (
         <Card title={t('step.foundConsortium.title')} note={t('consortium.sign.help')}>
           <Form mutation="foundConsortium" values={{ consortiumId: of.id }} submit={t('step.foundConsortium.submit')}>
-<Input name="isPaidDirectly" type="radio" label={t('consortium.found.payee')} value="true" options={{ true: t('consortium.found.toConsortium'), '': t('consortium.found.toAssociation') }} /></Form>
+            <Input
+              name="isPaidDirectly"
+              type="radio"
+              label={t('consortium.found.payee')}
+              value="true"
+              options={{ true: t('consortium.found.toConsortium'), '': t('consortium.found.toAssociation') }}
+            />
+          </Form>
         </Card>
       )}
       {of.phase === 'FOUNDED' && isCoordinator(visit) && <Register id={of.id} />}

@@ -84,11 +84,17 @@ export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion
     fieldsOf[subject].every((field) => choices[field]?.length !== 0);
   const amount = books ? format.money(books.netAssets) : '';
   return [
-    ...(books ? signatures : []).map(({ enterprise, seller }) => about(seller ? 'TRANSFER' : 'ADMIT', 'enterpriseId', enterprise)),
+    ...(books ? signatures : []).map(({ enterprise, seller }) =>
+      about(seller ? 'TRANSFER' : 'ADMIT', 'enterpriseId', enterprise),
+    ),
     ...officers.map(({ person }) => about('DISMISS', 'personId', person)),
     ...general
       .filter(isPossible)
-      .map((subject) => ({ label: t(`meeting.subjects.${subject}`, { amount }), values: { subject }, fields: fieldsOf[subject] })),
+      .map((subject) => ({
+        label: t(`meeting.subjects.${subject}`, { amount }),
+        values: { subject },
+        fields: fieldsOf[subject],
+      })),
   ];
 }
 
@@ -107,7 +113,13 @@ export function MotionField({ field, row, of }: MotionFieldProps) {
     case 'amount':
       return <Input name={name} currency={currency} />;
     case 'payout':
-      return <Input name={`${row}amount`} currency={currency} hint={t('meeting.call.payoutHelp', { amount: format.money(books!.surplus) })} />;
+      return (
+        <Input
+          name={`${row}amount`}
+          currency={currency}
+          hint={t('meeting.call.payoutHelp', { amount: format.money(books!.surplus) })}
+        />
+      );
     case 'closesAt':
     case 'dueAt':
       return <Input name={name} day="end" label={t(field === 'dueAt' ? 'meeting.call.until' : 'funding.lastDay')} />;

@@ -9,6 +9,13 @@ const document = graphql(`
     owner: node(id: $book) @include(if: $isConsortium) {
       ... on Consortium {
         title
+        phase
+        officers {
+          office
+          person {
+            id
+          }
+        }
       }
     }
     entered: accountItems(first: 1, status: ENTERED, book: $book) {
@@ -34,17 +41,23 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     book: id,
     isConsortium: Boolean(consortium),
   });
+  const { title = '', phase, officers = [] } = owner && 'title' in owner ? owner : {};
+  const keepers = officers.filter(({ office }) => office !== 'BOARD').map(({ person }) => person?.id);
   return {
     id,
     /** Absent for the association's own book. */
     consortium,
-    name: (owner && 'title' in owner && owner.title) || '',
+    name: title,
     currency: visit.who.association?.currency ?? '',
     categories: categories ?? [],
     nameCategory: (account: string) =>
       categoryName(visit.t, account, categories?.find((one) => one.account === account)?.name),
-    /** A consortium's book is kept by its elected officers, who need no role. */
-    mayRecord: Boolean(consortium) || keepsBooks(visit),
+    /** A consortium's book is kept by its elected officers. The association's help while it has no two, and at its end. */
+    mayRecord:
+      keepers.includes(visit.who.me?.person?.id) ||
+      (keepsBooks(visit) && (keepers.length < 2 || phase === 'DISSOLVED')),
+    /** Until a consortium has an officer, only the payments of its founders are recorded. */
+    isFounding: Boolean(consortium) && keepers.length === 0,
     /** No page shows it. Reading `entered` is the check that the viewer may see the book. */
     waitingCount: entered?.totalCount ?? 0,
     toApproveCount: proposals?.filter(({ kind }) => kind === 'PAYMENT').length ?? 0,
@@ -69,18 +82,21 @@ type Tab = keyof typeof paths;
 export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
   const { t, linkTo } = useMemberVisit();
   const { consortium, name, currency, toApproveCount } = book;
-  const tabs = (Object.keys(paths) as Tab[]).map((one) => ({
-    href: book.linkTo(...paths[one]),
-    label: t(`money.tabs.${one}`),
-    isCurrent: one === tab,
-  }));
+  // Few consortia charge dues, so theirs are under "More".
+  const tabs = (Object.keys(paths) as Tab[])
+    .filter((one) => !consortium || one !== 'dues' || one === tab)
+    .map((one) => ({
+      href: book.linkTo(...paths[one]),
+      label: t(`money.tabs.${one}`),
+      isCurrent: one === tab,
+    }));
   return (
     <>
       <PageHeader
         back={consortium ? [linkTo('consortia', consortium), name] : undefined}
         title={t('money.title')}
         note={t('money.amountsIn', { currency })}
-        actions={book.mayRecord && <Actions book={book} />}
+        actions={book.mayRecord && !book.isFounding && <Actions book={book} />}
       />
       <Tabs label={t('money.title')} tabs={tabs} />
       {toApproveCount > 0 && (
@@ -99,9 +115,11 @@ function Actions({ book }: InBook) {
     <>
       <Menu label={t('common.more')}>
         <a href={book.linkTo('bank')}>{t('money.importStatement')}</a>
-        <a href={book.linkTo('entry')}>{t('money.forms.entry.title')}</a>
+        {!consortium && <a href={book.linkTo('entry')}>{t('money.forms.entry.title')}</a>}
         <a href={book.linkTo('transfer')}>{t('money.forms.transfer.title')}</a>
         <a href={book.linkTo('charge')}>{t('charges.title')}</a>
+        {consortium && <a href={book.linkTo('dues')}>{t('money.tabs.dues')}</a>}
+        {consortium && <a href={book.linkTo('lend')}>{t('money.lendTitle')}</a>}
         <hr />
         <a href={book.linkTo('payments')}>{t('money.tabs.payments')}</a>
         <a href={book.linkTo('ageing')}>{t('money.ageing.title')}</a>
@@ -113,8 +131,8 @@ function Actions({ book }: InBook) {
         <a href={book.linkTo('categories')}>{t('money.categories.title')}</a>
         <a href={book.linkTo('opening')}>{t('opening.page')}</a>
       </Menu>
-      <LinkButton href={book.linkTo(consortium ? 'lend' : 'cash')} look="primary" icon="add">
-        {t(consortium ? 'money.lendTitle' : 'money.cash.title')}
+      <LinkButton href={book.linkTo(consortium ? 'entry' : 'cash')} look="primary" icon="add">
+        {t(consortium ? 'money.forms.entry.title' : 'money.cash.title')}
       </LinkButton>
     </>
   );

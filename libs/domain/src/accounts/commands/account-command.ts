@@ -113,7 +113,9 @@ const keepsAccount: Policy<OfParty, unknown, PartyLookups> = (command, state, kn
     owner &&
     'officers' in owner.state &&
     (owner.state.officers.size > 0 || command.data.party.id !== command.data.book) &&
-    owner.state.officers.count(({ office }, id) => office !== 'BOARD' && !('mandates' in party && everMandated(party, id))) < 2;
+    owner.state.officers.count(
+      ({ office }, id) => office !== 'BOARD' && !('mandates' in party && everMandated(party, id)),
+    ) < 2;
   return needsHelp && !isBookkeeper(command, state, ofAssociation) ? undefined : isBookkeeper(command, state, known);
 };
 

@@ -6,6 +6,7 @@ import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, nameSchema, objectSchema } from '../../framework/schemas';
 import { bookOf } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
+import { ItemEntered } from '../events';
 import { fieldsFromNotices } from '../notices/taking-up';
 import { findItem, type Item } from '../state/account';
 import { accountCommand, paidPartySchema, partyAndBook, type AccountRule } from './account-command';
@@ -102,6 +103,7 @@ export const EnterPayment = accountCommand({
       jointActionSchema,
       'The joint action that this is a deposit or an advance for. It pays nothing else until the party’s part of that joint action is settled. A consortium, if it lends this amount to the party.',
     ),
+    counterpart: ItemEntered.schema.properties.counterpart,
     ...loanFields,
     ...statementFields,
   },

@@ -1,4 +1,5 @@
 export * from './correcting';
+export * from './counterpart';
 export * from './deciding';
 export * from './dispute-item';
 export * from './enter-payment';

@@ -57,6 +57,7 @@ const item = {
     'The item is a deposit or an advance. Until the party’s part of the joint action is settled, it is matched only with items of that joint action.',
   ),
   payer: optional(partySchema, 'Who paid for the party, such as a guarantor. The payer keeps what is not needed.'),
+  counterpart: optional(objectSchema(ofAccount), 'For a payment between two books: its account in the other book.'),
   foreignAmount: optional(moneySchema, 'For a bill or a payment in another currency: its amount in that currency.'),
   paidAt: optional(instantSchema, 'When the payment was made.'),
   countsFrom: optional(

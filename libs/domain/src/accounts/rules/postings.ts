@@ -31,8 +31,8 @@ export function buildReversal(
   undoes: string,
   limit = Infinity,
 ): NewItem {
-  const { kind, minor, action, against, to } = getOrThrow(items, undoes);
+  const { kind, minor, action, against, to, counterpart } = getOrThrow(items, undoes);
   const amount = money(-Math.sign(minor) * Math.min(reversibleAmount(items, undoes), limit), currency);
   const ledgerAccounts = ifSet({ against, to });
-  return { itemId, kind, undoes, amount, ...ifSet({ action }), ...ledgerAccounts };
+  return { itemId, kind, undoes, amount, ...ifSet({ action, counterpart }), ...ledgerAccounts };
 }

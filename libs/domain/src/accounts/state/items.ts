@@ -29,6 +29,8 @@ export interface Item {
   readonly boundAt?: Instant;
   /** Who paid for the party, such as its guarantor. */
   readonly payer?: Party;
+  /** For a payment between two books: its account in the other book. */
+  readonly counterpart?: { readonly party: Party; readonly book?: string };
   /** Set if a guarantor settled it for the party. */
   readonly guaranteed?: true;
   /** For a bill or a payment in another currency: its whole amount in that currency. */

@@ -80,7 +80,8 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       return postCredit(supplierParty(supplierId), { itemId, action: consortiumAction(event.data), amount, dueAt });
     },
     GuaranteeCalled: ({ data }) => postCalledGuarantee(data),
-    ConsortiumAbandoned: ({ data }) => data.charges.flatMap((charge) => cancelCharge(consortiumAction(data), charge, data.book)),
+    ConsortiumAbandoned: ({ data }) =>
+      data.charges.flatMap((charge) => cancelCharge(consortiumAction(data), charge, data.book)),
     DecisionTaken: ({ data }) => {
       const { consortiumId: actionId, decisionId, motion } = data;
       const { subject, amount, supplierId, closesAt } = motion;
@@ -125,7 +126,12 @@ const consortiumAction = ({ consortiumId: id }: { readonly consortiumId: string 
 const inAssociationBook = { book: associationBook };
 
 /** Reverses what a founder owes or has paid for shares, except what the consortium keeps. */
-const cancelCharge = (action: Action, { enterpriseId, chargeId: undoes }: FounderCharge, book = associationBook, kept?: Money): Reaction[] =>
+const cancelCharge = (
+  action: Action,
+  { enterpriseId, chargeId: undoes }: FounderCharge,
+  book = associationBook,
+  kept?: Money,
+): Reaction[] =>
   postCancellation(memberParty(enterpriseId), {
     itemId: cancellationId(undoes),
     action,

@@ -56,11 +56,15 @@ const rowShape = defineDocument('AnnualStatementRow', 'A row of an annual statem
   previous: described(moneySchema, 'The same of the year before.'),
 });
 
-export const sectionShape = defineDocument('AnnualStatementSection', 'A part of an annual statement, such as the income.', {
-  rows: described(Type.Array(rowShape), 'The rows that have an amount in either year.'),
-  total: described(moneySchema, 'The sum of this year.'),
-  previousTotal: described(moneySchema, 'The sum of the year before.'),
-});
+export const sectionShape = defineDocument(
+  'AnnualStatementSection',
+  'A part of an annual statement, such as the income.',
+  {
+    rows: described(Type.Array(rowShape), 'The rows that have an amount in either year.'),
+    total: described(moneySchema, 'The sum of this year.'),
+    previousTotal: described(moneySchema, 'The sum of the year before.'),
+  },
+);
 export type StatementSection = DocumentOf<typeof sectionShape>;
 
 const savedShape = defineDocument(

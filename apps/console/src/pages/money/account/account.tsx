@@ -11,6 +11,7 @@ import { countedFrom, describeDays, entryName, withJoinedSteps } from '../items/
 import { DueBadge } from '../items/item-words';
 import { noticeFields } from './notice.query';
 import { cashierFields, PayTo } from '../../../parts/money/pay-to';
+import { ownCapital } from '../../../parts/money/own-capital';
 import { ReportPayments } from './report-payment';
 import { withHeader } from '../../../parts/page-content';
 import { isAboveZero, isZero } from '../../../parts/money/amounts';
@@ -20,6 +21,12 @@ const document = graphql(
     query MyMoney($firm: ID!, $first: Int!, $after: String) {
       association {
         ...CashierFields
+      }
+      consortia(first: 100) {
+        nodes {
+          id
+          title
+        }
       }
       myObligations {
         id
@@ -125,7 +132,7 @@ type Entry = ResultRow<typeof document, 'memberStatement'>;
 export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { t, linkAs, address } = visit;
   const asked = { firm: firm.id, first: 25, after: address.searchParams.get('after') || null };
-  const { association, myObligations, latest, memberStatement } = await visit.query(document, asked);
+  const { association, consortia, myObligations, latest, memberStatement } = await visit.query(document, asked);
   // The API answers with the bills of all firms for which the person acts.
   const bills = myObligations?.filter(({ party }) => party?.id === firm.id) ?? [];
   // A bill with a book is from a consortium, which has a bank account of its own.
@@ -151,6 +158,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       {bills.length > 0 ? <Bills firm={firm} bills={bills} /> : <NothingToPay balance={latest?.nodes[0]?.balance} />}
       {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
       {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: billName(visit, bill) }))} />}
+      {await Promise.all((consortia?.nodes ?? []).map((one) => ownCapital(visit, firm, one)))}
       {memberStatement && nodes.length > 0 && (
         <Table title={t('money.history')} rows={{ ...memberStatement, nodes }} columns={historyColumns(visit, firm)} />
       )}

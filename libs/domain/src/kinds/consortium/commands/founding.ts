@@ -207,7 +207,9 @@ export const RegisterConsortium = consortiumCommand({
   ],
   decide: ({ id, data }, consortium, _known: RecordLookups) => {
     const { charges, currency } = consortium;
-    const paid = charges.valueSeq().flatMap(({ amount, open, isHeld }) => (isHeld ? [subtractMoney(amount, open)] : []));
+    const paid = charges
+      .valueSeq()
+      .flatMap(({ amount, open, isHeld }) => (isHeld ? [subtractMoney(amount, open)] : []));
     const registered = { ...data, held: sumMoney([...paid], currency) };
     // The elections are repeated, so that officers get a mandate for the consortium's own record as an enterprise.
     return accept<ConsortiumEvent>(

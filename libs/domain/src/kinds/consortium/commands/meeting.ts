@@ -118,7 +118,8 @@ export const CallMeeting = consortiumCommand({
 /** Votes are counted without a look at other streams, so the server sends this first when somebody calls or votes. */
 export const NoteNetAssets = consortiumCommand({
   type: 'NoteNetAssets',
-  description: 'The net assets in the consortium’s books are noted, as the limit of a payout. One person is enough: the server takes the figure from the books.',
+  description:
+    'The net assets in the consortium’s books are noted, as the limit of a payout. One person is enough: the server takes the figure from the books.',
   fields: { netAssets: NetAssetsNoted.schema.properties.netAssets },
   isStep: true,
   allowedWhenClosed: true,

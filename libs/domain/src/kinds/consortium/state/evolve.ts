@@ -154,7 +154,8 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     }),
   }),
   RedemptionCorrected: unchanged,
-  AccountsApproved: (consortium, { data: { consortiumId: _, ...approved } }) => withApprovedAccounts(consortium, approved),
+  AccountsApproved: (consortium, { data: { consortiumId: _, ...approved } }) =>
+    withApprovedAccounts(consortium, approved),
   NetAssetsNoted: (consortium, { data: { netAssets } }) => ({
     ...consortium,
     bookSurplus: netAssets.minor - shareCapital(consortium).minor,

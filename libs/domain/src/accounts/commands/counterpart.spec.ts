@@ -1,0 +1,65 @@
+import { days, later } from '@jointly/kernel';
+import { accountStream } from '../../framework/streams';
+import { ConsortiumStory, idIn, secondTreasurer, testAssociation, theCompany } from '../../testing';
+import type { OpenAccount } from '../state/account';
+import { netDebt } from '../state/balances';
+import { ConfirmItem } from './deciding';
+
+const association = { kind: 'BOOK', id: 'association' } as const;
+
+/** The association holds 80,000 for a consortium. */
+class TwoBooks extends ConsortiumStory {
+  get other(): OpenAccount {
+    return this.world.state(accountStream(testAssociation, association.id, this.id));
+  }
+
+  /** What the association still owes, by its own book and by the consortium's. */
+  get debts(): number[] {
+    return [-netDebt(this.account(theCompany)) || 0, netDebt(this.other)];
+  }
+
+  passesOn(minor: number) {
+    const counterpart = { party: association, book: this.id };
+    return this.pay(theCompany, minor, { direction: 'OUT', counterpart });
+  }
+
+  confirmsAll(): void {
+    for (const itemId of this.other.entered.keys())
+      this.does(ConfirmItem, { party: association, book: this.id, itemId }, secondTreasurer);
+  }
+}
+
+describe('A payment from one book to another', () => {
+  it('counts in the other book once one officer confirms its counterpart, which has no counterpart itself', () => {
+    const story = new TwoBooks().seats();
+    story.passesOn(80_000_00);
+    expect(story.debts).toEqual([0, 80_000_00]);
+    story.confirmsAll();
+    expect([story.debts, story.account(theCompany).entered.size]).toEqual([[0, 0], 0]);
+  });
+
+  it('has a counterpart for each of two equal payments', () => {
+    const story = new TwoBooks().seats();
+    story.passesOn(40_000_00);
+    story.passesOn(40_000_00);
+    story.confirmsAll();
+    expect(story.debts).toEqual([0, 0]);
+  });
+
+  it('has no counterpart if the other book has recorded the payment itself', () => {
+    const story = new TwoBooks().seats();
+    const paidAt = later(story.world.now, -days(2));
+    story.pay(association.id, 80_000_00, { party: association, book: story.id, direction: 'IN', paidAt } as never);
+    story.passesOn(80_000_00);
+    expect([story.debts, story.other.entered.size]).toEqual([[0, 0], 0]);
+  });
+
+  it.each(['confirmed', 'waiting'])('is reversed in both books, if its counterpart is %s', (status) => {
+    const story = new TwoBooks().seats();
+    const paid = story.passesOn(80_000_00);
+    if (status === 'confirmed') story.confirmsAll();
+    story.reverse(theCompany, idIn(paid, 'itemId'));
+    story.confirmsAll();
+    expect([story.debts, story.account(theCompany).entered.size]).toEqual([[80_000_00, 80_000_00], 0]);
+  });
+});
