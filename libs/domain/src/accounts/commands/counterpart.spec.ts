@@ -31,7 +31,7 @@ class TwoBooks extends ConsortiumStory {
 
 describe('A payment from one book to another', () => {
   it('counts in the other book once one officer confirms its counterpart, which has no counterpart itself', () => {
-    const story = new TwoBooks().seats();
+    const story = new TwoBooks();
     story.passesOn(80_000_00);
     expect(story.debts).toEqual([0, 80_000_00]);
     story.confirmsAll();
@@ -39,7 +39,7 @@ describe('A payment from one book to another', () => {
   });
 
   it('has a counterpart for each of two equal payments', () => {
-    const story = new TwoBooks().seats();
+    const story = new TwoBooks();
     story.passesOn(40_000_00);
     story.passesOn(40_000_00);
     story.confirmsAll();
@@ -47,7 +47,7 @@ describe('A payment from one book to another', () => {
   });
 
   it('has no counterpart if the other book has recorded the payment itself', () => {
-    const story = new TwoBooks().seats();
+    const story = new TwoBooks();
     const paidAt = later(story.world.now, -days(2));
     story.pay(association.id, 80_000_00, { party: association, book: story.id, direction: 'IN', paidAt } as never);
     story.passesOn(80_000_00);
@@ -55,7 +55,7 @@ describe('A payment from one book to another', () => {
   });
 
   it.each(['confirmed', 'waiting'])('is reversed in both books, if its counterpart is %s', (status) => {
-    const story = new TwoBooks().seats();
+    const story = new TwoBooks();
     const paid = story.passesOn(80_000_00);
     if (status === 'confirmed') story.confirmsAll();
     story.reverse(theCompany, idIn(paid, 'itemId'));
