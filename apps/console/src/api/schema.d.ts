@@ -537,6 +537,16 @@ export type introspection_types = {
       'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'taxNumber': { name: 'taxNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'BlockKind': { name: 'BlockKind'; enumValues: 'BOOKING' | 'DOWNTIME' | 'MAINTENANCE' | 'RUN'; };
+    'BookSummary': { kind: 'OBJECT'; name: 'BookSummary'; fields: { 'advances': { name: 'advances'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; }; } };
+      'loans': { name: 'loans'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'money': { name: 'money'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'notYetDue': { name: 'notYetDue'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'paidForNextYear': { name: 'paidForNextYear'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'paidInAdvance': { name: 'paidInAdvance'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'payables': { name: 'payables'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'receivables': { name: 'receivables'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'reserves': { name: 'reserves'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'yearEndsAt': { name: 'yearEndsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } }; }; };
     'Booking': { kind: 'OBJECT'; name: 'Booking'; fields: { 'asset': { name: 'asset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'bill': { name: 'bill'; type: { kind: 'OBJECT'; name: 'UsageBill'; ofType: null; } };
       'confirmedBy': { name: 'confirmedBy'; type: { kind: 'ENUM'; name: 'ConfirmedBy'; ofType: null; } };
@@ -796,6 +806,8 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'CashBookLineEdge': { kind: 'OBJECT'; name: 'CashBookLineEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CashBookLine'; ofType: null; }; } }; }; };
+    'CashBookTotals': { kind: 'OBJECT'; name: 'CashBookTotals'; fields: { 'paid': { name: 'paid'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'received': { name: 'received'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'CashCount': { kind: 'OBJECT'; name: 'CashCount'; fields: { 'counted': { name: 'counted'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'countedAt': { name: 'countedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'countedBy': { name: 'countedBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
@@ -3161,6 +3173,7 @@ export type introspection_types = {
       'bankComparison': { name: 'bankComparison'; type: { kind: 'OBJECT'; name: 'BankComparison'; ofType: null; } };
       'bankRows': { name: 'bankRows'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BankRow'; ofType: null; }; }; } };
       'batchDisputes': { name: 'batchDisputes'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Dispute'; ofType: null; }; }; } };
+      'bookSummary': { name: 'bookSummary'; type: { kind: 'OBJECT'; name: 'BookSummary'; ofType: null; } };
       'booking': { name: 'booking'; type: { kind: 'OBJECT'; name: 'Booking'; ofType: null; } };
       'bookingSeries': { name: 'bookingSeries'; type: { kind: 'OBJECT'; name: 'BookingSeries'; ofType: null; } };
       'bulkPurchase': { name: 'bulkPurchase'; type: { kind: 'OBJECT'; name: 'BulkPurchase'; ofType: null; } };
@@ -3169,6 +3182,7 @@ export type introspection_types = {
       'campaign': { name: 'campaign'; type: { kind: 'OBJECT'; name: 'Campaign'; ofType: null; } };
       'campaigns': { name: 'campaigns'; type: { kind: 'OBJECT'; name: 'CampaignConnection'; ofType: null; } };
       'cashBook': { name: 'cashBook'; type: { kind: 'OBJECT'; name: 'CashBookLineConnection'; ofType: null; } };
+      'cashBookTotals': { name: 'cashBookTotals'; type: { kind: 'OBJECT'; name: 'CashBookTotals'; ofType: null; } };
       'categories': { name: 'categories'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Category'; ofType: null; }; }; } };
       'checkpoint': { name: 'checkpoint'; type: { kind: 'OBJECT'; name: 'Checkpoint'; ofType: null; } };
       'closingCheckpoint': { name: 'closingCheckpoint'; type: { kind: 'OBJECT'; name: 'ClosingCheckpoint'; ofType: null; } };

@@ -44,6 +44,7 @@ th { font-weight: 400; text-align: start }
 .sums tr > * { padding: .4375rem 0; font-variant-numeric: tabular-nums }
 .sums tr > .num { inline-size: 22%; padding-inline-start: .75rem }
 .sums tbody th, .sums tr > :nth-child(3) { color: var(--soft) }
+.sums .subtotal > * { color: var(--ink); font-weight: 600 }
 .sums thead th:first-child, .sums tfoot tr > * { color: var(--ink); font-weight: 600; border-block-end: 0 }
 h3:has(+ .sums) { padding-block-start: .5rem; font-size: 1rem }
 .sums thead th { border-block-end: 0 }

@@ -199,7 +199,10 @@ describe('The books of an association', () => {
 
   it('give a balanced balance sheet for any date', async () => {
     const sheet = async (until: Instant) =>
-      buildBalanceSheet(await read((accounts) => accounts.balances({ until })), 'ETB');
+      read(async (accounts) => {
+        const { balances, sequence: upTo } = await accounts.books({ until });
+        return buildBalanceSheet(balances, 'ETB', await accounts.yearsOfBook().totalDebts({ upTo }));
+      });
     const nothing = etb(0);
     const others = { unshared: nothing, tax: nothing, grants: nothing, reserves: nothing, capital: etb(600_000) };
     expect(await sheet(tomorrow(20))).toEqual({

@@ -4,15 +4,19 @@ import { addMoney, days, described, groupBy, money, moneySchema, type Instant } 
 import { defineDocument, type DocumentOf } from '../document';
 import { standingAt, type ItemDocument } from './documents';
 
-export const agedDebtShape = defineDocument('AgedDebt', 'What one party owes, by the days that it is overdue.', {
-  partyId: described(idSchema, 'The member or the supplier. Null for what is on the book’s own account.'),
-  notDue: described(moneySchema, 'What is not due yet, or is disputed.'),
-  upTo30Days: described(moneySchema, 'What is 1 to 30 days overdue.'),
-  upTo60Days: described(moneySchema, 'What is 31 to 60 days overdue.'),
-  upTo90Days: described(moneySchema, 'What is 61 to 90 days overdue.'),
-  over90Days: described(moneySchema, 'What is more than 90 days overdue.'),
-  total: described(moneySchema, 'All that it owes. Its credit is not deducted.'),
-});
+export const agedDebtShape = defineDocument(
+  'AgedDebt',
+  'What one party owes or is owed, by the days that it is overdue.',
+  {
+    partyId: described(idSchema, 'The member or the supplier. Null for what is on the book’s own account.'),
+    notDue: described(moneySchema, 'What is not due yet, or is disputed.'),
+    upTo30Days: described(moneySchema, 'What is 1 to 30 days overdue.'),
+    upTo60Days: described(moneySchema, 'What is 31 to 60 days overdue.'),
+    upTo90Days: described(moneySchema, 'What is 61 to 90 days overdue.'),
+    over90Days: described(moneySchema, 'What is more than 90 days overdue.'),
+    total: described(moneySchema, 'The sum of these. What is open in the other direction is not deducted.'),
+  },
+);
 export interface AgedDebt extends DocumentOf<typeof agedDebtShape> {
   /** The number of the first event about one of its open items. */
   readonly since: number;
@@ -26,10 +30,9 @@ function classifyAge(item: ItemDocument, at: Instant): (typeof ages)[number] {
   return ages[Math.ceil((Date.parse(at) - Date.parse(item.dueAt!)) / days(30))] ?? 'over90Days';
 }
 
-/** Adds up what each party owes of these open items, by their age at a time. */
+/** Adds up these open items of each party, by their age at a time. */
 export function agedDebts(open: readonly ItemDocument[], at: Instant): AgedDebt[] {
-  const debts = open.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
-  return [...groupBy(debts, ({ partyId }) => partyId)].map(([partyId, items]) => {
+  return [...groupBy(open, ({ partyId }) => partyId)].map(([partyId, items]) => {
     const zero = money(0, items[0]!.open.currency);
     const sums = { notDue: zero, upTo30Days: zero, upTo60Days: zero, upTo90Days: zero, over90Days: zero };
     for (const item of items) sums[classifyAge(item, at)] = addMoney(sums[classifyAge(item, at)], item.open);

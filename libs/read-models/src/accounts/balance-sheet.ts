@@ -11,7 +11,7 @@ import {
   type Currency,
   type Money,
 } from '@jointly/kernel';
-import { partition, sumBy } from 'es-toolkit';
+import { sumBy } from 'es-toolkit';
 import { defineDocument, type DocumentOf } from '../document';
 import type { LedgerDocument } from './documents';
 
@@ -42,19 +42,23 @@ export type BalanceSheet = DocumentOf<typeof balanceSheetShape>;
 /**
  * Groups the accounts by their names, such as `bank`, `party:…` or `asset:…`. Debts and capital have negative balances,
  * so their sign is changed.
+ * @param debts what parties owe, in minor units. The rest of their balances is what they are owed.
  */
-export function buildBalanceSheet(accounts: readonly LedgerDocument[], currency: Currency): BalanceSheet {
-  const sumAccounts = (name: RegExp, candidates = accounts): number =>
-    sumBy(candidates, ({ account, balance }) => (name.test(account) ? balance.minor : 0));
+export function buildBalanceSheet(
+  accounts: readonly LedgerDocument[],
+  currency: Currency,
+  debts: number,
+): BalanceSheet {
+  const sumAccounts = (name: RegExp): number =>
+    sumBy(accounts, ({ account, balance }) => (name.test(account) ? balance.minor : 0));
   const debit = (minor: number): Money => money(minor, currency);
   const credit = (minor: number): Money => money(-minor, currency);
-  const [debitBalances, creditBalances] = partition(accounts, ({ balance }) => balance.minor > 0);
   return {
     money: debit(sumAccounts(/^(bank|cash|mobile)$/)),
-    receivables: debit(sumAccounts(/^party:/, debitBalances)),
+    receivables: debit(debts),
     assets: debit(sumAccounts(/^asset:/)),
     unshared: debit(sumAccounts(/^action:/)),
-    payables: credit(sumAccounts(/^party:/, creditBalances) + sumAccounts(/^loan$/)),
+    payables: credit(sumAccounts(/^(party:|loan$)/) - debts),
     tax: credit(sumAccounts(/^tax$/)),
     grants: credit(sumAccounts(/^grant:/)),
     capital: credit(sumAccounts(/^(capital:|equity$)/)),

@@ -6,10 +6,10 @@ import { described, enumSchema, money, moneySchema } from '@jointly/kernel';
 import { sortBy } from 'es-toolkit';
 import { defineDocument, type DocumentOf } from '../document';
 import { firstPage, readPage, type Page, type PageRequest } from '../paging';
-import { allOf, type Reader } from '../reader';
+import type { Reader } from '../reader';
 import { statementLineShape } from './documents';
 import type { accounts } from './projection';
-import type { InBook } from './conditions';
+import { isWithin, type InBook } from './conditions';
 
 export const moneyAccountSchema = enumSchema('MoneyAccount', 'Where a book keeps money.', {
   BANK: 'In the bank.',
@@ -54,21 +54,29 @@ function selectEntries(reader: Reader<typeof accounts>, { book, account }: CashB
     .select(['sequence', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId', 'account', 'minor', 'currency']);
 }
 
+/** What came in and what went out, in minor units. A transfer between two of the accounts asked for is neither. */
+export function sumCashBook(reader: Reader<typeof accounts>, request: CashBookRequest) {
+  const lines = selectEntries(reader, request)
+    .where(isWithin(request))
+    .select(sql<number>`sum(minor)`.as('net'))
+    .groupBy('sequence');
+  return reader
+    .fromResult(lines.as('lines'))
+    .select([sql<number>`total(max(net, 0))`.as('received'), sql<number>`total(max(-net, 0))`.as('paid')])
+    .executeTakeFirstOrThrow();
+}
+
 /** The lines by their accounting days. Those of one day are in the order of posting. */
 export async function readCashBook(
   reader: Reader<typeof accounts>,
   page: PageRequest,
   request: CashBookRequest,
 ): Promise<Page<CashBookLine>> {
-  const { datedFrom, datedUntil } = request;
   const entries = selectEntries(reader, request);
   const withBalances = entries.select(
     sql<number>`sum(minor) over (partition by account order by day, sequence)`.as('balance'),
   );
-  const inPeriod = reader
-    .fromResult(withBalances.as('lines'))
-    .selectAll()
-    .where(allOf([datedFrom && sql`"datedAt" >= ${datedFrom}`, datedUntil && sql`"datedAt" < ${datedUntil}`]));
+  const inPeriod = reader.fromResult(withBalances.as('lines')).selectAll().where(isWithin(request));
   // A line has two entries at most. Reading twice as many entries, and one more, shows whether another page follows.
   const rowPage = { ...page, first: 2 * page.first + 1 };
   const found = await readPage(inPeriod, rowPage, { by: 'sequence', sorted: { by: ['day'], rows: entries } });

@@ -1,7 +1,7 @@
 // Keeps what is open of each item by accounting date. A payment of 31 December that settles a bill of 2 January is the
 // member's credit at the end of the year, although it was never open in the order of the log.
 import { getAccountingDate, type AccountEvent } from '@jointly/domain';
-import { latest, type Instant } from '@jointly/kernel';
+import { earliest, latest, type Instant } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { isWriteOff } from './documents';
 import type { AccountTables } from './tables';
@@ -21,7 +21,9 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
     // Nobody owes a write-off.
     if (minor === 0 || isWriteOff(item)) return;
     tables.openChanges.append({ book, item: id, minor, ...moveToOpenYear(datedAt, event, tables) });
-    if (minor > 0 && datedAt > item.openedAt) tables.items.update(id, { openedAt: datedAt });
+    // A payment for next year's dues has been open all along if they are taken back before they count.
+    const openedAt = earliest(datedAt, event.occurredAt);
+    if (minor > 0 && openedAt > item.openedAt) tables.items.update(id, { openedAt });
   };
   const matched = new Map<string, number>();
   for (const { debit, credit, minor } of matches)

@@ -2,7 +2,7 @@
 import { Dependencies, UseGuards, type CanActivate, type Type } from '@nestjs/common';
 import * as nest from '@nestjs/graphql';
 import type { TObject } from '@sinclair/typebox';
-import { upperFirst } from 'es-toolkit';
+import { pick, upperFirst } from 'es-toolkit';
 import type { AllReadModels } from '@jointly/installation';
 import type { RequestContext } from '../graphql/context';
 import type { Interface } from '../graphql/types/interfaces';
@@ -18,6 +18,8 @@ export type Parent = 'Query' | 'Mutation' | 'Subscription' | TObject | Interface
 /** What a field is, apart from its value. */
 export interface Signature<Args> {
   readonly description: string;
+  /** What to use instead. */
+  readonly deprecationReason?: string;
   readonly type: FieldType;
   /** Fields of `Query` are always nullable: null stands for what the viewer may not see. */
   readonly nullable?: boolean;
@@ -84,7 +86,11 @@ export function createResolver(
 
 function fieldDecorator(parent: Parent, name: string, field: Signature<object>): MethodDecorator {
   const type = toOutputType(field.type);
-  const options = { name, description: field.description, nullable: parent === 'Query' || field.nullable === true };
+  const options = {
+    name,
+    ...pick(field, ['description', 'deprecationReason']),
+    nullable: parent === 'Query' || field.nullable === true,
+  };
   return typeof parent === 'string' ? nest[parent](() => type, options) : nest.ResolveField(() => type, options);
 }
 

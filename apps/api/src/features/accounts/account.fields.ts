@@ -9,7 +9,6 @@ import {
   resultShape,
   sumResultsByAction,
   statementLineShape,
-  type BalanceSheet,
   type LedgerDocument,
   type StatementLine,
 } from '@jointly/read-models';
@@ -98,11 +97,18 @@ export const trialBalance = defineField('Query', 'trialBalance', {
 
 export const balanceSheet = defineField('Query', 'balanceSheet', {
   description: 'The balance sheet of a book, at any date. Null while the book is empty.',
+  deprecationReason:
+    'Use `bookSummary` or `annualStatement`. Unlike them, it has loans among the payables, next year’s dues among the receivables, and fees and a campaign’s grants outside the result.',
   type: balanceSheetShape,
   args: BalanceArgs,
-  ...booksQuery((accounts): BalanceSheet | null =>
-    accounts[0] ? buildBalanceSheet(accounts, accounts[0].balance.currency) : null,
-  ),
+  waitsFor: [accounts],
+  async answer(viewer, args, models) {
+    await requireBookkeeper(viewer, args.book);
+    const { until, ...period } = inBook(args);
+    const { balances, sequence: upTo } = await models.accounts.books(inBook(args));
+    const debts = await models.accounts.yearsOfBook(period.book).totalDebts({ ...period, ...(until && { upTo }) });
+    return balances[0] ? buildBalanceSheet(balances, balances[0].balance.currency, debts) : null;
+  },
 });
 
 @ArgsType()
@@ -125,6 +131,8 @@ class BookPeriodArgs {
 
 export const incomeAndCosts = defineField('Query', 'incomeAndCosts', {
   description: 'What each joint action, and the book itself, earned and cost in a period.',
+  deprecationReason:
+    'Use `annualStatement`. Unlike it, this leaves out fees, and a campaign’s contributions and grants.',
   type: [resultShape],
   args: BookPeriodArgs,
   ...booksQuery(sumResultsByAction),

@@ -1,33 +1,29 @@
-// The API’s queries for the cash book, and for debts by their age.
-import { ArgsType } from '@nestjs/graphql';
-import { ifSet, type Instant } from '@jointly/kernel';
+// The API’s queries for the cash book.
+import { ArgsType, PickType } from '@nestjs/graphql';
+import { described, ifSet, money, moneySchema, type Instant } from '@jointly/kernel';
 import {
   accounts,
-  agedDebts,
-  agedDebtShape,
+  defineDocument,
+  directory,
   cashBookLineShape,
   moneyAccountSchema,
   type MoneyAccount,
 } from '@jointly/read-models';
+import { mapValues } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { badInput } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
-import { pageAmong } from '../../core/lists/sorting';
-import { BookArg, toStoredBook, inBook } from './book.args';
+import { BookArg, inBook, toStoredBook } from './book.args';
 import { requireBookkeeper } from './book-rights';
 
 @ArgsType()
-class BookPageArgs extends PageArgs {
+class CashBookArgs extends PageArgs {
   @BookArg()
   book?: string | null;
-}
 
-@ArgsType()
-class CashBookArgs extends BookPageArgs {
   @OptionalArg(moneyAccountSchema, 'Only this account. Absent for all three.')
   account?: MoneyAccount | null;
 
@@ -38,6 +34,11 @@ class CashBookArgs extends BookPageArgs {
   periodEndsAt?: Instant | null;
 }
 
+@ArgsType()
+class TotalsArgs extends PickType(CashBookArgs, ['book', 'account', 'periodStartsAt', 'periodEndsAt']) {}
+
+const toRequest = (args: TotalsArgs) => ({ ...inBook(args), ...ifSet({ account: args.account }) });
+
 export const cashBook = defineField('Query', 'cashBook', {
   description:
     'Each movement of money in the bank, in cash and on a phone, the earliest first. `trialBalance` with `periodEndsAt` has the opening and closing balances.',
@@ -47,26 +48,25 @@ export const cashBook = defineField('Query', 'cashBook', {
   waitsFor: [accounts],
   async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
-    const request = { ...inBook(args), ...ifSet({ account: args.account }) };
-    return connectionOf(await models.accounts.cashBook(pageRequest(args), request));
+    return connectionOf(await models.accounts.cashBook(pageRequest(args), toRequest(args)));
   },
 });
 
-const mostAged = 20_000;
+const totalsShape = defineDocument('CashBookTotals', 'The sums of a cash book’s lines.', {
+  received: described(moneySchema, 'The money that came in.'),
+  paid: described(moneySchema, 'The money that went out.'),
+});
 
-export const debtsByAge = defineField('Query', 'debtsByAge', {
-  description:
-    'Who owes how much now, and for how long it is overdue. The party with the oldest open item comes first.',
-  type: connectionType(agedDebtShape),
-  args: BookPageArgs,
-  cost: 500,
-  waitsFor: [accounts],
+export const cashBookTotals = defineField('Query', 'cashBookTotals', {
+  description: 'The sums of all pages of `cashBook`. Without `account`, transfers between the three do not count.',
+  type: totalsShape,
+  args: TotalsArgs,
+  cost: 200,
+  waitsFor: [accounts, directory],
   async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
-    const only = { book: toStoredBook(args.book), open: true, inFavourOf: 'ASSOCIATION' } as const;
-    const { entries, hasNextPage } = await models.accounts.items({ first: mostAged }, only);
-    if (hasNextPage) throw badInput(`More than ${mostAged} bills are open. Use accountItems.`);
-    const all = agedDebts(entries, models.clock.now());
-    return connectionOf({ ...pageAmong(all, args), total: all.length });
+    const { currency } = (await models.directory.association())!;
+    const totals = await models.accounts.yearsOfBook(toStoredBook(args.book)).cashBookTotals(toRequest(args));
+    return mapValues(totals, (minor) => money(minor, currency));
   },
 });

@@ -85,14 +85,22 @@ export function books({ models }: VisibleLog): Replayed {
       const both = [await balancesAt(sequence - 1), await balancesAt(sequence)] as const;
       const { currency } = (await models.directory.association())!;
       const nonZero = new Set(both.flat().flatMap(({ account, balance }) => (balance.minor === 0 ? [] : account)));
-      const stateOf = (balances: readonly LedgerDocument[]) => ({
-        ...buildBalanceSheet(balances, currency),
+      const stateOf = async (balances: readonly LedgerDocument[], upTo: number) => ({
+        ...buildBalanceSheet(
+          balances.map(asInStatement),
+          currency,
+          await models.accounts.yearsOfBook().totalDebts({ upTo }),
+        ),
         accounts: new Map(balances.filter(({ account }) => nonZero.has(account)).map(accountRow)),
       });
-      return [stateOf(both[0]), stateOf(both[1])];
+      return [await stateOf(both[0], sequence - 1), await stateOf(both[1], sequence)];
     },
   };
 }
+
+/** A campaign's contributions and grants are income. */
+const asInStatement = (one: LedgerDocument): LedgerDocument =>
+  groupOfAccount(one.account) === 'ACTION_INCOME' ? { ...one, account: 'income' } : one;
 
 /** An account of a party or a joint action is named by it, and has its group beside it. Any other is named by its group. */
 function accountRow({ account, balance }: LedgerDocument) {

@@ -11,6 +11,7 @@ import {
   cutsOfYear,
   facts,
   buildSection,
+  withDebtsApart,
   type AnnualStatement,
   type Balances,
   type CashCount,
@@ -27,6 +28,12 @@ import { AnnualStatementArgs } from './year.args';
 
 export const balancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
   balancesOfYear(await queries.balances(opening), await queries.balances(closing));
+
+/** The balances as the balance sheet shows them. A statement that set debts off when it was closed keeps its figures. */
+async function withoutSetOff({ queries, years }: Book, balances: Balances, { closing: cut }: YearCuts) {
+  const isSetOff = years.closings.some(({ sequence, isGross }) => sequence === cut.sequence && !isGross);
+  return isSetOff ? balances : withDebtsApart(balances, await queries.debts(cut));
+}
 
 export function buildSections({ currency }: Book, balances: Balances, before: Balances = new Map()) {
   const section = (accountClass: AccountClass) => buildSection(accountClass, balances, before, currency);
@@ -106,12 +113,13 @@ export const annualStatement = defineField('Query', 'annualStatement', {
     const cuts = closing ? cutsOfClosing(closing) : cutsOfYear(year, book.years);
     const earlier = cutsBefore(cuts, book.rule, book.years);
     const balances = await balancesBetween(book, cuts);
+    const before = await withoutSetOff(book, await balancesBetween(book, earlier), earlier);
     const counted = closing ?? (book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null);
     return {
       year: describeYear(book, year),
       closing,
       cashCount: counted && (await compareCashCount(book, counted)),
-      ...buildSections(book, balances, await balancesBetween(book, earlier)),
+      ...buildSections(book, await withoutSetOff(book, balances, cuts), before),
       membersSaved: await savedBetween(book, [earlier.opening.until, year.startsAt, year.endsAt], models),
       lateEntryCount: await book.queries.countLate(cuts),
       accounts: [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency))),

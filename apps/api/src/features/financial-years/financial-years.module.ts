@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { collectFields } from '../../core/fields/define-field';
 import * as annualStatementFields from './annual-statement.fields';
 import * as closingCheckpointFields from './closing-checkpoint.fields';
+import * as summaryFields from './summary.fields';
 import * as unfinishedFields from './unfinished.fields';
 import { yearMutations } from './year.mutations';
 import * as yearFields from './year.fields';
@@ -10,7 +11,7 @@ import * as yearFields from './year.fields';
 @Module({
   providers: [
     ...yearMutations,
-    ...collectFields(annualStatementFields, closingCheckpointFields, unfinishedFields, yearFields),
+    ...collectFields(annualStatementFields, closingCheckpointFields, summaryFields, unfinishedFields, yearFields),
   ],
 })
 export class FinancialYearsModule {}

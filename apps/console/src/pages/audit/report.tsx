@@ -2,6 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Checks, Facts, PrintSheet, Stack } from '../../components';
+import { balanceFields, listFigures } from '../../parts/money/balance';
 import { Seal, sealFields } from '../../parts/print/seal';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
@@ -28,45 +29,37 @@ const document = graphql(
   [sealFields, logCheckFields],
 );
 
-const totalsDocument = graphql(`
-  query AuditTotals {
-    savings {
-      basis
-      class
-      realised {
-        saving {
+const totalsDocument = graphql(
+  `
+    query AuditTotals {
+      savings {
+        basis
+        class
+        realised {
+          saving {
+            amount
+            currency
+          }
+        }
+      }
+      participation {
+        actions
+        obligations {
+          k
+          n
+        }
+      }
+      bookSummary {
+        ...BalanceFields
+        reserves {
           amount
           currency
         }
       }
     }
-    participation {
-      actions
-      obligations {
-        k
-        n
-      }
-    }
-    balanceSheet {
-      money {
-        amount
-        currency
-      }
-      receivables {
-        amount
-        currency
-      }
-      payables {
-        amount
-        currency
-      }
-      reserves {
-        amount
-        currency
-      }
-    }
-  }
-`);
+  `,
+  [balanceFields],
+);
 
 /** Under a permit that names joint actions, these are the ones that it opens. */
 const actionsDocument = graphql(`
@@ -98,8 +91,6 @@ const savingLines = (visit: AuditVisit, savings: Savings, of = visit.t('report.s
     return realised ? [[joinWithDots(...label), visit.format.money(realised.saving)] as const] : [];
   });
 
-const books = ['money', 'receivables', 'payables', 'reserves'] as const;
-
 /** Totals of the association need a full permit. Other auditors get the savings of the joint actions that they may open. */
 async function loadTotals(visit: AuditVisit): Promise<Line[]> {
   const { t, format, access } = visit;
@@ -110,15 +101,18 @@ async function loadTotals(visit: AuditVisit): Promise<Line[]> {
       return lines.length > 0 ? lines : [[title, t('report.noSaving')] as const];
     });
   }
-  const { savings, participation, balanceSheet } = await visit.query(totalsDocument);
+  const { savings, participation, bookSummary: books } = await visit.query(totalsDocument);
   const { k: kept, n: all } = participation!.obligations;
   return [
     ...savingLines(visit, savings),
     [t('audit.permit.actions'), format.number(participation!.actions)],
     [t('report.kept'), t('report.keptOf', { kept, all })],
-    ...books.flatMap((name) =>
-      balanceSheet ? [[t(`report.books.${name}`), format.money(balanceSheet[name])] as const] : [],
-    ),
+    ...(books
+      ? [
+          ...listFigures(visit, books, 'report.books'),
+          [t('report.books.reserves'), format.money(books.reserves)] as const,
+        ]
+      : []),
   ];
 }
 

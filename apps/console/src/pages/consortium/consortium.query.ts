@@ -51,7 +51,7 @@ export const consortiumDocument = graphql(
         ...FoundingFields
         ...RejectedPapers
       }
-      balanceSheet(book: $id) {
+      bookSummary(book: $id) {
         ...BalanceFields
       }
       proposals {

@@ -42,11 +42,11 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
   if (part !== undefined) return part === 'call' ? callMeeting(visit, id) : undefined;
   const data = await visit.query(consortiumDocument, { id, firm: firm?.id ?? null });
   const { consortium: found, proposals } = data;
-  const balanceSheet = unlessWithheld(() => data.balanceSheet);
+  const summary = unlessWithheld(() => data.bookSummary);
   if (!found) return undefined;
   const body = (
     <>
-      <Header of={found} seesBooks={Boolean(balanceSheet)} />
+      <Header of={found} seesBooks={Boolean(summary)} />
       <FoundingStages of={found} />
       <Figures of={found} />
       {/* The count of a vote is confirmed on the page of its meeting. */}
@@ -66,7 +66,7 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
           <Shares of={found} />
         </Stack>
         <Stack>
-          {balanceSheet && found.capTable.length > 0 && <Balance of={balanceSheet} />}
+          {summary && found.capTable.length > 0 && <Balance of={summary} />}
           <Statutes of={found} />
           <Leave of={found} />
         </Stack>

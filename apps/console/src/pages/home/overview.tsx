@@ -2,24 +2,11 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import {
-  Badge,
-  Card,
-  Columns,
-  EmptyState,
-  Field,
-  LinkButton,
-  Notice,
-  Stack,
-  Stat,
-  Stats,
-  Task,
-  Tasks,
-} from '../../components';
+import { Badge, Card, Columns, EmptyState, Field, LinkButton, Stack, Stats, Task, Tasks } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithDots } from '../../texts/join';
 import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
-import { balanceFields } from '../../parts/money/balance';
+import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
@@ -31,7 +18,7 @@ import { withHeader } from '../../parts/page-content';
 const document = graphql(
   `
     query Overview($keepsBooks: Boolean!) {
-      balanceSheet @include(if: $keepsBooks) {
+      bookSummary @include(if: $keepsBooks) {
         ...BalanceFields
       }
       running: jointActions(first: 8, stages: [PREPARING, GATHERING, RUNNING, SETTLING]) {
@@ -80,7 +67,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
         </Columns>
         {rounds && <NextRounds all={rounds.next.slice(0, mostNextRounds)} />}
       </Stack>
-      {data.balanceSheet && <Money of={data.balanceSheet} />}
+      {data.bookSummary && <Money of={data.bookSummary} />}
     </>,
   );
 }
@@ -119,22 +106,20 @@ function BankList() {
 }
 
 function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
-  const { t, linkTo, who } = useMemberVisit();
+  const { linkTo, who } = useMemberVisit();
   return (
     <>
       <Stats>
         {(['money', 'receivables', 'payables'] as const).map((name) => (
-          <Stat
-            label={t(`home.balance.${name}`)}
-            value={of[name]}
+          <BalanceStat
+            of={of}
+            name={name}
             href={linkTo('money', ...{ money: [], receivables: ['receive'], payables: ['pay'] }[name])}
           />
         ))}
       </Stats>
       {who.me?.roles.includes('TREASURER') && Number(of.receivables.amount) > 0 && <BankList />}
-      {Number(of.money.amount) < 0 && (
-        <Notice tone="bad">{t('money.negativeBalance', { form: t('money.forms.surplus.title') })}</Notice>
-      )}
+      <NegativeBalance of={of.money} />
     </>
   );
 }

@@ -45,8 +45,10 @@ describe('The money pages', () => {
     expect(html.match(/Owes 30\.50|69\.50 more|It was 10\./g)).toEqual(['Owes 30.50', '69.50 more', 'It was 10.']);
   });
 
+  const apart = { notYetDue: amount, paidInAdvance: amount, paidForNextYear: amount, loans: amount };
+
   it('label the association’s balance "In the bank and in cash"', () => {
-    const of = { money: amount, receivables: amount, payables: amount };
+    const of = { money: amount, receivables: amount, payables: amount, ...apart };
     const html = renderToString(h(VisitContext.Provider, { value: visitBy([]), children: h(Balance, { of }) }));
     expect(html).toContain('In the bank and in cash');
   });
@@ -56,7 +58,7 @@ describe('The money pages', () => {
       renderToString(
         h(VisitContext.Provider, {
           value: visitBy([]),
-          children: h(Balance, { of: { money, receivables: amount, payables: amount } as never }),
+          children: h(Balance, { of: { money, receivables: amount, payables: amount, ...apart } as never }),
         }),
       );
     expect(shownWith({ amount: '-0.01', currency: 'ETB' })).toContain('more paid out than came in');

@@ -1,11 +1,14 @@
+// Where a book stands, in the same figures on every page.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Facts, Notice } from '../../components';
+import { Card, Facts, Notice, Stat } from '../../components';
 import type { Money } from '../../texts/formatter';
-import { useVisit } from '../../visit';
+import { joinWithDots } from '../../texts/join';
+import { useVisit, type Visit } from '../../visit';
+import { isZero } from './amounts';
 
 export const balanceFields = graphql(`
-  fragment BalanceFields on BalanceSheet {
+  fragment BalanceFields on BookSummary {
     money {
       amount
       currency
@@ -14,20 +17,72 @@ export const balanceFields = graphql(`
       amount
       currency
     }
+    notYetDue {
+      amount
+      currency
+    }
     payables {
+      amount
+      currency
+    }
+    paidInAdvance {
+      amount
+      currency
+    }
+    paidForNextYear {
+      amount
+      currency
+    }
+    loans {
       amount
       currency
     }
   }
 `);
 
+type Summary = ResultOf<typeof balanceFields>;
+
+/** Each main figure is the sum of its list. What is not in that sum is named beside it. */
+const apartFrom = {
+  money: [],
+  receivables: ['notYetDue'],
+  payables: ['paidInAdvance', 'paidForNextYear', 'loans'],
+} as const;
+type Figure = keyof typeof apartFrom;
+
+const listApart = ({ t, format }: Visit, of: Summary, name: Figure) =>
+  apartFrom[name]
+    .filter((one) => !isZero(of[one]))
+    .map((one) => [t(`money.apart.${one}`), format.money(of[one])] as const);
+
+/** All figures with their labels. */
+export const listFigures = (visit: Visit, of: Summary, labels: 'consortium.balance' | 'report.books') =>
+  (Object.keys(apartFrom) as Figure[]).flatMap((name) => [
+    [visit.t(`${labels}.${name}`), visit.format.money(of[name])] as const,
+    ...listApart(visit, of, name),
+  ]);
+
+export function BalanceStat({
+  of,
+  name,
+  href,
+}: {
+  readonly of: Summary;
+  readonly name: Figure;
+  readonly href?: string;
+}) {
+  const visit = useVisit();
+  const { t } = visit;
+  const notes = listApart(visit, of, name).map(([label, amount]) => t('money.apart.line', { label, amount }));
+  return <Stat label={t(`home.balance.${name}`)} value={of[name]} href={href} note={joinWithDots(...notes)} />;
+}
+
 /** What is in the bank and in cash, what is owed to the books' owner, and what it owes. */
-export function Balance({ of, href }: { readonly of: ResultOf<typeof balanceFields>; readonly href?: string }) {
-  const { t, format } = useVisit();
-  const names = ['money', 'receivables', 'payables'] as const;
+export function Balance({ of }: { readonly of: Summary }) {
+  const visit = useVisit();
   return (
-    <Card title={href ? <a href={href}>{t('money.title')}</a> : t('money.title')}>
-      <Facts of={names.map((name) => [t(`consortium.balance.${name}`), format.money(of[name])])} />
+    <Card title={visit.t('money.title')}>
+      <Facts of={listFigures(visit, of, 'consortium.balance')} />
       <NegativeBalance of={of.money} />
     </Card>
   );

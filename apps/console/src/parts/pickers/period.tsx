@@ -24,10 +24,12 @@ export function readPeriod(visit: MemberVisit, usual: UsualDays = {}) {
 
 interface PeriodFormProps extends WithChildren {
   readonly usual?: UsualDays;
+  /** Set if the page shows the state at the end of one day. */
+  readonly isOneDay?: boolean;
 }
 
 /** Chooses other days. The children are further fields. */
-export function PeriodForm({ usual = {}, children }: PeriodFormProps) {
+export function PeriodForm({ usual = {}, isOneDay, children }: PeriodFormProps) {
   const visit = useMemberVisit();
   const { t, address } = visit;
   const { from, until, moments } = typedPeriod(visit, usual);
@@ -39,10 +41,10 @@ export function PeriodForm({ usual = {}, children }: PeriodFormProps) {
           ['for', 'book', 'show'].map((name) => [name, address.searchParams.get(name) ?? undefined]),
         )}
       />
-      <Field type="date" name="from" label={t('common.periodFrom')} value={from} />
-      <Field type="date" name="until" label={t('print.periodUntil')} value={until} />
+      {!isOneDay && <Field type="date" name="from" label={t('common.periodFrom')} value={from} />}
+      <Field type="date" name="until" label={t(isOneDay ? 'common.date' : 'print.periodUntil')} value={until} />
       {children}
-      <button>{t('print.showPeriod')}</button>
+      <button>{t(isOneDay ? 'print.showDay' : 'print.showPeriod')}</button>
     </form>
   );
 }

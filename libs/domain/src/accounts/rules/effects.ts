@@ -6,11 +6,13 @@ import {
   withPostedItem,
   withoutBinding,
   currentDueDate,
+  findItem,
   type OpenAccount,
   type NewItem,
   type Posting,
   type Effects,
 } from '../state/account';
+import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item } from '../state/items';
 import { changedTakings } from '../state/takings';
 import { Draft } from './draft';
@@ -37,7 +39,14 @@ export function computePosting(
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
   const changedIds = originalId === undefined ? [itemId] : [itemId, originalId];
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson });
-  return { ...item, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
+  const dated = dateOfCorrection(before, item, now, undoes ?? (kind === 'WRITE_OFF' ? settlesFirst[0] : undefined));
+  return { ...item, ...dated, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
+}
+
+/** What reduces an item never counts before that item. So reducing next year's dues leaves this year's result alone. */
+function dateOfCorrection(account: OpenAccount, data: NewItem, now: Instant, correctedId?: string) {
+  const datedAt = findItem(account, correctedId)?.datedAt;
+  return datedAt && datedAt > getAccountingDate({ data, occurredAt: now }) && { datedAt };
 }
 
 /**

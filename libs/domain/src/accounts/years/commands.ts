@@ -129,7 +129,8 @@ export const [ConfirmYearChange, RejectYearChange] = yearApproval({
       const { startsAt: yearStartsAt, endsAt: yearEndsAt, isReopening } = waiting!;
       const year = { ...data, yearStartsAt, yearEndsAt };
       if (isReopening) return accept({ type: 'YearReopened', data: year });
-      return accept({ type: 'YearClosed', data: { ...year, statementNumber: (statements[yearStartsAt] ?? 0) + 1 } });
+      const statementNumber = (statements[yearStartsAt] ?? 0) + 1;
+      return accept({ type: 'YearClosed', data: { ...year, statementNumber, isGross: true } });
     },
   },
   reject: {

@@ -32,7 +32,14 @@ export const YearClosingProposed = defineEvent(
 export const YearClosed = defineEvent(
   'YearClosed',
   'A second person closed a financial year. Its balances are those of the postings before this event. Later postings with an earlier date count on the first open day.',
-  { ...year, statementNumber: described(Type.Integer({ minimum: 1 }), 'How often this year has been closed.') },
+  {
+    ...year,
+    statementNumber: described(Type.Integer({ minimum: 1 }), 'How often this year has been closed.'),
+    isGross: optional(
+      Type.Literal(true),
+      'Set if its statement shows a party’s debts and its credit apart. Otherwise they are set off.',
+    ),
+  },
 );
 
 export const YearReopeningProposed = defineEvent(

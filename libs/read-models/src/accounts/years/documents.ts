@@ -18,6 +18,8 @@ export interface Closing extends ProposedClosing {
   readonly sequence: number;
   /** The same of the year before. Null for the first closed year. */
   readonly previousSequence: number | null;
+  /** Whether its statement shows a party's debts and its credit apart. Earlier statements set them off. */
+  readonly isGross: boolean;
   readonly closedAt: Instant;
   readonly approvedById: PersonId;
   readonly reopenedAt: Instant | null;

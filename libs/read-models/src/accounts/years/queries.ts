@@ -1,12 +1,13 @@
 import { associationBook } from '@jointly/domain';
-import { money, type Instant, type Money } from '@jointly/kernel';
-import { sql } from 'kysely';
-import { orderBy, sortBy } from 'es-toolkit';
+import { ifSet, money, type Instant, type Money } from '@jointly/kernel';
+import { sql, type Expression, type SqlBool } from 'kysely';
+import { orderBy, sortBy, sum } from 'es-toolkit';
 import { mapPage, readPage, type Page, type PageRequest } from '../../paging';
 import type { AccountItemKind } from '../documents';
 import type { accounts } from '../projection';
 import { allOf, type Reader, type Select } from '../../reader';
-import { itemField } from '../conditions';
+import { sumCashBook, type CashBookRequest } from '../cash-book';
+import { isWithin, itemField, type InBook } from '../conditions';
 import { noYears } from './closings';
 import type { BookYears } from './documents';
 import type { Cut, YearCuts } from './cuts';
@@ -91,6 +92,33 @@ export class YearQueries {
     return sumWithFees(this.datedBetween(null, until));
   }
 
+  /** What each party owes at a cut, without deducting its credit. */
+  debts({ until, sequence }: Cut): Promise<Balances> {
+    return this.debtsWhere(allOf([sql`${ownDate} < ${until}`, sequence !== null && sql`sequence < ${sequence}`]));
+  }
+
+  /** What all parties owe by the entries of a period that has no start. */
+  async totalDebts(period: Pick<InBook, 'upTo' | 'datedUntil'>): Promise<number> {
+    return sum([...(await this.debtsWhere(isWithin(period))).values()]);
+  }
+
+  /** The sums of what is open now, by the side that is entitled, and by whether it counts from `laterFrom` on. */
+  sumOpenItems(laterFrom: Instant) {
+    return this.reader
+      .from('items', { book: this.book, isOpen: 1 })
+      .select([
+        itemField<string>('inFavourOf').as('side'),
+        sql<number>`${itemField('datedAt')} >= ${laterFrom}`.as('isLater'),
+      ])
+      .select(sql<number>`sum(${itemField('$.open.minor')})`.as('minor'))
+      .groupBy(sql`1, 2`)
+      .execute();
+  }
+
+  cashBookTotals(request: CashBookRequest) {
+    return sumCashBook(this.reader, { ...request, ...ifSet({ book: this.book }) });
+  }
+
   /** The joint actions that have postings in the book, or postings of this kind. */
   async actionIds(kind?: AccountItemKind): Promise<string[]> {
     const entries = this.reader.from('entries', { book: this.book, kind });
@@ -141,6 +169,23 @@ export class YearQueries {
       .groupBy(sql`1`)
       .execute();
     return found.flatMap(({ kind, ...sums }) => (kind ? [{ kind, ...sums }] : []));
+  }
+
+  private async debtsWhere(isCounted: Expression<SqlBool>): Promise<Balances> {
+    const openAmounts = this.reader
+      .from('openChanges', { book: this.book })
+      .where(isCounted)
+      .groupBy('item')
+      .select(({ fn }) => ['item', fn.sum<number>('minor').as('open')]);
+    const found = await this.reader
+      .fromResult(openAmounts.as('past'))
+      .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || past.item`))
+      .where('past.open', '>', 0)
+      .where(itemField('inFavourOf'), '=', 'ASSOCIATION')
+      .select([sql<string>`'party:' || party`.as('account'), sql<number>`sum(past.open)`.as('minor')])
+      .groupBy(sql`1`)
+      .execute();
+    return new Map(found.map(({ account, minor }) => [account, minor]));
   }
 
   private datedBetween(from: Instant | null, until: Instant | null): Entries {

@@ -54,6 +54,17 @@ export function balancesOfYear(opening: Balances, closing: Balances): Balances {
   return new Map([...balances].filter(([, minor]) => minor !== 0));
 }
 
+/**
+ * Gives each party's debts an account of their own, so that its credit is no longer set off against them. The book's own
+ * account has the items of many unrelated parties, and a deposit pays no other bill.
+ */
+export function withDebtsApart(balances: Balances, debts: Balances): Balances {
+  const apart = new Map(balances);
+  for (const [account, minor] of debts)
+    apart.set(account, (balances.get(account) ?? 0) - minor).set(`${account}:debts`, minor);
+  return apart;
+}
+
 /** These groups have a row for each joint action. */
 const groupsByAction: readonly AccountGroup[] = ['USE', 'ACTION_INCOME', 'ACTION_COSTS', 'EQUIPMENT'];
 

@@ -33,6 +33,21 @@ const balancesDocument = graphql(`
   }
 `);
 
+const totalsDocument = graphql(`
+  query CashBookTotals($book: ID, $account: MoneyAccount, $start: DateTime, $end: DateTime) {
+    cashBookTotals(book: $book, account: $account, periodStartsAt: $start, periodEndsAt: $end) {
+      received {
+        amount
+        currency
+      }
+      paid {
+        amount
+        currency
+      }
+    }
+  }
+`);
+
 const document = graphql(
   `
     query CashBook($book: ID, $account: MoneyAccount, $start: DateTime, $end: DateTime, $first: Int!, $after: String) {
@@ -111,10 +126,11 @@ export async function loadCashBook(visit: MemberVisit, book: Book) {
     (await query(document, { ...asked, account, start, end, first, after })).cashBook;
   // The table searches rows that it has, so a search loads the whole period.
   const isSearch = Boolean(address.searchParams.get('q')?.trim());
-  const [lines, opening, closing] = await Promise.all([
+  const [lines, opening, closing, { cashBookTotals: totals }] = await Promise.all([
     isSearch ? loadAll((after) => load({ first: 100, after })) : loadPage(visit, load),
     loadBalances(visit, book, start ?? new Date(0).toISOString()),
     end ? loadBalances(visit, book, end) : onHand,
+    query(totalsDocument, { ...asked, account, start, end }),
   ]);
   return {
     onHand,
@@ -126,5 +142,6 @@ export async function loadCashBook(visit: MemberVisit, book: Book) {
     lines,
     opening,
     closing,
+    totals,
   };
 }

@@ -1,4 +1,5 @@
 // The first tab of a book: the money on hand, and each movement with the balance after it.
+import { minBy } from 'es-toolkit';
 import { EmptyState, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -31,6 +32,12 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
       <OnHand balances={data.onHand} />
       {waiting.length > 0 && <WaitingEntries book={book} rows={waiting} />}
       {!data.isEmpty && <PeriodForm usual={data.usual} />}
+      {!data.isEmpty && data.totals && (
+        <Stats>
+          <Stat label={t('money.cashBook.received')} value={data.totals.received} unit="" />
+          <Stat label={t('money.cashBook.paid')} value={data.totals.paid} unit="" />
+        </Stats>
+      )}
       <Table
         name={t('money.tabs.cashBook')}
         rows={data.isEmpty ? [] : buildRows(visit, data)}
@@ -62,7 +69,8 @@ function OnHand({ balances }: { readonly balances: Balances }) {
           <Stat label={t(`money.till.${till}`)} value={balances[till]} unit="" />
         ))}
       </Stats>
-      <NegativeBalance of={total} />
+      {/* Only the bank gives credit. */}
+      <NegativeBalance of={minBy([total, balances.CASH, balances.MOBILE], ({ amount }) => Number(amount))} />
     </>
   );
 }

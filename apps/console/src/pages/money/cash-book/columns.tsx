@@ -22,6 +22,9 @@ export interface Row {
 /** What came in less what went out. It is zero for a transfer between two of the accounts shown. */
 const computeNet = ({ line }: Row) => line && (sumValues(line.movements.map(({ amount }) => amount)) as Money);
 
+/** What a transfer moved between two of the accounts shown. Undefined for other lines. */
+const findMoved = ({ line }: Row) => line?.movements[1]?.amount;
+
 export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readonly Till[]): TableColumns<Row> {
   const { t, linkTo } = visit;
   const isSheet = isDownload(visit);
@@ -46,10 +49,17 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
       cell: ({ datedAt }) => datedAt && visit.format.shortDay(datedAt).replaceAll(' ', '\u00a0'),
       place: 'brief',
     },
-    amount: { label: t('common.amount'), value: computeNet, cell: (row) => showAmount(visit, row), place: 'key' },
+    amount: {
+      label: t('common.amount'),
+      value: (row) => (findMoved(row) ? undefined : computeNet(row)),
+      cell: (row) => showAmount(visit, row),
+      place: 'key',
+    },
     ...Object.fromEntries(balances),
     paper: { label: t('money.cashBook.paper'), cell: (row) => linkToPaper(visit, row), place: 'end' },
     recorded: isSheet && { label: t('print.columns.recorded'), value: ({ line }) => line && { at: line.at } },
+    // A column of its own, so that the amounts still add up to the change of the balances.
+    moved: isSheet && { label: t('money.cashBook.moved'), value: findMoved },
   };
 }
 

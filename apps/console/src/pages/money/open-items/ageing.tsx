@@ -1,17 +1,19 @@
-// Who owes how much, and for how long.
+// Who owes or is owed how much on a day, and for how long.
 import { loadAll } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
 import { EmptyState, LinkButton, Table, type TableColumns, type Column } from '../../../components';
 import type { PageContent } from '../../../frame';
-import type { MemberVisit } from '../../../visit';
-import type { Book } from '../book';
+import { readPeriod, PeriodForm } from '../../../parts/pickers/period';
+import { lastMomentBefore } from '../../../texts/moments';
+import { isDownload, type MemberVisit } from '../../../visit';
+import { withQuery, type Book } from '../book';
 import { withHeader } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
 
 const document = graphql(`
-  query DebtsByAge($book: ID, $after: String) {
-    debtsByAge(book: $book, first: 100, after: $after) {
+  query DebtsByAge($book: ID, $end: DateTime, $side: AccountSide, $after: String) {
+    debtsByAge(book: $book, periodEndsAt: $end, inFavourOf: $side, first: 100, after: $after) {
       pageInfo {
         hasNextPage
         endCursor
@@ -54,30 +56,49 @@ type Debt = ResultRow<typeof document, 'debtsByAge'>;
 
 const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] as const;
 
+export const sides = {
+  receivables: { path: 'receive', inFavourOf: 'ASSOCIATION' },
+  payables: { path: 'pay', inFavourOf: 'PARTY' },
+} as const;
+export type Side = keyof typeof sides;
+
+/** @param until the day, such as "2026-12-31"; absent for today */
+export const linkToAgeing = (book: Book, side: Side, until?: string): string =>
+  withQuery(book.linkTo('ageing'), { show: side, until });
+
 export async function ageing(visit: MemberVisit, book: Book): Promise<PageContent> {
-  const { t, format, query } = visit;
+  const { t, format, query, address } = visit;
+  // The page's own links name the day. A download without one has all open bills, which programs rely on.
+  if (!isDownload(visit) && !address.searchParams.get('until'))
+    address.searchParams.set('until', format.field(format.now));
+  const { end } = readPeriod(visit);
+  const side = address.searchParams.get('show') === 'payables' ? 'payables' : 'receivables';
+  const { path, inFavourOf } = sides[side];
   const rows = await loadAll(async (after) => {
-    const { debtsByAge } = await query(document, { book: book.consortium ?? null, after });
+    const { debtsByAge } = await query(document, { book: book.consortium ?? null, end, side: inFavourOf, after });
     if (!debtsByAge) throw new Withheld();
     return debtsByAge;
   });
   const title = t('money.ageing.title');
   return withHeader(
     {
-      back: [book.linkTo('receive'), t('money.tabs.receivables')],
+      back: [book.linkTo(path), t(`money.tabs.${side}`)],
       title,
-      note: t('money.ageing.help', { day: format.dayAndYear(format.now) }),
+      note: t(`money.ageing.${side}`, { day: format.dayAndYear(end ? lastMomentBefore(end) : format.now) }),
       actions: <LinkButton href={book.linkToStatement()}>{t('print.allStatements')}</LinkButton>,
     },
-    <Table
-      name={title}
-      rows={rows}
-      columns={buildColumns(visit, book)}
-      sort="-total"
-      hasSearch
-      hasDownload
-      empty={<EmptyState icon="check" title={t('money.empty.receivables')} />}
-    />,
+    <>
+      <PeriodForm isOneDay />
+      <Table
+        name={title}
+        rows={rows}
+        columns={buildColumns(visit, book)}
+        sort="-total"
+        hasSearch
+        hasDownload
+        empty={<EmptyState icon="check" title={t(`money.empty.${side}`)} />}
+      />
+    </>,
   );
 }
 

@@ -1,6 +1,6 @@
 // The tabs "To receive" and "To pay".
 import { graphql } from '../../../api/graphql';
-import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns } from '../../../components';
+import { Badge, EmptyState, LinkButton, Notice, Stats, Table, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
@@ -10,36 +10,37 @@ import { BookHeader, type Book } from '../book';
 import { DueBadge, dueInWords, isCredit, getPartyName, getItemWords } from '../items/item-words';
 import { loadItems, type Item, type Selection } from '../items/items.query';
 import { waitingFor, loadWaiting } from '../items/waiting';
+import { balanceFields, BalanceStat } from '../../../parts/money/balance';
+import { linkToAgeing, sides, type Side } from './ageing';
 import { subtract } from '../../../parts/money/amounts';
 
-/** The viewer's tasks, which tell the refunds that are due from credit that is kept for a member's next bill. */
-const refundsDocument = graphql(`
-  query RefundsDue {
-    me {
-      toDo {
-        command
-        subject {
-          id
-        }
+const summaryDocument = graphql(
+  `
+    query OpenTotals($book: ID!) {
+      bookSummary(book: $book) {
+        ...BalanceFields
+        advances
+        yearEndsAt
       }
     }
-  }
-`);
+  `,
+  [balanceFields],
+);
 
 const orders: Readonly<Record<string, Selection['orderBy']>> = { name: 'PARTY', status: 'DUE', open: 'OPEN' };
 
-/** `advance` is kept for a member's next bill, and `reserved` for a joint action that is underway. */
-type Row = Item & { readonly state: 'waiting' | 'reported' | 'reserved' | 'advance' | 'refund' | undefined };
-type Side = 'receivables' | 'payables';
+/** `advance` is kept for a member's next bill, `reserved` for a joint action underway, and `later` counts next year. */
+type Apart = 'reserved' | 'advance' | 'later' | undefined;
+type Row = Item & { readonly apart: Apart; readonly state: Apart | 'waiting' | 'reported' | 'refund' };
 
 export const toReceive = (visit: MemberVisit, book: Book) => openItems(visit, book, 'receivables');
 export const toPay = (visit: MemberVisit, book: Book) => openItems(visit, book, 'payables');
 
 async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<PageContent> {
   const { t, format, address } = visit;
-  const { rows, limit, isWhole } = await loadRows(visit, book, side);
-  const advances = isWhole && !isDownload(visit) ? rows.nodes.filter(isHeld) : [];
-  const nodes = rows.nodes.filter((row) => !advances.includes(row));
+  const { rows, limit, isWhole, summary } = await loadRows(visit, book, side);
+  const apart = isWhole && !isDownload(visit) ? rows.nodes.filter((row) => row.apart) : [];
+  const nodes = rows.nodes.filter((row) => !apart.includes(row));
   const sum = (some: readonly Row[]) => sumValues(some.map(({ open }) => open)) as Money | undefined;
   const overdue = isWhole && sum(nodes.filter(({ standing }) => standing === 'OVERDUE'));
   const count = isWhole ? nodes.length : rows.totalCount;
@@ -48,15 +49,16 @@ async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<Pa
   const body = (
     <>
       <BookHeader book={book} tab={side} />
+      {summary && (
+        <Stats>
+          <BalanceStat of={summary} name={side} />
+        </Stats>
+      )}
       {limit && <Notice>{t(limit)}</Notice>}
       <Table
         name={name}
         title={count ? t(isWhole ? `money.count.${side}` : 'money.count.open', { count }) : undefined}
-        action={
-          side === 'receivables' && count ? (
-            <LinkButton href={book.linkTo('ageing')}>{t('money.ageing.title')}</LinkButton>
-          ) : undefined
-        }
+        action={<LinkButton href={linkToAgeing(book, side)}>{t('money.ageing.title')}</LinkButton>}
         note={overdue && t('money.overdueTotal', { amount: format.money(overdue) })}
         rows={nodes.length > 0 || isNarrowed ? { ...rows, nodes } : []}
         columns={
@@ -72,42 +74,43 @@ async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<Pa
           </EmptyState>
         }
       />
-      {advances.length > 0 && <PaidInAdvance book={book} rows={advances} />}
+      {apart.length > 0 && <NotInTotal book={book} side={side} rows={apart} />}
     </>
   );
   return { title: name, body };
 }
 
-const isHeld = ({ state }: Row): boolean => state === 'reserved' || state === 'advance';
-
 async function loadRows(visit: MemberVisit, book: Book, side: Side) {
   const [show, sort] = ['show', 'sort'].map((name) => visit.address.searchParams.get(name) ?? '') as [string, string];
   const column = sort.replace(/^-/, '');
   const orderBy = Object.hasOwn(orders, column) ? orders[column] : undefined;
-  const [{ rows, limit }, waiting, tasks] = await Promise.all([
+  const [{ rows, limit }, waiting, { bookSummary: summary }] = await Promise.all([
     loadItems(visit, book, {
       open: true,
-      inFavourOf: side === 'receivables' ? 'ASSOCIATION' : 'PARTY',
+      inFavourOf: sides[side].inFavourOf,
       overdue: show === 'overdue',
       orderBy: orderBy ?? 'DUE',
       descending: Boolean(orderBy) && sort !== column,
     }),
     loadWaiting(visit, book.id),
-    side === 'payables' && !book.consortium ? visit.query(refundsDocument) : undefined,
+    visit.query(summaryDocument, { book: book.id }),
   ]);
-  const refunds = new Set(tasks?.me?.toDo.flatMap(({ command, subject }) => (command && subject ? [subject.id] : [])));
-  const stateOf = (item: Item): Row['state'] => {
-    if (waitingFor(item, waiting).length > 0) return 'waiting';
-    if (item.paymentNotice?.status === 'OPEN') return 'reported';
-    if (!isCredit(item)) return undefined;
-    if (item.isReserved) return 'reserved';
-    return tasks && item.party?.__typename === 'Enterprise' && !refunds.has(item.id) ? 'advance' : 'refund';
+  const advances = new Set(summary?.advances);
+  const findApart = ({ id, datedAt, isReserved }: Item): Row['apart'] => {
+    if (advances.has(id)) return isReserved ? 'reserved' : 'advance';
+    return summary && datedAt >= summary.yearEndsAt ? 'later' : undefined;
+  };
+  const toRow = (item: Item): Row => {
+    const apart = findApart(item);
+    if (waitingFor(item, waiting).length > 0) return { ...item, apart, state: 'waiting' };
+    if (item.paymentNotice?.status === 'OPEN') return { ...item, apart, state: 'reported' };
+    return { ...item, apart, state: apart ?? (isCredit(item) ? 'refund' : undefined) };
   };
   // Whether this page has all rows, so that totals can be shown.
   const isWhole = !rows.pageInfo.hasNextPage && !visit.address.searchParams.has('after');
   // One page of many keeps the API's order, which holds across pages.
   const nodes = isDownload(visit) || (isWhole && !orderBy) ? byUrgency(visit, rows.nodes) : rows.nodes;
-  return { rows: { ...rows, nodes: nodes.map((item): Row => ({ ...item, state: stateOf(item) })) }, limit, isWhole };
+  return { rows: { ...rows, nodes: nodes.map(toRow) }, limit, isWhole, summary };
 }
 
 /** Overdue items first, then by the day on which they are due, and by name. Items without such a day come last. */
@@ -123,7 +126,7 @@ export function byUrgency({ format }: MemberVisit, items: readonly Item[]): Item
 
 const computePaid = ({ amount, open }: Item): Money => subtract(amount, open);
 
-function buildColumns(visit: MemberVisit, book: Book, total: Money | undefined): TableColumns<Row> {
+function buildColumns(visit: MemberVisit, book: Book, total: Money | true | undefined): TableColumns<Row> {
   const { t, linkTo } = visit;
   const pageOf = ({ id }: Row) => linkTo('money', 'items', id);
   return {
@@ -151,7 +154,7 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | undefined):
     action: book.mayRecord && {
       label: t('money.submitPayment'),
       cell: (row) =>
-        (!row.state || row.state === 'refund' || row.state === 'reported') && (
+        !['waiting', 'advance', 'reserved'].includes(row.state ?? '') && (
           <LinkButton href={pageOf(row)} look="quiet">
             {t('money.submitPayment')}
           </LinkButton>
@@ -171,7 +174,7 @@ function sheetColumns(visit: MemberVisit, book: Book): TableColumns<Row> {
     due: { label: t('money.dueOn'), value: ({ dueAt }) => dueAt && { at: lastMomentBefore(dueAt) } },
     status: {
       label: t('common.status'),
-      value: (row) => (row.state ? t(`money.status.${row.state}`) : dueInWords(visit, row)),
+      value: (row) => (row.state && row.state !== 'later' ? t(`money.status.${row.state}`) : dueInWords(visit, row)),
     },
     billed: { label: t('money.columns.billed'), value: figure(({ amount }) => amount) },
     paid: { label: t('money.columns.settled'), value: figure(computePaid) },
@@ -180,17 +183,18 @@ function sheetColumns(visit: MemberVisit, book: Book): TableColumns<Row> {
   };
 }
 
-function PaidInAdvance({ book, rows }: { book: Book; rows: readonly Row[] }) {
+/** Next year's bills below "To receive", and advances below "To pay". */
+function NotInTotal({ book, side, rows }: { book: Book; side: Side; rows: readonly Row[] }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { name, status, open } = buildColumns(visit, book, undefined);
+  const { name, status, open, action } = buildColumns(visit, book, true);
   return (
     <Table
       id="advances"
-      title={t('money.entryKinds.DEPOSIT')}
-      note={t('money.notInTotal')}
+      title={t(side === 'payables' ? 'money.apart.paidInAdvance' : 'money.apart.notYetDue')}
+      note={t(`money.apart.${side}`)}
       rows={rows}
-      columns={{ name, status, open }}
+      columns={{ name, status, open, action: side === 'receivables' && action }}
     />
   );
 }

@@ -1,5 +1,4 @@
 // The figures of a statement, as the page and the paper show them.
-import { Facts } from '../../../components';
 import { lastMomentBefore, shift } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
 import type { Line, Part, Statement } from './statement.query';
@@ -13,30 +12,37 @@ export function yearNames(visit: Visit, { year }: Statement): [string, string] {
   return [nameOfYear(visit, year), nameOfYear(visit, { startsAt, endsAt: year.startsAt })];
 }
 
-/** The day of the balance sheet: the last of the year, or today while it runs. */
+/** A moment of the day of the balance sheet: the last of the year, or today while it runs. */
 export const balanceDay = ({ format }: Visit, { year }: Statement): string =>
-  format.dayAndYear(format.now < year.endsAt ? format.now : lastMomentBefore(year.endsAt));
+  format.now < year.endsAt ? format.now : lastMomentBefore(year.endsAt);
 
 interface PartProps {
   readonly part: Part;
   readonly statement: Statement;
   /** Below the total, such as the surplus. */
   readonly result?: Line;
+  /** Set for the two sides of the balance sheet. */
+  readonly isBalance?: boolean;
 }
 
-/** One part of a statement as a table. The year before has a column unless the book was empty then. */
-export function PartTable({ part: { title, lines, total }, statement, result }: PartProps) {
+const hasPreviousAmount = (rows: readonly Pick<Line, 'previous'>[]): boolean =>
+  rows.some(({ previous }) => previous && !isZero(previous));
+
+/**
+ * One part of a statement as a table. The year before has a column unless the book was empty then. If it only has the
+ * opening balances, its income and expenses are unknown, and not zero.
+ */
+export function PartTable({ part: { title, lines, total }, statement, result, isBalance }: PartProps) {
   const visit = useVisit();
   const { income, expenses, assets, liabilities, funds, membersSaved } = statement;
-  const hasPrevious = [income, expenses, assets, liabilities, funds, { rows: membersSaved }].some(({ rows }) =>
-    rows.some(({ previous }) => !isZero(previous)),
-  );
+  const wasKept = hasPreviousAmount([...income.rows, ...expenses.rows, ...membersSaved]);
+  const hasPrevious = wasKept || hasPreviousAmount([...assets.rows, ...liabilities.rows, ...funds.rows]);
   const [name, previousName] = yearNames(visit, statement);
-  const row = ({ label, amount, previous }: Line) => (
-    <tr>
+  const row = ({ label, amount, previous, isSubtotal }: Line) => (
+    <tr class={isSubtotal ? 'subtotal' : undefined}>
       <th scope="row">{label}</th>
       <td class="num">{visit.format.exact(amount)}</td>
-      {hasPrevious && <td class="num">{visit.format.exact(previous)}</td>}
+      {hasPrevious && <td class="num">{previous && (wasKept || isBalance) ? visit.format.exact(previous) : '–'}</td>}
     </tr>
   );
   return (
@@ -57,17 +63,21 @@ export function PartTable({ part: { title, lines, total }, statement, result }: 
   );
 }
 
-export function CashCount({ count }: { readonly count: NonNullable<Statement['cashCount']> }) {
+/** The count with which the year was closed, in the year's own column. */
+export function CashCount({ statement }: { readonly statement: Statement }) {
   const { t, format } = useVisit();
+  const count = statement.closing && statement.cashCount;
+  if (!count) return null;
+  const lines = [
+    { label: t('year.countedOn', { day: format.dayAndYear(count.countedAt) }), amount: count.counted },
+    { label: t('change.field.cashInBooks'), amount: count.inBooks },
+  ];
+  const total = { label: t('change.field.cashDifference'), amount: count.difference };
   return (
-    <Facts
-      of={[
-        [t('year.countedOn', { day: format.dayAndYear(count.countedAt) }), format.exact(count.counted)],
-        [t('change.field.cashInBooks'), format.exact(count.inBooks)],
-        [t('change.field.cashDifference'), format.exact(count.difference)],
-        [t('change.field.note'), count.note],
-      ]}
-    />
+    <>
+      <PartTable part={{ title: t('year.parts.cashCount'), lines, total }} statement={statement} />
+      {count.note && <p>{count.note}</p>}
+    </>
   );
 }
 
@@ -75,7 +85,7 @@ export function CashCount({ count }: { readonly count: NonNullable<Statement['ca
 export function stateInWords(visit: Visit, statement: Statement, isClosed: boolean): string {
   const { t, format } = visit;
   const { year, closing } = statement;
-  const period = { from: format.dayAndYear(year.startsAt), until: balanceDay(visit, statement) };
+  const period = { from: format.dayAndYear(year.startsAt), until: format.dayAndYear(balanceDay(visit, statement)) };
   if (!closing) return t(isClosed ? 'year.state.closedWithLater' : 'year.state.open', period);
   const { number, closedAt, reopenedAt } = closing;
   const closed = t('year.state.closed', { ...period, number, day: format.dayAndYear(closedAt) });

@@ -65,11 +65,11 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
       <h3>{t('year.incomeAndExpenses')}</h3>
       <PartTable part={income} statement={statement} />
       <PartTable part={expenses} statement={statement} result={result} />
-      <h3>{t('year.balanceOn', { day: balanceDay(visit, statement) })}</h3>
-      <PartTable part={assets} statement={statement} />
-      <PartTable part={liabilities} statement={statement} />
+      <h3>{t('year.balanceOn', { day: visit.format.dayAndYear(balanceDay(visit, statement)) })}</h3>
+      <PartTable part={assets} statement={statement} isBalance />
+      <PartTable part={liabilities} statement={statement} isBalance />
       {saved.lines.length > 0 && <PartTable part={saved} statement={statement} />}
-      {closing && cashCount && <CashCount count={cashCount} />}
+      <CashCount statement={statement} />
       <p>
         {t('year.passedOn')} {lateEntryCount > 0 && t('year.lateEntries', { count: lateEntryCount })}
       </p>
@@ -80,7 +80,12 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
 function buildSheet(visit: MemberVisit, name: string, statement: Statement): Sheet {
   const { income, expenses, assets, liabilities, saved } = buildParts(visit, statement);
   const rows = [income, expenses, assets, liabilities, saved].flatMap(({ title, lines, total }: Part) =>
-    [...lines, ...(total ? [total] : [])].map(({ label, amount, previous }) => [title, label, amount, previous]),
+    [...lines.filter(({ isSubtotal }) => !isSubtotal), ...(total ? [total] : [])].map(({ label, amount, previous }) => [
+      title,
+      label,
+      amount,
+      previous!,
+    ]),
   );
   const years = yearNames(visit, statement).map((year) => `${year} (${statement.surplus.currency})`);
   return { name, head: [visit.t('year.part'), visit.t('year.journal.account'), ...years], rows };

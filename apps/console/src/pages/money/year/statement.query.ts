@@ -1,9 +1,11 @@
 // Loads an annual statement, and words its rows for the page, the paper and the download.
+import type { NameIn } from '@jointly/languages';
 import { graphql, type ResultField } from '../../../api/graphql';
+import { sumValues } from '../../../components/table/columns';
 import type { Money } from '../../../texts/formatter';
 import type { MemberVisit, Visit } from '../../../visit';
 import type { Book } from '../book';
-import { plus } from '../../../parts/money/amounts';
+import { subtract } from '../../../parts/money/amounts';
 import { groupName } from '../../../parts/money/group-name';
 import type { Year } from './years';
 
@@ -127,7 +129,10 @@ export async function loadStatement(visit: MemberVisit, book: Book, year: Year):
 export interface Line {
   readonly label: string;
   readonly amount: Money;
-  readonly previous: Money;
+  /** Absent for a figure that the year before does not have. */
+  readonly previous?: Money;
+  /** Set for the sum of the lines above it. Downloads leave it out. */
+  readonly isSubtotal?: boolean;
 }
 
 /** A part of a statement. */
@@ -137,27 +142,30 @@ export interface Part {
   readonly total?: Line;
 }
 
-function buildTotal(label: string, lines: readonly Line[], zero: Money): Line {
-  const sumOf = (year: 'amount' | 'previous'): Money => ({
-    ...zero,
-    amount: lines.reduce((sum, line) => plus(sum, line[year].amount), zero.amount),
-  });
-  return { label, amount: sumOf('amount'), previous: sumOf('previous') };
-}
+type Section = 'income' | 'expenses' | 'assets' | 'liabilities' | 'funds';
 
 export function buildParts({ t }: Visit, statement: Statement) {
   const { surplus, previousSurplus, membersSaved } = statement;
-  const linesOf = (section: 'income' | 'expenses' | 'assets' | 'liabilities' | 'funds'): Line[] =>
-    statement[section].rows.map(({ group, action, ...amounts }) => {
-      const name = t.optional(`year.${section}.${group}`) ?? groupName(t, group);
-      return { label: action?.title ? t('year.ofAction', { name, action: action.title }) : name, ...amounts };
-    });
+  const linesOf = (section: Section, groups = /./): Line[] =>
+    statement[section].rows
+      .filter(({ group }) => groups.test(group))
+      .map(({ group, action, ...amounts }) => {
+        const name = t.optional(`year.${section}.${group}`) ?? groupName(t, group);
+        return { label: action?.title ? t('year.ofAction', { name, action: action.title }) : name, ...amounts };
+      });
   // Zero with the decimals of the currency, such as "0.00".
-  const zero = { ...surplus, amount: surplus.amount.replace(/^-?\d+/, '0').replace(/\d/g, '0') };
-  const part = (name: 'income' | 'expenses' | 'assets' | 'liabilities', lines = linesOf(name)): Part => ({
+  const zero = subtract(surplus, surplus);
+  const totalOf = (name: NameIn<'year.totals'>, lines: readonly Line[]): Line => {
+    const sumOf = (year: 'amount' | 'previous') =>
+      sumValues([zero, ...lines.map((line) => (line.isSubtotal ? zero : line[year]))]) as Money;
+    return { label: t(`year.totals.${name}`), amount: sumOf('amount'), previous: sumOf('previous') };
+  };
+  const withSubtotal = (name: NameIn<'year.totals'>, lines: Line[]): Line[] =>
+    lines.length > 0 ? [...lines, { ...totalOf(name, lines), isSubtotal: true }] : [];
+  const part = (name: Exclude<Section, 'funds'>, lines = linesOf(name)): Part => ({
     title: t(`year.parts.${name}`),
     lines,
-    total: buildTotal(t(`year.totals.${name}`), lines, zero),
+    total: totalOf(name, lines),
   });
   const result = { label: t('year.result'), amount: surplus, previous: previousSurplus };
   const saved = membersSaved.map(({ isHard, ...amounts }) => ({
@@ -168,8 +176,15 @@ export function buildParts({ t }: Visit, statement: Statement) {
     income: part('income'),
     expenses: part('expenses'),
     result,
-    assets: part('assets'),
-    liabilities: part('liabilities', [...linesOf('liabilities'), ...linesOf('funds'), result]),
+    assets: part('assets', [
+      ...withSubtotal('money', linesOf('assets', /^(BANK|CASH|MOBILE)$/)),
+      ...withSubtotal('receivables', linesOf('assets', /^(MEMBERS|SUPPLIERS|OTHER_PARTIES)$/)),
+      ...linesOf('assets', /^(?!BANK|CASH|MOBILE|MEMBERS|SUPPLIERS|OTHER_PARTIES)/),
+    ]),
+    liabilities: part('liabilities', [
+      ...withSubtotal('debts', linesOf('liabilities')),
+      ...withSubtotal('funds', [...linesOf('funds'), result]),
+    ]),
     saved: { title: t('year.parts.saved'), lines: saved } satisfies Part,
   };
 }

@@ -14,6 +14,7 @@ import {
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
+import { linkToAgeing } from '../open-items/ageing';
 import { balanceDay, CashCount, PartTable, stateInWords } from './figures';
 import { buildParts, loadStatement, type Statement } from './statement.query';
 import { linkToJournal, linkToYear, nameOfYear, loadYears, type Year } from './years';
@@ -53,7 +54,7 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
         </Row>
       </div>
       <NextStep {...inYear} all={all} />
-      <Figures statement={statement} />
+      <Figures book={book} statement={statement} />
       {statement.lateEntryCount > 0 && <Notice>{t('year.lateEntries', { count: statement.lateEntryCount })}</Notice>}
       <Notice>{t('year.passedOn')}</Notice>
       {year.closings.length > 0 && <Closings {...inYear} statement={statement} />}
@@ -78,11 +79,12 @@ function NextStep({ book, year, all }: InYear & { readonly all: readonly Year[] 
   );
 }
 
-function Figures({ statement }: { readonly statement: Statement }) {
+function Figures({ book, statement }: { readonly book: Book; readonly statement: Statement }) {
   const visit = useMemberVisit();
-  const { t } = visit;
+  const { t, format } = visit;
   const { income, expenses, result, assets, liabilities, saved } = buildParts(visit, statement);
   const { amount } = statement.surplus;
+  const day = balanceDay(visit, statement);
   return (
     <>
       <Stats>
@@ -100,16 +102,22 @@ function Figures({ statement }: { readonly statement: Statement }) {
           <PartTable part={expenses} statement={statement} result={result} />
           {saved.lines.length > 0 && <PartTable part={saved} statement={statement} />}
         </Card>
-        <Card title={t('year.balanceOn', { day: balanceDay(visit, statement) })}>
-          <PartTable part={assets} statement={statement} />
-          <PartTable part={liabilities} statement={statement} />
+        <Card
+          title={t('year.balanceOn', { day: format.dayAndYear(day) })}
+          footer={(['receivables', 'payables'] as const).map((side) => (
+            <LinkButton href={linkToAgeing(book, side, format.field(day))}>{t(`year.lists.${side}`)}</LinkButton>
+          ))}
+        >
+          <PartTable part={assets} statement={statement} isBalance />
+          <PartTable part={liabilities} statement={statement} isBalance />
         </Card>
       </Columns>
     </>
   );
 }
 
-function Closings({ book, year, statement: { closing, cashCount } }: InYear & { readonly statement: Statement }) {
+function Closings({ book, year, statement }: InYear & { readonly statement: Statement }) {
+  const { closing, cashCount } = statement;
   const visit = useMemberVisit();
   const { t, format } = visit;
   const others = year.closings.filter(({ number }) => number !== closing?.number);
@@ -121,7 +129,7 @@ function Closings({ book, year, statement: { closing, cashCount } }: InYear & { 
         cashCount?.evidence?.path && <PaperLink href={cashCount.evidence.path}>{t('year.countSheet')}</PaperLink>
       }
     >
-      {closing && cashCount && <CashCount count={cashCount} />}
+      <CashCount statement={statement} />
       {others.map(({ number, closedAt }) => (
         <a href={linkToYear(visit, book, 'statement', year, number)}>
           {t('year.otherStatement', { number, day: format.dayAndYear(closedAt) })}

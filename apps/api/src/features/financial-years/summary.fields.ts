@@ -1,0 +1,129 @@
+// Where a book stands: the figures that Home shows, and the debts by age. Both follow the annual statement.
+import { ArgsType } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import {
+  associationBook,
+  groupOfAccount,
+  idSchema,
+  instantSchema,
+  momentBefore,
+  type AccountGroup,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { described, earliest, money, moneySchema, type Instant } from '@jointly/kernel';
+import { agedDebts, agedDebtShape, defineDocument, itemSideSchema, type ItemDocument } from '@jointly/read-models';
+import { mapValues, sumBy } from 'es-toolkit';
+import { OptionalArg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import { PageArgs } from '../../core/fields/general.args';
+import { connectionType } from '../../core/graphql/types/connection';
+import { DateTime } from '../../core/graphql/types/scalars';
+import { badInput } from '../../core/http/fault';
+import { connectionOf } from '../../core/lists/paging';
+import { pageAmong } from '../../core/lists/sorting';
+import { BookArg, BookArgs, inBook, toStoredBook } from '../accounts/book.args';
+import { refundable } from '../accounts/refundable';
+import { requireBook, waitsFor, type Book } from './book-years';
+
+const summaryShape = defineDocument(
+  'BookSummary',
+  'Where a book stands. The annual statement has `receivables` as owed by parties, and `payables`, `paidInAdvance` and `paidForNextYear` together as owed to them.',
+  {
+    money: described(moneySchema, 'The money in the bank, in cash and in mobile accounts.'),
+    receivables: described(moneySchema, 'The open bills of this year and earlier ones. No credit is deducted.'),
+    notYetDue: described(moneySchema, 'The open bills that count in a later year, such as next year’s dues.'),
+    payables: described(moneySchema, 'What has to be paid: invoices, refunds and members’ shares. Loans are apart.'),
+    paidInAdvance: described(moneySchema, 'Deposits, and what members paid for bills that are still to come.'),
+    paidForNextYear: described(moneySchema, 'What was paid already for bills that count in a later year.'),
+    loans: described(moneySchema, 'What the book has borrowed and not paid back.'),
+    reserves: described(moneySchema, 'The money that is set aside in reserves.'),
+    advances: described(Type.Array(idSchema), 'The ids of the items that `paidInAdvance` adds up.'),
+    yearEndsAt: described(instantSchema, 'The first moment after the present financial year.'),
+  },
+);
+
+const mostOpen = 20_000;
+
+/** Finding out whether a credit is a refund takes several queries. Credits beyond so many count as advances. */
+const mostRefunds = 500;
+
+/** The open payments that are kept for a joint action or for a member's next bill, and so are not to be paid back. */
+async function findAdvances({ id }: Book, models: ReadModels): Promise<ItemDocument[]> {
+  const only = { book: toStoredBook(id), open: true, kinds: ['PAYMENT_IN', 'DEPOSIT'] } as const;
+  const { entries } = await models.accounts.items({ first: mostOpen }, only);
+  if (id !== associationBook) return entries.filter(({ isReserved }) => isReserved);
+  const refunds = new Set(await refundable(entries.slice(0, mostRefunds), models));
+  return entries.filter((item) => item.isReserved || (item.partyId.startsWith('enterprise_') && !refunds.has(item)));
+}
+
+/** @throws Fault FORBIDDEN */
+export const bookSummary = defineField('Query', 'bookSummary', {
+  description: 'The money of a book, and what it is owed and owes now. Null while the book is empty.',
+  type: summaryShape,
+  args: BookArgs,
+  cost: 300,
+  waitsFor,
+  async answer(viewer, args, models) {
+    const book = await requireBook(viewer, args, models);
+    const yearEndsAt = book.yearAt(book.now).endsAt;
+    const balances = [...(await book.queries.posted({ until: yearEndsAt, sequence: null }))];
+    if (balances.length === 0 && !(await book.queries.firstDate())) return null;
+    const [open, advances] = [await book.queries.sumOpenItems(yearEndsAt), await findAdvances(book, models)];
+    const sumGroups = (...groups: AccountGroup[]) =>
+      sumBy(balances, ([account, minor]) => (groups.includes(groupOfAccount(account)) ? minor : 0));
+    const sumOpen = (side: string, isLater = 0) =>
+      open.find((one) => one.side === side && one.isLater === isLater)?.minor ?? 0;
+    const paidInAdvance = sumBy(advances, ({ open }) => open.minor);
+    const figures = {
+      money: sumGroups('BANK', 'CASH', 'MOBILE'),
+      receivables: sumOpen('ASSOCIATION'),
+      notYetDue: sumOpen('ASSOCIATION', 1),
+      payables: sumOpen('PARTY') - paidInAdvance,
+      paidInAdvance,
+      paidForNextYear: sumOpen('ASSOCIATION') - sumOpen('PARTY') - sumGroups('MEMBERS', 'SUPPLIERS', 'OTHER_PARTIES'),
+      loans: -sumGroups('LOANS'),
+      reserves: -sumGroups('RESERVES'),
+    };
+    const amounts = mapValues(figures, (minor) => money(minor, book.currency));
+    return { ...amounts, advances: advances.map(({ id }) => id), yearEndsAt };
+  },
+});
+
+@ArgsType()
+class DebtsArgs extends PageArgs {
+  @BookArg()
+  book?: string | null;
+
+  @OptionalArg(
+    DateTime,
+    'The debts by the entries with an earlier accounting date, as in the annual statement. A time to come includes all that is charged for its financial year. Absent for all that is open now, also for later years.',
+  )
+  periodEndsAt?: Instant | null;
+
+  @OptionalArg(itemSideSchema, 'PARTY for what the book owes. Absent for what it is owed.')
+  inFavourOf?: ItemDocument['inFavourOf'] | null;
+}
+
+async function findOpenItems({ now, yearAt }: Book, args: DebtsArgs, { accounts }: ReadModels) {
+  const { book, datedUntil: at } = inBook(args);
+  if (!at) return (await accounts.items({ first: mostOpen + 1 }, { book: book ?? null, open: true })).entries;
+  return accounts.openItemsByDate(at > now ? yearAt(momentBefore(at)).endsAt : at, mostOpen + 1, book);
+}
+
+/** @throws Fault FORBIDDEN, BAD_USER_INPUT */
+export const debtsByAge = defineField('Query', 'debtsByAge', {
+  description:
+    'Who owes how much on any day, and for how long it is overdue. The party with the oldest open item comes first.',
+  type: connectionType(agedDebtShape),
+  args: DebtsArgs,
+  cost: 500,
+  waitsFor,
+  async answer(viewer, args, models) {
+    const book = await requireBook(viewer, args, models);
+    const open = await findOpenItems(book, args, models);
+    if (open.length > mostOpen) throw badInput(`More than ${mostOpen} items are open. Use accountItems.`);
+    const debts = open.filter(({ inFavourOf }) => inFavourOf === (args.inFavourOf ?? 'ASSOCIATION'));
+    const all = agedDebts(debts, earliest(args.periodEndsAt ?? book.now, book.now));
+    return connectionOf({ ...pageAmong(all, args), total: all.length });
+  },
+});
