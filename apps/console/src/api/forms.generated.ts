@@ -89,6 +89,8 @@ const AccessRulesInput: Fields = [
   { name: 'cutOffHours', type: 'Int', isRequired: true },
   { name: 'holdMinutes', type: 'Int', isRequired: true },
   { name: 'horizonDays', type: 'Int', isRequired: true },
+  { name: 'isBilledAsBooked', type: 'Boolean' },
+  { name: 'isInvoicedMonthly', type: 'Boolean' },
   { name: 'lateReleaseOutcome', type: 'Decimal', isRequired: true },
   { name: 'maximumMinutes', type: 'Int', isRequired: true },
   { name: 'minimumMinutes', type: 'Int', isRequired: true },
@@ -1504,6 +1506,11 @@ export const forms = {
   ] as Fields,
   replaceMemberInvoice: [
     { name: 'invoiceId', type: 'ID', isRequired: true },
+  ] as Fields,
+  reportBreakdown: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'summary', type: 'String', isRequired: true },
   ] as Fields,
   reportCampaignSales: [
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },

@@ -9,8 +9,8 @@ export function bookings({ stream, type, data }: RecordedEvent, stateAfter: unkn
   // The calendar has a block for everything that occupies the asset. A booking that was given up has none.
   const blocks = booking ? blocksWithin(calendar, booking) : [];
   // A booking is not displaced by a downtime that its own people reported. Releasing a part of the booking during that
-  // downtime is therefore no overlap.
-  const takenTimes = blocks.filter(({ of }) => of !== 'DOWNTIME' || type !== 'BookingReleased');
+  // downtime is therefore no overlap. Nor is a breakdown during a use.
+  const takenTimes = blocks.filter(({ of }) => of !== 'DOWNTIME' || (type !== 'BookingReleased' && !booking!.usage));
   const others = takenTimes.filter(({ id }) => id !== data['bookingId']);
   const holdsIt = takenTimes.length > others.length;
   return holdsIt && others.length > 0 ? [`it overlaps with ${others.map(({ id }) => id).join(' and ')}`] : [];

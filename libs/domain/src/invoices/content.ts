@@ -18,7 +18,7 @@ import {
 import { idSchema, instantSchema, objectSchema, textSchema } from '../framework/schemas';
 
 /** The categories of the streams whose events can bill members. */
-export const billingCategories = ['bulkPurchase', 'orderRound'];
+export const billingCategories = ['bulkPurchase', 'orderRound', 'sharedAsset'];
 
 const decimalText = Type.String({ title: 'Decimal', pattern: '^-?\\d{1,13}(\\.\\d{1,6})?$' });
 

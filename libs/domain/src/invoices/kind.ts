@@ -36,6 +36,8 @@ function numberBilling(event: RecordedEvent): Reaction[] {
 /** Each change by a decision gets a document, so that a member's documents add up to what it owes. */
 function invoiceDecision({ party, action, itemId, undoes, amount, byDispute }: Posting): Reaction[] {
   if (!byDispute || !action || !billingCategories.includes(action.kind) || undoes === undefined) return [];
+  // Of an asset's charges, only the monthly ones have an invoice.
+  if (action.kind === 'sharedAsset' && !action.part?.startsWith('billing')) return [];
   const data = { action: { kind: action.kind, id: action.id }, enterpriseId: party.id, itemId, undoes, amount };
   return [{ type: InvoiceDecision.type, data }];
 }

@@ -46,7 +46,7 @@ test('utilisation is 2/3 for a day of ten open hours: two of maintenance, two of
     utilisation: '0.666667',
     availability: '0.750000',
     noShows: { k: 1, n: 3, value: '0.333333' },
-    formulaVersion: 1,
+    formulaVersion: 2,
   });
 });
 
@@ -85,4 +85,9 @@ test('downtime during planned maintenance lowers availability no further', () =>
 test('utilisation and availability are null for an asset that was never open', () => {
   const figure = utilisation({ ...unused, open: [] }, day);
   expect(figure).toMatchObject({ utilisation: null, availability: null, noShows: { k: 0, n: 0, value: null } });
+});
+
+test('the time after a breakdown is not use, although the member still has the asset', () => {
+  const broken = { ...unused, downtime: [hours(11, 16)], uses: [{ ...hours(10, 14), member: true }] };
+  expect(utilisation(broken, day).usedHours).toBe('1.000000');
 });

@@ -31,7 +31,10 @@ export const utilisationShape = named(
     downtimeHours: described(decimal, 'Scheduled hours that it was out of service.'),
     availableHours: described(decimal, 'Scheduled hours without downtime.'),
     bookedHours: described(decimal, 'Hours that bookings and joint runs took, whether or not somebody came.'),
-    usedHours: described(decimal, 'Hours from hand-over to return, and of joint runs that took place.'),
+    usedHours: described(
+      decimal,
+      'Hours from hand-over to return without downtime, and of joint runs that took place.',
+    ),
     usedByMembers: described(decimal, 'Used hours of members.'),
     usedByOthers: described(decimal, 'Used hours of others.'),
     usedByRuns: described(decimal, 'Used hours in joint runs.'),
@@ -61,7 +64,7 @@ export function utilisation(time: TimeOfAsset, period: Period): Utilisation {
   const downtimeHours = hoursOf(intersection(scheduledTimes, mergePeriods(time.downtime)));
   const availableHours = scheduledHours.minus(downtimeHours);
   const [byMembers, byOthers] = [true, false].map((member) =>
-    hoursOf(within(time.uses.filter((use) => use.member === member))),
+    hoursOf(difference(within(time.uses.filter((use) => use.member === member)), mergePeriods(time.downtime))),
   ) as [Hours, Hours];
   const byRuns = hoursOf(within(time.runs));
   const usedHours = byMembers.plus(byOthers).plus(byRuns);
@@ -78,7 +81,7 @@ export function utilisation(time: TimeOfAsset, period: Period): Utilisation {
     utilisation: quotient(usedHours, availableHours),
     availability: quotient(availableHours, scheduledHours),
     noShows: ratio(time.bookings.missed, time.bookings.due),
-    formulaVersion: 1,
+    formulaVersion: 2,
   };
 }
 

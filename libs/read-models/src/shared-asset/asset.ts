@@ -1,5 +1,5 @@
 // A shared asset as lists show it.
-import { assetPhase, sharesIssued, type Asset, type SharedAssetState } from '@jointly/domain';
+import { assetPhase, sharesIssued, type Asset, type SharedAssetState, currentUse } from '@jointly/domain';
 import type { Recorded } from '@jointly/projections';
 import { ifSet } from '@jointly/kernel';
 import { bookIdOf } from '../document';
@@ -34,6 +34,7 @@ export function toAsset(state: SharedAssetState, details: AssetDetails, event: R
     commissionedAt,
     retiredAt: details.retiredAt,
     downtime: downtime ? { id: downtime.downtimeId, ...downtime } : null,
+    dueBackAt: currentUse(asset)?.end ?? null,
     maintenancePlan: plan ? { ...plan, due: plan.due !== null } : null,
     shareCapital: shareCapital ? { ...shareCapital, issued: sharesIssued(asset) } : null,
     waiting: asset.waitlist.size,

@@ -61,9 +61,14 @@ export const assetShape = defineDocument(
     commissionedAt: nullable(instantSchema, 'When it was put into service.'),
     retiredAt: nullable(instantSchema, 'When it was taken out of service for good. Null until then.'),
     downtime: nullable(
-      defineDocument('Downtime', 'An asset is out of service.', { id, ...downtimeFields }),
+      defineDocument('Downtime', 'An asset is out of service.', {
+        id,
+        ...downtimeFields,
+        isUnconfirmed: optional(Type.Boolean(), 'Set if only its user has reported it.'),
+      }),
       'The present downtime.',
     ),
+    dueBackAt: nullable(instantSchema, 'When its present user has to return it. Null if nobody has it.'),
     maintenancePlan: nullable(maintenancePlan, 'Null if none was made.'),
     waiting: described(count, 'How many places on its waitlist are taken.'),
     registeredAt: described(instantSchema, 'When the asset was entered, which can be before it is in service.'),

@@ -32,6 +32,15 @@ describe('Free slots', () => {
     expect(await free(story)).toEqual([slot('05:00', '07:00'), slot('07:00', '09:00'), slot('09:00', '11:00')]);
   });
 
+  it('are empty for the rest of the day while the asset is overdue', async () => {
+    const story = open();
+    const bookingId = story.book(1, january(7, '05:00'), january(7, '07:00'));
+    story.handsOver(bookingId, january(7, '05:00'));
+    expect(await free(story)).toHaveLength(4);
+    expect(await free(story.at(january(7, '07:45')))).toEqual([]);
+    expect(await free(story.takesBack(bookingId, january(7, '07:45')))).toHaveLength(3);
+  });
+
   it('are empty in the past, and for an asset that is retired, out of service too long or not in use yet', async () => {
     const story = open();
     expect(await free(story, january(7, '12:00'))).toEqual([slot('12:00', '14:00')]);

@@ -31,7 +31,7 @@ const folds: FoldsInto<AssetTables, SharedAssetEvent> = {
 /** The read model of shared assets: their calendars, readings, bills and costs. */
 export const sharedAssets = defineProjection({
   name: 'shared-assets',
-  foldVersion: 6,
+  foldVersion: 7,
   categories: [sharedAsset.category, funding.category],
   aggregates: [sharedAsset],
   tables,

@@ -1,5 +1,5 @@
 import type { Period } from '@jointly/indicators';
-import { freeSlots, freeSpans, type Schedule, type Slot } from '@jointly/domain';
+import { freeSlots, freeSpans, type Schedule, type Slot, periodEnd, withBlock } from '@jointly/domain';
 import { ifSet, type Instant, type PersonId } from '@jointly/kernel';
 import type { LogTime } from '../facts';
 import type { Page, PageRequest } from '../paging';
@@ -80,9 +80,17 @@ export class SharedAssetQueries {
   private async schedule(id: string, search: FreeSpanSearch): Promise<Schedule | undefined> {
     const [asset, details] = await Promise.all([this.asset(id), this.file(id)]);
     if (!asset?.commissionedAt || !details || asset.phase === 'RETIRED' || asset.maintenancePlan?.due) return undefined;
-    const { rules, timeZone, downtime } = asset;
-    const takenTimes = await takenTime(this.reader, questionAbout(details, search, search.now));
-    return { rules, timeZone, calendar: takenTimes, ...ifSet({ downtime }) };
+    const { rules, timeZone, downtime, dueBackAt } = asset;
+    const { now } = search;
+    const takenTimes = await takenTime(this.reader, questionAbout(details, search, now));
+    // An asset that should be back and is not is not offered for the rest of the day.
+    const stillOut = { id, of: 'BOOKING', start: now, end: periodEnd('DAY', now, timeZone) } as const;
+    return {
+      rules,
+      timeZone,
+      calendar: dueBackAt && dueBackAt < now ? withBlock(takenTimes, stillOut) : takenTimes,
+      ...ifSet({ downtime }),
+    };
   }
 
   /** The statement for a period, up to the association's last event; undefined for an unknown asset. */

@@ -77,7 +77,7 @@ describe('The statement of an asset', () => {
       utilisation: '0.142857',
       availability: '0.933333',
       noShows: { k: 1, n: 3, value: '0.333333' },
-      formulaVersion: 1,
+      formulaVersion: 2,
     });
     // It loses 540 000 in ten years of 365 days.
     expect(statement.costRecovery).toEqual({

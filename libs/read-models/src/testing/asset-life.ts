@@ -44,6 +44,7 @@ export const chapters: readonly ((story: AssetStory) => void)[] = [
   maintained,
   ranJointly,
   shared,
+  invoicedMonthly,
   (story) => story.does(commands.RetireAsset, { reason: 'Worn out.' }),
 ];
 
@@ -179,4 +180,15 @@ function shared(story: AssetStory): void {
   const repair = { category: 'MAINTENANCE', variable: false, amount: etb(1_500) } as const;
   const costId = idIn(story.does(commands.RecordAssetCost, repair, treasurer), 'costId');
   story.does(commands.ApproveAssetCost, { costId });
+}
+
+/** A member's report of a breakdown is dismissed, and its use is invoiced at the end of the month. */
+function invoicedMonthly(story: AssetStory): void {
+  const { rules, rulesVersion } = story.asset;
+  story.does(commands.ChangeAccessRules, { rules: { ...rules, isInvoicedMonthly: true }, rulesVersion });
+  const bookingId = story.book(1, january(23, '07:00'), january(23, '08:00'));
+  story.handsOver(bookingId, january(23, '07:00'), { reading: '103' });
+  story.does(commands.ReportBreakdown, { ...story.naming(bookingId), summary: 'It rattles' }, delegateOf(first));
+  story.does(commands.EndDowntime, {}, custodian);
+  story.takesBack(bookingId, january(23, '08:00'), { reading: '104' }).at(january(31, '22:00'));
 }

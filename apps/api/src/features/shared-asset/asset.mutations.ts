@@ -39,6 +39,7 @@ import {
   type SharedAssetState,
   slotSchema,
   type Slot,
+  ReportBreakdown,
 } from '@jointly/domain';
 import type { CommandId } from '@jointly/kernel';
 import { assetShape, bookingShape, readingShape } from '@jointly/read-models';
@@ -115,6 +116,7 @@ export const assetMutations = [
   mutation(CorrectMeterReading, { returns, part: readingPart }),
   mutation(ReportDamage, { returns, creates: ['damageId', newDamageId] }),
 
+  mutation(ReportBreakdown, bookingOptions),
   mutation(ReportDowntime, { returns: [asset, displacedField] }),
   mutation(ScheduleMaintenance, { returns: [asset, displacedField], creates: ['maintenanceId', newMaintenanceId] }),
   mutation(CancelMaintenance, { returns, part: maintenancePart }),

@@ -44,7 +44,7 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
       {clusters && clusters.nodes.length > 1 && <Input name="clusterId" options={clusters.nodes} />}
       <Input name="custodians" label={t('equipment.custodian')} value={who.me?.person?.id} options={officers} />
       <details open={Boolean(visit.refused)}>
-        <summary>{t('equipment.ownership')}</summary>
+        <summary>{t('equipment.moreOnOwner')}</summary>
         <OwnerFields />
       </details>
       <details open={Boolean(visit.refused)}>

@@ -21,6 +21,10 @@ const weekFields = graphql(`
         start
         end
       }
+      entries {
+        of
+        end
+      }
     }
   }
 `);
@@ -46,15 +50,24 @@ const pastFields = graphql(`
     }
     return {
       at
+      isAsBooked
+    }
+    displacement {
+      cause
     }
   }
 `);
 
-/** The coming bookings that the viewer may see. */
+/** The running and coming bookings that the viewer may see. */
 export const bookingsDocument = graphql(`
   query Bookings($id: ID!, $from: DateTime!, $after: String) {
     sharedAsset(id: $id) {
-      bookings(first: 100, start: $from, after: $after, statuses: [REQUESTED, HELD, CONFIRMED, WAITLISTED, DISPLACED]) {
+      bookings(
+        first: 100
+        start: $from
+        after: $after
+        statuses: [REQUESTED, HELD, CONFIRMED, IN_USE, WAITLISTED, DISPLACED]
+      ) {
         pageInfo {
           hasNextPage
           endCursor
@@ -66,6 +79,9 @@ export const bookingsDocument = graphql(`
           status
           purpose
           cutOffAt
+          handOver {
+            isAsBooked
+          }
           enterprise {
             id
             name
@@ -134,11 +150,16 @@ export const assetDocument = graphql(
         retiredAt
         downtime {
           expectedEndAt
+          isUnconfirmed
+        }
+        dueBackAt
+        damages @skip(if: $isMember) {
+          summary
         }
         custodians {
           id
         }
-        missed: bookings(first: 20, start: $weekAgo, statuses: [NO_SHOW]) {
+        missed: bookings(first: 20, start: $weekAgo, statuses: [NO_SHOW, DISPLACED]) {
           nodes {
             ...PastFields
           }
@@ -210,6 +231,8 @@ export const assetDocument = graphql(
           returnGraceHours
           reviewDays
           associationFee
+          isBilledAsBooked
+          isInvoicedMonthly
         }
         proposals {
           id

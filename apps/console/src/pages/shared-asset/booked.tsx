@@ -1,15 +1,23 @@
 import { loadAll } from '../../api/all';
 import { EmptyState, FoldedForm, Form, Input, Row, Stack, Table, Task, TaskCard } from '../../components';
-import { isStaff, isCoordinator, useVisit, type MemberVisit } from '../../visit';
+import { isStaff, isCoordinator, type MemberVisit } from '../../visit';
 import { bookingsDocument, type Asset, type AssetProps, type Booking } from './asset.query';
 import { buildChoice } from './hours';
 import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
+import { NextSteps } from '../../parts/tasks/next-steps';
+import { ExchangeInputs } from './exchanges';
+import { decidesOn } from './missed';
+import { shift } from '../../texts/moments';
 
-export const comingBookings = (visit: MemberVisit, { id }: Asset): Promise<Booking[]> =>
-  loadAll(
-    async (after) => (await visit.query(bookingsDocument, { id, from: visit.format.now, after })).sharedAsset?.bookings,
+/** The bookings that are not over. The API finds bookings by their start, and a use may have begun long ago. */
+export async function comingBookings({ query, format: { now } }: MemberVisit, { id, rules, dueBackAt }: Asset) {
+  const from = shift(dueBackAt && dueBackAt < now ? dueBackAt : now, -rules.maximumMinutes * 60_000);
+  const all = await loadAll(
+    async (after) => (await query(bookingsDocument, { id, from, after })).sharedAsset?.bookings,
   );
+  return all.filter(({ end, status }) => end > now || status === 'IN_USE');
+}
 
 interface Listed {
   readonly bookings: readonly Booking[];
@@ -50,20 +58,20 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
         status: {
           label: t('funding.status'),
           value: (one) => t(`equipment.statuses.${needsApproval(asset, one) ? 'REQUESTED' : (one.status as 'HELD')}`),
-          tone: (one) => (one.status === 'CONFIRMED' ? 'good' : 'wait'),
+          tone: (one) => (one.status === 'CONFIRMED' || one.status === 'IN_USE' ? 'good' : 'wait'),
           place: 'key',
         },
         cost: rows.some((one) => one.expectedCharge) && {
           label: t('funding.cost'),
           value: (one) => one.expectedCharge,
         },
-        actions: (firm !== undefined || isCoordinator(visit)) && {
+        actions: {
           label: t('equipment.booking.actions'),
           cell: (booking) =>
             isOfFirm(booking) ? (
               <Actions asset={asset} booking={booking} />
             ) : (
-              isCoordinator(visit) && <CancelOnPaper asset={asset} booking={booking} />
+              <OfficersActions asset={asset} booking={booking} />
             ),
           place: 'full',
         },
@@ -99,6 +107,15 @@ function Actions(props: BookingProps) {
   const values = { bookingId: booking.id };
   const { status, cutOffAt } = booking;
   const isWaiting = status === 'WAITLISTED';
+  const hasBegun = status === 'IN_USE' || (status === 'CONFIRMED' && booking.start <= format.now);
+  const breakdown = hasBegun && !asset.downtime && (
+    <NextSteps
+      also={['reportBreakdown']}
+      values={values}
+      fieldsOf={() => <Input name="summary" label={t('equipment.whatIsBroken')} />}
+    />
+  );
+  if (status === 'IN_USE') return <>{breakdown}</>;
   const terms =
     cutOffAt > format.now
       ? t('equipment.booking.freeCancellation', { day: format.shortDay(cutOffAt), time: format.time(cutOffAt) })
@@ -118,18 +135,27 @@ function Actions(props: BookingProps) {
         />
       </Row>
       {!isWaiting && <Shorten {...props} />}
+      {breakdown}
     </Stack>
   );
 }
 
-/** Cancels a member's booking for it, with the paper that the member signed. */
-function CancelOnPaper({ booking }: BookingProps) {
-  const { t } = useVisit();
+/**
+ * A coordinator cancels a member's booking with the paper that the member signed. A use that runs as booked is no task,
+ * but its return can be recorded.
+ */
+function OfficersActions({ asset, booking }: BookingProps) {
+  const visit = useAssetVisit();
+  const { t } = visit;
+  const values = { bookingId: booking.id };
+  if (booking.handOver?.isAsBooked && decidesOn(visit, asset, booking))
+    return <NextSteps also={['recordReturn']} values={values} fieldsOf={() => <ExchangeInputs asset={asset} />} />;
+  if (booking.handOver || !isCoordinator(visit)) return null;
   return (
     <FoldedForm
       title={t('common.cancel')}
       mutation="releaseBooking"
-      values={{ bookingId: booking.id }}
+      values={values}
       submit={t('equipment.booking.cancel')}
       look="danger"
     >

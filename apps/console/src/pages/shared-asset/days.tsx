@@ -16,9 +16,10 @@ interface ShownDay {
   readonly choices: readonly Choice[];
   /** Nothing is free, and the choices are for the waiting list. */
   readonly isFull: boolean;
+  readonly isOutOfOrder?: boolean;
 }
 
-/** The days from `from` on that have free times, or have none although the asset is open. */
+/** The days from `from` on that have free times, or whose times are taken. The notices above say why others are missing. */
 function listDays({ format }: MemberVisit, asset: Asset, from: string): ShownDay[] {
   const ahead = [...asset.week.days, ...asset.weekAfter.days].filter(({ span }) => span.end > from);
   // A booking can go on into the next day, so free times of several days are joined.
@@ -29,7 +30,14 @@ function listDays({ format }: MemberVisit, asset: Asset, from: string): ShownDay
     const choices = listChoices(day.free, freeTimes, asset);
     if (choices.length > 0) return { day, choices, isFull: false };
     const openChoices = listChoices(openAfter(format.now, day), day.open, asset);
-    return openChoices.length > 0 && day.span.start < horizon ? { day, choices: openChoices, isFull: true } : [];
+    const taken = day.entries.filter(({ end }) => end > format.now).map(({ of }) => of);
+    // A downtime that lasts longer than expected has no end in the calendar.
+    const isOutOfOrder =
+      taken.includes('DOWNTIME') ||
+      taken.includes('MAINTENANCE') ||
+      (asset.downtime !== null && asset.downtime.expectedEndAt <= format.now);
+    const canWait = (isOutOfOrder || taken.length > 0) && openChoices.length > 0 && day.span.start < horizon;
+    return canWait ? { day, choices: openChoices, isFull: true, isOutOfOrder } : [];
   });
 }
 
@@ -87,11 +95,11 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
   );
 }
 
-function describeTime({ t, format }: MemberVisit, { day, isFull }: ShownDay, choice: Slot): string {
+function describeTime({ t, format }: MemberVisit, { day, isFull, isOutOfOrder }: ShownDay, choice: Slot): string {
   const time = isAllDay(choice, day)
     ? t('equipment.booking.allDay')
     : `${format.time(choice.start)} – ${format.time(choice.end)}`;
-  return isFull ? t('equipment.booking.taken', { time }) : time;
+  return isFull ? t(isOutOfOrder ? 'equipment.booking.outOfOrder' : 'equipment.booking.taken', { time }) : time;
 }
 
 const isAllDay = ({ start, end }: Slot, { span }: Day): boolean => start === span.start && end === span.end;

@@ -7,11 +7,11 @@ import { canSayWhen, WhenField } from './exchanges';
 import { useAssetVisit } from './asset-visit';
 
 interface DowntimeProps {
-  readonly asset: Pick<Asset, 'id' | 'viewerActions' | 'meterUnit' | 'timeZone'>;
+  readonly asset: Pick<Asset, 'id' | 'viewerActions' | 'meterUnit' | 'timeZone' | 'downtime' | 'damages'>;
 }
 
 interface OutOfServiceProps {
-  readonly asset: Pick<Asset, 'downtime' | 'retiredAt'>;
+  readonly asset: Pick<Asset, 'downtime' | 'retiredAt' | 'dueBackAt'>;
 }
 
 /** Says to everybody that the asset can't be used, and until when or since when. */
@@ -22,9 +22,11 @@ export function OutOfService({ asset }: OutOfServiceProps) {
 }
 
 /** Why the asset can't be used. The expected end of a downtime is named only while it lies ahead. */
-function whyUnusable({ t, format }: MemberVisit, { downtime, retiredAt }: OutOfServiceProps['asset']) {
+function whyUnusable({ t, format }: MemberVisit, { downtime, retiredAt, dueBackAt }: OutOfServiceProps['asset']) {
   if (retiredAt) return t('equipment.retiredSince', { day: format.day(retiredAt) });
-  if (!downtime) return undefined;
+  if (!downtime)
+    return dueBackAt && dueBackAt < format.now && t('equipment.stillOut', { time: format.dayAndTime(dueBackAt) });
+  if (downtime.isUnconfirmed) return t('equipment.breakdownWaits');
   const { expectedEndAt: end } = downtime;
   return end > format.now
     ? t('equipment.outOfServiceUntil', { day: format.weekday(end), time: format.time(end) })
@@ -35,15 +37,18 @@ function whyUnusable({ t, format }: MemberVisit, { downtime, retiredAt }: OutOfS
 export function Downtime({ asset }: DowntimeProps) {
   const visit = useAssetVisit();
   const { t } = visit;
+  // A member's report is confirmed by reporting the downtime, and dismissed by ending it.
+  const isReport = Boolean(asset.downtime?.isUnconfirmed);
   const fields = {
     reportDowntime: (
       <>
+        {isReport && <p>{asset.damages?.at(-1)?.summary}</p>}
         <Input
           name="cause"
           label={t('common.reason')}
           options={t.labels('equipment.causes', ['BREAKDOWN', 'MAINTENANCE', 'INSPECTION', 'OTHER'])}
         />
-        <WhenField asset={asset} />
+        {!isReport && <WhenField asset={asset} />}
         <Input
           name="expectedEndAt"
           label={t('equipment.worksAgain')}
@@ -54,10 +59,14 @@ export function Downtime({ asset }: DowntimeProps) {
     ),
     endDowntime: <WhenField asset={asset} />,
   };
+  const [next, other] = isReport
+    ? (['reportDowntime', 'endDowntime'] as const)
+    : (['endDowntime', 'reportDowntime'] as const);
   return (
     <NextSteps
-      steps={(['endDowntime'] as const).filter((step) => maySend(asset, step))}
-      also={(['reportDowntime'] as const).filter((step) => maySend(asset, step))}
+      steps={[next].filter((step) => maySend(asset, step))}
+      also={[other].filter((step) => maySend(asset, step))}
+      isRepeated={isReport}
       values={{ assetId: asset.id }}
       fieldsOf={(step) => fields[step]}
     />

@@ -10,7 +10,7 @@ import { Missed } from './missed';
 const subject = {
   ...{ id: 'booking_1', asset: { id: 'asset_1' }, enterprise: { id: 'mill', name: 'Mill' } },
   ...{ start: '2026-03-01T06:00:00Z', end: '2026-03-01T08:00:00Z', ending: null, excused: null },
-  ...{ handOver: null, return: null },
+  ...{ handOver: null, return: null, displacement: null },
 };
 
 it.each([
@@ -67,7 +67,7 @@ it.each([
 ])('A person who may send %s gets these forms for downtime: %s', (allowed, shown) => {
   const viewerActions = allowed.map((command) => ({ command, refusal: null }));
   const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
-  const asset = { id: 'asset_1', viewerActions, meterUnit: null, timeZone: 'UTC' };
+  const asset = { id: 'asset_1', viewerActions, meterUnit: null, timeZone: 'UTC', downtime: null };
   const html = renderToString(h(VisitContext.Provider, { value: visit, children: h(Downtime, { asset }) }));
   expect([...html.matchAll(/name="do" value="(\w+)"/g)].map(([, step]) => step)).toEqual(shown);
 });
@@ -78,7 +78,7 @@ it('A member sees until when the asset can’t be used, and which of its booking
   const bookings = ['DISPLACED', 'CONFIRMED'].map((status) => ({ ...subject, status }));
   const show = (children: ComponentChildren) => renderToString(h(VisitContext.Provider, { value: visit, children }));
   const until = (expectedEndAt: string, retiredAt: string | null = null): string =>
-    show(h(OutOfService, { asset: { downtime: { expectedEndAt }, retiredAt } }));
+    show(h(OutOfService, { asset: { downtime: { expectedEndAt, isUnconfirmed: null }, retiredAt, dueBackAt: null } }));
   expect(until('2026-03-02T12:00:00Z')).toContain('Out of service until Monday, March 2, 12:00 PM.');
   expect(until('2026-03-01T07:00:00Z')).toContain('Out of service<');
   expect(until('2026-03-02T12:00:00Z', '2026-02-09T07:00:00Z')).toContain('Retired on February 9.');

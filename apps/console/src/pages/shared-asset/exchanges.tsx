@@ -26,6 +26,8 @@ interface InputsProps {
   readonly asset: { readonly meterUnit: string | null; readonly meter?: string | null; readonly timeZone: string };
   /** Whether the time has to be given. */
   readonly isLate?: boolean;
+  /** The meter then shows its last reading. */
+  readonly isHandOver?: boolean;
 }
 
 /** Times in forms are read in the association's time zone. So they can be asked only if the asset has the same one. */
@@ -58,6 +60,7 @@ export function ExchangeInputs(props: InputsProps) {
           name="reading"
           label={t('equipment.meterReading', { unit: asset.meterUnit })}
           expected={asset.meter}
+          value={props.isHandOver ? asset.meter : undefined}
           required
         />
       )}
@@ -98,7 +101,7 @@ export function HandOversAndReturns({ asset, toDo }: ExchangesProps) {
                 <p>
                   <b>{format.name(subject.enterprise)}</b>, {format.weekday(subject.start)}, {format.span(subject)}
                 </p>
-                <ExchangeInputs asset={asset} />
+                <ExchangeInputs asset={asset} isHandOver={command === 'recordHandOver'} />
               </>
             )}
           />

@@ -1,5 +1,5 @@
 // What an asset earns and costs, and how much it is used.
-import { days } from '@jointly/kernel';
+import { days, Decimal } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { maySend } from '../../api/mutations';
 import {
@@ -74,7 +74,13 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
   const lines = (names: typeof incomes | typeof costs) =>
     names.map((name) => !isZero(sums[name]) && ([t(`equipment.lines.${name}`), format.money(sums[name])] as const));
   const rate = (amount: string | null, per: 'HOUR' | 'METER') =>
-    amount && rateInWords(visit, asset, { amount, currency: asset.currency }, per);
+    amount &&
+    rateInWords(
+      visit,
+      asset,
+      { amount: new Decimal(amount).toSignificantDigits(3).toFixed(), currency: asset.currency },
+      per,
+    );
   return (
     <>
       <Figures statement={statement} />

@@ -50,7 +50,7 @@ export function Header({ asset }: AssetProps) {
   const tabs = [
     isOfficer && isSetUp && tab('finances'),
     looksAfterIt && isSetUp && tab('upkeep'),
-    isSetUp && (maySend(asset, 'scheduleRun') || asset.runs.nodes.length > 0) && tab('runs'),
+    isSetUp && asset.runs.nodes.length > 0 && tab('runs'),
     (isSetUp || phase === 'ACQUIRED') && (isOfficer || fundings.length > 0) && tab('funding'),
     (maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline')) && tab('settings'),
   ];

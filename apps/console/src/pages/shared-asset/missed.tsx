@@ -2,33 +2,46 @@ import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../../api/mutations';
 import { Card, FoldedForm, ReasonField } from '../../components';
 import { joinWithCommas } from '../../texts/join';
-import { isCoordinator } from '../../visit';
-import type { Asset } from './asset.query';
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { type Asset, type Booking } from './asset.query';
 import { canSayWhen, ExchangeInputs } from './exchanges';
 import { useAssetVisit } from './asset-visit';
 
 interface MissedProps {
-  readonly asset: Pick<Asset, 'missed' | 'released' | 'retiredAt' | 'custodians' | 'meterUnit' | 'timeZone'>;
+  readonly asset: Pick<Asset, 'missed' | 'used' | 'released' | 'retiredAt' | 'custodians' | 'meterUnit' | 'timeZone'>;
+}
+
+/** Custodians and coordinators decide on a booking, unless they act for its member. */
+export function decidesOn(
+  visit: MemberVisit,
+  { custodians }: Pick<Asset, 'custodians'>,
+  { enterprise }: Pick<Booking, 'enterprise'>,
+) {
+  const { me } = visit.who;
+  const isKeeper = isCoordinator(visit) || custodians.some(({ id }) => id === me?.person?.id);
+  return isKeeper && !me?.enterprises.some(({ id }) => id === enterprise?.id);
 }
 
 /**
  * The bookings since last week that count as missed or as given back late, for the people who hand the asset over. If
- * they only forgot to record a hand-over, they enter it here with its time. Otherwise they can excuse the member, unless
- * they act for it.
+ * they only forgot to record a hand-over, they enter it here with its time. Otherwise they can excuse the member, also for a
+ * time that was billed as booked.
  */
 export function Missed({ asset }: MissedProps) {
   const visit = useAssetVisit();
-  const { who } = visit;
-  const { missed, released } = asset;
-  if (!isCoordinator(visit) && !asset.custodians.some(({ id }) => id === who.me?.person?.id)) return null;
-  const viewerFirms = new Set(who.me?.enterprises.map(({ id }) => id));
-  const toExcuse = [...missed.nodes, ...released.nodes.filter(({ ending }) => ending?.late)].filter(
-    ({ excused, enterprise }) => !excused && enterprise && !viewerFirms.has(enterprise.id),
+  const { missed, released, used } = asset;
+  const notCollected = missed.nodes.filter(
+    (one) => decidesOn(visit, asset, one) && (one.displacement?.cause ?? 'LATE_RETURN') === 'LATE_RETURN',
   );
+  const toExcuse = [
+    ...notCollected.filter(({ displacement }) => !displacement),
+    ...released.nodes.filter(({ ending }) => ending?.late),
+    ...(used?.nodes ?? []).filter((one) => one.return?.isAsBooked),
+  ].filter((one) => !one.excused && decidesOn(visit, asset, one));
   return (
     <>
       {!asset.retiredAt && canSayWhen(visit, asset) && (
-        <Bookings all={missed.nodes} textsAt="equipment.missed" mutation="recordHandOver">
+        <Bookings all={notCollected} textsAt="equipment.missed" mutation="recordHandOver">
           <ExchangeInputs asset={asset} isLate />
         </Bookings>
       )}

@@ -1,5 +1,5 @@
 // The rules by which members book an asset, in the forms that propose it and change them.
-import { uniq } from 'es-toolkit';
+import { uniq, omit } from 'es-toolkit';
 import { CheckboxWithFields, Input, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import type { Asset } from './asset.query';
@@ -7,6 +7,7 @@ import type { Asset } from './asset.query';
 type Rules = Asset['rules'];
 
 const weekdays = ['MO', 'TU', 'WE', 'TH', 'FR', 'SA', 'SU'] as const;
+const yesOrNo = ['nonMembers', 'isBilledAsBooked', 'isInvoicedMonthly'] as const;
 const workingHours = { start: '08:00', end: '18:00' };
 
 /**
@@ -30,12 +31,14 @@ export const usualRules: Rules = {
   returnGraceHours: 4,
   reviewDays: 0,
   associationFee: null,
+  isBilledAsBooked: false,
+  isInvoicedMonthly: false,
 };
 
 /** The rules that `RulesFields` does not ask for, by the names of their form fields. */
-export function otherRules({ openingHours: _hours, quota, ...all }: Rules) {
-  const { maximumMinutes: _a, approval: _b, cutOffHours: _c, horizonDays: _d, nonMembers: _e, ...rules } = all;
-  const kept = { ...rules, 'quota.period': quota?.period, 'quota.minutes': quota?.minutes };
+export function otherRules({ quota, ...all }: Rules) {
+  const asked = ['openingHours', 'maximumMinutes', 'approval', 'cutOffHours', 'horizonDays', ...yesOrNo] as const;
+  const kept = { ...omit(all, asked), 'quota.period': quota?.period, 'quota.minutes': quota?.minutes };
   return Object.fromEntries(
     Object.entries(kept).flatMap(([name, value]) => (value == null ? [] : [[`rules.${name}`, String(value)]])),
   );
@@ -88,13 +91,15 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
         value={rules.approval}
         options={t.labels('equipment.approvals', ['NONE', 'REQUIRED'])}
       />
-      <Input
-        name="rules.nonMembers"
-        type="radio"
-        label={t('equipment.whoBooks')}
-        value={`${rules.nonMembers}`}
-        options={{ false: t('equipment.membersOnly'), true: t('equipment.othersToo') }}
-      />
+      {yesOrNo.map((name) => (
+        <Input
+          name={`rules.${name}`}
+          type="radio"
+          label={t(`equipment.rules.${name}.label`)}
+          value={`${rules[name] ?? false}`}
+          options={t.labels(`equipment.rules.${name}`, ['false', 'true'])}
+        />
+      ))}
     </>
   );
 }

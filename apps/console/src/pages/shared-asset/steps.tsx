@@ -10,6 +10,11 @@ import { otherRules, RulesFields } from './rules';
 import { HirePriceFields, TariffFields } from './tariff';
 import { useAssetVisit } from './asset-visit';
 import { isAboveZero } from '../../parts/money/amounts';
+import { decidesOn } from './missed';
+import { checkBefore } from '../../forms/checks';
+import { readText } from '../../forms/form-text';
+import { toForm } from '../../forms/requests';
+import { Decimal } from '@jointly/kernel';
 
 /** The phase stays `FUNDING` until the purchase, also once the funding is closed. */
 export const isToBeBought = ({ phase }: Pick<Asset, 'phase'>): boolean => phase === 'PROPOSED' || phase === 'FUNDING';
@@ -29,7 +34,10 @@ interface StepsProps extends PurchaseProps {
   readonly also?: readonly Step[];
 }
 
-const fieldsFor = ({ t }: MemberVisit, { asset, suppliers }: PurchaseProps) => ({
+const correctableUses = (visit: MemberVisit, asset: Asset) =>
+  (asset.used?.nodes ?? []).filter((use) => decidesOn(visit, asset, use));
+
+const fieldsFor = (visit: MemberVisit, { asset, suppliers }: PurchaseProps) => ({
   recordAcquisition: <PurchaseFields asset={asset} suppliers={suppliers} />,
   setTariff: <TariffFields asset={asset} />,
   declareHireBaseline: <HirePriceFields asset={asset} />,
@@ -40,9 +48,9 @@ const fieldsFor = ({ t }: MemberVisit, { asset, suppliers }: PurchaseProps) => (
     </>
   ),
   commissionAsset: asset.meterUnit && (
-    <Input name="reading" label={t('equipment.meterReading', { unit: asset.meterUnit })} required />
+    <Input name="reading" label={visit.t('equipment.meterReading', { unit: asset.meterUnit })} required />
   ),
-  correctUse: <CorrectionFields uses={asset.used?.nodes ?? []} />,
+  correctUse: <CorrectionFields uses={correctableUses(visit, asset)} />,
   retireAsset: <ReasonField />,
 });
 
@@ -54,7 +62,7 @@ export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
   const may = (step: Step): boolean => {
     // `viewerActions` lists no actions on a single booking. This one is also possible once the asset is retired.
     if (step === 'correctUse')
-      return isCoordinator(visit) && canSayWhen(visit, asset) && Boolean(asset.used?.nodes.length);
+      return isCoordinator(visit) && canSayWhen(visit, asset) && correctableUses(visit, asset).length > 0;
     // The API refuses these two in advance: a higher price needs a later day, and a meter needs its first reading. With
     // those, they are possible for the same people who may change the rules.
     return maySend(asset, step === 'setTariff' || step === 'commissionAsset' ? 'changeAccessRules' : step);
@@ -78,20 +86,31 @@ export const stepsBeforeService = (asset: Asset): Step[] =>
     declareHireBaseline: asset.phase === 'ACQUIRED' && asset.hireBaselines.length === 0,
   });
 
+/** People type the invoice's total. The API takes the price without what grants paid, which is at most that total. */
+checkBefore('recordAcquisition', (form, { format }) => {
+  const read = (name: string) => format.read(readText(form, name), { currency: readText(form, 'price.currency') });
+  const [total, grants] = [read('price.amount'), read('granted.amount')];
+  if (!form.has('isTotal') || typeof total !== 'string' || typeof grants !== 'string' || !total || !grants) return form;
+  const [sent, granted] = [toForm([...form]), Decimal.min(total, grants)];
+  sent.set('granted.amount', format.typed(granted.toFixed()));
+  sent.set('price.amount', format.typed(new Decimal(total).minus(granted).toFixed()));
+  return sent;
+});
+
 function PurchaseFields({ asset: { currency, fundings }, suppliers }: PurchaseProps) {
   const { t } = useVisit();
   const { granted, target } = fundings.findLast(({ outcome }) => outcome === 'REACHED') ?? {};
-  const hasGrants = isAboveZero(granted);
   return (
     <>
       <Input
         name="price"
         label={t('equipment.purchasePrice', { currency })}
-        hint={t(hasGrants ? 'equipment.priceWithoutGrants' : 'equipment.priceHelp')}
-        expected={hasGrants ? null : target}
+        hint={t('equipment.priceHelp')}
+        expected={target}
         currency={currency}
       />
-      {hasGrants && (
+      <Hidden values={{ isTotal: 'true' }} />
+      {isAboveZero(granted) && (
         <Input name="granted" label={t('equipment.paidByGrants', { currency })} currency={currency} value={granted} />
       )}
       <Input name="lifeYears" label={t('equipment.lifeYears')} inputMode="numeric" />

@@ -115,7 +115,13 @@ export function HirePriceFields({ asset: { currency, meterUnit, tariffs } }: Ass
   return (
     <>
       <Hidden values={{ basis: 'HIRE_RATE' }} />
-      <Input name="rate" label={t('equipment.hire.rate', { currency })} currency={currency} required />
+      <Input
+        name="rate"
+        label={t('equipment.hire.rate', { currency })}
+        currency={currency}
+        expected={tariffs.at(-1)?.member}
+        required
+      />
       <Input
         name="per"
         label={t('equipment.tariffFields.basis')}

@@ -20,7 +20,7 @@ import {
 import { PartLink } from '../../parts/funding/part-link';
 import type { AssetProps, Asset } from './asset.query';
 import { WhenField } from './exchanges';
-import type { MemberVisit } from '../../visit';
+import { type MemberVisit, VisitContext } from '../../visit';
 import { useAssetVisit } from './asset-visit';
 
 const readingsDocument = graphql(`
@@ -117,7 +117,12 @@ async function readings(visit: MemberVisit, asset: Asset) {
       rows={rows}
       hasDownload
       columns={{
-        day: { label: t('common.date'), value: ({ at }) => ({ at }), note: ({ at }) => format.time(at) },
+        day: {
+          label: t('common.date'),
+          value: ({ at }) => ({ at }),
+          cell: ({ at }) => format.shortDay(at),
+          note: ({ at }) => format.time(at),
+        },
         occasion: {
           label: t('equipment.occasion'),
           value: ({ of }) => t(`equipment.occasions.${of}`),
@@ -143,7 +148,8 @@ async function readings(visit: MemberVisit, asset: Asset) {
 }
 
 function Maintenance({ asset, upkeep }: AssetProps & { readonly upkeep: Upkeep }) {
-  const { t, format, linkTo } = useAssetVisit();
+  const visit = useAssetVisit();
+  const { t, format, linkTo } = visit;
   const { maintenancePlan: plan, maintenance, damages } = upkeep;
   const commands = (
     ['scheduleMaintenance', 'completeMaintenance', 'setMaintenancePlan', 'reportDamage'] as const
@@ -176,7 +182,9 @@ function Maintenance({ asset, upkeep }: AssetProps & { readonly upkeep: Upkeep }
         />
       )}
       {entries.length > 0 ? (
-        <Timeline entries={entries} />
+        <VisitContext.Provider value={visit}>
+          <Timeline entries={entries} />
+        </VisitContext.Provider>
       ) : (
         <EmptyState icon="settings" title={t('equipment.noMaintenance')} />
       )}

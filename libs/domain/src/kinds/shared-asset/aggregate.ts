@@ -40,6 +40,7 @@ export const sharedAsset: Aggregate<SharedAssetState, SharedAssetEvent> = {
       'CorrectMeterReading',
       'BillBooking',
       'ReportDamage',
+      'ReportBreakdown',
       'ReportDowntime',
       'EndDowntime',
       'SetMaintenancePlan',

@@ -1,24 +1,32 @@
 // What happens to an asset at fixed times: requests lapse, returns become overdue, maintenance is due.
-import type { Deadline, Instant } from '@jointly/kernel';
+import { type Deadline, type Instant, days, later } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
 import { feeFor, passReview } from './rules/billing';
 import { depreciationEvents, depreciationDue } from './rules/depreciation';
 import type { SharedAssetEvent } from './events';
 import { bookingDisplacedEvent, withPromotions } from './rules/freeing';
-import { allActForEnterprise } from './state/downtimes';
+import { allActForEnterprise, minutesDown } from './state/downtimes';
 import { isUnderway } from './state/phase';
 import { joiningEnded } from './rules/runs';
 import { nextFreeSlots } from './rules/slots';
 import type { Asset, Booking, SharedAssetState } from './state/asset';
 import { maintenanceDueByDateEvents, upkeepDeadlines } from './rules/upkeep';
-import { bookingIds, currentUse, firstDay } from './state/bookings';
+import { bookingIds, currentUse, firstDay, minutesOf } from './state/bookings';
+import { otherUse } from './rules/excuses';
+import { invoiceDue, invoiceEvent } from './rules/monthly-invoice';
 
 /** The next deadlines that change a shared asset without a command. */
 export const assetDeadlines = (state: SharedAssetState): readonly Deadline[] =>
   state.status === 'ABSENT'
     ? []
-    : [...nextOnAgenda(state), ...joiningDeadlines(state), ...upkeepDeadlines(state), ...depreciationDue(state)];
+    : [
+        ...nextOnAgenda(state),
+        ...joiningDeadlines(state),
+        ...upkeepDeadlines(state),
+        ...depreciationDue(state),
+        ...invoiceDue(state),
+      ];
 
 /**
  * The agenda has the bookings with a deadline, by day. This returns the deadlines of its first day only, since a full
@@ -75,7 +83,7 @@ export function passAssetDeadline(
 
 function deadlineEvents(asset: Asset, { name }: Deadline, now: Instant): SharedAssetEvent[] {
   const [kind, id = ''] = name.split(':');
-  switch (kind as Kind | 'joining' | 'maintenance' | 'depreciation') {
+  switch (kind as Kind | 'joining' | 'maintenance' | 'depreciation' | 'invoice') {
     case 'decision':
       return [{ type: 'BookingLapsed', data: { ...idsOf(asset, id), cause: 'NOT_DECIDED' } }];
     case 'hold':
@@ -83,9 +91,9 @@ function deadlineEvents(asset: Asset, { name }: Deadline, now: Instant): SharedA
     case 'cutoff':
       return [{ type: 'ReleaseCutOffPassed', data: idsOf(asset, id) }];
     case 'noshow':
-      return missedOrDisplaced(asset, getOrThrow(asset.bookings, id), now);
+      return notHandedOver(asset, getOrThrow(asset.bookings, id), now);
     case 'overdue':
-      return [{ type: 'ReturnOverdue', data: idsOf(asset, id) }];
+      return [notReturned(asset, getOrThrow(asset.bookings, id))];
     case 'waitlist':
       return [{ type: 'WaitlistLeft', data: { ...idsOf(asset, id), cause: 'TIME_CAME' } }];
     case 'review':
@@ -96,21 +104,43 @@ function deadlineEvents(asset: Asset, { name }: Deadline, now: Instant): SharedA
       return maintenanceDueByDateEvents(asset);
     case 'depreciation':
       return depreciationEvents(asset, now);
+    case 'invoice':
+      return [invoiceEvent(asset)];
   }
 }
 
 const idsOf = (asset: Asset, bookingId: string) => bookingIds(asset, getOrThrow(asset.bookings, bookingId));
 
+const asBooked = { condition: 'GOOD', isAsBooked: true } as const;
+
 /**
- * What happens to a booking whose asset was not handed over in time. It is displaced if the previous user has not
- * returned the asset, or if somebody outside the booking's enterprise reported a downtime. Otherwise it is a no-show.
+ * What happens to a booking whose asset was not handed over in time. Nobody misses an asset that was not there: the
+ * booking is displaced if the previous user returned it late, or if somebody outside the booking's enterprise reported a
+ * downtime. Otherwise it is a no-show, unless the booked time counts as used.
  */
-function missedOrDisplaced(asset: Asset, booking: Booking, now: Instant): SharedAssetEvent[] {
+function notHandedOver(asset: Asset, booking: Booking, now: Instant): SharedAssetEvent[] {
   const { start, end } = booking;
+  const [ids, waited] = [bookingIds(asset, booking), { start, end: booking.noShowAt }];
   const alternatives = nextFreeSlots(asset, start, end, now);
-  if (asset.downtime && !allActForEnterprise(asset, booking, asset.downtime.reporters))
-    return [bookingDisplacedEvent(asset, booking, 'DOWNTIME', asset.downtime.downtimeId, alternatives)];
-  const inUse = currentUse(asset);
-  if (inUse) return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', inUse.bookingId, alternatives)];
-  return [{ type: 'BookingMissed', data: bookingIds(asset, booking) }, ...feeFor(asset, booking, 'NO_SHOW', now)];
+  const { downtime } = asset;
+  if ((downtime && !allActForEnterprise(asset, booking, downtime.reporters)) || minutesDown(asset, booking, waited) > 0)
+    return [bookingDisplacedEvent(asset, booking, 'DOWNTIME', downtime?.downtimeId, alternatives)];
+  const before = currentUse(asset) ?? otherUse(asset, booking, waited);
+  // A use as booked ends at this very moment at the latest.
+  if (before && !before.usage!.isAsBooked)
+    return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', before.bookingId, alternatives)];
+  if (booking.isBilledAsBooked) return [{ type: 'AssetHandedOver', data: { ...ids, ...asBooked, at: start } }];
+  return [{ type: 'BookingMissed', data: ids }, ...feeFor(asset, booking, 'NO_SHOW', now)];
+}
+
+/** A use that began as booked also ends as booked. Any other return is overdue. */
+function notReturned(asset: Asset, booking: Booking): SharedAssetEvent {
+  const [ids, at] = [bookingIds(asset, booking), booking.end];
+  if (!booking.usage!.isAsBooked) return { type: 'ReturnOverdue', data: ids };
+  const times = {
+    usedMinutes: minutesOf(booking),
+    lateMinutes: 0,
+    reviewEndsAt: later(at, days(asset.rules.reviewDays)),
+  };
+  return { type: 'AssetReturned', data: { ...ids, ...asBooked, ...times, at } };
 }

@@ -24,7 +24,7 @@ const bookingProposal = ({ assetId, bookingId, enterpriseId }: BookingIds): Prop
 /** The asset's rules for every booking, which the event repeats. The approval does not change them. */
 const standingTerms = [
   ...(['member', 'quotaPeriod', 'rulesVersion', 'cutOffAt', 'noShowAt', 'lateReleaseOutcome'] as const),
-  ...(['returnGraceHours', 'paymentDueDays', 'reference'] as const),
+  ...(['returnGraceHours', 'paymentDueDays', 'reference', 'isBilledAsBooked', 'isInvoicedMonthly'] as const),
 ];
 
 /** What a second person decides on in a shared asset. */
@@ -84,6 +84,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
     },
     AcquisitionRecorded: {
+      effects: (bill) => ({ total: priceOf(bill) }),
       before: (_, { acquisition }) => {
         const { price, salvage, lifeYears, granted, supplierId } = acquisition ?? {};
         return { price, salvage, lifeYears, granted, supplierId };

@@ -19,7 +19,18 @@ import { priceOf } from './rules/depreciation';
  * taken off the item that `undoes` names.
  */
 export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('asset-settlement', {
-  UsageBilled: ({ data }) => postUseCharge(data),
+  UsageBilled: ({ data }) => (data.invoiceAt ? [] : postUseCharge(data)),
+  // A monthly invoice is one charge, and takes the place of a booking as the part of the asset.
+  UsesInvoiced: ({ data }) => {
+    const { billingId: bookingId, total: amount, dueAt } = data.memberInvoice;
+    return postUseCharge({
+      ...data,
+      bookingId,
+      amount,
+      dueAt,
+      chargeId: partId('charge', bookingId, data.enterpriseId),
+    });
+  },
   // Only the enterprise's own record says whether it is still a member.
   BookingPromoted: ({ data: { assetId, bookingId, enterpriseId } }) => [
     { type: 'ReviewPromotion', data: { assetId, bookingId, enterpriseId } },
@@ -60,7 +71,9 @@ const actionOf = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ 
  * A corrected bill posts the difference: an increase is due anew, and a reduction was never owed. If another enterprise
  * owns the asset, it earns the charge, and the association's part goes to its reserve.
  */
-function postUseCharge(bill: RecordedSharedAssetEvent<'UsageBilled'>['data']): Reaction[] {
+function postUseCharge(
+  bill: Omit<RecordedSharedAssetEvent<'UsageBilled'>['data'], 'quantity' | 'minimumApplied' | 'baselines'>,
+): Reaction[] {
   const {
     assetId,
     bookingId,

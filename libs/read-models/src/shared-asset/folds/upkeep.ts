@@ -4,7 +4,7 @@ import { withChange, type Change } from '@jointly/projections';
 import { documentsUnchanged, withSealPlaces } from '../../documents';
 import type { BlockDocument, MaintenanceDocument } from '../block-documents';
 import type { AssetTables } from '../tables';
-import type { AssetFolds, EventOfType } from './update';
+import { type AssetFolds, type EventOfType, updateAssetDetails } from './update';
 
 export const upkeepFolds = {
   DowntimeReported: (event, { blocks }) => {
@@ -12,8 +12,16 @@ export const upkeepFolds = {
     const started = { of: 'DOWNTIME', id, ...downtime, end: null, reportedById, takesTime: true } as const;
     blocks.put([downtime.assetId, id], { ...started, ...firstRecorded(event) });
   },
-  DowntimeEnded: (event, tables) =>
-    updateBlock<'DOWNTIME'>(event, event.data.downtimeId, tables, { end: event.data.end }),
+  // It is listed with the damages, which competitors don't see. It becomes a downtime once somebody confirms it.
+  BreakdownReported: (event, tables) => {
+    const { downtimeId: id, bookingId, summary } = withSealPlaces(event.data, event);
+    const damage = { id, bookingId, summary, reportedById: event.metadata.actor, at: event.occurredAt };
+    updateAssetDetails(event, tables, ({ damages }) => ({ damages: [...damages, damage] }));
+  },
+  DowntimeEnded: (event, tables) => {
+    const { assetId, downtimeId, end } = event.data;
+    if (tables.blocks.get([assetId, downtimeId])) updateBlock<'DOWNTIME'>(event, downtimeId, tables, { end });
+  },
   MaintenancePlanSet: documentsUnchanged,
   MaintenanceFellDue: documentsUnchanged,
   MaintenanceScheduled: (event, { blocks }) => {

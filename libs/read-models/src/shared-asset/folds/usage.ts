@@ -1,6 +1,6 @@
 // Keeps bookings up to date from the hand-over of the asset to the bill.
 import { Decimal, earliest, latest } from '@jointly/kernel';
-import { withSealPlaces } from '../../documents';
+import { withSealPlaces, documentsUnchanged } from '../../documents';
 import type { BillDocument } from '../booking-documents';
 import type { LedgerRow } from '../documents';
 import type { AssetTables } from '../tables';
@@ -17,6 +17,7 @@ export const usageFolds = {
       // the booking may have counted as a no-show until its hand-over was recorded
       takenUntil: end,
       ending: null,
+      displacement: null,
       handOver,
     }));
     noteReadingAndLength(event, 'HAND_OVER', tables);
@@ -61,6 +62,7 @@ export const usageFolds = {
     const units = unitsIn(billed.interval).minus(unitsIn(billBefore?.interval));
     appendToLedger(event, 'USE', billed.amount.minor - (replaces?.amount.minor ?? 0), units, tables);
   },
+  UsesInvoiced: documentsUnchanged,
   BookingFeeCharged: (event, tables) => {
     updateBooking(event, tables, { fee: { ...event.data, waivedAt: null } });
     appendToLedger(event, 'FEE', event.data.amount.minor, null, tables);

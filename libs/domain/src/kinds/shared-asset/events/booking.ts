@@ -21,6 +21,7 @@ import {
   recurrenceFields,
   rulesVersionSchema,
   slotSchema,
+  billingChoices,
 } from './schemas';
 import { confirmedBySchema, displacementCauseSchema } from './enums';
 
@@ -34,6 +35,7 @@ export const bookingFields = {
   cutOffAt: described(instantSchema, 'Until when it can be released without a fee and without effect on reliability.'),
   noShowAt: described(instantSchema, 'When the booking becomes a no-show if the asset was not handed over.'),
   purpose: optional(personal(nameSchema, 'enterpriseId'), 'The purpose. Null if none was given or it was erased.'),
+  ...billingChoices,
 };
 
 const quotaPeriod = Type.String({ pattern: '^\\d{4}-(\\d\\d-\\d\\d|W\\d\\d|\\d\\d)$' });

@@ -73,6 +73,15 @@ const quotaSchema = named(
   objectSchema({ period: calendarPeriodSchema, minutes: described(minutes, 'The minutes booked in it.') }),
 );
 
+/** How uses are billed: in the access rules, and in each booking as they were when it was requested. */
+export const billingChoices = {
+  isBilledAsBooked: optional(
+    Type.Boolean(),
+    'Whether the booked time is billed unless an officer records otherwise. Prices by the meter still need readings.',
+  ),
+  isInvoicedMonthly: optional(Type.Boolean(), 'Whether one invoice a month lists a member’s uses.'),
+};
+
 /** A change makes a new version. */
 export const accessRulesSchema = named(
   'AccessRules',
@@ -123,6 +132,7 @@ export const accessRulesSchema = named(
       fractionSchema,
       'The share of each bill that the association keeps if an enterprise owns the asset: "0.1" is 10 %. Absent for nothing.',
     ),
+    ...billingChoices,
   }),
 );
 export type AccessRules = Static<typeof accessRulesSchema>;

@@ -9,8 +9,9 @@ import {
   personIdSchema,
   reasonSchema,
 } from '../../../framework/schemas';
-import { readingSchema, slotSchema } from './schemas';
+import { readingSchema, slotSchema, bookingIdFields } from './schemas';
 import { downtimeCauseSchema } from './enums';
+import { consentSchema } from '../../../parts/evidence';
 
 /** The time during which an asset is out of service, as far as it is known. */
 export const downtimeFields = {
@@ -31,6 +32,17 @@ export const DowntimeReported = defineEvent(
       personal(reasonSchema, 'reportedBy'),
       'What is known about it. Null if nothing is known or it was erased.',
     ),
+  },
+);
+
+export const BreakdownReported = defineEvent(
+  'BreakdownReported',
+  'The user of the asset reported that it broke down. This lowers no bill until a downtime is reported for it.',
+  {
+    ...bookingIdFields,
+    downtimeId: idSchema,
+    summary: personal(nameSchema, 'enterpriseId'),
+    consent: consentSchema,
   },
 );
 

@@ -1,6 +1,6 @@
 // Events from the hand-over of an asset to the bill.
 import { Type } from '@sinclair/typebox';
-import { defineEvent, optional, personal, quantitySchema, described } from '@jointly/kernel';
+import { defineEvent, optional, personal, quantitySchema, described, moneySchema } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
 import {
@@ -16,6 +16,7 @@ import {
 } from '../../../framework/schemas';
 import { chargeFields, bookingIdFields, readingSchema } from './schemas';
 import { conditionSchema, feeCauseSchema, hireBasisSchema, tariffBasisSchema } from './enums';
+import { memberInvoiceSchema } from '../../../invoices/content';
 
 /** The meter reading and the remarks at a hand-over or return. */
 export const exchangeFields = {
@@ -24,6 +25,7 @@ export const exchangeFields = {
   reading: optional(readingSchema, 'The meter reading. Null if the asset has no meter.'),
   condition: conditionSchema,
   note: optional(personal(reasonSchema, 'enterpriseId'), 'What was noticed. Null if it was erased.'),
+  isAsBooked: optional(Type.Boolean(), 'Set if nobody recorded it, so that the booked time counts.'),
 };
 
 export const AssetHandedOver = defineEvent(
@@ -133,11 +135,21 @@ export const UsageBilled = defineEvent(
     /** The earlier bill that this one replaces. */
     replaces: optional(objectSchema({ chargeId: idSchema, amount: amountSchema, ownersAmount: amountSchema })),
     revises: optional(Type.Literal(true), 'Set if what a dispute decided on the earlier bill still counts.'),
+    /** Set if a monthly invoice charges it, at this time. */
+    invoiceAt: optional(instantSchema),
     /** The meter readings, if the asset has a meter. */
     interval: optional(objectSchema({ from: readingSchema, to: readingSchema })),
     ...bill,
   },
 );
+
+export const UsesInvoiced = defineEvent('UsesInvoiced', 'An enterprise got the invoice for its uses of a month.', {
+  assetId: idSchema,
+  enterpriseId: enterpriseIdSchema,
+  member: Type.Boolean(),
+  owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: moneySchema })),
+  memberInvoice: memberInvoiceSchema,
+});
 
 export const BookingFeeCharged = defineEvent(
   'BookingFeeCharged',

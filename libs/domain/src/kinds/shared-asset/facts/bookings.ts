@@ -33,7 +33,10 @@ export function requested(
   return [...joinedFacts(asset, enterprise), intended];
 }
 
-export function confirmed(before: SharedAssetState, event: RecordedSharedAssetEvent<'BookingConfirmed'>): NewFact[] {
+export function confirmed(
+  before: SharedAssetState,
+  event: RecordedSharedAssetEvent<'BookingConfirmed' | 'AssetHandedOver'>,
+): NewFact[] {
   const asset = requireExisting(before);
   const booking = bookingIn(asset, event);
   return [
@@ -73,7 +76,7 @@ export function missed(before: SharedAssetState, event: RecordedSharedAssetEvent
 export function excused(before: SharedAssetState, event: RecordedSharedAssetEvent<'BookingExcused'>): NewFact[] {
   const booking = bookingIn(requireExisting(before), event);
   const { status, noShowAt, closedAt } = booking;
-  const at = status === 'NO_SHOW' ? noShowAt : closedAt!;
+  const at = status === 'RELEASED' ? closedAt! : noShowAt;
   return bookingResult(requireExisting(before), booking, event, { outcome: neutral, at });
 }
 

@@ -8,7 +8,7 @@ import { minutesDown } from '../state/downtimes';
 import type { RecordedSharedAssetEvent } from '../events';
 import type { Asset, Booking, SharedAssetState } from '../state/asset';
 import { assetFact } from './about';
-import { bookingIn, discharged, bookingResult, obligationDueFacts } from './bookings';
+import { bookingIn, discharged, bookingResult, obligationDueFacts, confirmed } from './bookings';
 import type { HireBasis } from '../events/enums';
 
 /** A hire rate is supported by evidence of a real price. The cost of owning an asset is computed from estimates. */
@@ -17,12 +17,14 @@ const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
   OWN_OWNERSHIP: 'SOFT',
 };
 
-/** The booking was kept. From now on the enterprise has to return the asset. */
+/** The booking was kept. From now on the enterprise has to return the asset. What nobody saw earns no trust. */
 export function handedOver(before: SharedAssetState, event: RecordedSharedAssetEvent<'AssetHandedOver'>): NewFact[] {
   const asset = requireExisting(before);
   const booking = bookingIn(asset, event);
   return [
-    ...bookingResult(asset, booking, event, { outcome: '1', at: event.data.at }),
+    // The commitment of a displaced booking had ended.
+    ...(booking.status === 'DISPLACED' ? confirmed(before, event) : []),
+    ...bookingResult(asset, booking, event, { outcome: event.data.isAsBooked ? neutral : '1', at: event.data.at }),
     ...obligationDueFacts(asset, booking, 'RETURN', event.association),
   ];
 }
@@ -48,7 +50,8 @@ export function returned(
   const booking = bookingIn(asset, event);
   // A return has only its own time. A correction has the start and the end of the use.
   const use = 'at' in event.data ? { start: booking.usage!.handedOverAt, end: event.data.at } : event.data;
-  return returnResult(asset, booking, event, { outcome: returnOutcome(asset, booking, use), at: use.end });
+  const outcome = 'isAsBooked' in event.data ? neutral : returnOutcome(asset, booking, use);
+  return returnResult(asset, booking, event, { outcome, at: use.end });
 }
 
 /** The result of the return. It replaces the one that the event `returnJudgedBy` led to. */

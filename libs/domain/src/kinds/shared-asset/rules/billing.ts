@@ -12,6 +12,7 @@ import {
   type Money,
   type Quantity,
   type Refusal,
+  latest,
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { amountAt, exactAmount } from '../../../framework/price';
@@ -25,6 +26,8 @@ import { amountRefusal } from '../../../parts/amounts';
 import { bookingIds } from '../state/bookings';
 import { minutesDown } from '../state/downtimes';
 import { feesByCause, tariffAt } from '../state/tariffs';
+import { periodEnd } from './local-time';
+import { otherUse } from './excuses';
 
 type Billed = RecordedSharedAssetEvent<'UsageBilled'>['data'];
 type Bill = Pick<
@@ -32,8 +35,11 @@ type Bill = Pick<
   'interval' | 'tariffId' | 'basis' | 'rate' | 'quantity' | 'minimumApplied' | 'amount' | 'baselines'
 >;
 
-/** The bill for a use that has ended, or the bill that replaces an earlier one. It is due some days after `at`. */
-export function billEvents(asset: Asset, booking: Booking, at: Instant): SharedAssetEvent[] {
+/**
+ * The bill for a use that has ended, or the bill that replaces an earlier one. It is due some days after `at`,
+ * or after the end of the month of `billedAt` if it is invoiced monthly.
+ */
+export function billEvents(asset: Asset, booking: Booking, at: Instant, billedAt = at): SharedAssetEvent[] {
   const { bill: earlierBill, member: isMember } = booking;
   const current = bill(asset, booking);
   // A corrected bill needs an id of its own, so it is made from the event of the earlier bill.
@@ -43,9 +49,12 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant): SharedA
     amount: earlierBill.amount,
     ownersAmount: earlierBill.ownersAmount,
   };
+  // The invoice is issued in the last moment of the month, so that December's uses count for the old year.
+  const invoiceAt = booking.isInvoicedMonthly ? later(periodEnd('MONTH', billedAt, asset.timeZone), -1) : undefined;
   const charge = {
     chargeId,
-    dueAt: dueAt(booking, at),
+    dueAt: dueAt(booking, latest(invoiceAt ?? at, at)),
+    ...ifSet({ invoiceAt }),
     member: isMember,
     ...(replaces && { replaces, revises: true as const }),
   };
@@ -58,7 +67,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant): SharedA
 }
 
 /** The owner of the asset earns the charge, minus the part that the association keeps. */
-function ownersPart({ owner, rules }: Asset, { minor, currency }: Money): Pick<Billed, 'owner'> {
+export function ownersPart({ owner, rules }: Asset, { minor, currency }: Money): Pick<Billed, 'owner'> {
   const { enterpriseId } = owner;
   if (enterpriseId === undefined) return {};
   const fee = new Decimal(minor)
@@ -101,7 +110,7 @@ function bill(asset: Asset, booking: Booking): Bill {
   const interval = meterInterval(asset, booking);
   const baselines = baselineCosts(asset, booking);
   const otherFields = { ...ifSet({ interval }), baselines };
-  if (!tariff) {
+  if (!tariff || booking.excused) {
     const amount = { minor: 0, currency: asset.currency };
     return { quantity: hours(billedMinutes(asset, booking)), minimumApplied: false, amount, ...otherFields };
   }
@@ -127,14 +136,18 @@ function billedQuantity(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booki
 
 /**
  * From the booked start, or the hand-over if that was earlier, until the return. Nobody else could use the asset during
- * this time. After an early return it is free for others. Nobody pays for the time in which it was out of service.
+ * this time. After an early return it is free for others. Nobody pays for the time in which it was out of service, or
+ * in which the previous user still had it.
  */
-const billedMinutes = (asset: Asset, booking: Booking): number =>
-  minutesInService(asset, booking, earliest(booking.start, booking.usage!.handedOverAt));
+function billedMinutes(asset: Asset, booking: Booking): number {
+  const { handedOverAt } = booking.usage!;
+  const before = otherUse(asset, booking, { start: booking.start, end: handedOverAt });
+  return minutesInService(asset, booking, before ? handedOverAt : earliest(booking.start, handedOverAt));
+}
 
-/** The minutes from `start` until the return in which the asset was in service. */
+/** The minutes from `start` until the return in which the asset was in service. An excused use has none. */
 function minutesInService(asset: Asset, booking: Booking, start: Instant): number {
-  const end = booking.usage!.returnedAt!;
+  const end = booking.excused ? start : booking.usage!.returnedAt!;
   return Math.max(0, minutesBetween(start, end) - minutesDown(asset, booking, { start, end }));
 }
 
@@ -184,5 +197,7 @@ export function useRefusal(asset: Asset, booking: Booking): Refusal | undefined 
 /**
  * A use is billed when the time to correct its readings has ended. The time to pay begins when the bill is recorded.
  */
-export const passReview = (asset: Asset, bookingId: string, now: Instant): SharedAssetEvent[] =>
-  billEvents(asset, getOrThrow(asset.bookings, bookingId), now);
+export function passReview(asset: Asset, bookingId: string, now: Instant): SharedAssetEvent[] {
+  const booking = getOrThrow(asset.bookings, bookingId);
+  return billEvents(asset, booking, now, booking.usage!.reviewEndsAt);
+}

@@ -10,6 +10,7 @@ import { quotaKey } from '../state/bookings';
 import type { AssetRule } from './asset';
 import { quotaParts } from './local-time';
 import { expectedCharge } from './tariffs';
+import { tariffAt } from '../state/tariffs';
 
 /** The fields of a request beside its time. */
 export interface BookingRequest {
@@ -30,6 +31,7 @@ export function bookingTerms(
   const { paymentDueDays, paymentReference: fullWeightAmount } = getRules(known.association);
   const member = isMember(known.enterprise.state);
   const parts = quotaParts(slot, rules, timeZone);
+  const isBilledAsBooked = rules.isBilledAsBooked && tariffAt(asset, slot.start)?.basis !== 'METER';
   return {
     assetId,
     bookingId,
@@ -41,7 +43,10 @@ export function bookingTerms(
     // With a single period, its minutes follow from the booked time.
     ...(parts.length > 1 && { quotaParts: parts }),
     cutOffAt: later(slot.start, -minutes(rules.cutOffHours * 60)),
-    noShowAt: earliest(slot.end, later(slot.start, minutes(rules.noShowMinutes))),
+    // A use as booked begins at once, so that nobody can release a time that they are using.
+    noShowAt: earliest(slot.end, later(slot.start, isBilledAsBooked ? 0 : minutes(rules.noShowMinutes))),
+    ...(isBilledAsBooked && { isBilledAsBooked }),
+    ...(rules.isInvoicedMonthly && { isInvoicedMonthly: true }),
     lateReleaseOutcome: rules.lateReleaseOutcome,
     returnGraceHours: rules.returnGraceHours,
     expectedCharge: expectedCharge(asset, slot, member),

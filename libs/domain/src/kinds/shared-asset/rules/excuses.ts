@@ -18,7 +18,7 @@ export function missedRefusal(asset: Asset, booking: Booking, at: Instant): Refu
       field: 'occurredAt',
     });
   const time = { start: at, end: booking.end };
-  return blocksWithin(asset.calendar, time).length > 0 || somebodyHadIt(asset, booking, time)
+  return blocksWithin(asset.calendar, time).length > 0 || otherUse(asset, booking, time)
     ? refusal('NOT_CONFIRMED', {
         why: 'this booking was missed, and somebody else has its slot now. Excuse the booking instead',
         field: 'bookingId',
@@ -26,9 +26,9 @@ export function missedRefusal(asset: Asset, booking: Booking, at: Instant): Refu
     : undefined;
 }
 
-/** Whether another enterprise had the asset in this time, also after the end of its booking. */
-export const somebodyHadIt = ({ bookings }: Asset, { bookingId }: Booking, time: Slot): boolean =>
-  bookings.some(
+/** Another use of the asset in this time, also after the end of its booking. */
+export const otherUse = ({ bookings }: Asset, { bookingId }: Booking, time: Slot): Booking | undefined =>
+  bookings.find(
     ({ bookingId: other, usage }) =>
       other !== bookingId &&
       usage !== undefined &&

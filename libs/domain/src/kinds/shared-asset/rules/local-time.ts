@@ -43,6 +43,10 @@ const periods = {
   }),
 };
 
+/** The first moment after the day or the month that a time is in. */
+export const periodEnd = (period: 'DAY' | 'MONTH', at: Instant, timeZone: string): Instant =>
+  instantOf(periods[period](localTime(at, timeZone).toPlainDate()).next.toZonedDateTime(timeZone));
+
 /** A time for messages: 2026-11-25 10:00–11:00, in the asset's time zone. */
 export function slotText({ start, end }: Slot, timeZone: string): string {
   const [from, until] = [localTime(start, timeZone), localTime(end, timeZone)];

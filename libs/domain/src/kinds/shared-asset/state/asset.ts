@@ -18,6 +18,8 @@ export type BookingTerms = Omit<
 /** The hand-over and the return, with the meter's readings if the asset has a meter. */
 interface Usage {
   readonly handedOverAt: Instant;
+  /** Set if nobody recorded the hand-over, so that the booked time counts. */
+  readonly isAsBooked?: boolean;
   readonly outReadingId?: string;
   readonly returnedAt?: Instant;
   readonly inReadingId?: string;
@@ -35,6 +37,8 @@ interface Bill {
   /** The event with the latest bill. */
   readonly billedBy: EventId;
 }
+
+export type UninvoicedUse = RecordedSharedAssetEvent<'UsageBilled'>['data'] & Slot;
 
 /** The fee for a no-show or a late release, until it is waived. */
 interface Fee {
@@ -100,6 +104,8 @@ export interface Downtime {
   readonly expectedEndAt: Instant;
   /** Everybody who reported or extended it. */
   readonly reporters: readonly PersonId[];
+  /** Set while only the user of the asset has reported it. */
+  readonly isUnconfirmed?: true;
 }
 
 export interface Maintenance extends Slot {
@@ -196,6 +202,8 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly shares: Map<EnterpriseId, number>;
   /** Costs by id, since each can be voided. */
   readonly costs: Map<string, AssetCost>;
+  /** The bills that wait for a monthly invoice, in the order of billing. */
+  readonly uninvoiced?: readonly UninvoicedUse[];
   readonly runs: Map<string, Run>;
   readonly delegates: Delegates;
   /** Members' commands from signed papers that another person still has to confirm. */

@@ -113,7 +113,8 @@ function nextDueAt(booking: Booking): Instant | undefined {
       // Then the use is billed.
       return booking.usage!.reviewEndsAt;
     case 'IN_USE':
-      // Then the return counts as missed, which is recorded once.
+      // Then a use as booked ends. Any other return counts as missed, which is recorded once.
+      if (booking.usage!.isAsBooked) return booking.end;
       return booking.returnJudgedBy === undefined ? graceEnd(booking) : undefined;
     case 'BILLED':
     case 'RELEASED':

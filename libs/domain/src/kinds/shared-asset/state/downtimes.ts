@@ -33,6 +33,8 @@ export function minutesDown(asset: Asset, booking: Booking, { start, end }: Slot
   return minutes;
 }
 
-/** All downtimes. The present one lasts at least until `now`. */
-const downtimesUntil = ({ pastDowntimes, downtime }: Asset, now: Instant) =>
-  downtime ? pastDowntimes.push({ start: downtime.start, end: now, reporters: downtime.reporters }) : pastDowntimes;
+/** All downtimes that lower bills. The present one lasts at least until `now`. */
+export const downtimesUntil = ({ pastDowntimes, downtime }: Asset, now: Instant) =>
+  downtime && !downtime.isUnconfirmed
+    ? pastDowntimes.push({ start: downtime.start, end: now, reporters: downtime.reporters })
+    : pastDowntimes;

@@ -9,10 +9,11 @@ import { refusal } from '../../refusals';
 import { decidesForOthers, onBooking } from '../../rules/asset';
 import { bookingIdFields } from '../../events/schemas';
 import { assetCommand } from '../asset-command';
+import { billEvents } from '../../rules/billing';
 
-/** Only a no-show or a late release can be excused, and only once. Both set `blamedBy`. */
-const isToBeExcused = onBooking(({ blamedBy, excused }) => {
-  if (!blamedBy) return refusal('NOTHING_TO_EXCUSE');
+/** A no-show or a late release, which set `blamedBy`, can be excused once. So can a time that was billed as booked. */
+const isToBeExcused = onBooking(({ blamedBy, excused, usage }) => {
+  if (!blamedBy && !(usage?.isAsBooked && usage.returnedAt)) return refusal('NOTHING_TO_EXCUSE');
   return excused ? refusal('ALREADY_EXCUSED') : undefined;
 });
 
@@ -20,7 +21,7 @@ const isToBeExcused = onBooking(({ blamedBy, excused }) => {
 export const ExcuseBooking = assetCommand({
   type: 'ExcuseBooking',
   description:
-    'A custodian or coordinator who does not act for the enterprise excuses its no-show or late release. This has no effect on its reliability, and the fee is returned. One person is enough: the enterprise asked, and this person has no interest in it.',
+    'A custodian or coordinator who does not act for the enterprise excuses its no-show, its late release, or an unused time that was billed as booked. This has no effect on its reliability, and the fee or charge is returned. One person is enough: the enterprise asked, and this person has no interest in it.',
   fields: {
     ...bookingIdFields,
     reason: described(reasonSchema, 'Why it was not the enterprise’s fault, such as illness or a flood.'),
@@ -28,8 +29,11 @@ export const ExcuseBooking = assetCommand({
   lookups: withEnterprise,
   rules: [...decidesForOthers, isToBeExcused],
   allowedWhenClosed: true,
-  decide: ({ data }, asset) => {
-    const waived = feeWaivedEvents(asset, getOrThrow(asset.bookings, data.bookingId), 'EXCUSED');
-    return accept<SharedAssetEvent>({ type: 'BookingExcused', data }, ...waived);
+  decide: ({ data, now }, asset) => {
+    const booking = getOrThrow(asset.bookings, data.bookingId);
+    const returned = booking.bill
+      ? billEvents(asset, { ...booking, excused: true }, now)
+      : feeWaivedEvents(asset, booking, 'EXCUSED');
+    return accept<SharedAssetEvent>({ type: 'BookingExcused', data }, ...returned);
   },
 });

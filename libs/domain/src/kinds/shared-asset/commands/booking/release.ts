@@ -14,6 +14,7 @@ import { isOwnBooking, onBooking } from '../../rules/asset';
 import { bookingIdField, type Slot } from '../../events/schemas';
 import type { Asset, Booking } from '../../state/asset';
 import { memberAssetCommand } from '../asset-command';
+import { otherUse } from '../../rules/excuses';
 
 const isReleasable = onBooking((booking) =>
   isUpcoming(booking) || booking.status === 'WAITLISTED' ? undefined : refusal('NOT_RELEASABLE'),
@@ -88,5 +89,7 @@ function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
     downtime !== undefined &&
     !allActForEnterprise(asset, booking, downtime.reporters) &&
     (downtime.expectedEndAt <= now || downtime.expectedEndAt > booking.start);
-  return isDown || (inUse !== undefined && inUse.end <= now);
+  return (
+    isDown || (inUse !== undefined && inUse.end <= now) || Boolean(otherUse(asset, booking, { ...booking, end: now }))
+  );
 }

@@ -10,18 +10,20 @@ import {
   type PersonId,
   type Refusal,
 } from '@jointly/kernel';
-import { instantSchema, reasonSchema } from '../../../../framework/schemas';
+import { instantSchema, reasonSchema, nameSchema } from '../../../../framework/schemas';
 import type { SharedAssetEvent } from '../../events';
 import { isNotBefore } from '../../../../parts/in-order';
-import { displaceBookings, withPromotions } from '../../rules/freeing';
+import { displaceBookings, withPromotions, stateAfter } from '../../rules/freeing';
 import { refusal } from '../../refusals';
-import { isCommissioned, isCustodianOrCoordinator, type AssetRule } from '../../rules/asset';
-import type { Slot } from '../../events/schemas';
+import { isCommissioned, isCustodianOrCoordinator, type AssetRule, isOwnBooking, onBooking } from '../../rules/asset';
+import { type Slot, bookingIdField } from '../../events/schemas';
 import type { Asset } from '../../state/asset';
 import { allActForEnterprise } from '../../state/downtimes';
 import { displacementRefusal } from '../../rules/upkeep';
 import { downtimeCauseSchema } from '../../events/enums';
-import { assetCommand } from '../asset-command';
+import { assetCommand, memberAssetCommand } from '../asset-command';
+import { billEvents } from '../../rules/billing';
+import { isKept } from '../../state/old-bookings';
 
 const longestDays = 366;
 
@@ -68,7 +70,7 @@ export const ReportDowntime = assetCommand({
   type: 'ReportDowntime',
   mayBeRecordedLater: true,
   description:
-    'A custodian or coordinator reports that the asset is out of service since `occurredAt`, or extends an earlier report. Bookings until the expected end are displaced. Nobody pays for this time, except an enterprise whose own people alone reported it. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
+    'A custodian or coordinator reports that the asset is out of service since `occurredAt`, or extends an earlier report or confirms a member’s. Bookings until the expected end are displaced. Nobody pays for this time, except an enterprise whose own people alone reported it. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
   fields: {
     expectedEndAt: described(instantSchema, 'When the asset should work again. It is an estimate.'),
     cause: downtimeCauseSchema,
@@ -86,8 +88,35 @@ export const ReportDowntime = assetCommand({
       'DOWNTIME',
       downtimeId,
     ).filter((displacement) => !displacesOwnLateBooking(asset, displacement, reportedBy));
-    return accept(...withPromotions(asset, [event, ...displacements], now));
+    return accept(...withPromotions(asset, [event, ...displacements, ...correctedBills(asset, event, now)], now));
   },
+});
+
+/** The uses that were billed in full while a member's report waited for this confirmation are billed again. */
+function correctedBills(asset: Asset, confirmation: SharedAssetEvent, now: Instant): SharedAssetEvent[] {
+  const { isUnconfirmed, start } = asset.downtime ?? {};
+  const after = stateAfter(asset, [confirmation], now);
+  return [...after.bookings.values()]
+    .filter((booking) => isUnconfirmed && booking.bill && isKept(booking, now) && booking.usage!.returnedAt! > start!)
+    .flatMap((booking) => billEvents(after, booking, now));
+}
+
+/** Only the enterprise whose time it is can report, so that nobody keeps competitors from booking. */
+const hasTheAsset = onBooking(({ status, start }, { downtime }, { now }) => {
+  if (downtime) return refusal('OUT_OF_SERVICE', { instead: 'It was reported already.' });
+  return status === 'IN_USE' || (status === 'CONFIRMED' && start <= now)
+    ? undefined
+    : refusal('NOT_IN_USE', { status });
+});
+
+export const ReportBreakdown = memberAssetCommand({
+  type: 'ReportBreakdown',
+  description:
+    'An enterprise reports that the asset broke down during its booking. One person is enough: it lowers no bill until `reportDowntime` confirms it.',
+  fields: { ...bookingIdField, summary: described(nameSchema, 'What is broken.') },
+  mandate: 'BOOK',
+  rules: [isOwnBooking, hasTheAsset],
+  decide: ({ id, data }) => accept({ type: 'BreakdownReported', data: { ...data, downtimeId: newId('downtime', id) } }),
 });
 
 const isDown: AssetRule = ({ downtime }) => (downtime ? undefined : refusal('NOT_OUT_OF_SERVICE'));

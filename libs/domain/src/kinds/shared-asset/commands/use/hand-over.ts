@@ -30,7 +30,7 @@ export const newReadingId = newIdOf('reading');
 const isConfirmed = onBooking((booking, asset, { occurredAt }) => {
   const { status } = booking;
   if (status === 'CONFIRMED') return undefined;
-  if (status === 'NO_SHOW') return missedRefusal(asset, booking, occurredAt);
+  if (isNoShow(booking)) return missedRefusal(asset, booking, occurredAt);
   return refusal('NOT_CONFIRMED', { why: `this booking is ${status}`, field: 'bookingId' });
 });
 
@@ -45,10 +45,11 @@ const canBeUsed = onBooking((booking, asset) => {
 });
 
 /**
- * A booking that is on record as a no-show gets its hand-over recorded late. `missedRefusal` has checked that there was
- * no downtime and no other use at that time, so the other rules skip these checks.
+ * A booking that ended because no hand-over was recorded in time, as a no-show or displaced, gets it recorded late.
+ * `missedRefusal` has checked that there was no downtime and no other use at that time, so the other rules skip this.
  */
-const isNoShow = ({ status }: Booking): boolean => status === 'NO_SHOW';
+const isNoShow = ({ status, closedAt, noShowAt }: Booking): boolean =>
+  status === 'NO_SHOW' || (status === 'DISPLACED' && closedAt! >= noShowAt);
 
 /** The hand-over may be before the start only if the asset is free until then, and by at most one day. */
 const isTimeForIt = onBooking((booking, { bookings, calendar }, { occurredAt: at }) => {

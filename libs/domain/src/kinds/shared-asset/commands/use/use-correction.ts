@@ -8,7 +8,7 @@ import { bookingIdField, type Slot } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { isOwnBooking, onBooking, type AssetRule } from '../../rules/asset';
 import { billEvents } from '../../rules/billing';
-import { somebodyHadIt } from '../../rules/excuses';
+import { otherUse } from '../../rules/excuses';
 import { stateAfter } from '../../rules/freeing';
 import type { Asset, Booking } from '../../state/asset';
 import { firstHandOver } from '../../state/bookings';
@@ -43,7 +43,7 @@ const timesArePossible: AssetRule<Slot & { readonly bookingId: string }> = (asse
   const isTaken = blocksWithin(asset.calendar, taken).some(
     ({ id, of }) => id !== booking.bookingId && of !== 'DOWNTIME',
   );
-  return isTaken || somebodyHadIt(asset, booking, use)
+  return isTaken || otherUse(asset, booking, use)
     ? refusal('ASSET_IN_HAND', { instead: 'Check the times.', field: 'end' })
     : undefined;
 };

@@ -6,6 +6,7 @@ import type { FoldTable } from '../../../../framework/fold-table';
 import { withoutBlock, withBlock, type Block } from '../calendar';
 import type { Asset, Downtime, Maintenance, MaintenancePlan, SharedAssetState } from '../asset';
 import type * as upkeepEvents from '../../events/upkeep';
+import { downtimesUntil } from '../downtimes';
 
 export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvents>> = {
   // A new report replaces the present downtime, for example with a later expected end.
@@ -13,14 +14,12 @@ export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvent
     const reporters = uniq([...(asset.downtime?.reporters ?? []), reportedBy]);
     return outOfService(backInService(asset), { downtimeId, start, expectedEndAt, reporters });
   },
-  DowntimeEnded: (asset, { data: { end } }) => ({
-    ...backInService(asset),
-    pastDowntimes: asset.pastDowntimes.push({
-      start: asset.downtime!.start,
-      end,
-      reporters: asset.downtime!.reporters,
-    }),
+  // Nobody knows how long it will last, so it takes no time from the calendar.
+  BreakdownReported: (asset, { data: { downtimeId }, occurredAt: start, metadata }) => ({
+    ...asset,
+    downtime: { downtimeId, start, expectedEndAt: start, reporters: [metadata.actor], isUnconfirmed: true },
   }),
+  DowntimeEnded: (asset, { data: { end } }) => ({ ...backInService(asset), pastDowntimes: downtimesUntil(asset, end) }),
   MaintenancePlanSet: (asset, { data: { assetId: _, ...plan } }) => ({ ...asset, plan: { ...plan, due: null } }),
   MaintenanceFellDue: (asset, { data }) => withPlan(asset, { due: data.cause }),
   MaintenanceScheduled: (asset, { data: { maintenanceId, start, end } }) => {

@@ -1,5 +1,5 @@
 // How hand-overs, returns and bills change the state of an asset.
-import { omit } from 'es-toolkit';
+import { omit, difference } from 'es-toolkit';
 import { Set } from 'immutable';
 import { ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -9,11 +9,12 @@ import type { Asset, SharedAssetState } from '../asset';
 import { withoutFalseAlarm } from '../wear';
 import { readingCorrected, withReading } from '../readings';
 import type * as usageEvents from '../../events/usage';
+import { usesOfNextInvoice } from '../uninvoiced';
 
 export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>> = {
   AssetHandedOver: (asset, { data }) => {
-    const { bookingId, enterpriseId, at, readingId, otherDelegateIds: others } = data;
-    const usage = { handedOverAt: at, ...ifSet({ outReadingId: readingId }) };
+    const { bookingId, enterpriseId, at, readingId, isAsBooked, otherDelegateIds: others } = data;
+    const usage = { handedOverAt: at, ...ifSet({ outReadingId: readingId, isAsBooked }) };
     // A booking that had counted as a no-show is in use after all.
     const booking = omit(getOrThrow(asset.bookings, bookingId), ['closedAt', 'blamedBy', 'excused']);
     const delegates = others
@@ -49,8 +50,12 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const bill = { chargeId, amount, ownersAmount, quantity, billedBy: eventId };
     // A corrected bill replaces an earlier one, which has already closed the booking.
     const closed = !replaces && { closedAt: recordedAt };
-    return amendedBooking(asset, data, { status: 'BILLED', bill, ...closed });
+    const { start, end } = getOrThrow(asset.bookings, data.bookingId);
+    const isToBeInvoiced = data.invoiceAt && amount.minor !== (replaces?.amount.minor ?? 0);
+    const waiting = isToBeInvoiced && { uninvoiced: [...(asset.uninvoiced ?? []), { ...data, start, end }] };
+    return amendedBooking({ ...asset, ...waiting }, data, { status: 'BILLED', bill, ...closed });
   },
+  UsesInvoiced: (asset) => ({ ...asset, uninvoiced: difference(asset.uninvoiced!, usesOfNextInvoice(asset)) }),
   BookingFeeCharged: (asset, { data }) => {
     const { chargeId, amount } = data;
     return amendedBooking(asset, data, { fee: { chargeId, amount } });

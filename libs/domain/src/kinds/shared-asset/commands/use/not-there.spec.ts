@@ -1,0 +1,73 @@
+import { AssetStory, custodian, delegateOf, etb, memberId, monday, tomorrow } from '../../../../testing';
+import { EndDowntime, ReleaseBooking, ReportBreakdown, ReportDowntime } from '..';
+
+const [first, second] = [delegateOf(memberId(1)), delegateOf(memberId(2))];
+
+describe('The member after a late return', () => {
+  /** The asset comes back 20 minutes late, before the next booking would be a no-show. */
+  function lateReturn() {
+    const story = new AssetStory();
+    const [early, next] = [
+      story.book(1, monday('10:00'), monday('12:00')),
+      story.book(2, monday('12:00'), monday('14:00')),
+    ];
+    story.handsOver(early, monday('10:00')).takesBack(early, monday('12:20'));
+    return { story, next };
+  }
+
+  it('is displaced without a fee if it has given up', () => {
+    const { story, next } = lateReturn();
+    expect(story.at(monday('13:00')).booking(next)).toMatchObject({ status: 'DISPLACED' });
+    expect(story.booking(next)!.fee).toBeUndefined();
+  });
+
+  it('cancels without a fee', () => {
+    const { story, next } = lateReturn();
+    expect(story.does(ReleaseBooking, story.naming(next), second).events).toMatchObject([{ data: { late: false } }]);
+  });
+
+  it.each(['12:25', '13:00'])('does not pay for waiting, if the hand-over is recorded at %s', (recordedAt) => {
+    const { story, next } = lateReturn();
+    story.at(monday(recordedAt)).handsOver(next, monday('12:24')).takesBack(next, monday('13:54'));
+    expect(story.booking(next)!.bill!.amount).toEqual(etb(300));
+  });
+});
+
+it('Nobody misses a booking during which a repair ended', () => {
+  const story = new AssetStory();
+  const bookingId = story.book(1, monday('12:00'), monday('14:00'));
+  story.does(ReportDowntime, { cause: 'BREAKDOWN', expectedEndAt: monday('11:00') }, custodian);
+  story.at(monday('12:20')).does(EndDowntime, {}, custodian);
+  expect(story.at(monday('13:00')).booking(bookingId)!.status).toBe('DISPLACED');
+});
+
+describe('A breakdown that a member reports', () => {
+  function reported() {
+    const story = new AssetStory();
+    const bookingId = story.book(1, monday('10:00'), monday('14:00'));
+    story.handsOver(bookingId, monday('10:00')).at(monday('11:00'));
+    story.does(ReportBreakdown, { ...story.naming(bookingId), summary: 'The belt tore' }, first);
+    return { story, bookingId, billed: () => story.booking(bookingId)!.bill!.amount };
+  }
+
+  it('lowers the bill only once somebody else confirms it, and then from the time of the report', () => {
+    const { story, bookingId, billed } = reported();
+    story.takesBack(bookingId, monday('14:00'));
+    expect(billed()).toEqual(etb(800));
+    story.does(ReportDowntime, { cause: 'BREAKDOWN', expectedEndAt: tomorrow(8) }, custodian);
+    expect(billed()).toEqual(etb(200));
+  });
+
+  it('lowers no bill if it is dismissed', () => {
+    const { story, bookingId, billed } = reported();
+    story.at(monday('12:00')).does(EndDowntime, {}, custodian);
+    story.takesBack(bookingId, monday('14:00'));
+    expect(billed()).toEqual(etb(800));
+  });
+
+  it('is refused before the member’s booking has begun', () => {
+    const story = new AssetStory();
+    const report = { ...story.naming(story.book(1, tomorrow(10), tomorrow(14))), summary: 'Broken' };
+    expect(story.tries(ReportBreakdown, report, first).refusal?.code).toBe('NOT_IN_USE');
+  });
+});
