@@ -78,6 +78,20 @@ test('A person who gets messages', async () => {
     await whenHealthIs('ready', server);
   });
 
+  await step('can’t be cut off by the links in old messages after signing out everywhere', async () => {
+    const { personId } = village.members[0]!;
+    await isReachedBy(village, personId, { phone: '+251911000003' });
+    await invite('Salt', '2026-01-09T14:00:00.000Z');
+    const sent = () => receivers.posts.find(({ to }) => to === '+251911000003');
+    await receivers.until(() => sent() !== undefined, 'text message');
+    const shortLink = `${server.url}${/\/-\/village\/\w+/.exec(JSON.stringify(sent()))![0]}?stop`;
+    const leadsTo = async () => (await fetch(shortLink, { redirect: 'manual' })).headers.get('location');
+    expect(await leadsTo()).toContain('/my-messages/');
+    await village.by.coordinator.does('signOutEverywhere', { personId });
+    expect(await leadsTo()).toBe('/village');
+    expect(await page({ hour: '8', stopped: 'PHONE EMAIL' })).not.toContain('No more messages');
+  });
+
   await step('is shown no page for an address that the server did not issue', async () => {
     const { personId } = village.members[1]!;
     for (const address of [`village.${personId}.AAAAAAAAAAAAAAAA`, `village.${personId}`, 'village'])

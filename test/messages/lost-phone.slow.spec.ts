@@ -71,7 +71,7 @@ test('The only coordinator loses her phone', async () => {
   });
 
   await step('Message forms with a missing or wrong field give no server error', async () => {
-    const choice = new URL(receivers.posts.find(({ parts }) => parts['stop'])!.parts['stop']!).pathname;
+    const choice = new URL(receivers.posts.findLast(({ parts }) => parts['stop'])!.parts['stop']!).pathname;
     const forms = [
       ['/enter', { to: '+251911000002' }],
       ['/enter', { then: '/village' }],

@@ -2,7 +2,7 @@ import { randomInt, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance } from 'fastify';
-import { lastTold, newAmong, type MessagesState } from '@jointly/domain';
+import { lastTold, newAmong, personStream, type MessagesState, type PersonState } from '@jointly/domain';
 import type { AssociationId, PersonId } from '@jointly/kernel';
 import type { Installation } from '@jointly/installation';
 import type { Letter } from '@jointly/messages';
@@ -56,6 +56,7 @@ export class Letters {
     const newTopics = newAmong(topics, state, now);
     const toldKeys = lastTold(state)?.about ?? [];
     const code = newLinkCode();
+    const links = await this.linksOf(association, person);
     const letter = await openConsole().messageOf(
       { now, ask: this.askingAs(association, person) },
       {
@@ -63,26 +64,29 @@ export class Letters {
         origin,
         to: shortId(person),
         ...choice,
-        stop: `${origin}/my-messages/${this.choicePage(association, person)}`,
+        stop: `${origin}/my-messages/${links.choicePage}`,
         shortLink: `${origin}/-/${association}/${person.slice(-personInLink)}${code}`,
         isAboutLostPhone: newTopics.some(({ lostPhone }) => lostPhone),
         news: newTopics.flatMap(({ news }) => news ?? []),
         tasks: newTopics.flatMap(({ key, task }) => (task ? [{ ...task, isRepeated: toldKeys.includes(key) }] : [])),
       },
     );
-    const hash = this.linkHash(association, person, code);
+    const hash = links.hashOf(code);
     const whenSent = newTopics.flatMap(({ news }) => news?.whenSent ?? []);
     return letter && { letter, whenSent, link: { code: hash, path: letter.parts['link']!.slice(origin.length) } };
   }
 
-  /** What the log has in place of a short link's code. With the code, a reader could stop the person's messages. */
-  linkHash(association: AssociationId, person: PersonId, code: string): string {
-    return this.installation.keys.secrets.fingerprint(`short link of ${association} ${person} ${code}`).slice(0, 16);
-  }
-
-  /** The end of the address of the page on which a person stops messages without signing in. */
-  choicePage(association: AssociationId, person: PersonId): string {
-    return `${association}.${person}.${this.installation.keys.secrets.messagesPage(association, person)}`;
+  /** What makes the links in a person's messages valid. It changes when they are signed out everywhere. */
+  async linksOf(association: AssociationId, person: PersonId) {
+    const { models, keys } = this.installation;
+    const { state } = await models.load<PersonState>(personStream(association, person));
+    const holder = state.signedOutAt ? `${person} since ${state.signedOutAt}` : person;
+    return {
+      /** The end of the address of the page on which a person stops messages without signing in. */
+      choicePage: `${association}.${person}.${keys.secrets.messagesPage(association, holder)}`,
+      /** What the log has in place of a short link's code. With the code, a reader could stop the person's messages. */
+      hashOf: (code: string) => keys.secrets.fingerprint(`short link of ${association} ${holder} ${code}`).slice(0, 16),
+    };
   }
 
   private askingAs(association: AssociationId, person: PersonId): Asker['ask'] {

@@ -63,9 +63,9 @@ export class MessagePages implements MessageServer {
     const [end, code] = [token.slice(0, personInLink), token.slice(personInLink)];
     const people = (await models.directory.people()).filter((one) => one.id.slice(-personInLink) === end);
     for (const { id: person } of people) {
-      const hash = this.letters.linkHash(association, person, code);
-      const link = (await loadMessages(person, models)).links?.find((one) => one.code === hash);
-      if (link) return { path: link.path, choicePage: this.letters.choicePage(association, person) };
+      const { hashOf, choicePage } = await this.letters.linksOf(association, person);
+      const link = (await loadMessages(person, models)).links?.find((one) => one.code === hashOf(code));
+      if (link) return { path: link.path, choicePage };
     }
     return undefined;
   }
@@ -97,12 +97,13 @@ export class MessagePages implements MessageServer {
   /**
    * How messages reach a person, after a change if there is one.
    * @param pageId the end of the address of the person's page about messages
-   * @returns undefined if this server did not issue the address
+   * @returns undefined if this server did not issue the address, or the person was signed out everywhere since
    */
   async choiceAt(pageId: string, change?: MessageChoice): Promise<MessagesState['choice'] | undefined> {
     // A link may arrive cut off.
-    const [association, person = '' as PersonId, proof] = pageId.split('.') as [AssociationId, PersonId?, string?];
-    if (proof !== this.installation.keys.secrets.messagesPage(association, person)) return undefined;
+    if (!/^[a-z][a-z\d_]{0,63}\.\w{1,80}\./.test(pageId)) return undefined;
+    const [association, person] = pageId.split('.') as [AssociationId, PersonId];
+    if (pageId !== (await this.letters.linksOf(association, person)).choicePage) return undefined;
     if (change) await this.execute(ChooseMessages.type, association, person, { ...change });
     return (await loadMessages(person, this.installation.models.of(association))).choice;
   }
