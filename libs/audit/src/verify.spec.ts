@@ -237,6 +237,16 @@ describe('an export under a limited audit permit', () => {
     expect([some.some(({ event }) => !event), await faultsIn(some)]).toEqual([true, []]);
   });
 
+  it('is valid if it hides the members and people after the period of the permit, and only then', async () => {
+    const period = { end: entries[0]!.place.recordedAt };
+    const withoutParties = under(logWith({ person_selam: period }), period);
+    expect(exported(withoutParties).join()).not.toMatch(/EnterpriseRegistered|DelegateAppointed/);
+    expect(await faultsIn(withoutParties)).toEqual([]);
+    expect(await faultsIn(logWith({ person_selam: period }))).toEqual([]);
+    const tooFew = under(logWith({ person_selam: other }), period);
+    expect(await faultsIn(tooFew)).toContainEqual(expect.stringContaining('it is about people or their rights'));
+  });
+
   it.each([{}, { actions: [purchaseId] }])(
     'is invalid if it hides a baseline that the permit %j covers',
     async (scope) => {

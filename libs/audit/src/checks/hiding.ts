@@ -2,10 +2,10 @@
 // all permits. A permit is mostly given after the events that it covers, so this is decided after the last event.
 import { sortBy } from 'es-toolkit';
 import { associationStream, isInForce, isWithin, type AssociationState, type Permit } from '@jointly/domain';
-import { parseStreamId, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
+import { platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import { History } from '../history';
-import { actionsOf, isOfParties } from '../exports/scope';
+import { actionsOf, isOfParties, isShownUnder } from '../exports/scope';
 import type { Check, Finding } from './check';
 
 interface Hidden {
@@ -13,6 +13,8 @@ interface Hidden {
   readonly stream: StreamId;
   readonly recordedAt: Instant;
 }
+
+const hiddenRights = 'it is about people or their rights, and is hidden: nobody can check who was allowed to act';
 
 /** @param auditor only this person's permit counts; without it, any permit that covers all that the export shows */
 export function hiding(auditor?: string): Check {
@@ -42,8 +44,9 @@ class Exported {
   take({ sequence, event, place: { stream, recordedAt } }: Entry): void {
     this.end = recordedAt;
     if (event && stream === associationStream(this.association)) this.fold(event);
-    if (isOfParties(stream)) return;
     if (!event) return void this.hidden.push({ sequence, stream, recordedAt });
+    // Earlier releases showed the parties at all times, so these events say nothing about the permit.
+    if (isOfParties(stream)) return;
     const ids = actionsOf(event).join(' ');
     this.shown.set(ids, [this.shown.get(ids)?.[0] ?? recordedAt, recordedAt]);
   }
@@ -53,14 +56,20 @@ class Exported {
     const permits = this.permits().filter((one) => (auditor ? one.personId === auditor : this.coversShown(one)));
     const coverage = permits.map((permit) => ({
       permit,
-      covered: this.hidden.filter((event) => covers(permit, event)),
+      // The place of a hidden event in an account does not say which joint action it is about.
+      covered: this.hidden.filter((event) => isShownUnder(permit.scope, { ...event, data: {} })),
     }));
     const [best] = sortBy(coverage, [(one) => one.covered.length]);
     const says = best
       ? `it is hidden, but the permit of ${best.permit.personId} covers it`
       : `it is hidden, but ${auditor ? `${auditor} has no permit in force` : 'no permit in force gives this export'}`;
     const { association } = this;
-    return (best?.covered ?? this.hidden).map(({ sequence, stream }) => ({ association, sequence, stream, says }));
+    return (best?.covered ?? this.hidden).map(({ sequence, stream }) => ({
+      association,
+      sequence,
+      stream,
+      says: isOfParties(stream) ? hiddenRights : says,
+    }));
   }
 
   private fold(event: NonNullable<Entry['event']>): void {
@@ -85,7 +94,3 @@ class Exported {
     );
   }
 }
-
-/** The place of a hidden event in an account does not say which joint action it is about. */
-const covers = ({ scope }: Permit, { stream, recordedAt }: Hidden): boolean =>
-  isWithin(scope, recordedAt) && (scope.actions?.includes(parseStreamId(stream).id) ?? true);

@@ -3,7 +3,6 @@ import { allCommands, associationStream, factsIn, type ActiveAssociation } from 
 import {
   foreseenRefusal,
   indexBy,
-  platform,
   systemActor,
   type AssociationId,
   type Command,
@@ -15,7 +14,6 @@ import {
 } from '@jointly/kernel';
 import { digestOf, Figures, formulaOf } from '../figures/figures';
 import { History } from '../history';
-import { isOfParties } from '../exports/scope';
 import { fault, harmless, type Check, type Remark } from './check';
 import { wasAllowedFormerly } from './former-rules';
 import { invariants } from './invariants';
@@ -42,7 +40,6 @@ export function rules(hasServerFigures: boolean): Check {
   const incomplete = new Set<AssociationId>();
   const check: Check = async ({ event, place }) => {
     if (!event || !history.isNext(place)) history.hide(place.stream);
-    if (!event && place.association !== platform && isOfParties(place.stream)) return [hiddenRightsFault];
     if (!event || history.isHidden(place.stream)) return [];
     // Only the first event of a command or a deadline is checked for rights. The others are its consequences, such as a
     // promotion from the waiting list.
@@ -87,11 +84,6 @@ export function rules(hasServerFigures: boolean): Check {
   };
   return check;
 }
-
-/** A correct export shows these events whatever its scope, so that a revocation can't be hidden. */
-const hiddenRightsFault = fault(
-  'it is about people or their rights, and is hidden: nobody can check who was allowed to act',
-);
 
 /** Checks that everything that an event relied on had been recorded before it. */
 function relianceFaults({ metadata, association }: RecordedEvent, history: History): Remark[] {

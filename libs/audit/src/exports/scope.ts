@@ -1,6 +1,6 @@
 // Limits an export to what an auditor may see.
 import { isWithin, type Permit } from '@jointly/domain';
-import { parseStreamId, type StoredEvent, type StreamId } from '@jointly/kernel';
+import { ifSet, parseStreamId, type StoredEvent, type StreamId } from '@jointly/kernel';
 import { hideEntry, type Entry } from '../entry';
 
 /** These streams contain no quantities and no prices. */
@@ -8,11 +8,11 @@ const partyCategories = new Set(
   'association auditPermit cluster enterprise identity legalIdentity log network person platform supplier'.split(' '),
 );
 
-/**
- * Whether the stream is about people, roles and rights. Everybody's rights follow from these streams, so no export
- * hides them.
- */
+/** Whether the stream is about people, roles and rights. Everybody's rights follow from these streams. */
 export const isOfParties = (stream: StreamId): boolean => partyCategories.has(parseStreamId(stream).category);
+
+/** Whether the stream has the permits, the operators or the restores. No export can be checked without all of it. */
+const isAlwaysShown = (stream: StreamId): boolean => /^(association|log|platform)-/.test(stream);
 
 /** What a permit allows to see: some joint actions or all, in a period. */
 export type VisibleScope = Pick<Permit['scope'], 'actions' | 'start' | 'end'>;
@@ -33,11 +33,15 @@ export function actionsOf({ stream, data }: Pick<StoredEvent, 'stream' | 'data'>
 }
 
 /**
- * Reduces an event to what a permit allows: it shows the parties, and the events of the permitted joint actions in the
- * permitted period. Of other events it shows only the `place`: the stream, the revision and the time.
+ * Whether a permit shows an event. Of the parties, it shows all that happened before its period ends, since the rights
+ * in that period follow from it.
  */
-export function limitToScope(entry: Entry, scope: VisibleScope): Entry {
-  const { event, place } = entry;
-  if (!event || isOfParties(place.stream)) return entry;
-  return isOfNamedActions(event, scope) && isWithin(scope, place.recordedAt) ? entry : hideEntry(entry);
+export function isShownUnder(scope: VisibleScope, event: Pick<StoredEvent, 'stream' | 'data' | 'recordedAt'>): boolean {
+  const { stream, recordedAt } = event;
+  const period = isOfParties(stream) ? ifSet({ end: scope.end }) : scope;
+  return isAlwaysShown(stream) || (isOfNamedActions(event, scope) && isWithin(period, recordedAt));
 }
+
+/** Of an event that a permit does not show, only the `place` is left: the stream, the revision and the time. */
+export const limitToScope = (entry: Entry, scope: VisibleScope): Entry =>
+  !entry.event || isShownUnder(scope, entry.event) ? entry : hideEntry(entry);

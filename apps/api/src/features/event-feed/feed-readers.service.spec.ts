@@ -14,3 +14,10 @@ it.each(['account', 'batch', 'financialYears', 'paymentRecord', 'invoiceNumbers'
   'Only a program key with the scope MONEY gets the events of %s',
   (category) => expect(scopesOf(category, 'SomethingHappened')).toEqual(['MONEY']),
 );
+
+it('A program key gets the changes of a person’s entry, and nothing about how they sign in', () => {
+  for (const type of ['PersonRegistered', 'EntryCorrected', 'EntryErased', 'EntriesJoined', 'ContactConfirmed'])
+    expect(scopesOf('person', type)).toEqual(['MEMBERS']);
+  for (const type of ['SessionEnded', 'SignedOutEverywhere', 'LoginConfirmed', 'LostPhoneReported', 'SomethingNew'])
+    expect(scopesOf('person', type)).toEqual([]);
+});

@@ -1,13 +1,12 @@
 // Decides who reads the feed and which events they get, and records their look.
 import { randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
-import { isOfNamedActions, isOfParties } from '@jointly/audit';
+import { isShownUnder } from '@jointly/audit';
 import {
   associationStream,
   feedReaderStream,
   hasLookedToday,
   holdsRole,
-  isWithin,
   permitOf,
   ReadFeed,
   type ActiveAssociation,
@@ -43,10 +42,14 @@ const scopesByTopic: Readonly<Partial<Record<EventTopic, KeyScope>>> = {
 /** Every reader needs the currency, and has to know of a restore. */
 const forEveryKey = ['AssociationFounded', 'LogRestored'];
 
-/** No program is told how a member voted, or of codes, logins and messages. */
+/** Of a person, programs get only what changes the entry in the register. */
+const changesEntry = /^(PersonRegistered|Entr|Join|Correction|Contact)/;
+
+/** No program is told how a member voted, or of codes, logins, sessions, lost phones and messages. */
 export function isInScopes(scopes: readonly KeyScope[], { type, stream }: StoredEvent): boolean {
   const topic = topicOf(stream);
   if (topic === 'ACCESS' || type === 'BallotCast') return false;
+  if (stream.startsWith('person-') && !changesEntry.test(type)) return false;
   return forEveryKey.includes(type) || scopes.includes(scopesByTopic[topic] ?? 'GOVERNANCE');
 }
 
@@ -79,8 +82,7 @@ export class FeedReaders {
     if (!scope) throw forbidden('Only auditors, and programs with an approved key, can read the feed.');
     if (holdsRole(grants, person, ['COORDINATOR', 'TREASURER'], now))
       throw forbidden('The feed shows how each member voted, so coordinators and treasurers don’t get it. Use a key.');
-    const mayRead = (event: StoredEvent): boolean =>
-      isOfParties(event.stream) || (isOfNamedActions(event, scope) && isWithin(scope, event.recordedAt));
+    const mayRead = (event: StoredEvent): boolean => isShownUnder(scope, event);
     return { association, readerId: person, recordedAs: { actor: person, signInBy }, mayRead };
   }
 
