@@ -14,7 +14,7 @@ import { ControlledClock } from '@jointly/processes';
 import { requireWholeLog } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
 import type { Logger } from 'pino';
-import { openSharedFiles, storeEvidence } from '@jointly/papers';
+import { openSharedFiles } from '@jointly/papers';
 import { openChannels } from '@jointly/messages';
 import { tokenVerifier } from './sign-in/tokens';
 import { openReadModels, type Load } from './read-models';
@@ -91,7 +91,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     contacts: Object.keys(channels) as Contact[],
     bidLink: keys.secrets.bidLink,
     bids: new SealedFiles(filesOf('bids'), keys.secrets.bids),
-    keepPaper: (association, bytes) => storeEvidence(filesOf('evidence'), association, bytes),
+    papers: filesOf('evidence'),
     log: rows,
     execute: (request) => executor.execute(request),
     signingKey: keys.secrets.checkpoint,

@@ -2,8 +2,8 @@ import type { KeyObject } from 'node:crypto';
 import type { CommandExecutor, LogRows, Position } from '@jointly/event-store';
 import type { AssociationId, Clock, SealedAt, StreamId, StreamState } from '@jointly/kernel';
 import { AnswerCache, type ProjectionStatus } from '@jointly/projections';
-import type { Contact, Evidence } from '@jointly/domain';
-import type { Opener, SealedFiles, Secrets } from '@jointly/privacy';
+import type { Contact } from '@jointly/domain';
+import type { Opener, SealedFiles, Secrets, SharedFiles } from '@jointly/privacy';
 import { openReadModels as openFiles, type ReadModelFiles, type ReadModels as Queries } from '@jointly/read-models';
 import type { SealedBid } from '@jointly/papers';
 import { LRUCache } from 'lru-cache';
@@ -37,8 +37,8 @@ export interface SharedSources {
   readonly contacts: readonly Contact[];
   readonly bidLink: Secrets['bidLink'];
   readonly bids: SealedFiles<SealedBid>;
-  /** Stores a paper that came with a sealed bid, once the bid is opened. */
-  keepPaper(association: AssociationId, bytes: Buffer): Promise<Evidence>;
+  /** The uploaded papers. */
+  readonly papers: SharedFiles;
   /** The events themselves, for viewers who may read the log. */
   readonly log: LogRows;
   /** Records the access of auditors. */

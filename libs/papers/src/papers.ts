@@ -1,7 +1,7 @@
 // Stores the photos and PDFs that support claims.
 import { createHash } from 'node:crypto';
 import type { Evidence } from '@jointly/domain';
-import { NamedError, type AssociationId } from '@jointly/kernel';
+import { NamedError, type AssociationId, type PersonId } from '@jointly/kernel';
 import type { SharedFiles } from '@jointly/privacy';
 
 export const maxPaperBytes = 10 * 1_048_576;
@@ -65,5 +65,9 @@ export function workbookEndingOf(bytes: Buffer): string | undefined {
   if (start.startsWith('PK\x03\x04')) return bytes.includes('xl/workbook.xml') ? 'xlsx' : 'ods';
   return start.startsWith('\xd0\xcf\x11\xe0') ? 'xls' : undefined;
 }
+
+/** The name of an empty file, which says that a person has uploaded or downloaded a paper. */
+export const holderFileName = (association: AssociationId, sha256: string, person: PersonId): string =>
+  `${association}/holders/${sha256}.${person}`;
 
 export const paperFileName = (association: AssociationId, sha256: string): string => `${association}/${sha256}`;

@@ -178,7 +178,7 @@ test('An auditor', async () => {
     expect(await text(treasurer)).toMatch(/This person acts for a member.*Oilseed for spring.*Acts for Presser 0/);
   });
 
-  await step('a member who cites the hash of an invoice can’t open it, but a coordinator can', async () => {
+  await step('a member can’t cite the hash of an invoice, and a coordinator can open it', async () => {
     const { by, enterpriseId } = village.members[1]!;
     const { myObligations } = await eventually(
       () => by.ask('{ myObligations { id } }'),
@@ -191,8 +191,7 @@ test('An auditor', async () => {
       statement: 'Too much.',
       evidence: invoicePaper,
     };
-    const { dispute } = await by.does('openDispute', claim, 'dispute { statements { evidence { path } } }');
-    expect(dispute.statements).toEqual([{ evidence: { path: null } }]);
+    expect(await by.isRefused('openDispute', claim)).toBe('NOT_PERMITTED');
     const query = 'query ($id: ID!) { bulkPurchase(id: $id) { invoices { evidence { path } } } }';
     const { bulkPurchase } = await village.by.coordinator.ask(query, { id: purchaseId });
     expect(bulkPurchase.invoices).toEqual([{ evidence: { path: expect.stringContaining('/evidence/') } }]);

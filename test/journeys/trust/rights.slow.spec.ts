@@ -36,7 +36,7 @@ it('A coordinator reads a bank statement straight after the founding, with its c
   expect(await coordinator.ask(query, {}, consistencyToken)).toEqual({ bankRows: [{ certainty: 'UNKNOWN' }] });
 });
 
-it('A member can’t open the signed list of a training that was recorded through the API, even by citing it as its own evidence', async () => {
+it('A member can’t open the signed list of a training that was recorded through the API, and can’t cite it as its own evidence', async () => {
   const { coordinator } = village.by;
   const uploaded = await fetch(`${server.url}/evidence`, {
     method: 'POST',
@@ -65,8 +65,7 @@ it('A member can’t open the signed list of a training that was recorded throug
   );
   await moveClock(server, '2026-01-06T12:00:00.000Z');
   const claim = { enterpriseId, lineId: booked['bookingId'], reason: 'OTHER', statement: 'I came.', evidence };
-  const { dispute } = await member.does('openDispute', claim, 'dispute { statements { evidence { path } } }');
-  expect(dispute.statements).toEqual([{ evidence: { path: null } }]);
+  expect(await member.isRefused('openDispute', claim)).toBe('NOT_PERMITTED');
 });
 
 it.each(['hawi,bekele@example.org', 'Hawi bekele@example.org'])(

@@ -83,6 +83,18 @@ export class IndicatorQueries {
     return dated(time, participationRate(participants, members, period, this.requireRules(time).participation));
   }
 
+  /** The joint actions in which one of these enterprises had an obligation, or has a commitment that still binds. */
+  async actionsThatBound(enterprise: readonly EnterpriseId[]): Promise<ReadonlySet<string>> {
+    const rows = await this.reader
+      .from('facts', { enterprise, fact: ['committed', 'obligationDue', 'otherDebt'] })
+      .select('body')
+      .execute();
+    const found = rows.map(({ body }) => JSON.parse(body) as Fact);
+    const superseded = new Set(found.map(({ supersedes }) => supersedes));
+    const binding = found.filter((one) => one.fact !== 'committed' || (one.binding && !superseded.has(one.id)));
+    return new Set(binding.map(({ action }) => action.id));
+  }
+
   /** The enterprises that fulfilled an obligation within the period. */
   participants(period: Period): Promise<ReadonlySet<EnterpriseId>> {
     return this.reader.cached(['participants', period.from, period.until], async () => {

@@ -67,7 +67,7 @@ export const proposalShape = defineDocument(
     ),
     evidence: nullable(
       evidence,
-      'The paper that it was recorded from, to compare it with. Null if there is none, or if it also shows other enterprises and the viewer has no office.',
+      'The paper that it was recorded from, to compare it with. Null if there is none, or if it also shows other enterprises and the viewer neither keeps the books nor has to compare it.',
     ),
   },
 );
@@ -78,6 +78,8 @@ export interface ProposalDocument extends DocumentOf<typeof proposalShape> {
   readonly since: number;
   /** The command that made the proposal. Null if a rule or a process made it. */
   readonly commandId: CommandId | null;
+  /** The person whose decision ended it. */
+  readonly decidedBy?: string;
   /** The commands that approve and reject it, and the data that they need besides a reason. */
   readonly approve: string;
   readonly reject?: string;

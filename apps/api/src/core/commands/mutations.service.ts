@@ -12,7 +12,7 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import { MalformedCommand, type CommandRequest, type Outcome, type Position } from '@jointly/event-store';
-import { isOnlyUnconfirmed } from '@jointly/domain';
+import { isOnlyUnconfirmed, refusal } from '@jointly/domain';
 import type { Installation } from '@jointly/installation';
 import { Viewers, type AssociationPerson } from '../auth/viewers.service';
 import { domainData } from '../graphql/types/input';
@@ -20,6 +20,7 @@ import { envelope, userError, type Envelope } from '../graphql/types/mutation-pa
 import type { RequestContext } from '../graphql/context';
 import { Metrics } from '../http/metrics.service';
 import { Queries } from '../queries/queries.service';
+import { hasHadPaper, mayCite } from '../rights/citing';
 import { INSTALLATION } from '../installation/tokens';
 import { DomainCommand } from './command';
 import {
@@ -31,6 +32,11 @@ import {
   type RunOptions,
   type SendCommand,
 } from './handler';
+
+/** The hash in a reference to a paper that is stored here. */
+const storedPaper = /(?<="uri":"evidence(?:-list)?:)[\da-f]{64}/g;
+
+const paperOfOthers = refusal('NOT_PERMITTED', { who: 'somebody who has uploaded or opened the document' });
 
 /** What every mutation does: check the input, find the person, send the commands, and return the result. */
 @Injectable()
@@ -58,6 +64,7 @@ export class Mutations {
     if (wrong.length > 0) return refused(wrong);
     const sender = await this.viewers.identify(founds ? { ...context, association: platform } : context);
     const association = founds ? (data[founds] as AssociationId) : sender.association;
+    if (await this.citesPaperOfOthers(context, sender, data)) return refused([paperOfOthers], within);
     const commands: CommandId[] = [];
     try {
       const outcome = await handle(this.createContext(context, input, { ...sender, association }, commands), data);
@@ -71,6 +78,16 @@ export class Mutations {
       if (error instanceof MalformedCommand) return refused(error.refusals, within);
       throw error;
     }
+  }
+
+  private async citesPaperOfOthers(context: RequestContext, sender: AssociationPerson, data: JsonObject) {
+    const { association, person } = sender;
+    for (const sha256 of new Set(JSON.stringify(data).match(storedPaper))) {
+      // People mostly cite what they have just uploaded. That is known without waiting for a read model.
+      if (await hasHadPaper(person, sha256, this.installation.models.of(association))) continue;
+      if (!(await this.queries.ask(context, mayCite, { person, sha256 }))) return true;
+    }
+    return false;
   }
 
   /** What the steps can use. The ids of the commands that they send are added to `commands`. */

@@ -7,9 +7,9 @@ import { directory } from '@jointly/read-models';
 import type { Installation, AllReadModels } from '@jointly/installation';
 import { associationUnknown, Viewers, type AssociationPerson } from '../auth/viewers.service';
 import type { RequestContext } from '../graphql/context';
-import { badInput } from '../http/fault';
+import { badInput, forbidden } from '../http/fault';
 import { INSTALLATION, READ_MODELS } from '../installation/tokens';
-import { limitedToPermit } from '../rights/permit';
+import { limitedTo } from '../rights/limit';
 import { readModelNames, type QueryDefinition } from './query';
 import { loadReader, type Reader } from '../rights/taking-part';
 import type { Viewer } from '../rights/viewer';
@@ -100,13 +100,14 @@ export class Queries {
   ): Promise<Answer> {
     const asking = this.asking.get(context) ?? this.identifyReader(context);
     this.asking.set(context, asking);
-    const { viewer, takesPart, isOnlyAuditor, atLeast, recorded } = await asking;
+    const { viewer, takesPart, limit, atLeast, recorded } = await asking;
     if (!takesPart && !definition.isAboutViewer?.(viewer, args)) throw associationUnknown();
+    if (limit?.allows && !(await limit.allows(args as object))) throw forbidden(limit.message);
     const question = new Question(definition, viewer, args, context.written ?? atLeast, recorded);
     const answer = viewer.once(definition, JSON.stringify(args), () =>
       this.bus.execute<Question<Args>, Answer>(question),
     );
-    return isOnlyAuditor ? (limitedToPermit(viewer, await answer, Array.isArray(args)) as Promise<Answer>) : answer;
+    return limit ? (limitedTo(limit, await answer, Array.isArray(args)) as Promise<Answer>) : answer;
   }
 
   /**

@@ -1,15 +1,11 @@
 // What an auditor's permit opens, and what it keeps closed.
-import { mapAsync } from 'es-toolkit';
 import { associationBook, bookOf, InspectLog, isWithin, qualityMarkStream, titledStream } from '@jointly/domain';
 import { ifSet, parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import type { Connection } from '../graphql/types/connection';
-import { forbidden } from '../http/fault';
-import { filterAsync } from '../queries/filter-async';
 import type { OpensUnderPermit, Viewer } from './viewer';
 
 /** The stream of a joint action or a quality mark; undefined for every other id. */
-function actionStream(association: AssociationId, id: string): StreamId | undefined {
+export function actionStream(association: AssociationId, id: string): StreamId | undefined {
   if (!/^[\w-]{1,80}$/.test(id)) return undefined;
   if (id.startsWith('mark_')) return qualityMarkStream(association, id);
   const stream = titledStream({ association, data: { id } });
@@ -52,38 +48,3 @@ async function openAndRecord(viewer: Viewer, id: string, models: ReadModels): Pr
   });
   return !refusal;
 }
-
-/** The joint action that a document is, or belongs to. */
-function findActionId({ association }: Viewer, document: unknown): string | undefined {
-  if (typeof document !== 'object' || document === null || !('id' in document)) return undefined;
-  return Object.entries(document)
-    .flatMap(([field, id]) => (/^id$|Id$/.test(field) && typeof id === 'string' ? [id] : []))
-    .find((id) => actionStream(association, id));
-}
-
-/**
- * An answer for somebody who is only an auditor: without the joint actions that the permit does not open, and without
- * their parts. Every query passes through here, so a new kind of joint action is closed by itself.
- * @param isByIds whether the answer has one entry for each id that was asked for
- * @throws Fault FORBIDDEN
- */
-export async function limitedToPermit(viewer: Viewer, answer: unknown, isByIds: boolean): Promise<unknown> {
-  const isOpen = async (document: unknown): Promise<boolean> => {
-    const id = findActionId(viewer, document);
-    return id === undefined || (await viewer.within(id)).isAuditing;
-  };
-  if (Array.isArray(answer))
-    return isByIds
-      ? mapAsync(answer, async (one: unknown) => ((await isOpen(one)) ? one : null))
-      : filterAsync(answer, isOpen);
-  if (isConnection(answer)) {
-    const edges = await filterAsync(answer.edges, ({ node }) => isOpen(node));
-    const isWhole = edges.length === answer.edges.length;
-    return isWhole ? answer : { edges, nodes: edges.map(({ node }) => node), pageInfo: answer.pageInfo };
-  }
-  if (await isOpen(answer)) return answer;
-  throw forbidden('Your audit permit does not cover all of this. `history` shows the part that it covers.');
-}
-
-const isConnection = (answer: unknown): answer is Connection<unknown> =>
-  typeof answer === 'object' && answer !== null && 'edges' in answer && 'pageInfo' in answer;

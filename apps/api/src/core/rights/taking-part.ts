@@ -12,6 +12,7 @@ import { consortia, directory, sharedAssets } from '@jointly/read-models';
 import type { Load, ReadModels } from '@jointly/installation';
 import type { AssociationPerson } from '../auth/viewers.service';
 import { filterAsync } from '../queries/filter-async';
+import { findLeaving, limitOfAuditor, limitOfFormer, type Limit } from './limit';
 import { openingUnderPermit } from './permit';
 import { Viewer } from './viewer';
 
@@ -19,8 +20,8 @@ import { Viewer } from './viewer';
 export interface Reader {
   readonly viewer: Viewer;
   readonly takesPart: boolean;
-  /** Whether a permit is their only reason to be here. */
-  readonly isOnlyAuditor: boolean;
+  /** Set if a permit, or a mandate of a former member, is their only reason to be here. */
+  readonly limit?: Limit;
 }
 
 /** `signInBy` is the person who recorded their login or handed out the code for it. */
@@ -52,17 +53,23 @@ async function loadReaderNow(who: Who, models: ReadModels): Promise<Reader> {
     opens: openingUnderPermit(models),
   });
   const { state } = await load<PersonState>(personStream(association, person));
-  if (state.status !== 'REGISTERED') return { viewer, takesPart: false, isOnlyAuditor: false };
-  if (await hasPart(viewer, models, load)) return { viewer, takesPart: true, isOnlyAuditor: false };
-  const isAuditor = viewer.roles.includes('AUDITOR');
-  return { viewer, takesPart: isAuditor, isOnlyAuditor: isAuditor };
+  return state.status === 'REGISTERED' ? findPart(viewer, { ...models, load }) : { viewer, takesPart: false };
 }
 
-/** Whether they have a role other than auditor, a mandate, an office in a consortium, or the custody of an asset. */
-async function hasPart(viewer: Viewer, models: ReadModels, load: Load): Promise<boolean> {
-  const { association, person, roles } = viewer;
-  if (roles.some((role) => role !== 'AUDITOR') || (await viewer.ownEnterprises(models.directory)).length > 0)
-    return true;
+/** How far a registered person takes part in the association. */
+export async function findPart(viewer: Viewer, models: ReadModels): Promise<Reader> {
+  const inFull = { viewer, takesPart: true };
+  if (viewer.roles.some((role) => role !== 'AUDITOR')) return inFull;
+  const own = await viewer.ownEnterprises(models.directory);
+  const leftAt = own.length > 0 && (await findLeaving(own, models));
+  if (leftAt === undefined || (await keepsSomething(viewer, models))) return inFull;
+  if (leftAt) return { ...inFull, limit: limitOfFormer(viewer, own, leftAt, models) };
+  return viewer.roles.includes('AUDITOR') ? { ...inFull, limit: limitOfAuditor(viewer) } : { viewer, takesPart: false };
+}
+
+/** Whether they have an office in a consortium, or the custody of an asset. */
+async function keepsSomething({ association, person }: Viewer, models: ReadModels): Promise<boolean> {
+  const { load } = models;
   // Both are found in a read model and then confirmed by the log.
   const [offices, assets] = await Promise.all([
     filterAsync(await models.consortia.naming(person), async ({ id }) =>

@@ -8,12 +8,12 @@ import {
   doesWorkOf,
   enterpriseStream,
   hasRoleOrOffice,
+  holdsRole,
   isInForce,
   isLimited,
   associationBook,
   permitOf,
   placeOf,
-  covers,
   titledStream,
   type AssociationRules,
   type AssociationState,
@@ -142,7 +142,10 @@ export class Viewer {
     return this.grants.some(isLimited);
   }
 
-  /** Whether they have a role, even if only in one cluster, that allows more than reading. */
+  /**
+   * Whether they have a role, even if only in one cluster, that allows more than reading. It saves a search for tasks
+   * that can't exist. It is never a reason to show something: officers are often competitors.
+   */
   get hasOfficeAnywhere(): boolean {
     return this.grants.some(({ role }) => !readingRoles.includes(role));
   }
@@ -156,11 +159,6 @@ export class Viewer {
     return this.grants.map(({ role }) => role);
   }
 
-  /** Like `hasOfficeAnywhere`, but only roles that reach what they look at count. */
-  get hasOffice(): boolean {
-    return this.grants.some((grant) => !readingRoles.includes(grant.role) && covers(grant, this.place ?? []));
-  }
-
   /** Everybody who has a role in the association now, or an office in this consortium. */
   get officers(): PersonId[] {
     const consortiumOfficers = this.owner && 'officers' in this.owner.state ? this.owner.state.officers.keys() : [];
@@ -168,6 +166,11 @@ export class Viewer {
       ...this.state.grants.filter((grant) => isInForce(grant, this.now)).map(({ personId }) => personId),
       ...consortiumOfficers,
     ];
+  }
+
+  /** The association's coordinators and treasurers. */
+  get bookkeepers(): PersonId[] {
+    return this.officers.filter((one) => holdsRole(this.state.grants, one, ['COORDINATOR', 'TREASURER'], this.now));
   }
 
   /** Whether they may do the work of one of these roles here now, by a role or by an office in the consortium. */

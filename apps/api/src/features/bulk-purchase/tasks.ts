@@ -52,7 +52,6 @@ export const findPurchaseSteps: FindTasks = async (search) => {
   const phases = Object.keys(steps) as BulkPurchasePhase[];
   const { entries } = await models.bulkPurchases.actions({ first: searchLimit }, { phases });
   return flatMapAsync(entries, async ({ id, phase }) => {
-    if (!(await viewer.within(id)).hasOffice) return [];
     // Invoices that are as agreed are shared among the members automatically. The server accepts `AbsorbExcessCost` only
     // for others. With `asLoss`, it does not matter how much is in the reserve.
     if (phase === 'SETTLING' && !(await refusalNow(AbsorbExcessCost, { purchaseId: id, asLoss: true }, viewer, models)))

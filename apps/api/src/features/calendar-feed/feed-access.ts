@@ -43,7 +43,7 @@ async function mandateLasts({ enterpriseId, mandateId }: Under, models: ReadMode
 /** Whether the person still has a role, or the custody of the asset, that lets them see what the feed shows. */
 async function officeLasts(viewer: Viewer, { of: shown }: FeedGrant, models: ReadModels): Promise<boolean> {
   if (shown.kind === 'ENTERPRISE') return viewer.seesMembers;
-  if (viewer.hasOffice) return true;
+  if (viewer.seesTotals) return true;
   const asset = await models.sharedAssets.asset(shown.id);
   return asset?.custodianIds.includes(viewer.person) ?? false;
 }

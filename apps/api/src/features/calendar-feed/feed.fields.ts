@@ -37,9 +37,12 @@ async function grantOfAsset(viewer: Viewer, id: string, models: ReadModels): Pro
   const asset = await models.sharedAssets.asset(id);
   if (!asset) throw notFound('shared asset');
   const grant = newGrant(viewer, { kind: 'ASSET', id }, models);
-  if (viewer.hasOffice || asset.custodianIds.includes(viewer.person)) return grant;
+  if (viewer.seesTotals || asset.custodianIds.includes(viewer.person)) return grant;
   const under = await findMandate(viewer, await viewer.ownEnterprises(models.directory), models);
-  if (!under) throw forbidden('Only people with a role, or who act for an enterprise, can have a calendar.');
+  if (!under)
+    throw forbidden(
+      'Only officers who see totals, custodians and people who act for an enterprise can have a calendar.',
+    );
   return { ...grant, under };
 }
 

@@ -55,7 +55,7 @@ export async function serverFor(
       return answer;
     };
   const ask = askAs(grant);
-  const store = storingOnce((paper) => papers.keep(holderOfSession(grant!), grant!.association, paper));
+  const store = storingOnce((paper) => papers.keep(holderOfSession(grant!), grant!, paper));
   return {
     now: clock.now(),
     signedIn: grant !== undefined,

@@ -13,7 +13,8 @@ import { type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
 import { eventAt } from '../../core/queries/event-at';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, mergePages } from '../../core/lists/paging';
-import { limitedToPermit } from '../../core/rights/permit';
+import { limitedTo } from '../../core/rights/limit';
+import { findPart } from '../../core/rights/taking-part';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { languageOf, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
@@ -76,15 +77,14 @@ export const jointActions = defineField('Query', 'jointActions', {
             nameOf: String,
             language: await languageOf(models),
           };
-    return sortedPage(await withinPermit(viewer, all, models), order, args);
+    return sortedPage(await withinLimit(viewer, all, models), order, args);
   },
 });
 
-/** Cursors contain titles and deadlines, so what an auditor's permit keeps closed is left out before sorting. */
-async function withinPermit(viewer: Viewer, actions: readonly Listed[], models: ReadModels) {
-  const isAuditor = viewer.roles.length > 0 && viewer.roles.every((role) => role === 'AUDITOR');
-  if (!isAuditor || (await viewer.ownEnterprises(models.directory)).length > 0) return actions;
-  return (await limitedToPermit(viewer, actions, false)) as Listed[];
+/** Cursors contain titles and deadlines, so what is closed to the viewer is left out before sorting. */
+async function withinLimit(viewer: Viewer, actions: readonly Listed[], models: ReadModels) {
+  const { limit } = await findPart(viewer, models);
+  return limit ? ((await limitedTo(limit, actions, false)) as Listed[]) : actions;
 }
 
 type Supplied = Listed & { readonly suppliedBy?: string | undefined };

@@ -19,7 +19,7 @@ export async function findNextStep(
 ): Promise<ToDo[]> {
   const wanted = compact(steps ?? []);
   // A role that is limited to other joint actions does not count here.
-  if (wanted.length === 0 || !viewer.hasOfficeAnywhere || !(await viewer.within(id)).hasOffice) return [];
+  if (wanted.length === 0 || !viewer.hasOfficeAnywhere || !(await viewer.within(id)).seesTotals) return [];
   // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
   const actions = await actionsOn(target, { [target.id]: id }, viewer, models, wanted);
   const next = wanted.find((step) => actions.some(({ command, refusal }) => command === step && isNoObstacle(refusal)));

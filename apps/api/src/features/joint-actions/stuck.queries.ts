@@ -3,6 +3,7 @@ import { mapAsync, sortBy, uniq } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { nodesShownTo } from '../../core/entities/node.fields';
 import { filterAsync } from '../../core/queries/filter-async';
 import { Viewer } from '../../core/rights/viewer';
 import { eventAt } from '../../core/queries/event-at';
@@ -40,11 +41,10 @@ export const stuck = defineQuery({
   },
 });
 
-/** A viewer whose role is limited sees only tasks in the clusters and joint actions that the role covers. */
+/** Viewers see the proposals that they may read, and other tasks where their role reaches. */
 async function isSeen(viewer: Viewer, subject: string, models: ReadModels): Promise<boolean> {
-  if (viewer.seesTotals) return true;
-  const [proposal] = await models.proposals.byIds([subject]);
-  return (await viewer.within(proposal?.subjectId ?? subject)).seesTotals;
+  if (subject.startsWith('proposal_')) return (await nodesShownTo(viewer, [subject], models)).length > 0;
+  return (await viewer.within(subject)).seesTotals;
 }
 
 async function findWaitingTasks(personId: string, models: ReadModels) {

@@ -98,7 +98,7 @@ export const salePart = defineField(jointSaleShape, 'part', {
  * whether an offer can be recorded. For deliveries there are two members, since an officer can't weigh the goods of a
  * member that they act for.
  */
-export async function partsOfSale({ association, hasOffice }: Viewer, id: string, models: ReadModels) {
+export async function partsOfSale({ association, seesTotals }: Viewer, id: string, models: ReadModels) {
   const { state } = await models.load<JointSaleState>(jointSaleStream(association, id));
   const suppliers = await models.directory.suppliers({ first: 1 });
   const anySupplier = suppliers.entries.map((supplier) => supplier.id);
@@ -106,6 +106,6 @@ export async function partsOfSale({ association, hasOffice }: Viewer, id: string
   return {
     buyerId: [...anySupplier, ...state.offers.keys()],
     lotId: [...state.lots.keys()],
-    enterpriseId: hasOffice ? [...state.promises.keys()].slice(0, 2) : [],
+    enterpriseId: seesTotals ? [...state.promises.keys()].slice(0, 2) : [],
   };
 }

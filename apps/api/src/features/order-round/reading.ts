@@ -1,6 +1,5 @@
 // Loads rounds and price lists from their streams, and says what a viewer may see of them.
 import {
-  offices,
   orderRoundStream,
   priceListStream,
   requireExisting,
@@ -36,8 +35,8 @@ export async function loadRound(id: string, models: ReadModels): Promise<LoadedR
   return { round, articles: await loadArticles(round.priceListId, models) };
 }
 
-/** Agreements belong to no cluster, so an officer of any cluster sees them. They show nothing about a member. */
-export const seesAgreements = ({ roles }: Viewer): boolean => roles.some((role) => offices.includes(role));
+/** Agreements belong to no cluster, so the coordinator or the agent of any cluster sees them. */
+export const seesAgreements = (viewer: Viewer): boolean => viewer.seesTotals || viewer.isLimited;
 
 /** Inspectors hand out goods, so they see what each member gets. */
 export const seesBaskets = (viewer: Viewer, { disclosure }: Round): boolean =>

@@ -21,7 +21,7 @@ describe('An uploaded evidence file', () => {
   const sends = (subject: string, size: number) =>
     papers.keep(
       { issuer: 'urn:test', subject },
-      village,
+      { association: village, person: `person_${subject}` as PersonId },
       Buffer.concat([Buffer.from('%PDF-'), Buffer.alloc(size - 5)]),
     );
 

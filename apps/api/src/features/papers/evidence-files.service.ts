@@ -4,6 +4,7 @@ import type { AssociationId, PersonId, SealedAt } from '@jointly/kernel';
 import type { SharedFiles } from '@jointly/privacy';
 import type { TokenHolder, Installation } from '@jointly/installation';
 import {
+  holderFileName,
   listScheme,
   listType,
   paperFileName,
@@ -32,6 +33,8 @@ export interface Claimed {
   readonly sha256: string;
   /** Set by a query that knows that many members signed it, however it was recorded. */
   readonly isSignedList?: true;
+  /** Set by a query that knows whether the viewer may open it if it is a list. */
+  readonly seesLists?: boolean;
 }
 
 type Reader = Pick<Viewer, 'association' | 'person'>;
@@ -39,6 +42,7 @@ type Reader = Pick<Viewer, 'association' | 'person'>;
 interface Paper {
   readonly type: string;
   readonly bytes: Buffer;
+  readonly sha256: string;
   /** The person for whom its address was made. */
   readonly reader: Reader;
 }
@@ -64,9 +68,17 @@ export class EvidenceFiles {
    * @param holder the sender, whose work budget is charged
    * @throws Fault RATE_LIMITED, UnsupportedPaper
    */
-  async keep(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
+  async keep(holder: TokenHolder, sender: Reader, bytes: Buffer): Promise<Evidence> {
     this.budget.spend(holder, uploadCost(bytes));
-    return storeEvidence(this.files, association, bytes);
+    const evidence = await storeEvidence(this.files, sender.association, bytes);
+    await this.noteHolder(sender, evidence.sha256);
+    return evidence;
+  }
+
+  /** A person who has had the file may cite it. */
+  async noteHolder({ association, person }: Reader, sha256: string): Promise<void> {
+    const name = holderFileName(association, sha256, person);
+    if (!(await this.files.has(name))) await this.files.write(name, Buffer.alloc(0));
   }
 
   /** Stores a price list or a bank's list as it came. @throws Fault RATE_LIMITED */
@@ -76,20 +88,18 @@ export class EvidenceFiles {
   }
 
   /** Whether it was recorded as a list about many members. */
-  isList({ uri, sha256 }: Claimed): boolean {
-    return this.installation.models.name(uri) === `${listScheme}${sha256}`;
+  isList({ uri, sha256, isSignedList }: Claimed): boolean {
+    return isSignedList ?? this.installation.models.name(uri) === `${listScheme}${sha256}`;
   }
 
   /**
    * The address stays the same for one hour, so that answers can be cached. Null if the paper is stored elsewhere, or
    * is not the one with the recorded hash.
-   * @param seesLists whether the viewer may see a paper that many members signed
    */
-  addressOf(reader: Reader, { uri: sealed, sha256, isSignedList }: Claimed, seesLists = false): string | null {
-    if (isSignedList && !seesLists) return null;
+  addressOf(reader: Reader, { uri: sealed, sha256 }: Claimed): string | null {
     // `name` returns the plain text of any sealed value, not only of names.
     const uri = sealed && this.installation.models.name(sealed);
-    if (uri !== `${paperScheme}${sha256}` && !(seesLists && uri === `${listScheme}${sha256}`)) return null;
+    if (uri !== `${paperScheme}${sha256}` && uri !== `${listScheme}${sha256}`) return null;
     // It expires at the end of the next full hour.
     const until = (Math.floor(this.now() / hour) + 2) * hour;
     return `${evidencePath}/${this.signAddress(reader, sha256, `${until}`)}`;
@@ -103,7 +113,7 @@ export class EvidenceFiles {
     const isValid = address === this.signAddress(reader, sha256, until) && this.now() < Number(until);
     if (!isValid) return undefined;
     const bytes = await this.files.read(paperFileName(association, sha256));
-    return bytes && { bytes, type: paperTypeOf(bytes) ?? listType, reader };
+    return bytes && { bytes, sha256, type: paperTypeOf(bytes) ?? listType, reader };
   }
 
   private signAddress({ association, person }: Reader, sha256: string, until: string): string {

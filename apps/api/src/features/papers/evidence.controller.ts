@@ -24,7 +24,7 @@ export class EvidenceController {
     const context = requestContext(request, reply);
     const { reader: sender } = await this.queries.ask(context, evidenceAccess, {});
     const bytes = Buffer.isBuffer(request.body) ? request.body : Buffer.alloc(0);
-    await reply.code(201).send(await this.papers.keep(context.holder, sender.association, bytes));
+    await reply.code(201).send(await this.papers.keep(context.holder, sender, bytes));
   }
 
   @Get(`${evidencePath}/:address`)
@@ -37,6 +37,8 @@ export class EvidenceController {
         'This document does not exist, or its path has expired. Ask for the path again.',
         404,
       );
+    // The paper is still shown if the disk is full.
+    await this.papers.noteHolder(paper.reader, paper.sha256).catch(() => undefined);
     const headers = { 'cache-control': 'private, max-age=3600', 'x-content-type-options': 'nosniff' };
     const ending = workbookEndingOf(paper.bytes);
     if (ending) reply.header('content-disposition', `attachment; filename="list.${ending}"`);

@@ -1,31 +1,44 @@
-import { offices } from '@jointly/domain';
-import { proposals } from '@jointly/read-models';
+import { systemActor, type SealPlace } from '@jointly/kernel';
+import { history, proposals, topicOf } from '@jointly/read-models';
 import { EvidenceObject } from '../../core/graphql/types/evidence';
 import { defineField } from '../../core/fields/define-field';
+import { eventAt } from '../../core/queries/event-at';
 import { defineQuery } from '../../core/queries/query';
+import { mayCite, withRightsAt } from '../../core/rights/citing';
 import { isFull } from '../../core/rights/inspect';
-import { isPaperOfOthers } from './first-citation.queries';
+import type { Viewer } from '../../core/rights/viewer';
 import { EvidenceFiles, type Claimed } from './evidence-files.service';
-import { isOnAccount, seesListOfPayments } from './payment-lists.queries';
 
-/** The person who sends or reads a paper, and whether they may look at lists that many members signed. */
+const readsAll = ({ isCoordinatorOrTreasurer, permit }: Viewer): boolean =>
+  isCoordinatorOrTreasurer || (permit !== undefined && isFull(permit.scope));
+
+/** The person who sends or reads a paper, and whether they may open every paper that they find. */
 export const evidenceAccess = defineQuery({
   waitsFor: [],
   answer: (viewer) =>
-    Promise.resolve({
-      reader: { association: viewer.association, person: viewer.person },
-      // A signed list shows the telephone numbers of all who signed it. Only people who may confirm what it says can
-      // look at it, and auditors who may read everything.
-      seesLists:
-        viewer.seesTotals || viewer.holds(...offices) || (viewer.permit !== undefined && isFull(viewer.permit.scope)),
-    }),
+    Promise.resolve({ reader: { association: viewer.association, person: viewer.person }, opensAll: readsAll(viewer) }),
 });
 
-/** The hash decides, so a member can't open a list by citing it as its own evidence. */
-const isSignedByMany = defineQuery({
-  waitsFor: [proposals],
-  answer: async (_viewer, { sha256 }: Pick<Claimed, 'sha256'>, models) =>
-    (await models.proposals.sharedPapers([sha256])).size > 0,
+interface Citation extends Pick<SealPlace, 'stream' | 'eventId'>, Pick<Claimed, 'sha256' | 'seesLists'> {
+  readonly isList: boolean;
+}
+
+/** Whether the viewer may open a paper from the event in which they found it. */
+const mayOpen = defineQuery({
+  waitsFor: [history, proposals],
+  latest: true,
+  async answer(viewer, { sha256, stream, eventId, isList, seesLists }: Citation, models): Promise<boolean> {
+    // A list shows many members. It stays a list, however it is cited.
+    if (isList || (await models.proposals.sharedPapers([sha256])).size > 0) {
+      const there = await withRightsAt(stream, viewer);
+      if (!(seesLists ?? (topicOf(stream) === 'MONEY' ? there.seesMembers : there.seesTotals))) return false;
+    }
+    if (await mayCite.answer(viewer, { person: viewer.person, sha256 }, models)) return true;
+    // Earlier releases took any hash, so the right of the person who cited it is checked here too.
+    const [citing] = await models.history.mentions('EVENT', [eventId]);
+    const person = citing && eventAt(citing.sequence, models).event.metadata.actor;
+    return person !== undefined && (person === systemActor || mayCite.answer(viewer, { person, sha256 }, models));
+  },
 });
 
 export const evidencePath = defineField(EvidenceObject, 'path', {
@@ -35,16 +48,10 @@ export const evidencePath = defineField(EvidenceObject, 'path', {
   nullable: true,
   inject: [EvidenceFiles],
   async resolve(evidence: Claimed, { ask }, papers): Promise<string | null> {
-    const { reader, seesLists } = await ask(evidenceAccess, {});
-    const { sha256, uri } = evidence;
-    if (uri && isOnAccount(uri.place) && papers.isList(evidence)) {
-      const maySee = await ask(seesListOfPayments, { ...uri.place, sha256 });
-      return papers.addressOf(reader, evidence, maySee);
-    }
-    const path = papers.addressOf(reader, evidence, seesLists);
-    // People who may see signed lists need no further check. Others get no signed list, and no paper of another person.
-    if (path === null || seesLists) return path;
-    if (await ask(isSignedByMany, { sha256 })) return null;
-    return (await ask(isPaperOfOthers, { sha256, eventId: uri!.place.eventId })) ? null : path;
+    const { reader, opensAll } = await ask(evidenceAccess, {});
+    const path = papers.addressOf(reader, evidence);
+    if (path === null || opensAll) return path;
+    const citation = { ...evidence, ...evidence.uri!.place, isList: papers.isList(evidence) };
+    return (await ask(mayOpen, citation)) ? path : null;
   },
 });

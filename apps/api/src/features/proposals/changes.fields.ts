@@ -2,7 +2,6 @@
 import { uniq } from 'es-toolkit';
 import {
   allEvents,
-  bookOfCommand,
   listProposalChanges,
   EntryDetail,
   offices,
@@ -23,7 +22,7 @@ import { proposedPrices } from '../order-round/proposed-prices';
 import { auditorInterests } from './auditor-interests';
 import { changeShape, showChanges } from './change-shapes';
 import { waitsFor } from './proposal.fields';
-import { mayDecide } from './rights';
+import { mayDecide, withRightsFor } from './rights';
 
 const registry = new EventRegistry(allEvents);
 
@@ -47,11 +46,6 @@ const changesShown = defineQuery({
   },
 });
 
-/** Roles that are limited to its joint action count, and so do offices in the consortium whose book it is in. */
-async function withRightsFor({ assetId, subjectId, data }: ProposalDocument, viewer: Viewer): Promise<Viewer> {
-  return 'book' in data ? viewer.withRightsIn(bookOfCommand(data)) : viewer.withRightsIn(assetId ?? subjectId);
-}
-
 /** Many see that something waits. The details are for those who are asked, and for those who know them anyway. */
 async function seesChanges(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
   if (proposal.proposedById === viewer.person || (viewer.seesMembers && proposal.kind !== 'DISPUTE')) return true;
@@ -67,13 +61,13 @@ const isContact = ({ field, value }: TypedValue): boolean =>
  */
 async function withoutOthers(changes: readonly FieldChange[], viewer: Viewer, models: ReadModels) {
   if (viewer.seesMembers) return changes;
-  const hasOffice = viewer.holds(...offices);
+  const isOfficer = viewer.holds(...offices);
   const own: readonly unknown[] = await viewer.ownEnterprises(models.directory);
   const isAboutAnother = (row: readonly TypedValue[]) =>
     row.length > 1 && row.some(({ field, value }) => field === 'enterpriseId' && !own.includes(value));
-  const isWithheld = (one: TypedValue) => isContact(one) && (!hasOffice || one.value instanceof EntryDetail);
+  const isWithheld = (one: TypedValue) => isContact(one) && (!isOfficer || one.value instanceof EntryDetail);
   const visible = (row: readonly TypedValue[]) =>
-    !hasOffice && isAboutAnother(row) ? [] : row.filter((one) => !isWithheld(one));
+    !isOfficer && isAboutAnother(row) ? [] : row.filter((one) => !isWithheld(one));
   return changes.map(({ field, before, after }) => ({ field, before: visible(before), after: visible(after) }));
 }
 

@@ -1,7 +1,6 @@
 // The list of open and decided proposals.
 import { ArgsType } from '@nestjs/graphql';
 import { uniq } from 'es-toolkit';
-import { indexBy } from '@jointly/kernel';
 import { proposalShape, proposalStatusSchema, type ProposalDocument, type ProposalStatus } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
@@ -10,7 +9,7 @@ import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
 import { waitsFor } from './proposal.fields';
-import { proposalsShownTo } from './rights';
+import { maySee, withOwnInvolvement } from './rights';
 
 @ArgsType()
 class ProposalsArgs extends PageArgs {
@@ -23,7 +22,7 @@ class ProposalsArgs extends PageArgs {
 
 export const allProposals = defineField('Query', 'allProposals', {
   description:
-    'Open and decided proposals, the newest first. People without a role get their own and those about their enterprises.',
+    'Open and decided proposals, the newest first. People get those that they proposed or decided, and those about things that they may read.',
   type: connectionType(proposalShape),
   args: ProposalsArgs,
   cost: 1_000,
@@ -31,14 +30,17 @@ export const allProposals = defineField('Query', 'allProposals', {
   async answer(viewer, { statuses, mine, ...args }, models) {
     const own = await viewer.ownEnterprises(models.directory);
     const status = statuses?.length ? uniq(statuses) : undefined;
-    // This is cheap to check. The full rules on who sees what are applied to the page that is left.
-    const concernsViewer = ({ proposedById, enterpriseId }: ProposalDocument): boolean =>
-      proposedById === viewer.person || (!mine && (viewer.hasOffice || own.includes(enterpriseId!)));
+    const fits = (one: ProposalDocument): boolean | Promise<boolean> => {
+      if (mine) return one.proposedById === viewer.person;
+      // This is cheap to check, and leaves few proposals of a member for the full rules.
+      const isInvolved = [one.proposedById, one.decidedBy].includes(viewer.person) || own.includes(one.enterpriseId!);
+      return (isInvolved || viewer.hasOfficeAnywhere) && maySee(viewer, one, models);
+    };
     const list = async (page: PageArgs) => connectionOf(await models.proposals.list(pageRequest(page), status));
-    const { nodes, pageInfo } = await matchingPage(list, args, concernsViewer);
-    const ids = nodes.map(({ id }) => id);
-    const shown = indexBy(await proposalsShownTo(viewer, ids, models), 'since');
-    const entries = nodes.flatMap(({ since }) => shown.get(since) ?? []);
-    return { ...connectionOf({ entries, hasNextPage: false }), pageInfo };
+    const { nodes, pageInfo } = await matchingPage(list, args, fits);
+    return {
+      ...connectionOf({ entries: await withOwnInvolvement(nodes, viewer, models), hasNextPage: false }),
+      pageInfo,
+    };
   },
 });

@@ -3,7 +3,7 @@ import { idIn, memberId, PurchaseStory, secondTreasurer, testAssociation, treasu
 import type { PersonId, StreamId } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { mayDecide } from './rights';
+import { rulesLetDecide } from './rights';
 
 const member = memberId(1);
 
@@ -17,7 +17,7 @@ it('A refund whose underlying payment bounced stays the second treasurer’s tas
     clock: { now: () => story.world.now },
   } as unknown as ReadModels;
   const waitsFor = (person: PersonId) =>
-    mayDecide({ association: testAssociation, person }, proposal as unknown as ProposalDocument, models);
+    rulesLetDecide({ association: testAssociation, person }, proposal as unknown as ProposalDocument, models);
   const whom = () => Promise.all([treasurer, secondTreasurer].map(waitsFor));
   expect(await whom()).toEqual([false, true]);
   story.reverse(member, paid);

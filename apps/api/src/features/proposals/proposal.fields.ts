@@ -65,7 +65,7 @@ const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
 
 /** Without the proposals on which the viewer can't decide, as far as that is known without checking their rules. */
 async function withoutImpossible(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
-  if (viewer.hasOffice) return proposals;
+  if (viewer.hasOfficeAnywhere) return proposals;
   const own = await viewer.ownEnterprises(models.directory);
   return proposals.filter(({ kind, enterpriseId }) => !kindsFromLists.includes(kind) || own.includes(enterpriseId!));
 }
@@ -112,7 +112,8 @@ export const rejectedPapers = defineField(JointAction, 'rejectedPapers', {
 });
 
 export const proposedPaymentAccount = defineField(associationShape, 'proposedPaymentAccount', {
-  description: 'An account for members’ payments that waits for a second person. Only for people with a role.',
+  description:
+    'An account for members’ payments that waits for a second person. Only for officers who see totals, and for those who can decide on it.',
   type: proposalShape,
   nullable: true,
   waitsFor,

@@ -1,6 +1,6 @@
 // Who sees a proposal, and who may decide on it.
 import { mapAsync } from 'es-toolkit';
-import { allCommands, offices } from '@jointly/domain';
+import { allCommands, bookOfCommand, offices } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { ifSet, indexBy, type JsonObject } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
@@ -9,11 +9,7 @@ import { refusalNow } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 import { disputesShownTo, findInvolvement } from '../dispute/dispute.fields';
 
-/**
- * The proposals with these ids that the viewer may see. People with a role see all, except a member's sales, which only
- * people who may see each member's figures see. Others see their own proposals, those about their enterprises, and
- * those that they can decide on.
- */
+/** The proposals with these ids that the viewer may see. */
 export async function proposalsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
   return seenBy(viewer, await models.proposals.byIds(ids), models);
 }
@@ -23,24 +19,63 @@ export async function seenBy(viewer: Viewer, given: readonly ProposalDocument[],
   return filterAsync(found, (proposal) => maySee(viewer, proposal, models));
 }
 
+/**
+ * The kinds that officers who see totals may read, unless the proposal is about one enterprise. All other kinds are
+ * closed to them, and so is every new kind.
+ */
+const kindsOfTotals: readonly ProposalDocument['kind'][] = [
+  'AWARD',
+  'BASELINE',
+  'BUDGET',
+  'GAIN',
+  'INVOICE',
+  'NETWORK',
+  'PAYMENT_ACCOUNT',
+  'ROLE',
+  'RULES',
+  'STAGE',
+  'TENDER',
+];
+
+/** Roles that are limited to its joint action count, and so do offices in the consortium whose book it is in. */
+export const withRightsFor = ({ assetId, roundId, subjectId, data }: ProposalDocument, viewer: Viewer) =>
+  viewer.withRightsIn('book' in data ? bookOfCommand(data) : (assetId ?? roundId ?? subjectId));
+
+/**
+ * Whoever may not read a thing may not read the proposal of it. Besides, people see what they proposed, what they can
+ * decide on now, and what they decided.
+ */
 export async function maySee(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
-  // A role alone does not allow somebody to see what a member disputes.
-  if (proposal.kind === 'DISPUTE') return (await disputesShownTo(viewer, [proposal.subjectId], models)).length > 0;
-  return (
-    viewer.seesMembers ||
-    (viewer.hasOffice && proposal.approve !== 'VerifyCampaignSales') ||
-    proposal.proposedById === viewer.person ||
-    (proposal.enterpriseId !== undefined && (await viewer.actsFor(proposal.enterpriseId))) ||
-    (await mayDecide(viewer, proposal, models))
-  );
+  const { kind, enterpriseId, proposedById, decidedBy, status } = proposal;
+  if (kind === 'DISPUTE') return (await disputesShownTo(viewer, [proposal.subjectId], models)).length > 0;
+  if (viewer.seesMembers || [proposedById, decidedBy].includes(viewer.person)) return true;
+  const there = await withRightsFor(proposal, viewer);
+  const readsIt = enterpriseId ? await there.sees(enterpriseId) : there.seesTotals && kindsOfTotals.includes(kind);
+  return readsIt || there.seesMembers || (status === 'OPEN' && mayDecide(viewer, proposal, models));
 }
 
 /**
  * Prepares proposals for a viewer: hides others' details, and adds the viewer's involvement to the input for deciding.
  */
 export async function withOwnInvolvement(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
-  const found = await withoutOthersDetails(proposals, viewer, models);
-  return mapAsync(found, (one) => addInvolvement(viewer, one, models));
+  const shared = await models.proposals.sharedPapers(proposals.flatMap(({ evidence }) => evidence?.sha256 ?? []));
+  return mapAsync(proposals, async (given) => {
+    const proposal = await addInvolvement(viewer, given, models);
+    const { contact, evidence, status } = proposal;
+    const seesLists = Boolean(contact ?? evidence) && (await seesOthersIn(proposal, viewer, models));
+    return {
+      ...proposal,
+      contact: seesLists && status === 'OPEN' ? contact : null,
+      evidence: evidence && (seesLists || !shared.has(evidence.sha256)) ? { ...evidence, seesLists } : null,
+    };
+  });
+}
+
+/** Contacts, and papers that name other members, are for those who keep the books, and for an officer who has to compare them. */
+async function seesOthersIn(proposal: ProposalDocument, viewer: Viewer, models: ReadModels): Promise<boolean> {
+  const there = await withRightsFor(proposal, viewer);
+  if (there.isCoordinatorOrTreasurer) return true;
+  return proposal.status === 'OPEN' && there.holds(...offices) && mayDecide(viewer, proposal, models);
 }
 
 /**
@@ -59,19 +94,6 @@ export async function addInvolvement(
   return { ...proposal, data: { ...ifSet({ memberId }), ...data } };
 }
 
-/** For people without an office: without the phone numbers of others, and without documents that name other members. */
-async function withoutOthersDetails(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
-  // Unlike `viewer.hasOffice`, this is false for roles that only allow reading.
-  const hasOffice = viewer.holds(...offices);
-  const hashes = hasOffice ? [] : proposals.flatMap(({ evidence }) => evidence?.sha256 ?? []);
-  const shared = await models.proposals.sharedPapers(hashes);
-  return proposals.map(({ contact, evidence, ...one }) => ({
-    ...one,
-    contact: hasOffice && one.status === 'OPEN' ? contact : null,
-    evidence: evidence && shared.has(evidence.sha256) ? null : evidence,
-  }));
-}
-
 const definitions = indexBy(allCommands, 'type');
 
 /** The fields that this command accepts. */
@@ -79,11 +101,26 @@ export const fieldsAcceptedBy = (type: string, input: JsonObject): JsonObject =>
   Object.fromEntries(Object.entries(input).filter(([field]) => field in definitions.get(type)!.input.properties));
 
 /**
+ * Whether the viewer is asked to decide on the proposal now. What a member ordered or promised is not put before an
+ * officer who acts for another member, as long as a coordinator or a treasurer can decide.
+ */
+export async function mayDecide(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
+  const { kind, enterpriseId } = proposal;
+  if (!(await rulesLetDecide(viewer, proposal, models))) return false;
+  if (!enterpriseId || (kind !== 'WORD' && kind !== 'PHONE_ORDER')) return true;
+  const isRival = (await viewer.ownEnterprises(models.directory)).length > 0;
+  if (!isRival || (await (await withRightsFor(proposal, viewer)).sees(enterpriseId))) return true;
+  const { association, bookkeepers } = viewer;
+  const instead = await filterAsync(bookkeepers, (person) => rulesLetDecide({ association, person }, proposal, models));
+  return instead.length === 0;
+}
+
+/**
  * Whether the person can decide on the proposal now, by the rules of the command that approves it. A change of an account
  * can become impossible while it waits: a refund, if the money for it bounced. Then it can only be rejected, and has to
  * be, since it keeps reserving the party's credit.
  */
-export async function mayDecide(
+export async function rulesLetDecide(
   who: Pick<Viewer, 'association' | 'person'>,
   { approve, reject, data, kind, subjectId, proposedById }: ProposalDocument,
   models: ReadModels,

@@ -4,6 +4,7 @@ import { described } from '@jointly/kernel';
 import { defineDocument, proposals, proposalShape, type ProposalDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
+import type { Claimed } from '../papers/evidence-files.service';
 
 const samePaperShape = defineDocument(
   'ProposalsFromPaper',
@@ -16,15 +17,15 @@ const samePaperShape = defineDocument(
 
 const counts = defineQuery({
   waitsFor: [proposals],
-  answer: async (viewer, { paper, kind }: { paper: string; kind: ProposalDocument['kind'] }, models) =>
-    viewer.hasOffice ? models.proposals.countsOfPaper(paper, kind) : null,
+  answer: (_viewer, { paper, kind }: { paper: string; kind: ProposalDocument['kind'] }, models) =>
+    models.proposals.countsOfPaper(paper, kind),
 });
 
 export const samePaper = defineField(proposalShape, 'samePaper', {
   description:
-    'How far the decisions are on all proposals of its kind from its signed paper, such as the mandates of a list of members. Null if it has no paper, and for people without a role.',
+    'How far the decisions are on all proposals of its kind from its signed paper, such as the mandates of a list of members. Null if it has no paper, and for people who may not open signed lists.',
   type: samePaperShape,
   nullable: true,
-  resolve: ({ evidence, kind }: ProposalDocument, { ask }) =>
-    evidence ? ask(counts, { paper: evidence.sha256, kind }) : null,
+  resolve: ({ evidence, kind }: ProposalDocument & { evidence: Claimed | null }, { ask }) =>
+    evidence?.seesLists ? ask(counts, { paper: evidence.sha256, kind }) : null,
 });

@@ -35,7 +35,7 @@ async function findMarkToAudit(
   holders: readonly MarkHolderDocument[],
   { viewer, models }: TaskSearch,
 ): Promise<ToDo[]> {
-  if (!viewer.hasOffice) return [];
+  if (!viewer.hasOfficeAnywhere) return [];
   for (const { markId, enterpriseId, application } of holders) {
     // Whoever found the fault that cost a member its licence can't pass its application, and so gets no task.
     const audit = { markId, enterpriseId, subject: 'APPLICATION', passed: true };

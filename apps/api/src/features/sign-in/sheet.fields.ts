@@ -51,8 +51,8 @@ async function sheetsFor(viewer: Viewer, models: ReadModels): Promise<SignInShee
       // `isOwn` marks a code that somebody requested for themselves. A session is not shown these: with them, an
       // access token that is valid for minutes could begin another session that lasts for months.
       .filter(({ preparedBy, handedOut, isOwn }) => {
-        const hasPrepared = preparedBy === person && (isOwn ? !viewer.sessionId : viewer.hasOffice);
-        const handsOut = handedOut?.by === person && !isOwn && viewer.hasOffice;
+        const hasPrepared = preparedBy === person && (isOwn ? !viewer.sessionId : mayApprove);
+        const handsOut = handedOut?.by === person && !isOwn && mayApprove;
         return hasPrepared || handsOut || (!handedOut && mayApprove);
       })
   );

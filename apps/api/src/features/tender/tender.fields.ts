@@ -16,6 +16,7 @@ import { optional, nullable, described } from '@jointly/kernel';
 import { bulkPurchaseShape, defineDocument, directory } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { bidFiles, requireAll } from '@jointly/papers';
+import { storeEvidence } from '@jointly/papers';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
 import { restoredWhileSealed } from './restored';
@@ -109,7 +110,7 @@ export const sealedBids = defineQuery({
       open: (): Promise<OpenedBid[]> =>
         mapAsync([...files], async ([supplierId, name]) => {
           const { scan, ...bid } = await models.bids.open(name);
-          if (scan) await models.keepPaper(association, Buffer.from(scan, 'base64'));
+          if (scan) await storeEvidence(models.papers, association, Buffer.from(scan, 'base64'));
           return { supplierId, ...bid };
         }),
     };

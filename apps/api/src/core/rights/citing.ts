@@ -1,0 +1,33 @@
+// Knowing the hash of a paper gives no right to it.
+import type { ReadModels } from '@jointly/installation';
+import { parseStreamId, type PersonId, type StreamId } from '@jointly/kernel';
+import { holderFileName } from '@jointly/papers';
+import { history } from '@jointly/read-models';
+import { eventAt } from '../queries/event-at';
+import { defineQuery } from '../queries/query';
+import { Viewer } from './viewer';
+
+/** The viewer with their rights in the joint action or the book of a stream. The id of an account begins with its book. */
+export const withRightsAt = (stream: StreamId, viewer: Viewer): Promise<Viewer> =>
+  viewer.withRightsIn(parseStreamId(stream).id.split('-')[0]!);
+
+/** Whether the person has uploaded or downloaded the paper. */
+export const hasHadPaper = (person: PersonId, sha256: string, { papers, association }: ReadModels): Promise<boolean> =>
+  papers.has(holderFileName(association, sha256, person));
+
+/**
+ * Whether a person may cite a paper: they have had the file, cited it first, or see all members where it was cited
+ * first. The hash of a paper that no event cites is known only to those who have the file.
+ */
+export const mayCite = defineQuery({
+  waitsFor: [history],
+  latest: true,
+  async answer(_viewer, { person, sha256 }: { person: PersonId; sha256: string }, models): Promise<boolean> {
+    const [first] = await models.history.mentions('PAPER', [sha256], 0, 1);
+    if (!first) return true;
+    const { stream, metadata } = eventAt(first.sequence, models).event;
+    if (metadata.actor === person || (await hasHadPaper(person, sha256, models))) return true;
+    const citer = await Viewer.of(models.association, person, models.load, models.clock);
+    return (await withRightsAt(stream, citer)).isCoordinatorOrTreasurer;
+  },
+});

@@ -1,0 +1,100 @@
+// Limits every answer to people who are in the association only for a part of it: auditors and former members.
+import { mapAsync } from 'es-toolkit';
+import { enterpriseStream, type EnterpriseState } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { latest, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { facts, type EnterpriseDocument } from '@jointly/read-models';
+import type { Connection } from '../graphql/types/connection';
+import { forbidden } from '../http/fault';
+import { filterAsync } from '../queries/filter-async';
+import { actionStream } from './permit';
+import type { Viewer } from './viewer';
+
+type Document = Readonly<Record<string, unknown>>;
+
+export interface Limit {
+  readonly opens: (document: Document) => Promise<boolean>;
+  /** Whether a question may be asked with these arguments. */
+  readonly allows?: (args: object) => Promise<boolean>;
+  /** Why something stays closed. */
+  readonly message: string;
+}
+
+/** The joint action that a document is, or belongs to. */
+const findActionId = ({ association }: Viewer, document: object): string | undefined =>
+  Object.entries(document)
+    .flatMap(([field, id]) => (/^id$|Id$/.test(field) && typeof id === 'string' ? [id] : []))
+    .find((id) => actionStream(association, id));
+
+/** Closes the joint actions that the permit does not open, with their parts. */
+export const limitOfAuditor = (viewer: Viewer): Limit => ({
+  message: 'Your audit permit does not cover all of this. `history` shows the part that it covers.',
+  async opens(document) {
+    const id = findActionId(viewer, document);
+    return id === undefined || (await viewer.within(id)).isAuditing;
+  },
+});
+
+/** When the last of these enterprises left the association. Undefined unless all of them have left. */
+export async function findLeaving(own: readonly EnterpriseId[], { association, load }: ReadModels) {
+  const times = await mapAsync(own, async (id) => {
+    const { state } = await load<EnterpriseState>(enterpriseStream(association, id));
+    return state.status !== 'ABSENT' && state.membership === 'FORMER' ? state.leftAt : undefined;
+  });
+  return times.every((at) => at !== undefined) ? times.reduce(latest) : undefined;
+}
+
+/**
+ * Opens what is the former member's own, the joint actions to which it was bound, and the enterprises that it knew. An
+ * audit permit of the same person opens what it covers besides.
+ */
+export function limitOfFormer(
+  viewer: Viewer,
+  own: readonly EnterpriseId[],
+  leftAt: Instant,
+  models: ReadModels,
+): Limit {
+  const findBinding = async () => {
+    await models.status.waitFor([facts.name], await models.head(), 2_000);
+    return models.indicators.actionsThatBound(own);
+  };
+  const opensAction = async (document: object): Promise<boolean> => {
+    const id = findActionId(viewer, document);
+    return !id || (await viewer.once(facts, 'bound', findBinding)).has(id) || (await viewer.within(id)).isAuditing;
+  };
+  return {
+    message: 'Your enterprise has left the association. You can read only what it took part in.',
+    allows: (args) => opensAction({ ...args, id: undefined }),
+    async opens(document) {
+      const { id, enterpriseId = id, partyId = enterpriseId, registeredAt, memberships } = document;
+      if (own.includes(partyId as EnterpriseId)) return true;
+      if (!memberships) return !/^(cluster|network)_/.test(String(id)) && opensAction(document);
+      const starts = (memberships as EnterpriseDocument['memberships']).map(({ start }) => start);
+      return [registeredAt as Instant, ...starts].every((at) => at < leftAt);
+    },
+  };
+}
+
+/**
+ * An answer without what the limit keeps closed. Every query passes through here, so a new kind of joint action is
+ * closed by itself.
+ * @param isByIds whether the answer has one entry for each id that was asked for
+ * @throws Fault FORBIDDEN
+ */
+export async function limitedTo({ opens, message }: Limit, answer: unknown, isByIds: boolean): Promise<unknown> {
+  const isOpen = async (one: unknown) => typeof one !== 'object' || one === null || !('id' in one) || opens(one);
+  if (Array.isArray(answer))
+    return isByIds
+      ? mapAsync(answer, async (one: unknown) => ((await isOpen(one)) ? one : null))
+      : filterAsync(answer, isOpen);
+  if (isConnection(answer)) {
+    const edges = await filterAsync(answer.edges, ({ node }) => isOpen(node));
+    const isWhole = edges.length === answer.edges.length;
+    return isWhole ? answer : { edges, nodes: edges.map(({ node }) => node), pageInfo: answer.pageInfo };
+  }
+  if (await isOpen(answer)) return answer;
+  throw forbidden(message);
+}
+
+const isConnection = (answer: unknown): answer is Connection<unknown> =>
+  typeof answer === 'object' && answer !== null && 'edges' in answer && 'pageInfo' in answer;
