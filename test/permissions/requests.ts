@@ -12,7 +12,7 @@ import {
 } from 'graphql';
 import { sample, type Named } from './samples';
 
-const schema = buildSchema(readFileSync(resolve(__dirname, '../../schema.graphql'), 'utf8'));
+export const schema = buildSchema(readFileSync(resolve(__dirname, '../../schema.graphql'), 'utf8'));
 type Operation = GraphQLField<unknown, unknown>;
 const questions = Object.values(schema.getQueryType()!.getFields());
 const mutations = Object.values(schema.getMutationType()!.getFields());

@@ -17,13 +17,25 @@ export type Given = Readonly<Record<string, string>>;
 const mostTokens = 3_500;
 const tokensIn = (selection: string): number => selection.match(/[{}():]|[^\s{}():]+/g)!.length;
 
+/** The depth that is left inside a field. Undefined if the field is not asked. */
+export type Descend = (field: GraphQLField<unknown, unknown>, depth: number) => number | undefined;
+
+const stepByStep: Descend = ({ type }, depth) =>
+  depth === 0 ? undefined : depth - Number(!getNamedType(type).name.endsWith('Connection'));
+
 /**
  * Selections that together ask every field of a type, and those of the things in it as many steps away as `depth` says.
  * @param given for the arguments that a field can't do without
  */
-export function everyField(schema: GraphQLSchema, type: GraphQLNamedType, given: Given, depth: number): string[] {
+export function everyField(
+  schema: GraphQLSchema,
+  type: GraphQLNamedType,
+  given: Given,
+  depth: number,
+  descend = stepByStep,
+): string[] {
   const fields = typesOf(schema, type).flatMap((one) => {
-    const asked = Object.values(one.getFields()).flatMap((field) => selected(schema, field, given, depth));
+    const asked = Object.values(one.getFields()).flatMap((field) => selected(schema, field, given, depth, descend));
     return one === type ? asked : asked.map((field) => `... on ${one.name} { ${field} }`);
   });
   const selections: string[] = [];
@@ -39,15 +51,21 @@ export function everyField(schema: GraphQLSchema, type: GraphQLNamedType, given:
 const typesOf = (schema: GraphQLSchema, type: GraphQLNamedType) =>
   isInterfaceType(type) ? schema.getPossibleTypes(type) : isObjectType(type) ? [type] : [];
 
-function selected(schema: GraphQLSchema, field: GraphQLField<unknown, unknown>, given: Given, depth: number): string[] {
+function selected(
+  schema: GraphQLSchema,
+  field: GraphQLField<unknown, unknown>,
+  given: Given,
+  depth: number,
+  descend: Descend,
+): string[] {
   const type = getNamedType(field.type);
   // Types of one interface may disagree on whether a field of the same name can be null.
   const alias = `${field.name}_${String(field.type).replace(/\W/g, '_')}`;
   const asked = `${alias}: ${field.name}${argumentsOf(field, given)}`;
   if (isLeafType(type)) return [asked];
-  if (depth === 0) return [];
-  const inside = type.name.endsWith('Connection') ? depth : depth - 1;
-  return everyField(schema, type, given, inside).map((selection) => `${asked} { ${selection} }`);
+  const inside = descend(field, depth);
+  if (inside === undefined) return [];
+  return everyField(schema, type, given, inside, descend).map((selection) => `${asked} { ${selection} }`);
 }
 
 /** @param all also those that can be left out, where there is a value */

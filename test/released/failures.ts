@@ -30,18 +30,47 @@ const typeOf: Readonly<Record<string, string>> = {
 
 export const people = ['coordinator', 'treasurer', 'member-1'];
 
-/** Things that an association's log names, by type. */
-function thingsIn(directory: string, association: string): Map<string, string[]> {
+/** The ids that an association's log names. */
+export function idsIn(directory: string, association: string): Set<string> {
   const db = new Database(join(directory, 'log/log.db'), { readonly: true });
   const bodies = db.prepare<[string], string>('SELECT body FROM events WHERE association = ?').pluck().all(association);
   db.close();
-  const ids = new Set(bodies.join().match(/\b[a-z]+_[0-9a-f]{16,32}(_\w+)?\b/g));
+  return new Set(bodies.join().match(/\b[a-z][a-zA-Z]*_[0-9a-f]{16,32}(_\w+)?\b/g));
+}
+
+/** Things that an association's log names, by type. */
+function thingsIn(directory: string, association: string): Map<string, string[]> {
   const things = new Map<string, string[]>();
-  for (const id of ids) {
+  for (const id of idsIn(directory, association)) {
     const type = typeOf[id.slice(0, id.indexOf('_'))];
     if (type) things.set(type, [...(things.get(type) ?? []), id]);
   }
   return things;
+}
+
+/** Values for the arguments that name no thing. */
+export function givenFor(timeZone: string, currency: string): Given {
+  const month = (date: string) =>
+    JSON.stringify(Temporal.PlainDate.from(date).toZonedDateTime(timeZone).toInstant().toString());
+  return {
+    first: '2',
+    minutes: '60',
+    year: '2025',
+    terms: `{ title: "Dues", periodStartsAt: "2026-01-01T00:00:00Z", periodEndsAt: "2027-01-01T00:00:00Z", dueAt: "2027-02-01T00:00:00Z", rates: [{ amount: { amount: "100", currency: "${currency}" } }] }`,
+    lines: '[]',
+    code: '"F1"',
+    list: '"members"',
+    members: '[{ name: "Hawi" }]',
+    priceListIds: '"priceList_1"',
+    text: '"18/01/27;80000.00;REOP"',
+    figure: 'SAVINGS',
+    date: '"2025-06-02"',
+    asOf: '"2025-12-01T00:00:00Z"',
+    at: '"2025-06-02T00:00:00Z"',
+    start: month('2025-06-01'),
+    end: month('2025-07-01'),
+    sequence: '1',
+  };
 }
 
 /**
@@ -60,28 +89,10 @@ export async function failuresIn(
   const prefix = association === 'reop' ? '' : `${association}-`;
   const clients = await Promise.all(people.map((name) => Client.of(server, `${prefix}${name}`, association)));
   const { timeZone, currency } = (await clients[0]!.ask('{ association { timeZone currency } }')).association;
-  const month = (date: string) =>
-    JSON.stringify(Temporal.PlainDate.from(date).toZonedDateTime(timeZone).toInstant().toString());
   const given: Given = {
-    first: '2',
-    minutes: '60',
-    year: '2025',
-    terms: `{ title: "Dues", periodStartsAt: "2026-01-01T00:00:00Z", periodEndsAt: "2027-01-01T00:00:00Z", dueAt: "2027-02-01T00:00:00Z", rates: [{ amount: { amount: "100", currency: "${currency}" } }] }`,
-    lines: '[]',
-    code: '"F1"',
-    list: '"members"',
-    members: '[{ name: "Hawi" }]',
-    priceListIds: '"priceList_1"',
-    text: '"18/01/27;80000.00;REOP"',
-    figure: 'SAVINGS',
-    date: '"2025-06-02"',
-    asOf: '"2025-12-01T00:00:00Z"',
-    at: '"2025-06-02T00:00:00Z"',
-    start: month('2025-06-01'),
-    end: month('2025-07-01'),
+    ...givenFor(timeZone, currency),
     book: of('Consortium'),
     actionId: of('SharedAsset'),
-    sequence: '1',
     enterpriseId: of('Enterprise'),
     clusterId: of('Cluster'),
     partyId: of('Enterprise'),
