@@ -1,4 +1,4 @@
-import { compare, type Movement } from './comparison';
+import { compare, type BookedMovement } from './comparison';
 import { readBankList } from './read.fixture';
 
 const closingOf = async (...lines: string[]) =>
@@ -46,21 +46,72 @@ describe('The closing balance of a bank statement', () => {
 });
 
 describe('Comparing a bank statement with the cash book', () => {
-  const on = (day: number, minor: number, reference = ''): Movement => ({ day: `2027-01-${day}`, minor, reference });
+  const on = (day: number, minor: number, reference = '', more: Partial<BookedMovement> = {}): BookedMovement => ({
+    day: `2027-01-${day}`,
+    minor,
+    reference,
+    partyIds: [],
+    isCounted: true,
+    ...more,
+  });
+  const period = { firstDay: '2027-01-15', lastDay: '2027-01-29' };
+  /** For each row, the place of its entry, or -1. */
+  const places = (rows: BookedMovement[], lines: BookedMovement[], difference?: number) => {
+    const { recorded } = compare(rows, lines, period, difference);
+    return rows.map((row) => lines.findIndex((line) => line.reference === recorded.get(row)?.reference));
+  };
+  const [abay, guna] = [{ partyIds: ['abay'] }, { partyIds: ['guna'] }];
 
   it('pairs equal amounts within a week, prefers a matching reference, and lists the rest', () => {
-    const rows = [on(15, 500, 'MILL'), on(15, 500, 'PRESS'), on(20, -70), on(29, 9)];
+    const rows = [on(15, 500, 'PRESS'), on(15, 500, 'MILL'), on(20, -70, 'RENT'), on(29, 9)];
     const lines = [on(15, 500, 'mill'), on(17, -70), on(21, 9)];
-    expect(compare(rows, lines, '2027-01-15', 540)).toEqual({
-      onlyInList: [rows[1], rows[3]],
+    expect(compare(rows, lines, period, 540)).toMatchObject({
+      onlyInList: [rows[0], rows[3]],
       onlyInBook: [lines[2]],
       earlier: 40,
     });
   });
 
-  it('pairs a row with an earlier line of the cash book only if the opening balance shows that it arrived late', () => {
+  it('pairs a row with an entry from before the list, unless the balances agree without that', () => {
     const [rows, lines] = [[on(15, -500)], [on(12, -500)]];
-    expect(compare(rows, lines, '2027-01-15', 0)).toMatchObject({ onlyInList: [], earlier: 0 });
-    expect(compare(rows, lines, '2027-01-15', -500)).toMatchObject({ onlyInList: rows, earlier: 0 });
+    expect(compare(rows, lines, period, 0)).toMatchObject({ onlyInList: [], earlier: 0 });
+    expect(compare(rows, lines, period, undefined)).toMatchObject({ onlyInList: [] });
+    expect(compare(rows, lines, period, -500)).toMatchObject({ onlyInList: rows, earlier: 0 });
+    expect(places([on(17, -500, 'WAGES')], [on(10, -500, 'WAGES')])).toEqual([-1]);
+  });
+
+  it('takes a row as recorded whose entry waits or is dated after the list, although the balance lacks it', () => {
+    const rows = [on(15, 5, 'A'), on(29, 7, 'B')];
+    const lines = [on(13, 5, 'waits', { isCounted: false }), on(31, 7, 'later', { isCounted: false })];
+    expect(places(rows, lines, 12)).toEqual([0, 1]);
+    expect(compare(rows, lines, period, 12)).toMatchObject({ onlyInList: rows, onlyInBook: [], earlier: 0 });
+  });
+
+  it('never takes one member’s row for another member’s equal payment', () => {
+    const rows = [on(16, 50, 'GUNA DUES', guna), on(19, 50, 'ABAY', abay)];
+    expect(places(rows, [on(16, 50, 'dues', abay)])).toEqual([-1, 0]);
+  });
+
+  it('pairs all of a series that was typed late, although the nearest entry is that of the payment before', () => {
+    expect(places([on(15, 5, 'X'), on(21, 5, 'X')], [on(20, 5, 'first'), on(26, 5, 'second')])).toEqual([0, 1]);
+  });
+
+  it('pairs an entry in another account only by its day and its words, one row for each entry', () => {
+    const lines = ['Salt', 'Mill 1'].map((text) => on(16, 52, text, { isExact: true }));
+    expect(places([on(16, 52, 'Salt Mill 12'), on(16, 52, 'Salt Mill 12'), on(17, 52, 'Mill 1')], lines)).toEqual([
+      0, -1, -1,
+    ]);
+  });
+
+  it('pairs a row with the message of its transaction number, and with no other', () => {
+    const message = on(18, 100, 'Ref: PP270118.1012.A1. You have received 100 from ABAY', { isFromList: true });
+    const rows = ['A2', 'A1'].map((end) => on(18, 100, `Pay Bill from ABAY PP270118.1012.${end}`));
+    expect([places(rows, [message]), places(rows.slice(0, 1), [message])]).toEqual([[-1, 0], [-1]]);
+  });
+
+  it('leaves out the rows up to the day of the opening balance', () => {
+    const [rows, opening] = [[on(15, 50), on(20, 9), on(21, 50)], on(20, 1000, 'opening', { isOpening: true })];
+    expect(places(rows, [opening])).toEqual([0, 0, -1]);
+    expect(compare(rows, [opening], period, 50)).toMatchObject({ onlyInList: [rows[2]], onlyInBook: [], earlier: 0 });
   });
 });

@@ -1,85 +1,54 @@
-// Compares a bank's list with the cash book, and finds the rows and lines that explain a difference.
-import { groupBy, sumMinor } from '@jointly/kernel';
-import { significantWords } from './matching/parties-named';
+// Compares a bank's list with the book: which rows are recorded already, and what explains a difference.
+import { sumMinor } from '@jointly/kernel';
+import { partition, uniq } from 'es-toolkit';
+import type { BankRow } from './list';
+import { daysApart, findPairs, transactionNumbers, type Movement } from './matching/pairs';
 
-/** A row of the list, or a line of the cash book. */
-export interface Movement {
-  /** Such as "2027-01-18". */
-  readonly day: string;
-  /** In minor units, below zero if money went out. */
-  readonly minor: number;
-  readonly reference: string;
-}
+/** The reference with which a row is entered: the bank's text with its own number, which distinguishes equal payments. */
+export const referenceOf = ({ text, reference }: Pick<BankRow, 'text' | 'reference'>): string =>
+  uniq([text, reference]).filter(Boolean).join(' ').slice(0, 200);
 
-/** A bank books a payment up to this many days before or after the day that was entered. */
-export const daysApart = 7;
-
-/** The day that is `count` days later. */
-export const dayAfter = (day: string, count: number): string =>
-  new Date(Date.parse(day) + count * 86_400_000).toISOString().slice(0, 10);
-
-/** The days from a row to the days on which its line is looked for, the nearest first: 0, -1, 1, -2, 2 and so on. */
-const dayOffsets = Array.from({ length: 2 * daysApart + 1 }, (_, place) => Math.ceil(place / 2) * (place % 2 ? -1 : 1));
-
-/** Removes from both sets the pairs that have the same amount and `keyOf`, and are `offset` days apart. */
-function removePairs(rows: Set<Movement>, lines: Set<Movement>, offset: number, keyOf: (one: Movement) => string) {
-  const groups = groupBy([...lines], (line) => `${line.day} ${line.minor} ${keyOf(line)}`);
-  const waiting = new Map([...groups].map(([key, group]) => [key, group.values()]));
-  for (const row of rows) {
-    const line = waiting.get(`${dayAfter(row.day, offset)} ${row.minor} ${keyOf(row)}`)?.next().value;
-    if (!line) continue;
-    rows.delete(row);
-    lines.delete(line);
-  }
+/** An entry that moves money. One in another account than the list's is `isExact`. */
+export interface BookedMovement extends Movement {
+  /** Whether the book's balance on the list's last day contains it. */
+  readonly isCounted: boolean;
+  /** Whether it was entered from a list, so that it has the bank's own day and words. */
+  readonly isFromList?: boolean;
+  readonly isOpening?: boolean;
 }
 
 /**
- * The rows and lines that have no counterpart of the same amount within a week. Those with the same reference are
- * paired first, so that the right one is left of several equal amounts.
- */
-export function withoutPairs<Row extends Movement, Line extends Movement>(
-  rows: readonly Row[],
-  lines: readonly Line[],
-) {
-  const [onlyRows, onlyLines] = [new Set(rows), new Set(lines)];
-  const words = new Map(
-    [...rows, ...lines].map((one): [Movement, string] => [one, significantWords(one.reference).join('')]),
-  );
-  // The first pass compares references too. The second, with an empty key, compares only days and amounts.
-  for (const keyOf of [(one: Movement) => words.get(one)!, () => ''])
-    for (const offset of dayOffsets) removePairs(onlyRows, onlyLines, offset, keyOf);
-  return { rows: [...onlyRows], lines: [...onlyLines] };
-}
-
-/**
- * Explains a difference between the closing balances. It equals the rows that are only in the list, less the lines that
- * are only in the book, plus what differed before the list began.
- * @param lines the book's lines from a week before the list's first day to its last day
+ * Gives the entry of each row that is `recorded`, and explains a difference between the closing balances. That equals
+ * the rows that are only in the list, less the lines that are only in the book, plus what differed before the list began.
+ * @param booked at least the entries from a week before the list's first day on
  * @param difference the list's closing balance less the book's; undefined if the list has none
  */
-export function compare<Row extends Movement, Line extends Movement>(
-  rows: readonly Row[],
-  lines: readonly Line[],
-  firstDay: string,
+export function compare<Row extends Movement, Line extends BookedMovement>(
+  all: readonly Row[],
+  booked: readonly Line[],
+  { firstDay, lastDay }: { readonly firstDay: string; readonly lastDay: string },
   difference: number | undefined,
 ) {
-  const within = withoutPairs(
-    rows,
-    lines.filter(({ day }) => day >= firstDay),
-  );
-  const unexplained = (unpaired: readonly Row[]) => (difference ?? 0) - sumMinor(unpaired) + sumMinor(within.lines);
-  // A payment from just before the list, such as a cheque, may have reached the bank only now. An equal amount alone
-  // does not show this, so it counts only if it explains more of the difference.
-  const withoutEarlierPayments = withoutPairs(
-    within.rows,
-    lines.filter(({ day }) => day < firstDay),
-  ).rows;
-  const isBetter =
-    difference !== undefined && Math.abs(unexplained(withoutEarlierPayments)) < Math.abs(unexplained(within.rows));
-  const onlyInList = isBetter ? withoutEarlierPayments : within.rows;
-  return {
-    onlyInList,
-    onlyInBook: within.lines,
-    earlier: difference === undefined ? undefined : unexplained(onlyInList),
-  };
+  const opening = booked.find(({ isOpening }) => isOpening);
+  const isAfterOpening = ({ day }: Movement) => day > (opening?.day ?? '');
+  const [rows, opened] = partition(all, isAfterOpening);
+  // What was entered from a list of other days, or with another transaction number, is another payment.
+  const isOfOtherRow = ({ isFromList, day, reference }: Line) =>
+    isFromList && (day < firstDay || day > lastDay || transactionNumbers(reference).length > 0);
+  const lines = booked.filter(isAfterOpening).map((line) => (isOfOtherRow(line) ? { ...line, isExact: true } : line));
+  const [before, within] = partition(lines, ({ day }) => day < firstDay);
+  const pairs = findPairs(rows, within);
+  const paired = new Set(pairs.values());
+  const onlyInBook = within.filter((line) => line.isCounted && !paired.has(line));
+  const notCounted = () => rows.filter((row) => !pairs.get(row)?.isCounted);
+  const unexplained = () =>
+    difference === undefined ? undefined : difference - sumMinor(notCounted()) + sumMinor(onlyInBook);
+  // A payment from just before the list, such as a cheque, may have reached the bank only now, unless the balances agree
+  // without it. If there are no balances to tell, a whole week between two payments means that they are weekly.
+  const reach = difference === undefined ? daysApart - 1 : daysApart;
+  const late = unexplained() === 0 ? before.filter(({ isCounted }) => !isCounted) : before;
+  const unpaired = rows.filter((row) => !pairs.has(row));
+  for (const [row, line] of findPairs(unpaired, late, reach)) pairs.set(row, line);
+  for (const row of opened) pairs.set(row, opening!);
+  return { recorded: pairs, onlyInList: notCounted(), onlyInBook, earlier: unexplained() };
 }

@@ -1,6 +1,6 @@
 export * from './comparison';
 export * from './kind';
 export type { BankRow, BankSummary } from './list';
-export * from './matching/entered';
 export * from './matching/known-data';
 export * from './matching/matching';
+export { partyFinderAmong } from './matching/parties-named';

@@ -1,4 +1,3 @@
-import { enteredAmong } from './matching/entered';
 import { readBankList, type Answers } from './read.fixture';
 
 const books = { currency: 'EUR', decimals: 2 };
@@ -83,12 +82,6 @@ describe('A bank statement', () => {
       'Toka out',
       'Ingia in',
     ]);
-  });
-
-  it('marks one row as entered if an earlier import stored only a part of its text', () => {
-    const row = { day: '2026-04-14', amount: '52', direction: 'IN', text: 'Salt Mill 12' } as const;
-    const isEntered = enteredAmong(['Salt', 'Mill 1'].map((reference) => ({ ...row, reference, partyId: 'mill' })));
-    expect([isEntered(row), isEntered(row)]).toEqual([true, false]);
   });
 
   it('decodes XML character references, and is refused if its end is missing', async () => {

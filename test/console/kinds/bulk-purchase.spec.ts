@@ -190,7 +190,7 @@ test('A whole purchase from the console alone', async () => {
     await cashier.getByLabel('Paste').fill([...rows.slice(0, 2), rows[2]!.replace('2026', '2027')].join('\n'));
     await cashier.getByRole('button', { name: 'Preview' }).click();
     await cashier.getByRole('button', { name: 'Enter 3' }).click();
-    await cashier.getByText('2 entered already').waitFor();
+    await cashier.getByText('2 recorded already').waitFor();
     await cashier.getByText('Edit row 3').click();
     await cashier.getByLabel('Cell A3').fill('12 Feb 2026');
     await cashier.getByRole('button', { name: 'Update preview' }).first().click();

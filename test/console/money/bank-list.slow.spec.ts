@@ -45,7 +45,7 @@ test('A bank’s list in the console', async () => {
     await treasurer.getByRole('button', { name: /^Enter/ }).click();
     expect(treasurer.url()).toMatch(/\/money$/);
     await bring('list.csv', 'Date;Text;Amount\n18/12/2025;PRESSER 1;250.00');
-    await treasurer.getByText('1 entered already').waitFor();
+    await treasurer.getByText('1 recorded already').waitFor();
   });
 
   await step('makes the page ask which date is meant if its dates are ambiguous', async () => {
@@ -103,7 +103,7 @@ test('A bank’s list in the console', async () => {
     await bring('list.csv', ['Date;Text;Amount', rows[0], rows[200]].join('\n'));
     expect(await payments(treasurer).locator('tbody tr').allInnerTexts()).toEqual([
       expect.stringMatching(/PAYER 0[^]*Or record as income/),
-      expect.stringMatching(/PAYER 200[^]*Entered already/),
+      expect.stringMatching(/PAYER 200[^]*Recorded already/),
     ]);
   });
 

@@ -83,7 +83,7 @@ test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => 
     expect((await rows('To receive')).map((row) => /waiting|Waiting/.test(row))).toEqual([true, true]);
     await bring(...list);
     const fee = 'LEDGER FEE 2 Apr Not in the cash book -3.50';
-    expect(await rows('What explains')).toEqual(['PRESSER 0 1 Apr Waiting for approval 50.30', fee]);
+    expect(await rows('What explains')).toEqual(['PRESSER 0 1 Apr Recorded, but does not count here yet 50.30', fee]);
     await approve();
     await bring(...list);
     expect(await rows('What explains')).toEqual([fee]);

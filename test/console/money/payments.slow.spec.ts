@@ -13,8 +13,12 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
     await open(treasurer, `money/${list}`);
     await treasurer.getByRole('link', { name }).click();
   };
-  const approve = async () => {
+  /** @param ticked for each entry, whether it is ticked beforehand */
+  const approve = async (ticked = [true]) => {
     await open(coordinator, 'money/confirm');
+    const boxes = await coordinator.getByRole('checkbox').all();
+    expect(await Promise.all(boxes.map((box) => box.isChecked()))).toEqual(ticked);
+    for (const box of boxes) await box.check();
     await send(coordinator, 'Approve selected');
   };
   const server = await SpawnedServer.here();
@@ -89,7 +93,7 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
     await send(treasurer, 'Write off 0.28 ETB', { Reason: 'Too small to collect' });
     await openBill('receive', 'Presser 1');
     await send(treasurer, 'Write off 50.00 ETB', { Reason: 'Moved away', 'Date in the books': '2026-05-31' });
-    await approve();
+    await approve([false, false]);
     await open(treasurer, 'money/receive');
     await treasurer.getByRole('heading', { name: 'Nothing to receive' }).waitFor();
     await open(treasurer, 'money/payments');
@@ -99,8 +103,10 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
   await step('reverses a write-off on an earlier day, and the bill is open again', async () => {
     await open(treasurer, 'money/payments');
     await row(treasurer, 'Moved away').getByRole('link').click();
-    await send(treasurer, 'Reverse 50.00 ETB', { Reason: 'Came back', 'Date in the books': '2026-06-03' });
-    await approve();
+    await treasurer.getByText('Reverse this entry').click();
+    await treasurer.getByLabel('Something changed').check();
+    await send(treasurer, 'Reverse 50.00 ETB', { Reason: 'Came back', 'Day, if it was no mistake': '2026-06-03' });
+    await approve([false]);
     await open(treasurer, 'money/payments');
     expect(await words(treasurer, 'Came back')).toMatch(/3 Jun 50\.00/);
     await open(treasurer, 'money/receive');

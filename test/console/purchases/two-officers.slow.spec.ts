@@ -212,6 +212,7 @@ test('A coordinator and a treasurer, with nobody else', async () => {
     await treasurer.getByRole('row').filter({ hasText: 'Presser 1' }).getByRole('link', { name: 'Receipt' }).click();
     await treasurer.getByRole('link', { name: 'Reverse this payment' }).click();
     await treasurer.locator('details[open]').getByLabel('Reason').fill('It was 16,000.');
+    await treasurer.getByLabel('It was a mistake').check();
     await treasurer.getByRole('button', { name: 'Reverse 17,000.00 ETB' }).click();
     expect(treasurer.url()).toMatch(/money/);
     expect(await isAsked(treasurer, 'refund')).toBe(false);
@@ -252,9 +253,11 @@ test('A coordinator and a treasurer, with nobody else', async () => {
   await step('take back a payment that was entered wrongly', async () => {
     await treasurer.goto(`${server.url}/village/money/payments`);
     await treasurer.getByRole('link', { name: 'Presser 0' }).click();
+    await treasurer.getByText('Reverse this payment').click();
+    await treasurer.getByLabel('It was a mistake').check();
     await send(treasurer, 'Reverse 24,000.00 ETB', { Reason: 'It was another amount.' });
     await openTask(coordinator, 'Approve 1 payment reversal');
-    await coordinator.getByRole('row').filter({ hasText: 'Reversal' }).waitFor();
+    await coordinator.getByRole('row').filter({ hasText: 'Reversal' }).getByRole('checkbox').check();
     await send(coordinator, 'Approve selected');
     const owed = treasurer.getByRole('heading', { name: '1 unpaid bill' });
     await eventually(

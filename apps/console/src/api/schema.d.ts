@@ -78,6 +78,7 @@ export type introspection_types = {
       'settles': { name: 'settles'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'standing': { name: 'standing'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemStanding'; ofType: null; }; } };
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemStatus'; ofType: null; }; } };
+      'through': { name: 'through'; type: { kind: 'ENUM'; name: 'MoneyAccount'; ofType: null; } };
       'undoes': { name: 'undoes'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } }; }; };
     'AccountItemConnection': { kind: 'OBJECT'; name: 'AccountItemConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItemEdge'; ofType: null; }; }; }; } };
       'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; }; } };
@@ -434,6 +435,7 @@ export type introspection_types = {
       'notRead': { name: 'notRead'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnreadBankRow'; ofType: null; }; }; }; } };
       'party': { name: 'party'; type: { kind: 'INTERFACE'; name: 'Party'; ofType: null; } };
       'reference': { name: 'reference'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'repeats': { name: 'repeats'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'text': { name: 'text'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'Baseline': { kind: 'OBJECT'; name: 'Baseline'; fields: { 'basis': { name: 'basis'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'BaselineBasis'; ofType: null; }; } };
       'declaredBy': { name: 'declaredBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
@@ -1527,6 +1529,9 @@ export type introspection_types = {
     'EnterpriseKind': { name: 'EnterpriseKind'; enumValues: 'ARTISAN' | 'CONSORTIUM' | 'FAMILY' | 'FIRM'; };
     'EnterpriseOrder': { name: 'EnterpriseOrder'; enumValues: 'NAME' | 'OWED' | 'REGISTERED' | 'RELIABILITY' | 'SAVED' | 'TOOK_PART'; };
     'EnterpriseSize': { name: 'EnterpriseSize'; enumValues: 'MEDIUM' | 'MICRO' | 'SMALL'; };
+    'EntryDoubts': { kind: 'OBJECT'; name: 'EntryDoubts'; fields: { 'missing': { name: 'missing'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'repeats': { name: 'repeats'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
+      'replaces': { name: 'replaces'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } }; }; };
     'EraseEntryInput': { kind: 'INPUT_OBJECT'; name: 'EraseEntryInput'; isOneOf: false; inputFields: [{ name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'reason'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ErasureReason'; ofType: null; }; }; defaultValue: null }]; };
     'EraseEntryPayload': { kind: 'OBJECT'; name: 'EraseEntryPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
       'node': { name: 'node'; type: { kind: 'INTERFACE'; name: 'Node'; ofType: null; } };
@@ -3019,6 +3024,7 @@ export type introspection_types = {
       'consortium': { name: 'consortium'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'contact': { name: 'contact'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'correctedUse': { name: 'correctedUse'; type: { kind: 'OBJECT'; name: 'CorrectedUse'; ofType: null; } };
+      'doubts': { name: 'doubts'; type: { kind: 'OBJECT'; name: 'EntryDoubts'; ofType: null; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'evidence': { name: 'evidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
@@ -3205,6 +3211,7 @@ export type introspection_types = {
       'duesRuns': { name: 'duesRuns'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Batch'; ofType: null; }; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'enterprises': { name: 'enterprises'; type: { kind: 'OBJECT'; name: 'EnterpriseConnection'; ofType: null; } };
+      'entryDoubts': { name: 'entryDoubts'; type: { kind: 'OBJECT'; name: 'EntryDoubts'; ofType: null; } };
       'eventFeed': { name: 'eventFeed'; type: { kind: 'OBJECT'; name: 'FeedEventConnection'; ofType: null; } };
       'expiredSignInCodes': { name: 'expiredSignInCodes'; type: { kind: 'OBJECT'; name: 'ExpiredSignInCodes'; ofType: null; } };
       'explanation': { name: 'explanation'; type: { kind: 'OBJECT'; name: 'HistoryEntryConnection'; ofType: null; } };

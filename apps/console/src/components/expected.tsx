@@ -1,9 +1,7 @@
-// The expected figure of a field, and the tick box that confirms figures far from it. See `questionsAboutFigures`.
+// The expected figure of a field. See `questionsAboutFigures`.
 import { mapValues } from 'es-toolkit';
-import { answerAboutFigures, type Expectation } from '../forms/far-off';
+import type { Expectation } from '../forms/far-off';
 import type { Money, Quantity } from '../texts/formatter';
-import { useVisit } from '../visit';
-import { Checkbox } from './choices';
 
 export type GivenFigure = string | number | Pick<Money, 'amount'> | Pick<Quantity, 'value'> | null | undefined;
 
@@ -29,16 +27,4 @@ export function Expected({ figure, form, ...field }: ExpectedProps) {
   const figures = mapValues(of, toDecimal);
   if (!Object.values(figures).some(Number)) return null;
   return <input type="hidden" name="expected" value={JSON.stringify({ ...field, by, figures })} form={form} />;
-}
-
-/** It stays ticked while the form is refused for another reason. */
-export function FiguresConfirmed() {
-  const { refused, t } = useVisit();
-  const answer = refused && answerAboutFigures(refused.form);
-  if (!answer) return null;
-  return (
-    <Checkbox name="figuresConfirmed" value={answer}>
-      {t('frame.confirmFigures', { count: answer.split(' ').length })}
-    </Checkbox>
-  );
 }

@@ -6,7 +6,7 @@ import type { Mutation } from '../api/mutations';
 import { leavesOutcomeOpen } from '../api/unavailable';
 import { readText } from '../forms/form-text';
 import { VisitContext, useVisit, type Visit } from '../visit';
-import { FiguresConfirmed } from './expected';
+import { Checkbox } from './choices';
 import { MutationContext, ReasonField } from './input';
 import { LinkButton, Row } from './layout';
 
@@ -42,11 +42,24 @@ export function MutationForm({ mutation, values = {}, then, done, children, ...p
         values={{ do: mutation, idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, ...values }}
       />
       <VisitContext.Provider value={visitOfThisForm}>
-        <FiguresConfirmed />
+        <Answers />
         <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
       </VisitContext.Provider>
     </form>
   );
+}
+
+/** The tick boxes for the questions of `findOpenQuestions`. They stay ticked while the form is refused for another reason. */
+function Answers() {
+  const { refused, t } = useVisit();
+  return refused?.form.getAll('asked').map((value) => {
+    const [code, ...answers] = (value as string).split(' ');
+    return (
+      <Checkbox name="agreed" value={value as string}>
+        {t.optional(`frame.confirm.${code}`, { count: answers.length })}
+      </Checkbox>
+    );
+  });
 }
 
 /** A form that may have been saved in spite of a fault keeps its key, so that sending it again saves nothing twice. */

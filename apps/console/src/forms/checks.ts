@@ -3,7 +3,7 @@ import type { Refusal } from '@jointly/console-contract';
 import type { Mutation } from '../api/mutations';
 import type { MemberVisit } from '../visit';
 
-/** Gives the form to send, or a refusal. A refusal can be a question, which the person answers in the form. */
+/** Gives the form to send, or a refusal. */
 type Check = (form: FormData, visit: MemberVisit) => FormData | Refusal | Promise<FormData | Refusal>;
 
 const checks: (readonly [Mutation, Check])[] = [];

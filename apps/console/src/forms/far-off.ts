@@ -1,5 +1,4 @@
 // Asks about a figure that is far from the expected one, such as 1,372 kg where 1.4 kg were ordered.
-import type { Refusal } from '@jointly/console-contract';
 import { ifSet } from '@jointly/kernel';
 import type { Formatter } from '../texts/formatter';
 import { unclear } from '../texts/typed';
@@ -50,18 +49,10 @@ function askAbout({ name, label, unit, by, figures, usualUpTo }: Expectation, fo
   return { ...question, path: name, answer: `${name}=${choice}:${figure}` };
 }
 
-/** The questions about all far-off figures of a form. There are none if the person has confirmed each of them. */
-export function questionsAboutFigures(form: FormData, format: Formatter): readonly Refusal[] {
+/** The questions about all far-off figures of a form. */
+export function questionsAboutFigures(form: FormData, format: Formatter) {
   const questions = form.getAll('expected').flatMap((one) => askAbout(parsedField(one) as Expectation, form, format));
-  const confirmed = new Set(readText(form, 'figuresConfirmed').split(' '));
   // The page writes the expectations anew, and the API has no use for them.
   form.delete('expected');
-  if (questions.every(({ answer }) => confirmed.has(answer))) return [];
-  form.delete('figuresConfirmed');
-  form.set('figuresAsked', questions.map(({ answer }) => answer).join(' '));
   return questions;
 }
-
-/** What a tick in the field `figuresConfirmed` sends. Empty if the form was never asked about its figures. */
-export const answerAboutFigures = (form: FormData): string =>
-  readText(form, 'figuresAsked') || readText(form, 'figuresConfirmed');

@@ -3,8 +3,8 @@ import type { Refusal, Sent, Server } from '@jointly/console-contract';
 import { hasForm, type Mutation } from '../api/mutations';
 import { takesPart, type MemberVisit } from '../visit';
 import { runChecks } from './checks';
-import { questionsAboutFigures } from './far-off';
 import { parsedField, readText } from './form-text';
+import { findOpenQuestions } from './questions';
 import { readerFor } from './reader';
 import { splitIntoRequests, toForm } from './requests';
 
@@ -29,7 +29,7 @@ export async function sendForm(
 ): Promise<Outcome> {
   const checked = await runChecks(mutation, form, member);
   if (!(checked instanceof FormData)) return { reasons: [checked] };
-  const questions = questionsAboutFigures(form, member.format);
+  const questions = await findOpenQuestions(mutation, form, member);
   if (questions.length > 0) return { reasons: questions };
   const reasons: Refusal[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;

@@ -20,9 +20,6 @@ export interface KnownParty {
 /** A payment that was entered before. */
 export interface Payment {
   readonly partyId: string;
-  readonly day: string;
-  readonly amount: string;
-  readonly direction: Direction;
   readonly reference: string;
 }
 

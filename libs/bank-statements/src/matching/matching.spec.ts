@@ -1,5 +1,4 @@
 import { makePaymentReference } from '@jointly/domain';
-import { referenceOf } from './entered';
 import type { BankRow } from '../list';
 import type { Known } from './known-data';
 import { matchBankRows } from './matching';
@@ -36,7 +35,7 @@ const known: Known = {
 };
 
 const matched = (rows: readonly BankRow[], over: Partial<Known> = {}) =>
-  matchBankRows(rows, { ...known, ...over }).map(({ certainty, itemIds, partyId = '-' }) =>
+  matchBankRows(rows, { ...known, ...over }, () => false).map(({ certainty, itemIds, partyId = '-' }) =>
     [certainty, partyId, ...itemIds].join(' '),
   );
 
@@ -80,35 +79,14 @@ describe('A row of a bank statement', () => {
     ]);
   });
 
-  it('counts as entered if day, amount, direction and text match a payment, one row for each payment', () => {
-    const once = row('MOBILE TRANSFER', '100.00', { reference: 'TX1' });
-    const { day, amount, direction } = once;
-    const payments = [{ partyId: 'abay', day, amount, direction, reference: referenceOf(once) }];
-    expect(matched([once, once, { ...once, day: '2027-01-25' }], { payments })).toEqual([
-      'ENTERED -',
-      'UNKNOWN -',
-      'UNKNOWN -',
-    ]);
-  });
-
-  it('counts as entered if a message with its transaction number was entered', () => {
-    const payment = { partyId: 'abay', day: '2027-01-18', amount: '100', direction: 'IN' } as const;
-    const payments = [{ ...payment, reference: 'Ref: PP270118.1012.A1. You have received 100 from ABAY' }];
-    const listed = row('Pay Bill from ABAY', '100.00', { reference: 'PP270118.1012.A1' });
-    expect(matched([listed, { ...listed, reference: 'PP270118.1012.A2' }], { payments })).toEqual([
-      'ENTERED -',
-      'CHOOSE abay bill1',
-    ]);
+  it('takes no bill if it is recorded already', () => {
+    const paid = row('ABAY EDIBLE OIL PLC', '90661.23');
+    const matches = matchBankRows([paid, paid], known, (index) => index === 0);
+    expect(matches.map(({ certainty }) => certainty)).toEqual(['ENTERED', 'SURE']);
   });
 
   it('matches the party of the last payment from the same payer', () => {
-    const before = {
-      partyId: 'abay',
-      day: '2026-12-18',
-      amount: '7',
-      direction: 'IN',
-      reference: 'CHALA D. 0911',
-    } as const;
+    const before = { partyId: 'abay', reference: 'CHALA D. 0911' };
     expect(matched([row('CHALA D. 0912', '90661.23')], { payments: [before] })).toEqual(['SURE abay bill1']);
   });
 

@@ -2,11 +2,10 @@
 import { uniq } from 'es-toolkit';
 import { findPaymentReferences } from '@jointly/domain';
 import { groupBy } from '@jointly/kernel';
-import { enteredAmong } from './entered';
 import type { Bill, Known, OpenItem } from './known-data';
 import type { BankRow } from '../list';
 import { OpenItems } from './open-items';
-import { partyFinder, partyFinderByPayer } from './parties-named';
+import { partyFinderAmong } from './parties-named';
 
 type Certainty = 'SURE' | 'CHOOSE' | 'UNKNOWN' | 'ENTERED';
 
@@ -24,15 +23,14 @@ const maxItems = 4;
  * Returns what each row may be for. Rows that name a bill by its reference are matched first, so that no other row
  * takes the bill. The others are matched by name and amount.
  */
-export function matchBankRows(rows: readonly BankRow[], known: Known): Match[] {
-  const isEntered = enteredAmong(known.payments);
+export function matchBankRows(rows: readonly BankRow[], known: Known, isRecorded: (index: number) => boolean): Match[] {
   const openItems = new OpenItems(known.items);
   const byReference = billMatcher(known.bills, openItems);
   const byName = nameMatcher(known, openItems);
-  const firstMatches = rows.map((row): Match | undefined => {
+  const firstMatches = rows.map((row, index): Match | undefined => {
     // Only rows in a foreign currency have one. The items are in the currency of the books.
     if (row.currency) return { certainty: 'UNKNOWN', itemIds: [] };
-    if (isEntered(row)) return { certainty: 'ENTERED', itemIds: [] };
+    if (isRecorded(index)) return { certainty: 'ENTERED', itemIds: [] };
     // A fee has the text of its payment, and is no payment of that party.
     return row.isFee ? { certainty: 'UNKNOWN', itemIds: [] } : byReference(row);
   });
@@ -72,12 +70,10 @@ function billMatcher(bills: readonly Bill[], open: OpenItems): (row: BankRow) =>
  * this amount, or several add up to it. All parties are compared, not only those with open items, since a party that
  * has paid may have a similar name.
  */
-function nameMatcher({ parties, payments }: Known, open: OpenItems): (row: BankRow) => Match {
-  const partiesNamedIn = partyFinder(parties);
-  const knownPayer = partyFinderByPayer(payments);
+function nameMatcher(known: Known, open: OpenItems): (row: BankRow) => Match {
+  const findParties = partyFinderAmong(known);
   return (row) => {
-    const payer = knownPayer(row.text);
-    const partyIds = payer ? [payer] : partiesNamedIn(row.text);
+    const partyIds = findParties(row.text);
     const exact = open.settledBy(row);
     const exactAndNamed = exact.filter(({ partyId }) => partyIds.includes(partyId));
     const isSure = partyIds.length === 1 && exactAndNamed.length === 1;

@@ -2,13 +2,13 @@
 import { uniq } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { wordsOf } from '@jointly/tables';
-import type { KnownParty, Payment } from './known-data';
+import type { Known, KnownParty, Payment } from './known-data';
 
 /**
  * Returns the parties that a text names. One word is enough if no other party has it in its name. Otherwise all words
  * of the name are needed, since twenty names may contain "Press". A number alone names nobody.
  */
-export function partyFinder(parties: readonly KnownParty[]): (text: string) => string[] {
+function partyFinder(parties: readonly KnownParty[]): (text: string) => string[] {
   const all = parties.map(({ id, name }) => ({
     id,
     words: uniq(significantWords(name)).filter((word) => word.length > 2 || /\d/.test(word)),
@@ -52,12 +52,21 @@ const extractPayer = (text: string): string =>
     .join(' ');
 
 /** Returns the party for which earlier payments by the same payer were entered, so that a person chooses it once. */
-export function partyFinderByPayer(payments: readonly Payment[]): (text: string) => string | undefined {
+function partyFinderByPayer(payments: readonly Payment[]): (text: string) => string | undefined {
   const paymentsByPayer = groupBy(payments, ({ reference }) => extractPayer(reference));
   return (text) => {
     const payer = extractPayer(text);
     const ids = new Set(payer === '' ? [] : paymentsByPayer.get(payer)?.map(({ partyId }) => partyId));
     return ids.size === 1 ? [...ids][0] : undefined;
+  };
+}
+
+/** Returns the party that a text stood for before or, without one, those that it names. */
+export function partyFinderAmong({ parties, payments }: Known): (text: string) => string[] {
+  const [named, knownPayer] = [partyFinder(parties), partyFinderByPayer(payments)];
+  return (text) => {
+    const payer = knownPayer(text);
+    return payer ? [payer] : named(text);
   };
 }
 

@@ -3,6 +3,7 @@ import { getAccountingDate, paymentOfDifference, type AccountEvent } from '@join
 import { ifSet, money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { isWriteOff, type ItemDocument } from './documents';
+import { describeMovement } from './movements';
 import { dateOpenAmounts } from './open-by-date';
 import type { AccountTables } from './tables';
 import { moveToOpenYear } from './years/closings';
@@ -13,7 +14,7 @@ type EventOfType<Type extends AccountEvent['type']> = Recorded<Extract<AccountEv
 /** Marks an item as changed by the event's command, so that the answer to the command lists it. */
 export const changedBy = ({ metadata }: Recorded) => ({ changedBy: metadata.commandId ?? null });
 
-function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>): ItemDocument {
+function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: AccountTables): ItemDocument {
   const { itemId: id, party, book: bookId = null, amount, action, undoes, paidAt, dueAt, bound, document } = event.data;
 
   return {
@@ -23,6 +24,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>): ItemDocument
     bookId,
     actionId: action?.id ?? null,
     ...describeOwnBusiness(event.data),
+    ...describeMovement(event, tables),
     // The other parts of joint actions, such as joint runs, are not shown.
     ...(action?.part?.startsWith('booking_') && { bookingId: action.part }),
     disputeId: null,
@@ -55,10 +57,10 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>): ItemDocument
   };
 }
 
-export function enterItem(event: EventOfType<'ItemEntered'>, { items }: AccountTables): void {
+export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTables): void {
   const { itemId, reference, reason, meantFor, evidence, countsFrom } = event.data;
-  items.put(itemId, {
-    ...newItem(event),
+  tables.items.put(itemId, {
+    ...newItem(event, tables),
     status: 'ENTERED',
     enteredById: event.metadata.actor,
     settlesId: meantFor ?? null,
@@ -79,7 +81,7 @@ export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables
   const dates = lines.length > 0 ? moveToOpenYear(date, event, tables) : { datedAt: date };
   const item: ItemDocument = entered
     ? { ...entered, status: 'POSTED', decidedById: event.metadata.actor }
-    : newItem(event);
+    : newItem(event, tables);
   tables.items.put(itemId, { ...item, ...dates, recordedAt: event.recordedAt });
   const paymentId = paymentOfDifference(itemId);
   if (undoes !== undefined) reduceAmount(undoes, Math.abs(amount.minor), tables);

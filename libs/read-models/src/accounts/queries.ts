@@ -1,10 +1,11 @@
-import { money, type Instant } from '@jointly/kernel';
+import { money, sumMinor, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import { readCashBook, type CashBookRequest } from './cash-book';
 import type { ItemDocument, LedgerDocument, StatementLine } from './documents';
+import type { MovingItem } from './movements';
 import type { accounts } from './projection';
 import { readClosedBalances, YearQueries } from './years/queries';
 import { isOverdue, isWithin, itemField, matchesFilter, type InBook, type ItemFilter } from './conditions';
@@ -16,6 +17,11 @@ export interface Owed {
   readonly open: number;
   readonly overdue: number;
 }
+
+/** An entry that waits or, without `since`, one that is not made yet. */
+type Compared = Pick<MovingItem, 'partyId' | 'bookId' | 'moved'> & { readonly since?: number };
+
+const waitsBefore = ({ since = Infinity }: Compared) => sql<boolean>`(status = 'ENTERED' AND since < ${since})`;
 
 /** Queries on accounts. A party is a member enterprise or a supplier, named by its id. */
 export class AccountQueries {
@@ -121,14 +127,40 @@ export class AccountQueries {
       .execute();
   }
 
-  /** Payments in a book that were made since then and not rejected. */
-  async payments(since: Instant, book?: string): Promise<ItemDocument[]> {
+  /** What moved money in a book and was not rejected: the opening balances, and all since then. */
+  async movements(since: Instant, book?: string): Promise<MovingItem[]> {
     const found = await this.reader
       .from('items', { book: book ?? null, status: ['ENTERED', 'POSTED'] })
       .select('document')
-      .where(itemField('paidAt'), '>=', since)
+      .where(itemField('day'), 'is not', null)
+      .where(sql<boolean>`(${itemField('datedAt')} >= ${since} OR ${itemField('kind')} = 'OPENING')`)
+      .orderBy('since')
       .execute();
-    return found.map(parseDocument<ItemDocument>);
+    return found.map(parseDocument<MovingItem>);
+  }
+
+  /** The latest payments, income and expenses with the party, the amount and the direction of an entry. */
+  async paymentsLike(entry: Compared): Promise<MovingItem[]> {
+    const minor = Object.values(entry.moved)[0]!;
+    const found = await this.itemsWhere({ party: entry.partyId, inFavourOf: minor > 0 ? 'PARTY' : 'ASSOCIATION' })
+      .select('document')
+      .where('minor', '=', Math.abs(minor))
+      .where(sql<boolean>`${itemField('paidAt')} IS NOT NULL AND (status = 'POSTED' OR ${waitsBefore(entry)})`)
+      .where('book', 'is', entry.bookId)
+      .orderBy('since', 'desc')
+      .limit(500)
+      .execute();
+    return found.map(parseDocument<MovingItem>);
+  }
+
+  /** What an account of money holds once all that was entered before an entry is approved. */
+  async heldBefore(entry: Compared, account: string): Promise<number> {
+    const book = entry.bookId;
+    const posted = this.reader.from('entries', { book, account }).select(sql<number>`total(minor)`.as('minor'));
+    const waiting = this.itemsWhere({ book })
+      .where(waitsBefore(entry))
+      .select(sql<number>`total(${itemField(`$.moved.${account}`)})`.as('minor'));
+    return sumMinor([...(await posted.execute()), ...(await waiting.execute())]);
   }
 
   /** All that parties owe or owed to a book, such as bills to members. */

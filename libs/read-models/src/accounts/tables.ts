@@ -42,7 +42,7 @@ export const tables = {
    * An item is a debt, a payment, a write-off, a transfer, or the reversal of one. `since` is the number of the first
    * event about it, and `changedBy` the command that changed it last.
    */
-  items: documents<ItemDocument, 'party' | 'book' | 'isOpen' | 'status' | 'since' | 'changedBy'>({
+  items: documents<ItemDocument, 'party' | 'book' | 'isOpen' | 'status' | 'since' | 'changedBy' | 'minor'>({
     columns: {
       party: 'partyId',
       book: 'bookId',
@@ -50,12 +50,14 @@ export const tables = {
       status: 'status',
       since: 'since',
       changedBy: 'changedBy',
+      minor: ({ amount }) => amount.minor,
     },
     indexes: [
       ['association', 'party', 'since'],
       ['association', 'isOpen', 'since'],
       ['association', 'status', 'since'],
       ['association', 'changedBy'],
+      ['association', 'party', 'minor'],
     ],
   }),
 };

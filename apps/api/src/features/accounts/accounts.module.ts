@@ -10,6 +10,7 @@ import * as accountFields from './account.fields';
 import * as bankComparisonFields from './bank-comparison.fields';
 import * as bankRowsFields from './bank-rows.fields';
 import * as cashBookFields from './cash-book.fields';
+import * as doubtsFields from './doubts.fields';
 import * as itemListFields from './item-list.fields';
 import * as openItemsFields from './open-items.fields';
 import { findBillsToPay, findPaymentsToCheck } from './tasks';
@@ -26,6 +27,7 @@ import { itemsShownTo } from './item.queries';
       bankComparisonFields,
       bankRowsFields,
       cashBookFields,
+      doubtsFields,
       itemListFields,
       openItemsFields,
     ),
@@ -34,7 +36,18 @@ import { itemsShownTo } from './item.queries';
 @RegisterEntities({
   shape: itemShape,
   idPrefix: 'item',
-  linkedAs: ['item', 'charge', 'credit', 'adjustment', 'undoes', 'settles', 'difference', 'furtherBill'],
+  linkedAs: [
+    'item',
+    'charge',
+    'credit',
+    'adjustment',
+    'undoes',
+    'settles',
+    'difference',
+    'furtherBill',
+    'repeats',
+    'replaces',
+  ],
   query: entityQuery([accounts], itemsShownTo),
 })
 @RegisterTasks([accounts], findBillsToPay, findPaymentsToEnter, findPaymentsToCheck)

@@ -1,19 +1,11 @@
 // The API’s query that compares a bank statement with the cash book.
-import { ArgsType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { idSchema } from '@jointly/domain';
-import { described, InvalidMoney, money, moneySchema, nullable, parseMoney } from '@jointly/kernel';
-import { accounts, defineDocument, directory, moneyAccountSchema, type MoneyAccount } from '@jointly/read-models';
-import { compare, referenceOf, withoutPairs, type BankRow } from '@jointly/bank-statements';
-import { sumBy } from 'es-toolkit';
-import { OptionalArg } from '../../core/fields/arg-decorators';
-import { DecimalText } from '../../core/graphql/types/scalars';
-import { badInput } from '../../core/http/fault';
+import { described, money, moneySchema, nullable, sumMinor } from '@jointly/kernel';
+import { accounts, defineDocument, directory, moneyAccountSchema } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { readBookedMovements } from './booked-movements';
-import { readBankList, requirePayments } from './read-bank-list';
+import { compareList } from './compare-list';
 import { BankRowsArgs } from './bank-list.args';
-import { inBook } from './book.args';
 
 const day = (says: string) => described(Type.String(), `${says}, such as "2027-01-18".`);
 const amount = described(moneySchema, 'Above zero if money came in, below zero if it went out.');
@@ -22,7 +14,10 @@ const rowShape = defineDocument('UnbookedBankRow', 'A row of a bank statement th
   day: day('The day of booking'),
   amount,
   text: described(Type.String(), 'What the statement says about the payer and the purpose.'),
-  isWaiting: described(Type.Boolean(), 'Whether a payment of this amount was entered, and waits for a second person.'),
+  isWaiting: described(
+    Type.Boolean(),
+    'Whether it was entered, but waits for a second person, counts on a later day or is in another account.',
+  ),
 });
 
 const lineShape = defineDocument('UnlistedCashBookLine', 'A line of the cash book that a bank statement lacks.', {
@@ -58,79 +53,30 @@ const comparisonShape = defineDocument(
   },
 );
 
-@ArgsType()
-class ComparisonArgs extends BankRowsArgs {
-  @OptionalArg(
-    moneyAccountSchema,
-    'The account that the statement is of. Absent for the bank or, for text messages, mobile money.',
-  )
-  account?: MoneyAccount | null;
-
-  @OptionalArg(
-    DecimalText,
-    'The balance after the last row, in the book’s currency. Absent for the one in the statement.',
-  )
-  closingBalance?: string | null;
-}
-
-/** @throws Fault BAD_USER_INPUT */
-function parseBalance(text: string | undefined, currency: string): number | undefined {
-  try {
-    return text === undefined ? undefined : parseMoney(text, currency).minor;
-  } catch (error) {
-    if (!(error instanceof InvalidMoney)) throw error;
-    throw badInput(error.message, { field: 'closingBalance' });
-  }
-}
-
-const toMovements = (rows: readonly BankRow[], currency: string) =>
-  rows.map((row) => {
-    const { minor } = parseMoney(row.amount, currency);
-    return {
-      day: row.day,
-      text: row.text,
-      reference: referenceOf(row),
-      minor: row.direction === 'IN' ? minor : -minor,
-    };
-  });
-
 export const bankComparison = defineField('Query', 'bankComparison', {
   description:
     'Compares a bank statement with the cash book, and names the rows that explain a difference. Null if it has no rows, or some in another currency.',
   type: comparisonShape,
-  args: ComparisonArgs,
+  args: BankRowsArgs,
   cost: 2_000,
   waitsFor: [accounts, directory],
   async answer(viewer, args, models) {
-    const list = await readBankList(viewer, args, models);
-    const [payments, { currency }] = [requirePayments(list), list];
-    const { closing, isOfMessages } = list.summary ?? {};
-    if (payments.length === 0 || payments.some((row) => row.currency)) return null;
-    const rows = toMovements(payments, currency);
-    const days = rows.map((row) => row.day).sort();
-    const [firstDay, lastRowDay] = [days[0]!, days.at(-1)!];
-    // A balance from before the last row is not the closing one.
-    const stated = !args.closingBalance && closing && closing.day >= lastRowDay ? closing : undefined;
-    const account = args.account ?? (isOfMessages ? 'MOBILE' : 'BANK');
-    const period = { account, firstDay, lastDay: stated?.day ?? lastRowDay };
-    const booked = await readBookedMovements(models, { ...inBook(args), ...period });
-    const listBalance = parseBalance(args.closingBalance ?? stated?.amount, currency);
-    const difference = listBalance === undefined ? undefined : listBalance - booked.balance;
-    const { onlyInList, onlyInBook, earlier } = compare(rows, booked.lines, firstDay, difference);
-    const notEntered = new Set(withoutPairs(onlyInList, booked.waiting).rows);
-    const toMoney = (minor: number | undefined) => (minor === undefined ? null : money(minor, currency));
+    const compared = await compareList(viewer, args, models);
+    const { list, period, listBalance, bookBalance, difference, recorded, onlyInList, onlyInBook, earlier } = compared;
+    if (!compared.isComparable) return null;
+    const toMoney = (minor: number | undefined) => (minor === undefined ? null : money(minor, list.currency));
 
     return {
       ...period,
       listBalance: toMoney(listBalance),
-      bookBalance: toMoney(booked.balance),
+      bookBalance: toMoney(bookBalance),
       difference: toMoney(difference),
       onlyInList: onlyInList
         .slice(0, maxListed)
-        .map((row) => ({ ...row, amount: toMoney(row.minor), isWaiting: !notEntered.has(row) })),
-      onlyInListTotal: toMoney(sumBy(onlyInList, ({ minor }) => minor)),
+        .map((row) => ({ ...row, amount: toMoney(row.minor), isWaiting: recorded.has(row) })),
+      onlyInListTotal: toMoney(sumMinor(onlyInList)),
       onlyInBook: onlyInBook.slice(0, maxListed).map((line) => ({ ...line, amount: toMoney(line.minor) })),
-      onlyInBookTotal: toMoney(sumBy(onlyInBook, ({ minor }) => minor)),
+      onlyInBookTotal: toMoney(sumMinor(onlyInBook)),
       earlier: toMoney(earlier),
     };
   },

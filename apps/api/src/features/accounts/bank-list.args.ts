@@ -1,9 +1,11 @@
 import { ArgsType } from '@nestjs/graphql';
 import { MaxLength } from 'class-validator';
 import { enumSchema } from '@jointly/kernel';
+import { moneyAccountSchema, type MoneyAccount } from '@jointly/read-models';
 import { limits } from '@jointly/tables';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { ChoicesArg } from '../../core/fields/list-choices';
+import { DecimalText } from '../../core/graphql/types/scalars';
 import { BookArg } from './book.args';
 
 const dayOrderSchema = enumSchema('DayOrder', 'The order of day and month in a list.', {
@@ -45,4 +47,16 @@ export class BankRowsArgs extends BankListArgs {
 
   @OptionalArg(decimalMarkSchema, 'Required only if the list does not show it.')
   decimalMark?: 'DOT' | 'COMMA' | null;
+
+  @OptionalArg(
+    moneyAccountSchema,
+    'The account that the statement is of. Absent for the bank or, for text messages, mobile money.',
+  )
+  account?: MoneyAccount | null;
+
+  @OptionalArg(
+    DecimalText,
+    'The balance after the last row, in the book’s currency. Absent for the one in the statement.',
+  )
+  closingBalance?: string | null;
 }

@@ -4,14 +4,13 @@ import { idSchema, paymentDirectionSchema } from '@jointly/domain';
 import { moneySchema, nullable, parseMoney, described, enumSchema } from '@jointly/kernel';
 import { accounts, directory, itemShape, defineDocument } from '@jointly/read-models';
 import { textIn, type Reading } from '@jointly/tables';
-import { bank, matchBankRows, referenceOf } from '@jointly/bank-statements';
-import { readKnownForRows } from './known-for-rows';
+import { bank, matchBankRows } from '@jointly/bank-statements';
+import { compareList } from './compare-list';
 import { listColumnShape } from '../../core/fields/list-choices';
 import { badInput, Fault } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { readBankList, requirePayments } from './read-bank-list';
+import { readBankList } from './read-bank-list';
 import { BankListArgs, BankRowsArgs } from './bank-list.args';
-import { inBook } from './book.args';
 import { itemAt } from './item.queries';
 
 const unreadRow = defineDocument('UnreadBankRow', 'A row of a bank statement that was not read as a payment.', {
@@ -55,7 +54,7 @@ const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the i
       SURE: 'Its payment reference, or name and amount, fit one open item and no other, or several of one party together.',
       CHOOSE: 'Only one of them fits, so somebody has to choose.',
       UNKNOWN: 'Nothing fits.',
-      ENTERED: 'It is entered already.',
+      ENTERED: 'It is recorded already, by hand or from a list, or the opening balance contains it.',
     }),
     'How certain the match is.',
   ),
@@ -64,6 +63,10 @@ const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the i
     'The open items that it may pay, 4 at most. If it is sure, all that it pays.',
   ),
   partyId: nullable(idSchema, 'The party that the text names, or whose payment the last one with this text was.'),
+  repeatsId: nullable(
+    idSchema,
+    'For ENTERED: the entry or the opening balance that records it. Otherwise an entry with the same party, amount and day.',
+  ),
   notRead: described(Type.Array(unreadRow), 'The rows that were not read. They are listed in the first entry only.'),
 });
 
@@ -89,8 +92,8 @@ export const readBankRows = defineField('Query', 'bankRows', {
   cost: 1_000,
   waitsFor: [accounts, directory],
   async answer(viewer, args, models): Promise<object[]> {
-    const list = await readBankList(viewer, args, models);
-    const [rows, unread] = [requirePayments(list), listUnread(list)];
+    const { list, payments, rows, lines, known, items, recorded } = await compareList(viewer, args, models);
+    const unread = listUnread(list);
     const notes = list.notes.filter(({ code }) => code !== 'TITLE').slice(0, 20);
     if (rows.length === 0 && unread.length > 0)
       throw badInput(
@@ -98,26 +101,30 @@ export const readBankRows = defineField('Query', 'bankRows', {
         unread[0]!.reason === 'UNKNOWN_STATUS' ? { reason: 'UNKNOWN_STATUS' } : {},
       );
 
-    const { known, items } = await readKnownForRows(models, rows, inBook(args).book);
+    const keyOf = ({ partyIds, day, minor }: (typeof rows | typeof lines)[number]) => `${partyIds[0]} ${day} ${minor}`;
+    const alike = new Map(lines.flatMap((line) => (line.partyIds[0] ? [[keyOf(line), line]] : [])));
     const itemAsOfNow = itemAt(models.clock.now());
-    return matchBankRows(rows, known).map(({ certainty, itemIds, partyId = null }, index) => {
-      const row = rows[index]!;
-      const { day, direction, text } = row;
-      return {
-        day,
-        direction,
-        text,
-        isMessage: list.summary?.isOfMessages ?? false,
-        isFee: row.isFee ?? false,
-        doubts: [...row.remarks, ...notes].map(({ code }) => code),
-        certainty,
-        partyId,
-        amount: parseMoney(row.amount, row.currency ?? list.currency),
-        reference: referenceOf(row),
-        items: itemIds.map((id) => itemAsOfNow(items.get(id)!)),
-        notRead: index === 0 ? unread : [],
-      };
-    });
+    return matchBankRows(payments, known, (index) => recorded.has(rows[index]!)).map(
+      ({ certainty, itemIds, partyId = null }, index) => {
+        const row = rows[index]!;
+        const { day, direction, text, reference } = row;
+        return {
+          day,
+          direction,
+          text,
+          isMessage: list.summary?.isOfMessages ?? false,
+          isFee: row.isFee ?? false,
+          doubts: [...row.remarks, ...notes].map(({ code }) => code),
+          certainty,
+          partyId,
+          amount: parseMoney(row.amount, row.currency ?? list.currency),
+          reference,
+          repeatsId: (recorded.get(row) ?? alike.get(keyOf(row)))?.itemId ?? null,
+          items: itemIds.map((id) => itemAsOfNow(items.get(id)!)),
+          notRead: index === 0 ? unread : [],
+        };
+      },
+    );
   },
 });
 

@@ -1,6 +1,6 @@
 // Collects what an association knows about the payments on a bank statement.
 import { makePaymentReference } from '@jointly/domain';
-import { days, formatMoney, indexBy, instant } from '@jointly/kernel';
+import { formatMoney, indexBy } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { referencesIn, type BankRow, type Bill, type Known } from '@jointly/bank-statements';
@@ -11,17 +11,14 @@ const allEntries = { first: 20_000 };
 /** Debts of the association to a supplier or a member. Other items in a party's favour are payments and corrections. */
 const owedKinds: readonly ItemDocument['kind'][] = ['INVOICE', 'CREDIT', 'ADVANCED', 'OPENING'];
 
-/**
- * Payers are remembered from payments up to this many days before the first row. If the bank names the payer of an
- * earlier payment again, the same party is suggested.
- */
-const rememberedDays = 400;
-
 /** Returns what the rows are compared with, and the open items by their ids. */
-export async function readKnownForRows(models: ReadModels, rows: readonly BankRow[], book?: string) {
-  const { directory, accounts, clock } = models;
-  const firstDay = rows.map(({ day }) => day).reduce((one, other) => (one < other ? one : other), clock.now());
-  const since = instant(Date.parse(firstDay) - days(rememberedDays));
+export async function readKnownForRows(
+  models: ReadModels,
+  rows: readonly BankRow[],
+  earlier: readonly ItemDocument[],
+  book?: string,
+) {
+  const { directory, accounts } = models;
   // `book: null` is the association's own book.
   const { entries } = await accounts.items(allEntries, { open: true, book: book ?? null });
   const owedItems = entries.filter(({ inFavourOf, kind }) => inFavourOf === 'ASSOCIATION' || owedKinds.includes(kind));
@@ -30,10 +27,6 @@ export async function readKnownForRows(models: ReadModels, rows: readonly BankRo
     ...(await directory.suppliers(allEntries)).entries,
   ];
   const delegates = await loadDelegateNames(models);
-  const { timeZone } = (await directory.association())!;
-  // Swedish dates have the form "2027-01-18".
-  const dayFormat = new Intl.DateTimeFormat('sv-SE', { timeZone });
-  const payments = await accounts.payments(since, book);
   const known: Known = {
     items: owedItems.map(({ id, partyId, inFavourOf, open: left }) => ({
       id,
@@ -45,14 +38,7 @@ export async function readKnownForRows(models: ReadModels, rows: readonly BankRo
       ...parties.map(({ id, name: sealedName }) => ({ id, name: models.name(sealedName) ?? '' })),
       ...[...delegates].flatMap(([id, names]) => names.map((name) => ({ id, name: name ?? '' }))),
     ],
-    payments: payments.map(({ partyId, paidAt, amount, inFavourOf, reference }) => ({
-      partyId,
-      day: dayFormat.format(new Date(paidAt!)),
-      amount: formatMoney(amount),
-      // A payment by a party is an item in its favour, so this money came in. With debts it is the other way round.
-      direction: inFavourOf === 'PARTY' ? 'IN' : 'OUT',
-      reference: models.name(reference) ?? '',
-    })),
+    payments: earlier.map(({ partyId, reference }) => ({ partyId, reference: models.name(reference) ?? '' })),
     bills: await billsNamedBy(rows, models, book),
   };
   return { known, items: indexBy(owedItems, 'id') };

@@ -15,14 +15,14 @@ export async function readBankList(viewer: Viewer, args: BankRowsArgs, models: R
   const { text, file, book, dayOrder, decimalMark } = args;
   if (!(await keepsBook(viewer, book))) throw forbidden('Only people who keep the books can use bank statements.');
   if ((typeof text === 'string') === (typeof file === 'string')) throw badInput('Send either `text` or `file`.');
-  const { currency } = await association.answer(viewer, {}, models);
+  const { currency, timeZone } = await association.answer(viewer, {}, models);
   const choices = checkedChoices(args.choices, bank.meanings);
   const list = await readListInThread(bank, {
     content: decodeContent(args),
     known: { currency, decimals: currencyDigits(currency) },
     choices: withAnswers(choices, { DAY_ORDER: dayOrder, DECIMAL_MARK: decimalMark }),
   }).catch(refuseUnreadable);
-  return { ...list, currency, rows: withFeeRows(list.rows) };
+  return { ...list, currency, timeZone, rows: withFeeRows(list.rows) };
 }
 
 type BankList = Awaited<ReturnType<typeof readBankList>>;

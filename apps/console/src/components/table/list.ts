@@ -38,7 +38,11 @@ interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
   /** Shown if there are no rows at all; usually an `EmptyState`. */
   readonly empty?: ComponentChildren;
   /** A tick box for each row. The field `name` gets the `value` of each ticked row, or of all that match. */
-  readonly select?: { readonly name: string; readonly value: (row: Row) => string; readonly isTicked?: boolean };
+  readonly select?: {
+    readonly name: string;
+    readonly value: (row: Row) => string;
+    readonly isTicked?: boolean | ((row: Row) => boolean);
+  };
   /** The form around the rows, for tick boxes and fields. Without it, ticked rows are sent to this page. */
   readonly form?: Omit<MutationFormProps, 'children'>;
   /** The buttons of that form. */

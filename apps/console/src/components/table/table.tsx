@@ -90,7 +90,11 @@ function Rows<Row>({ select, list }: Listed<Row>) {
           <tr>
             {select && (
               <td class="pick">
-                <Checkbox name={select.name} value={select.value(row)} checked={select.isTicked ?? false}>
+                <Checkbox
+                  name={select.name}
+                  value={select.value(row)}
+                  checked={typeof select.isTicked === 'function' ? select.isTicked(row) : select.isTicked === true}
+                >
                   <span class="hide">{t('table.select', { name: writeValue(columns[0]!.value?.(row), format) })}</span>
                 </Checkbox>
               </td>

@@ -33,6 +33,8 @@ interface Props<Value> extends MutationFormProps {
   readonly submit: string | false;
   /** A `FollowUpButton` beside it. */
   readonly followUp?: ComponentChildren;
+  /** Whether people choose something in the rows. The button then comes after them. */
+  readonly asksInRows?: boolean;
 }
 
 export function ListPreview<Value>({
@@ -42,6 +44,7 @@ export function ListPreview<Value>({
   title,
   submit,
   followUp,
+  asksInRows,
   values,
   children,
   ...form
@@ -55,6 +58,14 @@ export function ListPreview<Value>({
   const doubts = taken.filter(({ remarks }) => remarks.length > 0).length;
   const leaveOutAll = Object.fromEntries(wrong.map(({ place }) => [`out.${place}`, 'true']));
   const withMeaning = ({ meaning = '' }) => ({ meaning: t.optional(`list.meanings.${kind.name}.${meaning}`) ?? '' });
+  const buttons = (
+    <Row>
+      {isReady && submit && <button class="primary">{submit}</button>}
+      {isReady && submit && followUp}
+      <UpdateButton />
+      <a href="">{t('list.chooseAnother')}</a>
+    </Row>
+  );
   return (
     <MutationForm {...form} class="stack">
       <Hidden values={{ ...list.carried, ...values }} />
@@ -77,14 +88,10 @@ export function ListPreview<Value>({
         {doubts > 0 && <Notice tone="wait">{t('list.toCheck', { count: doubts })}</Notice>}
         {others.length > 0 && <Notice>{t('list.notImported', { count: others.length })}</Notice>}
         {!isReady && <Notice tone="wait">{t('list.notReady')}</Notice>}
-        <Row>
-          {isReady && submit && <button class="primary">{submit}</button>}
-          {isReady && submit && followUp}
-          <UpdateButton />
-          <a href="">{t('list.chooseAnother')}</a>
-        </Row>
+        {!asksInRows && buttons}
       </Card>
       <Rows group="TAKEN" rows={taken} {...{ columns, said, pageSize }} />
+      {asksInRows && buttons}
       <Rows group="OTHER" rows={others} said={said} />
     </MutationForm>
   );

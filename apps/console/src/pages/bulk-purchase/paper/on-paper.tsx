@@ -40,7 +40,7 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
   const typedRows = readTypedRows(form);
   const rows = refused ? refusedRows(typedRows, purchase.participants, refused.reasons) : typedRows;
   const { answers, unclear } = readAnswers(visit, purchase, rows);
-  const isPreview = (!refused || refused.form.has('figuresAsked')) && answers.length > 0 && unclear.size === 0;
+  const isPreview = (!refused || refused.form.has('asked')) && answers.length > 0 && unclear.size === 0;
   const table = <AnswerTable purchase={purchase} rows={rows} unclear={unclear} />;
   const then = isLong(purchase) ? address.pathname + address.search : linkTo('purchases', id);
   return withHeader(

@@ -2,63 +2,78 @@
 import { withFeeRows, type BankRow } from '@jointly/bank-statements';
 import type { ListRow } from '@jointly/tables';
 import { graphql, type ResultRow } from '../../../api/graphql';
-import { QueryFailed, type MemberVisit } from '../../../visit';
+import type { MemberVisit } from '../../../visit';
+import { entryFields, unlessUnreadable } from '../payments/doubts';
 import { loadMembers, loadSuppliers, type Named } from '../../../parts/pickers/parties';
 
-const document = graphql(`
-  query Bank($text: String, $file: String, $book: ID, $choices: ListChoicesInput) {
-    bankRows(text: $text, file: $file, book: $book, choices: $choices) {
-      day
-      text
-      direction
-      reference
-      isFee
-      certainty
-      amount {
-        amount
-        currency
-      }
-      party {
-        __typename
-        id
-        name
-      }
-      items {
-        id
-        purpose
-        invoiceNumber
-        booking {
-          start
-          end
+const document = graphql(
+  `
+    query Bank(
+      $text: String
+      $file: String
+      $book: ID
+      $choices: ListChoicesInput
+      $account: MoneyAccount
+      $closingBalance: Decimal
+    ) {
+      bankRows(
+        text: $text
+        file: $file
+        book: $book
+        choices: $choices
+        account: $account
+        closingBalance: $closingBalance
+      ) {
+        repeats {
+          ...EntryFields
         }
-        action {
-          title
-          ... on SharedAsset {
-            timeZone
-          }
+        day
+        text
+        direction
+        reference
+        isFee
+        certainty
+        amount {
+          amount
+          currency
         }
         party {
           __typename
           id
           name
         }
-        open {
-          amount
-          currency
+        items {
+          id
+          purpose
+          invoiceNumber
+          booking {
+            start
+            end
+          }
+          action {
+            title
+            ... on SharedAsset {
+              timeZone
+            }
+          }
+          party {
+            __typename
+            id
+            name
+          }
+          open {
+            amount
+            currency
+          }
         }
       }
     }
-  }
-`);
+  `,
+  [entryFields],
+);
 
 /** A payment with its place among all payments of the list. */
 export type Match = ResultRow<typeof document, 'bankRows'> & { readonly index: number };
-
-/** Undefined if the API can't read the list, as while a question is open. */
-export const unlessUnreadable = (error: unknown): undefined => {
-  if (error instanceof QueryFailed && error.errors[0]?.extensions?.['code'] === 'BAD_USER_INPUT') return undefined;
-  throw error;
-};
 
 /** The rows of the list. The API reads it in the same way, so its payments are those of these rows, in their order. */
 export async function loadMatches({ query }: MemberVisit, rows: readonly ListRow<BankRow>[], asked: object) {

@@ -8,7 +8,7 @@ import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { loadMatches, partiesByName } from './bank.query';
 import { Comparison } from './comparison';
-import { loadComparison } from './comparison.query';
+import { loadComparison, readAccountAndBalance } from './comparison.query';
 import { Payments } from './payments';
 
 /** The bank's list, uploaded or pasted. It is read again with each form, so nothing is stored until its rows are entered. */
@@ -28,14 +28,15 @@ export async function bank(visit: MemberVisit, book: Book): Promise<PageContent>
         fault={list}
       />,
     );
-  const asked = { ...list.content, choices: list.choices, book: book.consortium };
+  const { typed, problem, ...given } = readAccountAndBalance(visit, book);
+  const asked = { ...list.content, ...given, choices: list.choices, book: book.consortium };
   const rows = await loadMatches(visit, list.rows, asked);
   const compared = rows.some(({ value }) => value) && (await loadComparison(visit, asked));
   return withHeader(
     header,
     <>
-      <Payments book={book} list={{ ...list, rows }} parties={await partiesByName(visit)} />
-      {compared && <Comparison book={book} values={list.carried} {...compared} />}
+      <Payments book={book} balance={typed} list={{ ...list, rows }} parties={await partiesByName(visit)} />
+      {compared && <Comparison book={book} values={list.carried} of={compared} {...{ typed, problem }} />}
     </>,
   );
 }

@@ -2,7 +2,8 @@
 import { graphql, type ResultField } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
-import { unlessUnreadable } from './bank.query';
+import type { Book } from '../book';
+import { unlessUnreadable } from '../payments/doubts';
 import { itemFields } from '../items/items.query';
 import { tills } from '../till';
 
@@ -78,16 +79,16 @@ const document = graphql(
 
 export type Compared = ResultField<typeof document, 'bankComparison'>;
 
-/** The comparison, and why a closing balance that the person typed was not used. Undefined if there is none. */
-export async function loadComparison(visit: MemberVisit, list: object) {
-  const { t, format, query, form, who } = visit;
+/** The account and the closing balance that the person gave, and why a typed balance can't be used. */
+export function readAccountAndBalance({ t, format, form }: MemberVisit, { currency }: Book) {
   const typed = readText(form!, 'closingBalance').trim();
   // `format.read` refuses negative numbers, so the sign is taken off and put back.
-  const unsigned = typed && format.read(typed.replace(/^[-−]\s*/, ''), { currency: who.association!.currency });
+  const unsigned = typed && format.read(typed.replace(/^[-−]\s*/, ''), { currency });
   const closingBalance =
     unsigned && typeof unsigned === 'string' ? `${/^[-−]/.test(typed) ? '-' : ''}${unsigned}` : null;
-  const account = tills.find((till) => till === form!.get('account')) ?? null;
-  // The rows can be entered also if the list is too long to compare.
-  const of = (await query(document, { ...list, account, closingBalance }).catch(unlessUnreadable))?.bankComparison;
-  return of ? { of, typed, problem: typeof unsigned === 'string' ? undefined : t.refusal(unsigned) } : undefined;
+  const account = tills.find((till) => till === form!.get('through')) ?? null;
+  return { account, closingBalance, typed, problem: typeof unsigned === 'string' ? undefined : t.refusal(unsigned) };
 }
+
+export const loadComparison = async ({ query }: MemberVisit, asked: object) =>
+  (await query(document, asked).catch(unlessUnreadable))?.bankComparison;

@@ -45,7 +45,7 @@ export function Comparison({ book, of, values, typed, problem }: ComparisonProps
           <Alert>{problem}</Alert>
           <FieldGroup label={t('money.compare.again')}>
             <Field name="closingBalance" type="decimal" label={t('money.cashBook.closing')} value={typed} size={14} />
-            <TillField name="account" label={t('money.compare.account')} value={of.account} />
+            <TillField name="through" label={t('money.compare.account')} value={of.account} />
           </FieldGroup>
           <Buttons>
             <button>{t('common.compare')}</button>
@@ -62,7 +62,7 @@ function Explanation({ book, of }: Pick<ComparisonProps, 'book' | 'of'>) {
   const { t, linkTo } = visit;
   const rows = [
     ...of.onlyInList.map(({ isWaiting, ...row }) => {
-      return { ...row, why: t(isWaiting ? 'money.show.waiting' : 'money.compare.notInBook'), href: undefined };
+      return { ...row, why: t(isWaiting ? 'money.compare.notCounted' : 'money.compare.notInBook'), href: undefined };
     }),
     ...of.onlyInBook.map(({ item, ...line }) => {
       const href = item ? linkTo('money', 'items', item.id) : undefined;

@@ -1,5 +1,5 @@
 // The preview of a bank's list, whose form enters the payments of the page that is shown.
-import { countBy, sortBy, sumBy, uniq } from 'es-toolkit';
+import { countBy, sortBy, uniq } from 'es-toolkit';
 import type { BankSummary } from '@jointly/bank-statements';
 import { editedRows } from '@jointly/tables';
 import { Input } from '../../../components';
@@ -8,6 +8,7 @@ import { parsedField, readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
 import { ListPreview, takenRows } from '../../../parts/lists/list-preview';
 import type { LoadedList } from '../../../parts/lists/load-list';
+import { less, plus } from '../../../parts/money/amounts';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -27,6 +28,8 @@ function groupOf({ certainty, direction, isFee }: Match): (typeof groups)[number
 
 interface Props {
   readonly book: Book;
+  /** The closing balance that the person typed. It can decide whether a row is recorded already. */
+  readonly balance: string;
   readonly list: LoadedList<Match, BankSummary>;
   /** What the form sends for each party that somebody can type, by its name. */
   readonly parties: Readonly<Record<string, string>>;
@@ -47,7 +50,7 @@ checkBefore('enterPayments', (form) => {
   );
 });
 
-export function Payments({ book, list, parties }: Props) {
+export function Payments({ book, balance, list, parties }: Props) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const taken = takenRows(list);
@@ -56,7 +59,10 @@ export function Payments({ book, list, parties }: Props) {
   // The button counts the rows that need no choice, unless they are on several pages.
   const ready = isOnePage ? taken.filter((row) => isReady(visit, row)) : [];
   const canChoose = taken.length > ready.length + (counts.ENTERED ?? 0);
-  const total = sumBy(ready, ({ value }) => Number(value.amount.amount) * (value.direction === 'OUT' ? -1 : 1));
+  const total = ready.reduce(
+    (sum, { value }) => (value.direction === 'IN' ? plus : less)(sum, value.amount.amount),
+    '0',
+  );
   const submit = ready.length === 0 ? 'Chosen' : canChoose ? 'MatchedAndChosen' : 'Matched';
   // A row that a correction has emptied is left out too.
   const leftOut = uniq(editedRows(list.rows.filter(({ value }) => !value)).map(({ row }) => row));
@@ -66,12 +72,14 @@ export function Payments({ book, list, parties }: Props) {
       mutation="enterPayments"
       then={book.linkTo()}
       values={{
+        closingBalance: balance,
         parties: JSON.stringify(parties),
         leftOutRows: leftOut.join(', ').replace(/(?<=^.{990}).+/, '…'),
         ...('file' in list.content ? { 'same.bankFile': 'file' } : { 'same.bankList': 'text' }),
       }}
       columns={paymentColumns(visit, book)}
       pageSize={pageSize}
+      asksInRows
       title={t('money.bank.matchedCount', { sure: counts.SURE ?? 0, count: taken.length })}
       submit={(ready.length > 0 || canChoose) && t(`money.bank.submit${submit}`, { count: ready.length })}
     >
@@ -83,7 +91,11 @@ export function Payments({ book, list, parties }: Props) {
       <TillField name="through" value={list.summary?.isOfMessages ? 'MOBILE' : 'BANK'} />
       <Input name="evidence" label={t('money.evidence.sheet')} hint={t('money.evidence.sheetHelp')} />
       <p>
-        {ready.length > 0 && <b>{format.number(total.toFixed(2), { minimumFractionDigits: 2 })}</b>}{' '}
+        {ready.length > 0 && (
+          <>
+            {t('money.bank.total')} <b>{format.exact({ amount: total, currency: book.currency })}</b>.
+          </>
+        )}{' '}
         {!isOnePage && t('money.bank.onlyThisPage')} {t('money.bank.approvalHelp')}
       </p>
       <datalist id="parties">

@@ -11,6 +11,7 @@ import { billFor } from '../../../parts/money/bill';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
+import { Related } from '../payments/doubts';
 import { listCategories } from '../payments/own-entries';
 import { getPartyKind } from '../payments/pay';
 import type { Match } from './bank.query';
@@ -26,6 +27,7 @@ const canBeEntered = ({ who }: MemberVisit, { certainty, amount, items }: Match)
 export const isReady = (visit: MemberVisit, { value, remarks }: Row): boolean =>
   canBeEntered(visit, value) &&
   remarks.length === 0 &&
+  !value.repeats &&
   (value.certainty === 'SURE' || (value.isFee && value.direction === 'OUT'));
 
 export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row> {
@@ -50,8 +52,8 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
   const visit = useMemberVisit();
   const { t, format, form } = visit;
   const { value: match } = row;
-  if (!canBeEntered(visit, match))
-    return <>{t(match.certainty === 'ENTERED' ? 'money.bank.isEntered' : 'money.bank.isForeign')}</>;
+  if (match.certainty === 'ENTERED') return <Related as="recorded" to={match.repeats} />;
+  if (!canBeEntered(visit, match)) return <>{t('money.bank.isForeign')}</>;
   const [name, payment] = [`each.payments.${match.index}.`, encodePayment(row, visit, book)];
   // A choice stays when the preview is updated, unless the row has changed.
   const asksWho = match.certainty !== 'SURE' && !match.isFee;
@@ -67,6 +69,7 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
     <>
       <input type="hidden" name={`${name}with`} value={payment} />
       <input type="hidden" name={`same.${name}through`} value="through" />
+      <Related as="repeats" to={match.repeats} />
       <fieldset>
         <legend class="hide">{t('money.bank.choosePayer')}</legend>
         {optionsFor(visit, book, match).map(({ value, party, note }) => (

@@ -1,5 +1,7 @@
 // The forms on the page of an item. What they enter counts once a second person approves it.
-import { Card, FoldedForm, Form, Input } from '../../../components';
+import { Card, Field, FoldedForm, Form, Input } from '../../../components';
+import { checkBefore } from '../../../forms/checks';
+import { readText } from '../../../forms/form-text';
 import type { Book } from '../book';
 import type { Item } from './items.query';
 import { isCredit, getItemWords } from './item-words';
@@ -74,9 +76,22 @@ export function WriteOffForm({ item, then }: ItemProps) {
   );
 }
 
+/** A mistake never happened, so its reversal has the entry's own date. The field `cause` has that date, or else `LATER`. */
+checkBefore('reverseItem', (form) => {
+  const cause = readText(form, 'cause');
+  if (cause && cause !== 'LATER') {
+    form.delete('datedAt.start');
+    form.set('datedAt', cause);
+  }
+  return form;
+});
+
 export function ReverseForm({ book, item }: ItemProps) {
   const { t, format, address } = useVisit();
   const amount = format.money(item.amount);
+  const at = item.belongsAt ?? item.datedAt;
+  const values = { day: format.day(at), money: item.paidAt ? 'yes' : 'no' };
+  const causes = { [at]: t('money.reversal.mistake', values), LATER: t('money.reversal.later', values) };
   return (
     <FoldedForm
       mutation="reverseItem"
@@ -88,9 +103,14 @@ export function ReverseForm({ book, item }: ItemProps) {
       then={book.linkTo()}
       done={t('money.reversal.done', { amount })}
     >
-      {item.paidAt && <p>{t('money.reversal.help')}</p>}
+      {item.kind.startsWith('PAYMENT') && <p>{t('money.reversal.help')}</p>}
+      {at <= format.now && (
+        <>
+          <Field name="cause" type="radio" label={t('money.reversal.cause', values)} options={causes} required />
+          <Input name="datedAt" day="start" label={t('money.reversal.day')} hint={t('money.datedAtHelp')} />
+        </>
+      )}
       <Input name="reason" />
-      <AccountingDate />
     </FoldedForm>
   );
 }

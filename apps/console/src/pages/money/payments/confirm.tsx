@@ -12,6 +12,7 @@ import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { recordFields, RecordInBrief } from '../../../parts/members/record-in-brief';
 import { withHeader } from '../../../parts/page-content';
+import { doubtFields, Related } from './doubts';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
 
 const document = graphql(
@@ -46,11 +47,14 @@ const document = graphql(
         supplier {
           name
         }
+        doubts {
+          ...DoubtFields
+        }
         ...ChangeFields
       }
     }
   `,
-  [changeFields, recordFields],
+  [changeFields, doubtFields, recordFields],
 );
 
 type Payment = ResultRow<typeof document, 'proposals'>;
@@ -118,7 +122,7 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
         pageSize={Infinity}
         hasDownload
         columns={buildColumns(visit)}
-        select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: true }}
+        select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: isRoutine }}
         form={{ mutation: 'decide', done: t('money.confirm.done') }}
         buttons={<button class="primary">{t('approval.approveSelected')}</button>}
         empty={<EmptyState icon="check" title={t('money.confirm.empty')} />}
@@ -145,6 +149,11 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
       <div>{t('money.confirm.enteredBy', { name: format.name(one.proposedBy) })}</div>
       {one.evidence?.path && <a href={one.evidence.path}>{t('common.viewPaper')}</a>}
       <Owed one={one} />
+      <Related as="replaces" to={one.doubts?.replaces} />
+      <Related as="repeats" to={one.doubts?.repeats} />
+      {one.doubts?.missing && (
+        <Notice tone="bad">{t('money.confirm.belowZero', { amount: format.money(one.doubts.missing) })}</Notice>
+      )}
       {givesCredit(one) && <RecordInBrief of={one.enterprise} />}
     </>
   );
@@ -167,13 +176,27 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
   };
 }
 
-/** What a member owes the association, to notice an amount that was mistyped. */
-function Owed({ one }: { readonly one: Payment }) {
-  const { t, format } = useVisit();
+/** What a member owes the association and how much more it paid, to notice an amount that was mistyped. */
+function compareWithOwed(one: Payment) {
   const open = unlessWithheld(() => one.enterprise?.owed?.open);
   const isToAssociation = getKind(one) === 'PAYMENT' && !isPaidOut(one) && !hasField(one, 'book');
-  if (!open || !one.amount || !isToAssociation) return null;
-  const more = subtract(one.amount, open);
+  // A correction opens again what the wrong entry had paid.
+  return open && one.amount && isToAssociation && !one.doubts?.replaces
+    ? { open, more: subtract(one.amount, open) }
+    : undefined;
+}
+
+/** Only these are ticked beforehand. A warning, a write-off or a reversal needs a look. */
+const isRoutine = (one: Payment): boolean =>
+  !['WRITE_OFF', 'REVERSAL'].includes(getKind(one)) &&
+  !Object.values(one.doubts ?? {}).some(Boolean) &&
+  !isAboveZero(compareWithOwed(one)?.more);
+
+function Owed({ one }: { readonly one: Payment }) {
+  const { t, format } = useVisit();
+  const owed = compareWithOwed(one);
+  if (!owed) return null;
+  const { open, more } = owed;
   return (
     <div>
       {t('money.confirm.owes', { amount: format.exact(open) })}{' '}

@@ -1,12 +1,9 @@
 // Asks before a payment is saved in a way that harms the member's record: dated long ago, and without a receipt.
-import type { Refusal } from '@jointly/console-contract';
 import { graphql } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
+import { question, type Question } from '../../../forms/questions';
 import { shift } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
-
-/** The code of the refusal that asks this question. */
-export const dateWithoutEvidence = 'DATE_WITHOUT_EVIDENCE';
 
 /** As in the API: a payment without evidence counts as made seven days before its entry at the earliest. */
 const timeToEnter = 7 * 86_400_000;
@@ -32,10 +29,6 @@ const document = graphql(`
 
 const readPaymentField = (form: FormData, name: string): string => readText(form, `payments.0.${name}`);
 
-/** What the person agreed to: this day for this member. If one of them is changed, the question comes again. */
-export const agreedDate = (form: FormData): string =>
-  `${readPaymentField(form, 'party.id')} ${readPaymentField(form, 'paidAt.start')}`;
-
 function lacksEvidence(form: FormData): boolean {
   const isFromMember =
     readPaymentField(form, 'party.kind') === 'MEMBER' && readPaymentField(form, 'direction') === 'IN';
@@ -46,16 +39,18 @@ function lacksEvidence(form: FormData): boolean {
  * The question whether to save the payment without a receipt. It is asked only if a bill that the payment may settle
  * was due before the day from which the payment would count.
  */
-export async function questionAboutDate({ format, query }: MemberVisit, form: FormData): Promise<Refusal | undefined> {
-  if (!lacksEvidence(form) || form.get('agreedDate') === agreedDate(form)) return undefined;
+export async function askAboutDate(form: FormData, { format, query }: MemberVisit): Promise<Question[]> {
+  if (!lacksEvidence(form)) return [];
   const countsFrom = shift(format.now, -timeToEnter);
   const paidAt = format.moment(readPaymentField(form, 'paidAt.start'), 'start');
   // The API says what is wrong with an unclear day. The form has no time of day, so a part of a day is not worth a question.
-  if (typeof paidAt !== 'string' || format.field(paidAt) >= format.field(countsFrom)) return undefined;
+  if (typeof paidAt !== 'string' || format.field(paidAt) >= format.field(countsFrom)) return [];
   const [named, book] = [readPaymentField(form, 'obligationId'), readPaymentField(form, 'book') || 'association'];
-  const { accountItems } = await query(document, { party: readPaymentField(form, 'party.id'), book });
+  const party = readPaymentField(form, 'party.id');
+  const { accountItems } = await query(document, { party, book });
   const bills = (accountItems?.nodes ?? []).filter(({ id }) => named === '' || id === named);
-  if (!bills.some(({ dueAt }) => dueAt !== null && dueAt < countsFrom)) return undefined;
-  const values = [{ name: 'day', text: format.day(countsFrom) }];
-  return { code: dateWithoutEvidence, message: '', path: 'payments.0.paidAt', values };
+  if (!bills.some(({ dueAt }) => dueAt !== null && dueAt < countsFrom)) return [];
+  return [
+    question('DATE_WITHOUT_EVIDENCE', `${party} ${paidAt}`, { day: format.day(countsFrom) }, 'payments.0.paidAt'),
+  ];
 }

@@ -1,11 +1,11 @@
 // The fields that all forms for a payment have.
 import { mapValues } from 'es-toolkit';
-import { Checkbox, Hidden, Input } from '../../../components';
+import { Hidden, Input } from '../../../components';
 import { useVisit } from '../../../visit';
-import { agreedDate, dateWithoutEvidence, questionAboutDate } from './late-entry';
-import { agreedPayment, moreThanOwed, questionAboutAmount } from './owed';
+import { askAboutDate } from './late-entry';
+import { askAboutAmount } from './owed';
 import { TillField, type tills } from '../till';
-import { checkBefore } from '../../../forms/checks';
+import { askBefore } from '../../../forms/questions';
 
 /**
  * The kind of party in the input of a payment. An item without a party, such as a cost that is owed to nobody, concerns
@@ -17,10 +17,8 @@ export const getPartyKind = (party: { readonly __typename: string } | null): str
 /** Cash has no reference, but the API requires one. */
 export const noReference = '–';
 
-checkBefore(
-  'enterPayments',
-  async (form, visit) => questionAboutAmount(form, visit.format) ?? (await questionAboutDate(visit, form)) ?? form,
-);
+askBefore('enterPayments', askAboutAmount);
+askBefore('enterPayments', askAboutDate);
 
 interface PaymentFieldsProps {
   readonly currency: string;
@@ -33,10 +31,7 @@ interface PaymentFieldsProps {
 }
 
 export function PaymentFields({ currency, amount, label, through = 'BANK', owed }: PaymentFieldsProps) {
-  const { t, format, refused } = useVisit();
-  // An answer stays in the form while the other question is asked.
-  const asks = (question: string) => refused?.reasons.some(({ code }) => code === question);
-  const isAskedAboutAmount = asks(moreThanOwed) || refused?.form.has('agreed');
+  const { t, format } = useVisit();
   const expected = amount ?? (owed && { by: 'payments.0.party.id', of: mapValues(owed, ([, open]) => open) });
   return (
     <>
@@ -46,25 +41,14 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
         hint={amount && t('money.partPaymentHelp')}
         currency={currency}
         value={amount}
-        // One question about an amount is enough.
-        expected={isAskedAboutAmount ? null : expected}
+        expected={expected}
         size={14}
         required
       />
-      {refused && isAskedAboutAmount && (
-        <Checkbox name="agreed" value={agreedPayment(refused.form)}>
-          {t('money.cash.confirmAmount')}
-        </Checkbox>
-      )}
       <Input name="payments.0.paidAt" day="start" value={format.now} required />
       <TillField name="payments.0.through" value={through} />
       <Input name="payments.0.reference" label={t('money.referenceIfAny')} size={24} />
       <Input name="payments.0.evidence" label={t('money.evidence.receipt')} />
-      {refused && (asks(dateWithoutEvidence) || refused.form.has('agreedDate')) && (
-        <Checkbox name="agreedDate" value={agreedDate(refused.form)}>
-          {t('money.evidence.saveWithout')}
-        </Checkbox>
-      )}
       <Hidden
         values={{
           'else.payments.0.reference': noReference,

@@ -1,0 +1,84 @@
+// What a person should know before they make an entry, or approve it.
+import { ArgsType, ID } from '@nestjs/graphql';
+import { idSchema, paymentDirectionSchema } from '@jointly/domain';
+import { moneySchema, nullable } from '@jointly/kernel';
+import {
+  accounts,
+  defineDocument,
+  itemShape,
+  moneyAccountSchema,
+  proposalShape,
+  type MoneyAccount,
+} from '@jointly/read-models';
+import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import { DecimalText } from '../../core/graphql/types/scalars';
+import { association } from '../parties/association.fields';
+import { BookArgs, toStoredBook } from './book.args';
+import { keepsBook, requireBookkeeper } from './book-rights';
+import { findDoubts, parseAmount, toEntry, type MovingItem } from './doubts';
+
+const doubtsShape = defineDocument('EntryDoubts', 'What speaks against an entry. None of it prevents the entry.', {
+  repeatsId: nullable(idSchema, 'An entry with the same party and amount, and the same day, reference or paper.'),
+  missing: nullable(moneySchema, 'By how much the cash or the mobile money would be below zero. Null if it is not.'),
+  replacesId: nullable(idSchema, 'The entry that it corrects or reverses.'),
+});
+
+@ArgsType()
+class EntryArgs extends BookArgs {
+  @Arg(ID, 'The member or the supplier. For income, an expense or a transfer: the book, such as "association".')
+  partyId!: string;
+
+  @Arg(DecimalText, 'The amount, in the book’s currency.')
+  amount!: string;
+
+  @Arg(paymentDirectionSchema, 'The direction of the money.')
+  direction!: 'IN' | 'OUT';
+
+  @OptionalArg(moneyAccountSchema, 'The account of the money. Absent for the bank.')
+  through?: MoneyAccount | null;
+
+  @OptionalArg(String, 'The day of the payment, such as "2027-01-18". Without it, no repeated entry is looked for.')
+  day?: string | null;
+
+  @OptionalArg(String, 'The reference, or the number of the voucher.')
+  reference?: string | null;
+
+  @OptionalArg(String, 'The SHA-256 of its paper, in hexadecimal.')
+  paper?: string | null;
+}
+
+export const entryDoubts = defineField('Query', 'entryDoubts', {
+  description: 'What to ask a person before a payment, an expense, income or a transfer is entered. It enters nothing.',
+  type: doubtsShape,
+  args: EntryArgs,
+  cost: 100,
+  waitsFor: [accounts],
+  async answer(viewer, args, models) {
+    await requireBookkeeper(viewer, args.book);
+    const { minor, currency } = parseAmount(args.amount, await association.answer(viewer, {}, models), 'amount');
+    const moved = { [args.through?.toLowerCase() ?? 'bank']: args.direction === 'IN' ? minor : -minor };
+    return findDoubts({ ...args, bookId: toStoredBook(args.book), moved, currency }, models);
+  },
+});
+
+export const proposalDoubts = defineField(proposalShape, 'doubts', {
+  description:
+    'For an entry that moves money and waits: what speaks against it. Null if the viewer keeps no such book.',
+  type: doubtsShape,
+  nullable: true,
+  cost: 5,
+  waitsFor: [accounts],
+  async answer(viewer, { id }, models) {
+    const [item] = (await models.accounts.itemsById([id.replace('proposal_', '')])) as MovingItem[];
+    const isShown = item?.moved && item.status === 'ENTERED' && (await keepsBook(viewer, item.bookId));
+    return isShown ? findDoubts(toEntry(item, models), models) : null;
+  },
+});
+
+export const through = defineField(itemShape, 'through', {
+  description: 'Where its money is kept; for a transfer, one of the two places. Null if it moves no money.',
+  type: moneyAccountSchema,
+  nullable: true,
+  resolve: ({ moved = {} }: Partial<MovingItem>) => Object.keys(moved)[0]?.toUpperCase(),
+});

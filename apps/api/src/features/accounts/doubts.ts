@@ -1,0 +1,62 @@
+// Finds what speaks against an entry: it may be in the books already, or it pays out more cash than there is.
+import type { ReadModels } from '@jointly/installation';
+import { InvalidMoney, money, parseMoney, type Currency } from '@jointly/kernel';
+import { listScheme } from '@jointly/papers';
+import { wordsOf } from '@jointly/tables';
+import { badInput } from '../../core/http/fault';
+
+export type MovingItem = Awaited<ReturnType<ReadModels['accounts']['movements']>>[number];
+
+/** An entry that waits for a second person or, without `since`, one that somebody is about to make. */
+export interface Entry extends Pick<MovingItem, 'partyId' | 'bookId' | 'moved'> {
+  readonly currency: Currency;
+  readonly since?: number;
+  /** Only payments, income and expenses have one. */
+  readonly day?: string | null;
+  readonly reference?: string | null;
+  /** The hash of its paper. */
+  readonly paper?: string | null | undefined;
+  readonly replacesId?: string | null;
+  readonly isFromList?: boolean;
+}
+
+/** @throws Fault BAD_USER_INPUT */
+export function parseAmount(text: string, { currency }: { readonly currency: string }, field: string) {
+  try {
+    return parseMoney(text, currency);
+  } catch (error) {
+    throw error instanceof InvalidMoney ? badInput(error.message, { field }) : error;
+  }
+}
+
+export const toEntry = ({ evidence, ...item }: MovingItem, models: ReadModels) => ({
+  ...item,
+  currency: item.amount.currency,
+  day: item.paidAt && item.day,
+  reference: models.name(item.reference),
+  paper: evidence?.sha256,
+  replacesId: item.replacesId ?? item.undoesId,
+  isFromList: Boolean(evidence && models.name(evidence.uri)?.startsWith(listScheme)),
+});
+
+/**
+ * For entries with the same party and amount. A list is the paper of many payments, and a standing order has the same
+ * text each month, so two rows of lists are the same only if both their day and their text are.
+ */
+export function isRepeat(one: Partial<Entry>, other: Partial<Entry>): boolean {
+  const words = wordsOf(one.reference ?? '');
+  const [sameDay, sameWords] = [one.day === other.day, words !== '' && words === wordsOf(other.reference ?? '')];
+  if (one.isFromList && other.isFromList) return sameDay && sameWords;
+  return sameDay || sameWords || (Boolean(one.paper) && one.paper === other.paper);
+}
+
+/** It counts what is approved, and what was entered earlier and waits. So of two equal entries only one is doubted. */
+export async function findDoubts(entry: Entry, models: ReadModels) {
+  const { moved, day, replacesId = null } = entry;
+  const alike = day ? await models.accounts.paymentsLike(entry) : [];
+  const repeated = alike.find((item) => item.id !== replacesId && isRepeat(entry, toEntry(item, models)));
+  // A bank account can be overdrawn. A correction gives back what it replaces.
+  const till = !replacesId && ['cash', 'mobile'].find((name) => moved[name]! < 0);
+  const left = till ? (await models.accounts.heldBefore(entry, till)) + moved[till]! : 0;
+  return { repeatsId: repeated?.id ?? null, missing: left < 0 ? money(-left, entry.currency) : null, replacesId };
+}

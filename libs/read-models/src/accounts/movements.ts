@@ -1,0 +1,26 @@
+// What an item moves in the bank, in the cash box and on the phone. Unlike the cash book, it is known before approval.
+import { getAccountingDate, isMoneyAccount, type AccountEvent } from '@jointly/domain';
+import type { Recorded } from '@jointly/projections';
+import { localDay } from './days';
+import type { ItemDocument } from './documents';
+import type { AccountTables } from './tables';
+
+export interface MovingItem extends ItemDocument {
+  /** Its own day, even if that is in a closed year. */
+  readonly day: string;
+  /** In minor units, by the name of the account. Above zero if money came in. */
+  readonly moved: Readonly<Record<string, number>>;
+  /** The entry that it corrects. */
+  readonly replacesId?: string | undefined;
+}
+
+type Event = Recorded<Extract<AccountEvent, { type: 'ItemEntered' | 'ItemPosted' }>>;
+
+/** Undefined if the item moves no money. */
+export function describeMovement(event: Event, tables: AccountTables) {
+  const { kind, amount, against = kind === 'PAYMENT' ? 'bank' : '', to = '' } = event.data;
+  const sides = Object.entries({ [against]: -amount.minor, [to]: amount.minor }).filter(([name]) =>
+    isMoneyAccount(name),
+  );
+  return sides[0] && { day: localDay(getAccountingDate(event), tables), moved: Object.fromEntries(sides) };
+}
