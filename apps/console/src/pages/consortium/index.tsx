@@ -108,10 +108,7 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
         </>
       )}
       {standing && standing.present > 0 && (
-        <p>
-          {format.number(standing.present)} {t('meeting.result.present', { all: format.number(standing.electorate) })},{' '}
-          {t('meeting.result.quorum', { votes: format.number(standing.quorum.votes), clause: standing.quorum.clause })}.
-        </p>
+        <p>{t('meeting.result.standing', { present: standing.present, electorate: standing.electorate, ...standing.quorum })}</p>
       )}
       {item.motion.subject === 'GUARANTEE' && item.motion.enterprise && (
         <a href={linkTo('records', item.motion.enterprise.id)}>{t('record.lender.open')}</a>

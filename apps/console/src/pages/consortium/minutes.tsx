@@ -50,13 +50,6 @@ export async function minutes(visit: MemberVisit, id: string): Promise<PageConte
                 <b>{t(`meeting.outcomes.${item.result.outcome}`)}</b>
               </p>
               <Why result={item.result} />
-              <p>
-                {format.number(item.result.present)}{' '}
-                {t('meeting.result.present', { all: format.number(item.result.electorate) })},{' '}
-                {(['votesFor', 'votesAgainst', 'abstained'] as const)
-                  .map((name) => `${format.number(item.result![name])} ${t(`meeting.counts.${name}`)}`)
-                  .join(', ')}
-              </p>
             </>
           )}
         </Stack>

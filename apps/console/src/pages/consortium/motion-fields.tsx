@@ -50,19 +50,9 @@ function listChoices({
   };
 }
 
-const general = [
-  'APPROVE_ACCOUNTS',
-  'PAY_OUT',
-  'SPEND',
-  'CALL_CAPITAL',
-  'INVEST',
-  'AWARD',
-  'BORROW',
-  'GUARANTEE',
-  'CHANGE_STATUTES',
-  'EXCLUDE',
-  'DISSOLVE',
-] as const;
+/** The first three kinds are about somebody in particular. */
+const general = Object.keys(fieldsOf).slice(3) as Exclude<Subject, Personal>[];
+type Personal = 'ADMIT' | 'TRANSFER' | 'DISMISS';
 
 /**
  * A motion about each signer and each officer, and one of each other kind, unless it is not possible now. A signer
@@ -71,7 +61,7 @@ const general = [
 export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion[] {
   const { signatures, officers, books, rules } = data.consortium!;
   const choices = listChoices(data);
-  const about = (subject: 'ADMIT' | 'TRANSFER' | 'DISMISS', field: string, one: Named | null): Motion => ({
+  const about = (subject: Personal, field: string, one: Named | null): Motion => ({
     label: t(`meeting.subjectsAbout.${subject}`, { who: format.name(one) }),
     values: { subject, [field]: one?.id ?? '' },
     fields: [],

@@ -2,19 +2,14 @@ import { Card, Figure, Meter, Row } from '../../components';
 import { useVisit } from '../../visit';
 import type { Item, Result } from './query';
 
-/** The clause by which a motion passed or failed. */
-export function Why({ result }: { readonly result: Result }) {
-  const { t, format } = useVisit();
-  const { outcome, electorate, present, votesFor, votesAgainst, quorum, majority } = result;
-  const hasQuorum = outcome !== 'NO_QUORUM';
-  const { clause, value, votes } = hasQuorum ? majority : quorum;
+/** The count, and the clause by which a motion passed or failed. */
+export function Why({ result: { quorum, majority, ...count } }: { readonly result: Result }) {
+  const { t } = useVisit();
   return (
     <p>
-      {hasQuorum
-        ? t('meeting.result.inFavour', { votes: format.number(votesFor), cast: format.number(votesFor + votesAgainst) })
-        : `${format.number(present)} ${t('meeting.result.present', { all: format.number(electorate) })}.`}
+      {t('meeting.result.count', count)}
       <br />
-      {t('meeting.result.majority', { clause, part: value, votes: format.number(votes) })}
+      {t('meeting.result.majority', count.outcome === 'NO_QUORUM' ? quorum : majority)}
     </p>
   );
 }
@@ -38,13 +33,13 @@ export function Presence({ of }: { readonly of: NonNullable<Item['standing']> | 
     <Card>
       <Figure value={present} unit={t('meeting.result.present', { all: format.number(electorate) })} />
       <Meter value={present} of={electorate} limit={quorum.votes} isThick />
-      <p>{t('meeting.result.quorum', { votes: format.number(quorum.votes), clause: quorum.clause })}</p>
+      <p>{t('meeting.result.quorum', quorum)}</p>
     </Card>
   );
 }
 
 export function Votes({ result }: { readonly result: Result }) {
-  const { t, format } = useVisit();
+  const { t } = useVisit();
   const { votesFor, votesAgainst, abstained, majority } = result;
   return (
     <Card>
@@ -54,7 +49,7 @@ export function Votes({ result }: { readonly result: Result }) {
         {abstained > 0 && <Figure value={abstained} unit={t('meeting.counts.abstained')} />}
       </Row>
       <Meter value={votesFor} of={votesFor + votesAgainst} limit={majority.votes} isThick />
-      <p>{t('meeting.result.quorum', { votes: format.number(majority.votes), clause: majority.clause })}</p>
+      <p>{t('meeting.result.quorum', majority)}</p>
     </Card>
   );
 }

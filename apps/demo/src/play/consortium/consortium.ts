@@ -1,4 +1,4 @@
-import { days, later, type Instant } from '@jointly/kernel';
+import { days, later } from '@jointly/kernel';
 import { inParallel, type Nodes, type WithId } from '../../actor';
 import { paper } from '../../evidence';
 import type { Member, Scene } from '../../founding';
@@ -26,34 +26,20 @@ export async function foundConsortium(scene: Scene, { rules, ...plan }: Plan): P
     step();
   });
   await coordinator.do('foundConsortium', { consortiumId, isPaidDirectly: true });
-  const { sector } = cast.plan.cluster;
-  const record = { name: plan.title, kind: 'CONSORTIUM', size: 'MICRO', sector, clusterId: cast.clusterId };
-  const registrationNumber = `${cast.plan.registration}/C`;
-  const enterpriseId = await coordinator.create(
-    'registerEnterprise',
-    { ...record, registrationNumber },
-    'enterpriseId',
-  );
   await coordinator.do('registerConsortium', {
     consortiumId,
-    enterpriseId,
-    registrationNumber,
+    registrationNumber: `${cast.plan.registration}/C`,
     evidence: paper('Extract of the register'),
   });
-  const play = { ...scene, consortiumId };
-  await collectAll(play);
-  await clock.pass(1);
-  return play;
-}
-
-/** Every founder pays the consortium for its share. It has no officers yet, so the association's record this. */
-async function collectAll({ cast, clock, consortiumId, step }: ConsortiumInPlay): Promise<void> {
+  // Every founder pays the consortium for its share. It has no officers yet, so the association's record this.
   const payments = await inParallel(cast.members, async (member) => {
     const [payment] = await paymentsDueFrom(member, consortiumId, 1);
     step();
     return { ...payment!, book: consortiumId };
   });
   await payByBank(cast, clock, payments);
+  await clock.pass(1);
+  return { ...scene, consortiumId };
 }
 
 const agendaQuery = `query Agenda($id: ID!) {
@@ -66,7 +52,7 @@ const agendaQuery = `query Agenda($id: ID!) {
 export async function meet(play: ConsortiumInPlay, title: string, agenda: readonly object[], otherFields: object = {}) {
   const { cast, clock, consortiumId } = play;
   // The statutes require 14 days' notice.
-  const startsAt: Instant = clock.in(15);
+  const startsAt = clock.in(15);
   const endsAt = later(startsAt, days(1) / 12);
   await cast.by.coordinator.do('callMeeting', { consortiumId, title, startsAt, endsAt, agenda, ...otherFields });
   await clock.passTo(startsAt);

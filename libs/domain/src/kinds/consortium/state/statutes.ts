@@ -10,10 +10,13 @@ import type { Consortium } from './consortium';
 export const neededRule = (statutes: Statutes, rule: RuleName, subject?: Subject): Rule =>
   ruleOn(statutes, rule, subject)!;
 
-export function ruleValue(rule: Pick<Rule, 'value'>): number {
+/** The rule's fraction of `whole`. */
+function partOf(whole: number, rule: Pick<Rule, 'value'>) {
   const [numerator, denominator] = toFraction(rule);
-  return numerator.div(denominator).toNumber();
+  return numerator.times(whole).div(denominator);
 }
+
+export const ruleValue = (rule: Pick<Rule, 'value'>): number => partOf(1, rule).toNumber();
 
 /**
  * Compares `part` with the rule's fraction of `whole` exactly: 20 of 30 are two thirds. The result is negative if
@@ -25,16 +28,11 @@ export function compareWithRule(part: number, whole: number, rule: Pick<Rule, 'v
 }
 
 /** The smallest number that reaches the rule's fraction of `whole`: two thirds of 30 are 20, and of 31 they are 21. */
-export function fewestThatReach(whole: number, rule: Pick<Rule, 'value'>): number {
-  const [numerator, denominator] = toFraction(rule);
-  return numerator.times(whole).div(denominator).ceil().toNumber();
-}
+export const fewestThatReach = (whole: number, rule: Rule): number => partOf(whole, rule).ceil().toNumber();
 
 /** The rule's fraction of an amount, rounded down. */
-export const fractionOfAmount = ({ minor, currency }: Money, rule: Pick<Rule, 'value'>): Money => {
-  const [numerator, denominator] = toFraction(rule);
-  return money(numerator.times(minor).div(denominator).floor().toNumber(), currency);
-};
+export const fractionOfAmount = ({ minor, currency }: Money, rule: Pick<Rule, 'value'>): Money =>
+  money(partOf(minor, rule).floor().toNumber(), currency);
 
 /** `shares` can be a fraction, since a founder's shares count only as far as they are paid. */
 export const multiplyMoney = ({ minor, currency }: Money, shares: number): Money =>
