@@ -1,4 +1,10 @@
-import { consortiumStream, enterpriseIdSchema, RegisterConsortium, type ConsortiumState, type RegisteredEnterprise } from '@jointly/domain';
+import {
+  consortiumStream,
+  enterpriseIdSchema,
+  RegisterConsortium,
+  type ConsortiumState,
+  type RegisteredEnterprise,
+} from '@jointly/domain';
 import { ifSet, optional, type JsonObject } from '@jointly/kernel';
 import { allOrNothing, type MutationContext } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
@@ -34,6 +40,9 @@ export const registerConsortium = (returns: readonly PayloadField[]) =>
       ),
     },
     handle: allOrNothing(async (work, data) =>
-      work.send(RegisterConsortium, { ...data, enterpriseId: data['enterpriseId'] ?? (await enterAsEnterprise(work, data)) }),
+      work.send(RegisterConsortium, {
+        ...data,
+        enterpriseId: data['enterpriseId'] ?? (await enterAsEnterprise(work, data)),
+      }),
     ),
   });

@@ -108,10 +108,7 @@ async function loadTotals(visit: AuditVisit): Promise<Line[]> {
     [t('audit.permit.actions'), format.number(participation!.actions)],
     [t('report.kept'), t('report.keptOf', { kept, all })],
     ...(books
-      ? [
-          ...listFigures(visit, books, 'report.books'),
-          [t('report.books.reserves'), format.money(books.reserves)] as const,
-        ]
+      ? [...listFigures(visit, books), [t('report.books.reserves'), format.money(books.reserves)] as const]
       : []),
   ];
 }

@@ -1,11 +1,11 @@
 import { graphql, type ResultField } from '../../api/graphql';
-import { balanceFields } from '../../parts/money/balance';
 import { proposalFields } from '../../parts/approvals/decisions';
 import { fundingFields } from '../../parts/funding/query';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
+import { booksFields } from './books';
 import { foundingFields } from './founding';
 
-// The book of a consortium has the same id as the consortium. `$firm` is used in `FoundingFields`.
+// `$firm` is used in `FoundingFields`.
 export const consortiumDocument = graphql(
   `
     query Consortium($id: ID!, $firm: ID) {
@@ -45,21 +45,21 @@ export const consortiumDocument = graphql(
             }
           }
         }
+        books {
+          ...BooksFields
+        }
         fundings {
           ...FundingFields
         }
         ...FoundingFields
         ...RejectedPapers
       }
-      bookSummary(book: $id) {
-        ...BalanceFields
-      }
       proposals {
         ...ProposalFields
       }
     }
   `,
-  [balanceFields, fundingFields, foundingFields, proposalFields, rejectedPaperFields],
+  [booksFields, fundingFields, foundingFields, proposalFields, rejectedPaperFields],
 );
 
 export type Consortium = ResultField<typeof consortiumDocument, 'consortium'>;

@@ -1,5 +1,4 @@
 import { maySend } from '../../api/mutations';
-import { unlessWithheld } from '../../api/withheld';
 import {
   Badge,
   Card,
@@ -17,13 +16,14 @@ import {
   Task,
   Tasks,
 } from '../../components';
-import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
-import { Balance } from '../../parts/money/balance';
+import { keepsBooks, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import { ownCapital } from '../../parts/money/own-capital';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
 import { Raised } from '../../parts/funding/raised';
 import { isOpen } from '../../parts/funding/steps';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
+import { Books } from './books';
 import { callMeeting, decideAsOfficer } from './call';
 import { consortiumDocument, type Consortium } from './consortium.query';
 import { FoundingStages, FoundingSteps, signersFor } from './founding';
@@ -37,16 +37,14 @@ import type { PageContent } from '../../frame';
 export const consortium = route({ '': consortiumList, new: forCoordinators(proposeConsortium) }, oneConsortium);
 
 async function oneConsortium(visit: MemberVisit, id: string, part?: string): Promise<PageContent | undefined> {
-  const { firm } = visit;
+  const { t, firm } = visit;
   if (part === 'decide') return decideAsOfficer(visit, id);
   if (part !== undefined) return part === 'call' ? callMeeting(visit, id) : undefined;
-  const data = await visit.query(consortiumDocument, { id, firm: firm?.id ?? null });
-  const { consortium: found, proposals } = data;
-  const summary = unlessWithheld(() => data.bookSummary);
+  const { consortium: found, proposals } = await visit.query(consortiumDocument, { id, firm: firm?.id ?? null });
   if (!found) return undefined;
   const body = (
     <>
-      <Header of={found} seesBooks={Boolean(summary)} />
+      <Header of={found} />
       <FoundingStages of={found} />
       <Figures of={found} />
       {/* The count of a vote is confirmed on the page of its meeting. */}
@@ -61,12 +59,17 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
           />
           {firm && isOpen(found) && <Contribution firm={firm} action={found} />}
           {isOpen(found) && <Raised funding={found.fundings.at(-1)!} />}
+          {firm && (await ownCapital(visit, firm, found))}
           <Meetings of={found} />
           <Officers of={found} />
           <Shares of={found} />
         </Stack>
         <Stack>
-          {summary && found.capTable.length > 0 && <Balance of={summary} />}
+          {found.books && (
+            <Card title={t('consortium.books.title')}>
+              <Books of={found.books} />
+            </Card>
+          )}
           <Statutes of={found} />
           <Leave of={found} />
         </Stack>
@@ -83,11 +86,13 @@ interface Parts {
 const ownShares = ({ firm }: MemberVisit, of: Consortium) =>
   firm && of.capTable.find(({ enterprise }) => enterprise?.id === firm.id)?.shares;
 
-function Header({ of, seesBooks }: Parts & { readonly seesBooks: boolean }) {
-  const { t, linkTo, who } = useMemberVisit();
+function Header({ of }: Parts) {
+  const visit = useMemberVisit();
+  const { t, linkTo, who } = visit;
   const { id, title, phase, officers, rules } = of;
-  const isOfficer = officers.some(({ person }) => person?.id === who.me?.person?.id);
-  const mayDecide = isOfficer && rules.some(({ rule, value }) => rule === 'OFFICERS_UP_TO' && Number(value) > 0);
+  const office = officers.find(({ person }) => person?.id === who.me?.person?.id)?.office;
+  const seesBooks = of.shares > 0 && (office ? office !== 'BOARD' : keepsBooks(visit));
+  const mayDecide = office && rules.some(({ rule, value }) => rule === 'OFFICERS_UP_TO' && Number(value) > 0);
   return (
     <PageHeader
       back={[linkTo('consortia'), t('navigation.to.consortia')]}
@@ -96,7 +101,7 @@ function Header({ of, seesBooks }: Parts & { readonly seesBooks: boolean }) {
       actions={
         <>
           <MoreActions of={of} />
-          {seesBooks && <LinkButton href={linkTo('consortia', id, 'money')}>{t('money.title')}</LinkButton>}
+          {seesBooks && <LinkButton href={linkTo('money', id)}>{t('money.title')}</LinkButton>}
           {mayDecide && (
             <LinkButton href={linkTo('consortia', id, 'decide')}>{t('consortium.decide.title')}</LinkButton>
           )}
@@ -143,7 +148,7 @@ function Meetings({ of }: Parts) {
       {meetings.length === 0 && <EmptyState icon="people" title={t('meeting.none')} />}
       <Tasks>
         {meetings.map(({ id, title, startsAt, isCancelled, items }) => (
-          <Task title={title} href={linkTo('meetings', id)} note={format.day(startsAt)}>
+          <Task title={title} href={linkTo('meetings', id)} note={format.dayAndTime(startsAt)}>
             {isCancelled && <Badge>{t('meeting.cancelled')}</Badge>}
             {items.some(({ reportId }) => reportId) && <Badge tone="wait">{t('meeting.countToConfirm')}</Badge>}
           </Task>

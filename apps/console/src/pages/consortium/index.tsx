@@ -108,7 +108,13 @@ function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
         </>
       )}
       {standing && standing.present > 0 && (
-        <p>{t('meeting.result.standing', { present: standing.present, electorate: standing.electorate, ...standing.quorum })}</p>
+        <p>
+          {t('meeting.result.standing', {
+            present: standing.present,
+            electorate: standing.electorate,
+            ...standing.quorum,
+          })}
+        </p>
       )}
       {item.motion.subject === 'GUARANTEE' && item.motion.enterprise && (
         <a href={linkTo('records', item.motion.enterprise.id)}>{t('record.lender.open')}</a>

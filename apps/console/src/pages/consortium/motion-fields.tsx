@@ -78,13 +78,11 @@ export function listMotions({ t, format }: Visit, data: MeetingCallData): Motion
       about(seller ? 'TRANSFER' : 'ADMIT', 'enterpriseId', enterprise),
     ),
     ...officers.map(({ person }) => about('DISMISS', 'personId', person)),
-    ...general
-      .filter(isPossible)
-      .map((subject) => ({
-        label: t(`meeting.subjects.${subject}`, { amount }),
-        values: { subject },
-        fields: fieldsOf[subject],
-      })),
+    ...general.filter(isPossible).map((subject) => ({
+      label: t(`meeting.subjects.${subject}`, { amount }),
+      values: { subject },
+      fields: fieldsOf[subject],
+    })),
   ];
 }
 

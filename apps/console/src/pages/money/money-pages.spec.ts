@@ -3,7 +3,7 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { formatterFor } from '../../texts/formatter.fixture';
 import { VisitContext } from '../../visit';
-import { Balance } from '../../parts/money/balance';
+import { NegativeBalance } from '../../parts/money/balance';
 import { noMore, shown, visitBy } from '../../shown-pages.fixture';
 
 /** The changes of a proposal whose new values are these codes. */
@@ -45,20 +45,12 @@ describe('The money pages', () => {
     expect(html.match(/Owes 30\.50|69\.50 more|It was 10\./g)).toEqual(['Owes 30.50', '69.50 more', 'It was 10.']);
   });
 
-  const apart = { notYetDue: amount, paidInAdvance: amount, paidForNextYear: amount, loans: amount };
-
-  it('label the association’s balance "In the bank and in cash"', () => {
-    const of = { money: amount, receivables: amount, payables: amount, ...apart };
-    const html = renderToString(h(VisitContext.Provider, { value: visitBy([]), children: h(Balance, { of }) }));
-    expect(html).toContain('In the bank and in cash');
-  });
-
   it('show a hint if the balance of money is negative', () => {
     const shownWith = (money: object) =>
       renderToString(
         h(VisitContext.Provider, {
           value: visitBy([]),
-          children: h(Balance, { of: { money, receivables: amount, payables: amount, ...apart } as never }),
+          children: h(NegativeBalance, { of: money as never }),
         }),
       );
     expect(shownWith({ amount: '-0.01', currency: 'ETB' })).toContain('more paid out than came in');

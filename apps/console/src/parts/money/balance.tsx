@@ -1,7 +1,7 @@
 // Where a book stands, in the same figures on every page.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Facts, Notice, Stat } from '../../components';
+import { Notice, Stat } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { joinWithDots } from '../../texts/join';
 import { useVisit, type Visit } from '../../visit';
@@ -56,9 +56,9 @@ const listApart = ({ t, format }: Visit, of: Summary, name: Figure) =>
     .map((one) => [t(`money.apart.${one}`), format.money(of[one])] as const);
 
 /** All figures with their labels. */
-export const listFigures = (visit: Visit, of: Summary, labels: 'consortium.balance' | 'report.books') =>
+export const listFigures = (visit: Visit, of: Summary) =>
   (Object.keys(apartFrom) as Figure[]).flatMap((name) => [
-    [visit.t(`${labels}.${name}`), visit.format.money(of[name])] as const,
+    [visit.t(`report.books.${name}`), visit.format.money(of[name])] as const,
     ...listApart(visit, of, name),
   ]);
 
@@ -75,17 +75,6 @@ export function BalanceStat({
   const { t } = visit;
   const notes = listApart(visit, of, name).map(([label, amount]) => t('money.apart.line', { label, amount }));
   return <Stat label={t(`home.balance.${name}`)} value={of[name]} href={href} note={joinWithDots(...notes)} />;
-}
-
-/** What is in the bank and in cash, what is owed to the books' owner, and what it owes. */
-export function Balance({ of }: { readonly of: Summary }) {
-  const visit = useVisit();
-  return (
-    <Card title={visit.t('money.title')}>
-      <Facts of={listFigures(visit, of, 'consortium.balance')} />
-      <NegativeBalance of={of.money} />
-    </Card>
-  );
 }
 
 /** Says what to check if the money on hand is below zero. */

@@ -1,8 +1,7 @@
 // Money that passes between two books is entered in one of them. Once it is confirmed there, the system enters its
 // counterpart in the other, where one officer confirms it. The same holds for its reversals.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { accept, days, defineCommand, ifSet, money, type Instant, type JsonObject } from '@jointly/kernel';
-import type { Static } from '@sinclair/typebox';
 import { defineProcessManager } from '../../framework/process-manager';
 import { accountStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
@@ -53,7 +52,6 @@ export const EnterCounterpart = defineCommand<Static<typeof input>, AccountState
   description: 'The system enters a payment between two books, or its reversal, in the book that does not have it yet.',
   input,
   policies: [systemOnly],
-  lookups: () => ({}),
   stream: ({ association, data }) => accountStream(association, data.party.id, data.book),
   decide: ({ now, data }, state) => {
     const { itemId, undoes, amount, paidAt } = data;
