@@ -194,6 +194,9 @@ test('A treasurer who starts to keep the books here', async () => {
     await category.getByRole('button').click();
     await open(treasurer, 'money/entry');
     expect(await treasurer.getByLabel('Category').innerText()).not.toMatch(/Fire cover|Insurance/);
+    await shows(treasurer, 'money/statement', /Fire cover [^\d]*(0\.00 )?300\.00/);
+    await shows(treasurer, 'money/journal?from=2025-12-01', /5490 Fire cover/);
+    await shows(treasurer, 'money', /Payment sent Fire policy/);
   });
 
   await step('is warned of a levy beside the dues, and charges it to all members', async () => {

@@ -220,6 +220,7 @@ export type introspection_types = {
       'year': { name: 'year'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FinancialYear'; ofType: null; }; } }; }; };
     'AnnualStatementRow': { kind: 'OBJECT'; name: 'AnnualStatementRow'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
       'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'categoryAccount': { name: 'categoryAccount'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'group': { name: 'group'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountGroup'; ofType: null; }; } };
       'previous': { name: 'previous'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'AnnualStatementSection': { kind: 'OBJECT'; name: 'AnnualStatementSection'; fields: { 'previousTotal': { name: 'previousTotal'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };

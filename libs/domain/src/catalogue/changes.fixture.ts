@@ -1,6 +1,15 @@
 // Stories that together make every kind of proposal. A story need not approve its proposals: the spec does that.
 import { days, instant, later } from '@jointly/kernel';
-import { CloseYear, ConfirmYearChange, EnterExpense, EnterIncome, EnterTransfer, ReopenYear } from '../accounts';
+import {
+  CloseYear,
+  ConfirmYearChange,
+  EnterExpense,
+  EnterIncome,
+  EnterIncomeOrExpense,
+  EnterTransfer,
+  ProposeCharges,
+  ReopenYear,
+} from '../accounts';
 import { AddPaymentEvidence } from '../accounts/commands/evidence';
 import { InviteSuppliers, ApproveInvitation, MakeCommitment, RecordHandOut, RecordOffer } from '../kinds/bulk-purchase';
 import { RecordPhoneOrder } from '../kinds/order-round';
@@ -253,6 +262,13 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     } as const;
     books.proposeOpening({ kind: 'BANK', amount: etb(500) }, { kind: 'PAYABLE', ...bill });
     const entry = { amount: etb(7), paidAt: morning, reason: 'January', reference: 'V-1' };
+    story.does(EnterIncomeOrExpense, { ...entry, account: 'expense:rent', isUnpaid: true, supplierId }, treasurer);
+    const levy = { title: 'Roof', periodStartsAt: inAYear, periodEndsAt: later(inAYear, days(30)), dueAt: inAYear };
+    story.does(
+      ProposeCharges,
+      { ...levy, account: 'revenue:other', amount: etb(5), memberIds: [enterpriseId] },
+      treasurer,
+    );
     story.does(EnterExpense, { ...entry, category: 'RENT' }, treasurer);
     story.does(EnterIncome, { ...entry, category: 'DONATIONS', through: 'CASH' }, treasurer);
     return story;

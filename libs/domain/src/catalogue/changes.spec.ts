@@ -67,6 +67,7 @@ const notListed = Object.values({
     'ProgramKeyProposed.associationRevision',
     'ProgramKeyApproved.epoch',
   ],
+  'It says how the statement is laid out, and is set for every new closing': ['YearClosed.isGross'],
   'The kind of the proposal says it': ['BasketSet.byPhone'],
   'It says which of the listed fields waits': ['CorrectionProposed.detail', 'CorrectionConfirmed.detail'],
 }).flat();

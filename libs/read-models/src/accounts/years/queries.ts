@@ -159,7 +159,7 @@ export class YearQueries {
     const kind = sql<UnfinishedWork['kind'] | null>`CASE
       WHEN status = 'ENTERED' THEN 'UNCONFIRMED_ENTRIES'
       WHEN ${itemField('disputeId')} IS NOT NULL THEN 'DISPUTED_ITEMS'
-      WHEN party = ${this.book ?? associationBook} THEN 'UNNAMED_ITEMS'
+      WHEN party = ${this.book ?? associationBook} AND ${itemField('categoryAccount')} IS NULL THEN 'UNNAMED_ITEMS'
       WHEN ${itemField('inFavourOf')} = 'ASSOCIATION' AND ${itemField('dueAt')} < ${endsAt} THEN 'OVERDUE_DEBTS' END`;
     const minor = sql<number>`sum(iif(status = 'ENTERED', ${itemField('$.amount.minor')}, ${itemField('$.open.minor')}))`;
     const found = await this.reader

@@ -1,7 +1,7 @@
 // What the API shows of financial years, their statements and the journal.
 import { Type } from '@sinclair/typebox';
 import { accountGroupSchema, idSchema, instantSchema } from '@jointly/domain';
-import { described, enumSchema, moneySchema, nullable } from '@jointly/kernel';
+import { described, enumSchema, moneySchema, nullable, optional } from '@jointly/kernel';
 import { defineDocument, evidence, sealedText, type DocumentOf } from '../../document';
 
 const startsAt = described(instantSchema, 'The first moment of the year, in the association’s time zone.');
@@ -52,6 +52,10 @@ export type FinancialYearDocument = DocumentOf<typeof financialYearShape>;
 const rowShape = defineDocument('AnnualStatementRow', 'A row of an annual statement.', {
   group: described(accountGroupSchema, 'The accounts that it adds up.'),
   actionId: nullable(idSchema, 'The joint action. Null for groups that have one row for the whole book.'),
+  categoryAccount: optional(
+    Type.String(),
+    'For the book’s own income and expenses: the category, as `categories` lists it.',
+  ),
   amount: described(moneySchema, 'The amount of this year, positive on the usual side of its section.'),
   previous: described(moneySchema, 'The same of the year before.'),
 });

@@ -1,6 +1,7 @@
 // Arranges the balances of a year as an annual statement.
 import {
   accountGroups,
+  categoryOfAccount,
   classOfAccount,
   earlierResultsAccount,
   feesAccount,
@@ -68,14 +69,15 @@ export function withDebtsApart(balances: Balances, debts: Balances): Balances {
 /** These groups have a row for each joint action. */
 const groupsByAction: readonly AccountGroup[] = ['USE', 'ACTION_INCOME', 'ACTION_COSTS', 'EQUIPMENT'];
 
-/** The sums of a class by `<group> <joint action>`. Each is positive on its usual side. */
+/** The sums of a class by `<group> <joint action> <category>`. Each is positive on its usual side. */
 function sumByRow(accountClass: AccountClass, balances: Balances): Map<string, number> {
   const sign = accountClass === 'ASSET' || accountClass === 'EXPENSE' ? 1 : -1;
   const sums = new Map<string, number>();
   for (const [account, minor] of balances) {
     if (classInStatement(account, minor) !== accountClass) continue;
     const group = groupOfAccount(account);
-    const key = groupsByAction.includes(group) ? `${group} ${account.split(':')[2]}` : group;
+    const actionId = groupsByAction.includes(group) ? account.split(':')[2] : '';
+    const key = [group, actionId, categoryOfAccount(account) && account].join(' ');
     sums.set(key, (sums.get(key) ?? 0) + sign * minor);
   }
   return sums;
@@ -91,10 +93,11 @@ export function buildSection(
   const sums = sumByRow(accountClass, year);
   const previousSums = sumByRow(accountClass, before);
   const rows = uniq([...sums.keys(), ...previousSums.keys()]).map((key) => {
-    const [group, actionId = null] = key.split(' ') as [AccountGroup, string?];
+    const [group, actionId, categoryAccount] = key.split(' ') as [AccountGroup, string, string];
     return {
       group,
-      actionId,
+      actionId: actionId || null,
+      ...(categoryAccount && { categoryAccount }),
       amount: money(sums.get(key) ?? 0, currency),
       previous: money(previousSums.get(key) ?? 0, currency),
     };

@@ -116,6 +116,19 @@ it('A statement shows contributions to a campaign as income, and capital in an a
   expect(rowsOf('EQUITY')).toMatchObject([{ group: 'CAPITAL', amount: { minor: 5 } }]);
 });
 
+it('A statement has a row for each category, and those that the book added are in the group of others', () => {
+  const balances = new Map([
+    ['expense:insurance', 30],
+    ['expense:other', 5],
+    ['expense:rent', 70],
+  ]);
+  expect(buildSection('EXPENSE', balances, new Map(), 'ETB').rows).toMatchObject([
+    { group: 'EXPENSE_RENT', categoryAccount: 'expense:rent', actionId: null, amount: { minor: 70 } },
+    { group: 'EXPENSE_OTHER', categoryAccount: 'expense:insurance', amount: { minor: 30 } },
+    { group: 'EXPENSE_OTHER', categoryAccount: 'expense:other', amount: { minor: 5 } },
+  ]);
+});
+
 it('Setting one account number keeps the others, and a rejected closing is not listed', async () => {
   const story = billed();
   story.does(SetAccountNumbers, { numbers: [{ group: 'BANK', number: '512' }] }, treasurer);

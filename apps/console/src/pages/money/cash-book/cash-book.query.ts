@@ -70,6 +70,7 @@ const document = graphql(
             ...ItemFields
             settles {
               purpose
+              reason
               invoiceNumber
               action {
                 title

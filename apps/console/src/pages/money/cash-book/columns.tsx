@@ -68,7 +68,7 @@ function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string 
   if (!line?.item) return undefined;
   const { item } = line;
   const { name, kind, details } = getItemWords(visit, book, item);
-  const bill = item.settles ? billFor(visit, item.settles) : details;
+  const bill = item.settles ? billFor(visit, item.settles) || item.settles.reason : details;
   const late = item.belongsAt && visit.t('year.belongsTo', { day: visit.format.dayAndYear(item.belongsAt) });
   const paysBill = bill && item.kind.startsWith('PAYMENT');
   return joinWithCommas(

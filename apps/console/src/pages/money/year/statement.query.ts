@@ -21,6 +21,7 @@ const sectionFields = graphql(
     fragment SectionFields on AnnualStatementSection {
       rows {
         group
+        categoryAccount
         action {
           title
         }
@@ -115,7 +116,7 @@ const document = graphql(
   [sectionFields, fields],
 );
 
-export type Statement = ResultField<typeof document, 'annualStatement'>;
+export type Statement = ResultField<typeof document, 'annualStatement'> & Pick<Book, 'nameCategory'>;
 
 /** The statement with the number in the address, or else the year as it stands. Undefined if no closing has that number. */
 export async function loadStatement(visit: MemberVisit, book: Book, year: Year): Promise<Statement | undefined> {
@@ -123,7 +124,8 @@ export async function loadStatement(visit: MemberVisit, book: Book, year: Year):
   const closing = year.closings.find(({ number }) => `${number}` === asked);
   if (asked && !closing) return undefined;
   const variables = { book: book.id, yearEndsAt: year.endsAt, number: closing?.number ?? null };
-  return (await visit.query(document, variables)).annualStatement ?? undefined;
+  const { annualStatement } = await visit.query(document, variables);
+  return annualStatement ? { ...annualStatement, nameCategory: book.nameCategory } : undefined;
 }
 
 export interface Line {
@@ -149,8 +151,10 @@ export function buildParts({ t }: Visit, statement: Statement) {
   const linesOf = (section: Section, groups = /./): Line[] =>
     statement[section].rows
       .filter(({ group }) => groups.test(group))
-      .map(({ group, action, ...amounts }) => {
-        const name = t.optional(`year.${section}.${group}`) ?? groupName(t, group);
+      .map(({ group, categoryAccount, action, ...amounts }) => {
+        const name = categoryAccount
+          ? statement.nameCategory(categoryAccount)
+          : (t.optional(`year.${section}.${group}`) ?? groupName(t, group));
         return { label: action?.title ? t('year.ofAction', { name, action: action.title }) : name, ...amounts };
       });
   // Zero with the decimals of the currency, such as "0.00".
