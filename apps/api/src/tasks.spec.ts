@@ -89,7 +89,7 @@ describe('The tasks of a delegate', () => {
     const { decidableAt } = audit.events[0]!.data;
     const holder = { markId: story.id, enterpriseId: own, audits: [{ passed: false, decidableAt }], application: null };
     const listed = (...entries: object[]) => Promise.resolve({ entries });
-    const qualityMarks = { marks: () => listed({ id: story.id }), holders: () => listed(holder) };
+    const qualityMarks = { marks: () => listed({ id: story.id }), holdersAmong: () => Promise.resolve([holder]) };
     const tasks = async () => {
       const { viewer, models } = await viewing(story, delegateOf(own), { qualityMarks });
       return (await collectTasks([findMarkTasks], { viewer, own: [own], models })).map(({ command }) => command);

@@ -33,7 +33,7 @@ import { readDone, forgettingDone, sayingDone } from './forms/done';
 import { takesPart, type MemberVisit, type Visit } from './visit';
 import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
-import { choosingLanguage, notingLanguage } from './chosen-language';
+import { adoptLanguage, choosingLanguage } from './chosen-language';
 import { waitingPage } from './waiting';
 
 /** @public The API loads this module by its path. */
@@ -75,7 +75,7 @@ const handlers: Readonly<Record<RouteName, Handler>> = {
     followShortLink(visit, server.messages, association, token),
   association: ({ request, server, visit }, [association, ...path]) =>
     server.signedIn
-      ? notingLanguage(request, server, visit, () => pageOfAssociation(request, server, visit, association!, path))
+      ? pageOfAssociation(request, server, visit, association!, path)
       : askToSignIn(visit, server.messages),
 };
 
@@ -108,6 +108,7 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
     return sentTo('/enter');
   }
   const member = await loadMember(server, visit, association);
+  await adoptLanguage(request, server, member);
   if (form?.has('sentSheet')) return markingSent(member, form);
   // The field `do` names the mutation, and `then` the next page. A form can also be sent with the button `ask`, which
   // only asks for a price. Then no mutation is sent.

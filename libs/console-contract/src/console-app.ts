@@ -60,6 +60,7 @@ export interface News {
   readonly title: string;
   readonly became:
     | ('GOES_AHEAD' | 'FAILED' | 'CANCELLED' | 'LEFT_OUT' | 'PASSED' | 'REJECTED' | 'COUNTED')
+    | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED')
     | ('PHONE_ORDER' | 'COLLECTION_CHANGED')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
   /** When goods arrived, or when a payment was made. */
@@ -71,8 +72,9 @@ export interface News {
   /** The lines of an order by phone. */
   readonly goods?: readonly { readonly name: string; readonly quantity: Quantity }[];
   readonly amount?: Readonly<Record<'amount' | 'currency', string>>;
-  /** The number of an invoice, and when it is due unless it is paid. */
+  /** The number of an invoice. */
   readonly number?: string;
+  /** When an unpaid invoice or a delivery is due, or when a licence ends. */
   readonly dueAt?: string;
 }
 

@@ -698,6 +698,9 @@ export const forms = {
   closeFunding: [
     { name: 'actionId', type: 'ID', isRequired: true },
   ] as Fields,
+  closeSaleDeliveries: [
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
   closeYear: [
     { name: 'book', type: 'ID' },
     { name: 'cashCounted', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -1068,7 +1071,7 @@ export const forms = {
     { name: 'title', type: 'String' },
   ] as Fields,
   openCampaign: [
-    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'clusterId', type: 'ID' },
     { name: 'purpose', type: 'String', isRequired: true },
     { name: 'salesRule', type: 'String', isRequired: true },
     { name: 'title', type: 'String', isRequired: true },
@@ -1476,6 +1479,7 @@ export const forms = {
   registerSupplier: [
     { name: 'email', type: 'String' },
     { name: 'institution', type: 'Stakeholder', codes: Stakeholder },
+    { name: 'isBuyer', type: 'Boolean' },
     { name: 'name', type: 'String', isRequired: true },
     { name: 'phone', type: 'String' },
   ] as Fields,

@@ -18,6 +18,9 @@ export const frame = graphql(`
         before
       }
     }
+    myMessages {
+      language
+    }
     me {
       roles
       person {

@@ -12,6 +12,7 @@ const pages: Readonly<Record<string, string>> = {
   campaign: 'campaigns',
   consortium: 'consortia',
   meeting: 'meetings',
+  mark: 'marks',
 };
 
 /**
@@ -42,9 +43,9 @@ export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: rea
 }
 
 function newsInWords({ t, format, linkAs }: MemberVisit, news: News): Paragraph {
-  const { subjectId, enterpriseId, title, at, number = '' } = news;
+  const { subjectId, enterpriseId, title, at, dueAt, number = '' } = news;
   const became = news.became === 'GOES_AHEAD' && /^(purchase|round)_/.test(subjectId) ? 'ORDERED' : news.became;
-  const values = { title, number, day: at ? format.day(at) : '' };
+  const values = { title, number, day: at ? format.day(at) : '', lastDay: dueAt ? format.lastDay(dueAt) : '' };
   return {
     headline: t(`message.news.${became}.subject`, values),
     sentences: [t(`message.news.${became}.text`, values)],

@@ -152,7 +152,7 @@ describe('The page of a purchase for officers', () => {
     },
     ...{ baselines: [], offers: [], offerComparison: null, tender: null, conflictsOfInterest: [], award: null },
     ...{ confirmation: null, deliveries: [], invoices: [], participants: { nodes: [], pageInfo: noMore } },
-    ...{ waiting: [], rejectedPapers: [], viewerActions: [] },
+    ...{ waiting: [], rejectedPapers: [], dueSteps: [], viewerActions: [] },
   };
   const pageOf = (more: object) => {
     const answer = () => ({

@@ -50,7 +50,7 @@ export const pages: Readonly<Record<string, Page>> = {
   disputes: dispute,
   equipment,
   why, // how a saving was calculated
-  people: route({ networks, suppliers }, people), // saved links to suppliers and networks lead here
+  people: route({ networks, suppliers: (visit) => suppliers(visit, 'suppliers') }, people), // saved links to suppliers and networks lead here
   devices, // where the person is signed in
   print: route({
     receipt: needsId(receipt),

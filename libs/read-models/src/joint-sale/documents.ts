@@ -9,6 +9,7 @@ import {
   lotResultFields,
   nameSchema,
   newSaleOfferFields,
+  personIdSchema,
   proceedsFields,
   progressSchema,
   promiseFields,
@@ -63,6 +64,7 @@ const lot = defineDocument('SaleLot', 'A lot: deliveries of one grade that were 
   id,
   reference: described(nameSchema, 'The number of its waybill.'),
   grade,
+  sentById: described(personIdSchema, 'The person who sent it. Another one records the buyer’s result.'),
   deliveries: perEnterprise(
     Type.Array(
       defineDocument('SaleLotDelivery', 'A delivery in a lot.', {

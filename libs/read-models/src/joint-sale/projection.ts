@@ -41,7 +41,7 @@ const tables = {
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
   name: 'joint-sales',
-  foldVersion: 2,
+  foldVersion: 3,
   categories: [jointSale.category],
   aggregates: [jointSale],
   tables,
@@ -113,6 +113,7 @@ function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
       reference,
       grade,
       result,
+      sentById: lot.sentBy,
       deliveries: lot.deliveries.map(({ deliveryId, quantity }) => {
         const { enterpriseId, plots } = deliveries.get(deliveryId)!;
         return { id: deliveryId, enterpriseId, quantity, ...ifSet({ plots }) };

@@ -157,6 +157,7 @@ export const supplierShape = defineDocument(
   {
     id,
     name: itsName,
+    isBuyer: optional(Type.Boolean(), 'True for a buyer of members’ goods.'),
     institution: nullable(stakeholderSchema, 'The kind of a support institution. Null for others.'),
     status: described(
       enumSchema('SupplierStatus', 'Whether a supplier is active.', {

@@ -64,7 +64,13 @@ export const markHolderShape = defineDocument(
     standing: nullable(markStanding, 'The present standing of its licence. Null before the first licence.'),
     licences: described(Type.Array(licence), 'Every change of its licence, the latest last.'),
     application: nullable(
-      defineDocument('MarkApplication', 'What a member applies for.', licenceFields),
+      defineDocument('MarkApplication', 'What a member applies for.', {
+        ...licenceFields,
+        isChecked: described(
+          Type.Boolean(),
+          'Whether it has passed an audit, and waits for another person’s decision.',
+        ),
+      }),
       `Its application. Null if there is none. ${notForAll}`,
     ),
     audits: nullable(Type.Array(audit), `The audits, the latest last. ${notForAll}`),

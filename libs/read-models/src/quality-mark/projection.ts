@@ -22,7 +22,7 @@ const tables = {
  */
 export const qualityMarks = defineProjection({
   name: 'quality-marks',
-  foldVersion: 1,
+  foldVersion: 2,
   categories: [qualityMark.category],
   aggregates: [qualityMark],
   tables,
@@ -38,7 +38,8 @@ export const qualityMarks = defineProjection({
     const { enterpriseId } = event.data;
     const holderKey = [markId, enterpriseId];
     const { since, audits } = tables.holders.get(holderKey) ?? { since: sequence, audits: [] };
-    const { code, licences, application = null } = holderIn(mark, enterpriseId);
+    const { code, licences, pending, application: applied } = holderIn(mark, enterpriseId);
+    const application = applied ? { ...applied, isChecked: pending.has('APPLICATION') } : null;
     const holder = { association, markId, enterpriseId, since, licences, application };
     tables.holders.put(holderKey, { ...holder, ...ifSet({ code }), audits: auditsAfter(audits ?? [], event) });
   },

@@ -15,6 +15,12 @@ export class QualityMarkQueries {
     return this.reader.byIds('marks', ids);
   }
 
+  /** Those of these enterprises that ever applied. */
+  holdersAmong(mark: string, enterprises: readonly string[]): Promise<MarkHolderDocument[]> {
+    const keys = enterprises.map((enterprise) => [mark, enterprise]);
+    return this.reader.byIds('holders', keys);
+  }
+
   /** All enterprises that ever applied, in the order of their first application. */
   holders(mark: string, page: PageRequest): Promise<Page<MarkHolderDocument>> {
     return this.reader.oldestFirst('holders', page, { mark });

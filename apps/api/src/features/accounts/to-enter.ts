@@ -1,6 +1,6 @@
 import { days, later, type Instant } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
-import { partition } from 'es-toolkit';
+import { partition, sortBy, uniqBy } from 'es-toolkit';
 import type { TaskSearch, ToDo } from '../joint-actions/tasks';
 import { refundable } from './refundable';
 
@@ -49,14 +49,13 @@ const isSuppliersBill = ({ kind, partyId, inFavourOf }: ItemDocument): boolean =
 
 const taskFor = ({ id: subjectId, dueAt }: ItemDocument): ToDo => ({ command: 'enterPayments', dueAt, subjectId });
 
-/** One task for each joint action, with the earliest due date. */
+/** One task for each joint action, for the payment that is due first. */
 function dueByAction(items: readonly ItemDocument[], until: Instant): ToDo[] {
-  const earliest = new Map<string, string>();
-  for (const { actionId, dueAt, kind } of items) {
-    // A cost without a supplier is often paid already, so its payment is asked for at once.
-    if (actionId === null || dueAt === null || (dueAt > until && kind !== 'ADVANCED')) continue;
-    const known = earliest.get(actionId);
-    if (!known || dueAt < known) earliest.set(actionId, dueAt);
-  }
-  return [...earliest].map(([subjectId, dueAt]) => ({ command: 'enterPayments', dueAt, subjectId }));
+  // A cost without a supplier is often paid already, so its payment is asked for at once.
+  const due = items.filter(({ actionId, dueAt, kind }) => actionId && dueAt && (dueAt <= until || kind === 'ADVANCED'));
+  return uniqBy(sortBy(due, ['dueAt']), ({ actionId }) => actionId).map((item) => ({
+    ...taskFor(item),
+    subjectId: item.actionId!,
+    isPayout: item.inFavourOf === 'PARTY',
+  }));
 }

@@ -8,7 +8,7 @@ import type { ActionStage, Kind } from '../joint-actions/kind';
 import { isRecent, type Outcome } from '../joint-actions/outcomes';
 import { searchLimit } from '../joint-actions/tasks';
 import { purchaseList } from './purchase.fields';
-import { findMissingAnswers, findPurchaseSteps, purchaseCommands } from './tasks';
+import { findMissingAnswers, findPurchaseSteps, listPurchaseSteps, purchaseCommands } from './tasks';
 
 const purchaseStages: Readonly<Record<BulkPurchasePhase, ActionStage>> = {
   DRAFT: 'PREPARING',
@@ -40,6 +40,7 @@ export const purchaseKind: Kind = {
     const award = (await models.bulkPurchases.purchase(id))?.award;
     return award?.approvalsOutstanding === 0 ? award.supplierId : undefined;
   },
+  steps: listPurchaseSteps,
   tasks: [findPurchaseSteps, findMissingAnswers],
   outcomes,
 };

@@ -1,10 +1,9 @@
 // How campaigns appear in the list of joint actions, and what members are told of them.
-import type { CampaignPhase } from '@jointly/read-models';
+import { wholeList, type CampaignPhase } from '@jointly/read-models';
 import { fundingCommands, type ActionStage, type Kind } from '../joint-actions/kind';
 import { outcomesOfFunding } from '../joint-actions/outcomes';
-import { searchLimit } from '../joint-actions/tasks';
 import { campaignList, campaignVisibility } from './campaign.fields';
-import { campaignCommands, findCampaignTasks } from './tasks';
+import { campaignCommands, findCampaignTasks, listCampaignSteps } from './tasks';
 
 const campaignStages: Readonly<Record<CampaignPhase, ActionStage>> = {
   PLANNED: 'PREPARING',
@@ -21,9 +20,10 @@ export const campaignKind: Kind = {
   visibility: campaignVisibility,
   list: campaignList,
   stages: campaignStages,
+  steps: listCampaignSteps,
   tasks: [findCampaignTasks],
   outcomes: async (ownEnterprises, models) => {
-    const { entries } = await models.campaigns.campaigns({ first: searchLimit });
+    const { entries } = await models.campaigns.campaigns(wholeList);
     return outcomesOfFunding(entries, ownEnterprises, models);
   },
 };

@@ -1,26 +1,34 @@
 // What officers and members have to do in campaigns.
 import { campaign } from '@jointly/domain';
-import type { CampaignDocument, CampaignPhase } from '@jointly/read-models';
-import { flatMapAsync } from 'es-toolkit';
-import type { CommandTarget } from '../joint-actions/kind';
-import { findNextStep, type StepsByPhase } from '../joint-actions/next-step';
-import { findFundingTasks, searchLimit, type FindTasks } from '../joint-actions/tasks';
+import type { ReadModels } from '@jointly/installation';
+import { wholeList, type CampaignDocument } from '@jointly/read-models';
+import { partition } from 'es-toolkit';
+import type { CommandTarget, Steps } from '../joint-actions/kind';
+import { findNextSteps } from '../joint-actions/next-step';
+import { findFundingTasks, type FindTasks } from '../joint-actions/tasks';
 
 export const campaignCommands: CommandTarget = { aggregate: campaign, id: 'campaignId' };
 
-const steps: StepsByPhase<CampaignPhase, CampaignDocument> = {
-  // Costs are recorded until each budget line has one.
-  UNDERWAY: ({ budget, costs }) => [
-    budget?.lines.every(({ name }) => costs.some(({ line }) => line === name)) ? 'endCampaign' : 'recordCampaignCost',
-  ],
-};
+/** The budget comes first, and then the money. Costs are recorded until each line has one, and the campaign ends. */
+export async function listCampaignSteps(id: string, models: ReadModels, found: CampaignDocument): Promise<Steps> {
+  const { ended, isFunding, budget, proposedBudget } = found;
+  const payments = found.open.length > 0 && 'enterPayments';
+  if (ended) return [payments];
+  if (isFunding) return ['closeFunding'];
+  if (!budget) return [proposedBudget ? 'decide' : 'proposeCampaignBudget'];
+  const costs = found.costs.filter(({ status }) => status !== 'VOIDED');
+  // Once there are costs without a funding, the association pays them itself.
+  const isRaised = (await models.fundings.ofAction(id)).some(({ outcome }) => outcome === 'REACHED');
+  if (!isRaised && costs.length === 0) return ['openFunding'];
+  const isSpent = budget.lines.every(({ name }) => costs.some(({ line }) => line === name));
+  return [isSpent ? 'endCampaign' : 'recordCampaignCost', payments];
+}
 
 export const findCampaignTasks: FindTasks = async (search) => {
-  const { models } = search;
-  const { entries } = await models.campaigns.campaigns({ first: searchLimit });
-  const raising = entries.filter(({ isFunding }) => isFunding);
+  const { entries } = await search.models.campaigns.campaigns(wholeList);
+  const [raising, others] = partition(entries, ({ isFunding }) => isFunding);
   return [
     ...(await findFundingTasks(raising, search)),
-    ...(await flatMapAsync(entries, (one) => findNextStep(campaignCommands, one.id, steps[one.phase]?.(one), search))),
+    ...(await findNextSteps(search.viewer.hasOfficeAnywhere ? others : [], search)),
   ];
 };

@@ -25,6 +25,13 @@ export const actionStageSchema = enumSchema(
 );
 export type ActionStage = keyof (typeof actionStageSchema)['words'];
 
+/**
+ * The mutations that are due in a joint action, the most urgent first. One that does not apply is `false`. Two of them
+ * are no commands on the joint action: `decide` says that an approval is awaited, and `enterPayments`, which comes last,
+ * that it has open items.
+ */
+export type Steps = readonly (string | false)[];
+
 /** Commands on a joint action. */
 export interface CommandTarget {
   readonly aggregate: AnyAggregate;
@@ -63,6 +70,8 @@ export interface Kind {
   readonly dueAt?: (action: never) => Instant | null;
   /** The id of the supplier that was chosen for it. */
   readonly supplierOf?: (action: never, models: ReadModels) => Promise<string | undefined>;
+  /** What is due in one, whoever has to do it. Officers' tasks and the next step on its page both follow from it. */
+  readonly steps?: (id: string, models: ReadModels, action: never) => Steps | Promise<Steps>;
   /** What people have to do in joint actions of this kind. */
   readonly tasks: readonly FindTasks[];
   /** What recently became of joint actions of this kind, for those of the `own` enterprises that took part. */

@@ -1,27 +1,37 @@
 // Finds the next step of a joint action for its officers.
-import { compact } from 'es-toolkit';
+import { compact, flatMapAsync } from 'es-toolkit';
+import type { ReadModels } from '@jointly/installation';
+import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from './actions-on';
-import type { CommandTarget } from './kind';
+import type { Listed } from './kind';
+import { kindOf, stageOf } from './kinds';
 import { isNoObstacle, type TaskSearch, type ToDo } from './tasks';
 
-/** The mutations that can be the next step, the most urgent first. One that does not apply is `false`. */
-export type Steps = readonly (string | false)[];
+/** The mutations that are due in a joint action, whoever has to send them. */
+export const listDueSteps = async (action: Listed, models: ReadModels): Promise<string[]> =>
+  compact((await kindOf(action.id).steps?.(action.id, models, action as never)) ?? []);
 
-/** A kind's table of next steps. A phase without an entry has none. */
-export type StepsByPhase<Phase extends string, Action> = Readonly<Partial<Record<Phase, (action: Action) => Steps>>>;
-
-/** The first of the steps that the viewer may take now, if the viewer has a role in this joint action. */
-export async function findNextStep(
-  target: CommandTarget,
-  id: string,
-  steps: Steps | undefined,
-  { viewer, models }: TaskSearch,
-): Promise<ToDo[]> {
-  const wanted = compact(steps ?? []);
-  // A role that is limited to other joint actions does not count here.
-  if (wanted.length === 0 || !viewer.hasOfficeAnywhere || !(await viewer.within(id)).seesTotals) return [];
+/** Those of the steps that the person may take now. */
+export async function keepOwnSteps(steps: readonly string[], id: string, person: Viewer, models: ReadModels) {
   // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
-  const actions = await actionsOn(target, { [target.id]: id }, viewer, models, wanted);
-  const next = wanted.find((step) => actions.some(({ command, refusal }) => command === step && isNoObstacle(refusal)));
-  return next ? [{ command: next, dueAt: null, subjectId: id }] : [];
+  const actions = await flatMapAsync(kindOf(id).targets, (target) =>
+    actionsOn(target, { [target.id]: id }, person, models, steps),
+  );
+  return steps.filter((step) => actions.some(({ command, refusal }) => command === step && isNoObstacle(refusal)));
 }
+
+const endStages = ['CLOSED', 'FAILED', 'CANCELLED'];
+
+/** For each unfinished one of these joint actions, the first due step that the viewer may take. */
+export const findNextSteps = (actions: readonly Listed[], { viewer, models }: TaskSearch): Promise<ToDo[]> =>
+  flatMapAsync(actions, async (action) => {
+    if (endStages.includes(stageOf(action))) return [];
+    const [command] = await keepOwnSteps(await listDueSteps(action, models), action.id, viewer, models);
+    return command ? [{ command, dueAt: null, subjectId: action.id }] : [];
+  });
+
+/** The first of these steps that the viewer may take, for a kind that does not list its `steps`. */
+export const findNextStep = async (_target: unknown, id: string, steps: string[], { viewer, models }: TaskSearch) =>
+  (await keepOwnSteps(steps, id, viewer, models))
+    .slice(0, 1)
+    .map((command) => ({ command, dueAt: null, subjectId: id }));

@@ -1,4 +1,4 @@
-import { mapAsync } from 'es-toolkit';
+import { flatMapAsync } from 'es-toolkit';
 import { days, later, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { FundingDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -12,6 +12,7 @@ export interface Outcome {
   /** `COUNTED`: in a vote on several items, some passed and others did not. */
   readonly became:
     | 'GOES_AHEAD'
+    | 'CONTRACTED'
     | 'FAILED'
     | 'CANCELLED'
     | 'LEFT_OUT'
@@ -34,17 +35,16 @@ const became: Readonly<Record<NonNullable<FundingDocument['outcome']>, Outcome['
 };
 
 /** How the latest funding of each joint action ended, for those of a person's `own` enterprises that pledged money. */
-export async function outcomesOfFunding(
+export function outcomesOfFunding(
   actions: readonly { readonly id: string; readonly title: string }[],
   own: readonly EnterpriseId[],
   models: ReadModels,
 ): Promise<Outcome[]> {
-  const found = await mapAsync(actions, async ({ id: subjectId, title }) => {
+  return flatMapAsync(actions, async ({ id: subjectId, title }) => {
     const funding = (await models.fundings.ofAction(subjectId)).at(-1);
     const outcome = funding?.outcome && isRecent(funding.closedAt, models) && became[funding.outcome];
     if (!outcome) return [];
     const pledged = funding.pledges.filter((one) => one.status !== 'WITHDRAWN' && own.includes(one.enterpriseId));
     return pledged.map(({ enterpriseId }) => ({ subjectId, enterpriseId, title, became: outcome }));
   });
-  return found.flat();
 }

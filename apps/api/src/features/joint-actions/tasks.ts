@@ -12,6 +12,8 @@ export interface ToDo {
   readonly dueAt: string | null;
   readonly subjectId: string;
   readonly enterpriseId?: string;
+  /** For the payments of a joint action: whether the money goes out. */
+  readonly isPayout?: boolean;
 }
 
 /** It becomes a task if the viewer may send the command with this input now. */
@@ -36,9 +38,9 @@ export type FindTasks = (search: TaskSearch) => Promise<FoundTask[]>;
 /** The largest number of things of one kind that are searched for tasks, the newest first. */
 export const searchLimit = 50;
 
-/** A command that is checked in advance has no meter reading yet. Its form asks for one. */
-export const isNoObstacle = (refusal?: { readonly code: string } | null): boolean =>
-  !refusal || refusal.code === 'READING_NEEDED';
+/** A command that is checked in advance may lack a meter reading or a buyer. Its page asks for these. */
+export const isNoObstacle = (refusal?: { readonly code: string; readonly path?: string | null } | null): boolean =>
+  !refusal || refusal.code === 'READING_NEEDED' || refusal.path === 'buyerId';
 
 /** The task for each of the `invited` enterprises that has not answered. */
 export const askToAnswer = (

@@ -14,8 +14,9 @@ const shape = {
   dueAt: nullable(instantSchema, 'The deadline. Null if there is none.'),
   subjectId: described(idSchema, 'What it is about: a joint action, a booking, a proposal or a debt.'),
   enterpriseId: optional(enterpriseIdSchema, 'The enterprise that the viewer would act for.'),
+  isPayout: optional(Type.Boolean(), 'For the payments of a joint action: whether the money goes out.'),
   beganAt: optional(instantSchema, 'When it began to wait. Only for what waits for others.'),
-  personIds: optional(Type.Array(personIdSchema), 'The others who can do it. Empty for the viewer’s own tasks.'),
+  personIds: optional(Type.Array(personIdSchema), 'The people who can do it. Empty in the viewer’s own list of tasks.'),
 };
 export const toDoShape = defineDocument('ToDo', 'A task of the viewer or of others.', shape);
 

@@ -1,7 +1,9 @@
 import { ArgsType, ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
-import { jointSaleStream, type JointSaleState } from '@jointly/domain';
+import { enterpriseIdSchema, jointSaleStream, listShares, proceedsFields, type Sale } from '@jointly/domain';
+import { described, moneySchema } from '@jointly/kernel';
 import {
+  defineDocument,
   directory,
   jointSales,
   jointSaleShape,
@@ -93,19 +95,37 @@ export const salePart = defineField(jointSaleShape, 'part', {
   },
 });
 
+/** The state of a sale that exists. */
+export const loadSale = async (id: string, { association, load }: ReadModels): Promise<Sale> =>
+  (await load<Sale>(jointSaleStream(association, id))).state;
+
+const shareShape = defineDocument('SaleShare', 'What a member gets of what the buyer has paid so far.', {
+  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  ...proceedsFields,
+  amount: described(moneySchema, 'The part of its total that `shareSaleProceeds` would credit now.'),
+});
+
+export const saleShares = defineField(jointSaleShape, 'shares', {
+  description:
+    'Who gets how much, before and after the proceeds are shared. Empty for people who may not see all members’ figures.',
+  type: [shareShape],
+  cost: 300,
+  waitsFor,
+  answer: async ({ seesMembers }, { id }, models) => (seesMembers ? listShares(await loadSale(id, models)) : []),
+});
+
 /**
- * The ids that commands on a sale can name, to find out which commands are possible. One supplier is enough to find out
- * whether an offer can be recorded. For deliveries there are two members, since an officer can't weigh the goods of a
- * member that they act for.
+ * The ids that commands on a sale can name, to find out which commands are possible. For deliveries there are two
+ * members, since an officer can't weigh the goods of a member that they act for.
  */
-export async function partsOfSale({ association, seesTotals }: Viewer, id: string, models: ReadModels) {
-  const { state } = await models.load<JointSaleState>(jointSaleStream(association, id));
-  const suppliers = await models.directory.suppliers({ first: 1 });
-  const anySupplier = suppliers.entries.map((supplier) => supplier.id);
-  if (state.status === 'ABSENT') return { buyerId: anySupplier };
+export async function partsOfSale({ seesTotals }: Viewer, id: string, models: ReadModels) {
+  const state = await loadSale(id, models);
+  const { entries } = await models.directory.suppliers({ first: 100 });
+  const unjudged = state.lots.filter(({ result }) => !result);
   return {
-    buyerId: [...anySupplier, ...state.offers.keys()],
-    lotId: [...state.lots.keys()],
+    // Without an active supplier, an id that is none still shows who may record offers.
+    buyerId: [...state.offers.keys(), entries.find(({ status }) => status === 'ACTIVE')?.id ?? id],
+    lotId: [...(unjudged.isEmpty() ? state.lots : unjudged).keys()],
     enterpriseId: seesTotals ? [...state.promises.keys()].slice(0, 2) : [],
   };
 }

@@ -12,6 +12,7 @@ import type { ToDo } from '../joint-actions/tasks';
 import { officersWhoMayDecide } from '../proposals/who-may-decide.fields';
 import { loadReports } from '../sign-in/lost-phone.fields';
 import { isReminderHeldBack } from './held-back';
+import { newsOfMarks } from './news/marks';
 import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from './news/news';
@@ -35,7 +36,7 @@ export async function topicsFor(person: PersonId, models: ReadModels): Promise<T
   const lostPhones = reports.flatMap(({ reportId: key, status }) =>
     status === 'CONFIRMED' ? [{ key, dueAt: null, lostPhone: key }] : [],
   );
-  const news = (await newsFor(own, models)).map(({ version, ...one }) => ({
+  const news = (await newsFor(own, viewer, models)).map(({ version, ...one }) => ({
     key: joinKey(one.subjectId, one.became, one.enterpriseId, version),
     dueAt: null,
     news: one,
@@ -46,14 +47,14 @@ export async function topicsFor(person: PersonId, models: ReadModels): Promise<T
 
 const joinKey = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
 
-async function newsFor(own: readonly EnterpriseId[], models: ReadModels): Promise<FoundNews[]> {
+async function newsFor(own: readonly EnterpriseId[], viewer: Viewer, models: ReadModels): Promise<FoundNews[]> {
   if (own.length === 0) return [];
   const finders = [newsOfPurchases, newsOfRounds, newsOfHandOuts, newsOfCollection, newsOfPayments, newsOfInvoices];
   const found = await Promise.all([
     // These come first, since silence makes them binding and a short message names only the first things.
-    ...own.map((member) => newsOfPhoneOrders(member, models)),
+    ...own.map((member) => newsOfPhoneOrders(member, models, viewer)),
     ...kinds().map(({ outcomes }) => outcomes(own, models)),
-    ...own.flatMap((member) => finders.map((find) => find(member, models))),
+    ...own.flatMap((member) => [...finders, newsOfMarks].map((find) => find(member, models, viewer))),
     creditWrittenOff(own, models),
   ]);
   return found.flat();

@@ -23,12 +23,19 @@ class SuppliersArgs extends SortedPageArgs {
 
   @SearchArg('Only those with this in their name, whatever the case and the accents.')
   search?: string | null;
+
+  @OptionalArg(Boolean, 'True for buyers only, and false for all others. Absent for both.')
+  isBuyer?: boolean | null;
 }
+
+const fits = ({ search, isBuyer }: SuppliersArgs, supplier: SupplierDocument, models: ReadModels): boolean =>
+  (typeof isBuyer !== 'boolean' || isBuyer === Boolean(supplier.isBuyer)) &&
+  (!search || matchesSearch(search, models.name(supplier.name)));
 
 async function suppliersByName(args: SuppliersArgs, models: ReadModels) {
   const entries = await readToSort((page) => models.directory.suppliers(page));
   const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
-  const found = entries.filter(({ since }) => matchesSearch(args.search, names.get(since)!));
+  const found = entries.filter((one) => fits(args, one, models));
   const language = await languageOf(models);
   return sortedPage(found, { keyOf: ({ since }) => since, nameOf: (since) => names.get(since), language }, args);
 }
@@ -43,9 +50,10 @@ export const suppliers = defineField('Query', 'suppliers', {
     if (!viewer.seesTotals && !viewer.roles.some((role) => limitedRoles.includes(role)))
       throw forbidden('Only people with a role in the association can see suppliers.');
     if (args.orderBy) return suppliersByName(args, models);
-    const { search } = args;
     const list = async (page: PageArgs) => connectionOf(await models.directory.suppliers(pageRequest(page)));
-    return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
+    return args.search || typeof args.isBuyer === 'boolean'
+      ? matchingPage(list, args, (one) => fits(args, one, models))
+      : list(args);
   },
 });
 

@@ -7,6 +7,7 @@ import { involvementModels } from '../dispute/dispute.fields';
 import { RegisterTasks } from '../joint-actions/to-do.queries';
 import * as changesFields from './changes.fields';
 import { decide } from './decide.mutations';
+import * as dueStepsFields from './due-steps.fields';
 import * as proposalListFields from './proposal-list.fields';
 import * as proposalFields from './proposal.fields';
 import { proposalsShownTo } from './rights';
@@ -18,7 +19,14 @@ import * as whoMayDecideFields from './who-may-decide.fields';
 @Module({
   providers: [
     decide,
-    ...collectFields(changesFields, proposalListFields, proposalFields, samePaperFields, whoMayDecideFields),
+    ...collectFields(
+      changesFields,
+      dueStepsFields,
+      proposalListFields,
+      proposalFields,
+      samePaperFields,
+      whoMayDecideFields,
+    ),
   ],
 })
 @RegisterEntities({

@@ -1,19 +1,18 @@
 import { AnswerMarkNotice, RecordMarkAudit } from '@jointly/domain';
 import type { Instant } from '@jointly/kernel';
-import type { MarkHolderDocument } from '@jointly/read-models';
+import { wholeList, type MarkHolderDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import { refusalNow } from '../../core/queries/refusal';
-import { searchLimit, type FindTasks, type PossibleTask, type TaskSearch, type ToDo } from '../joint-actions/tasks';
+import { type FindTasks, type PossibleTask, type TaskSearch, type ToDo } from '../joint-actions/tasks';
 
 /** Findings that an own enterprise can still answer, and applications for a quality mark that the viewer can audit. */
 export const findMarkTasks: FindTasks = async (search) => {
   const { own, models } = search;
-  const { entries } = await models.qualityMarks.marks({ first: searchLimit });
+  const { entries } = await models.qualityMarks.marks(wholeList);
   return flatMapAsync(entries, async ({ id }) => {
-    const holders = (await models.qualityMarks.holders(id, { first: 1_000 })).entries;
-    const ownHolders = holders.filter(({ enterpriseId }) => own.includes(enterpriseId));
+    const ownHolders = await models.qualityMarks.holdersAmong(id, own);
     const toAnswer = ownHolders.flatMap((holder) => findNoticeToAnswer(holder, models.clock.now()));
-    return [...toAnswer, ...(await findMarkToAudit(holders, search))];
+    return [...toAnswer, ...(await findMarkToAudit(id, search))];
   });
 };
 
@@ -31,15 +30,12 @@ function findNoticeToAnswer({ markId, enterpriseId, audits }: MarkHolderDocument
 }
 
 /** One task for a mark, however many members applied. */
-async function findMarkToAudit(
-  holders: readonly MarkHolderDocument[],
-  { viewer, models }: TaskSearch,
-): Promise<ToDo[]> {
+async function findMarkToAudit(markId: string, { viewer, models }: TaskSearch): Promise<ToDo[]> {
   if (!viewer.hasOfficeAnywhere) return [];
-  for (const { markId, enterpriseId, application } of holders) {
+  for (const { enterpriseId, application } of (await models.qualityMarks.holders(markId, wholeList)).entries) {
     // Whoever found the fault that cost a member its licence can't pass its application, and so gets no task.
     const audit = { markId, enterpriseId, subject: 'APPLICATION', passed: true };
-    if (application && !(await refusalNow(RecordMarkAudit, audit, viewer, models)))
+    if (application && !application.isChecked && !(await refusalNow(RecordMarkAudit, audit, viewer, models)))
       return [{ command: 'recordMarkAudit', dueAt: null, subjectId: markId }];
   }
   return [];

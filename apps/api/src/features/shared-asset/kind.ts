@@ -1,10 +1,10 @@
 // How shared assets appear in the list of joint actions, and what members are told of them.
 import type { AssetPhase } from '@jointly/domain';
+import { wholeList } from '@jointly/read-models';
 import { fundingCommands, sharingOutCommands, type ActionStage, type Kind } from '../joint-actions/kind';
 import { outcomesOfFunding } from '../joint-actions/outcomes';
-import { searchLimit } from '../joint-actions/tasks';
 import { sharedAssetList, assetVisibility } from './asset.fields';
-import { assetCommands, findAssetTasks, findBookingsToConfirm } from './tasks';
+import { assetCommands, findAssetTasks, findBookingsToConfirm, listAssetSteps } from './tasks';
 
 const assetStages: Readonly<Record<AssetPhase, ActionStage>> = {
   PROPOSED: 'PREPARING',
@@ -21,9 +21,10 @@ export const assetKind: Kind = {
   visibility: assetVisibility,
   list: sharedAssetList,
   stages: assetStages,
+  steps: listAssetSteps,
   tasks: [findAssetTasks, findBookingsToConfirm],
   outcomes: async (own, models) => {
-    const { entries } = await models.sharedAssets.assets({ first: searchLimit });
+    const { entries } = await models.sharedAssets.assets(wholeList);
     return outcomesOfFunding(entries, own, models);
   },
 };

@@ -1,9 +1,10 @@
 // What officers, custodians and members have to do with shared assets.
 import { ConfirmBooking, RecordHandOver, RecordReturn, sharedAsset } from '@jointly/domain';
-import type { AssetDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { wholeList, type AssetDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
-import type { CommandTarget } from '../joint-actions/kind';
-import { findNextStep, type Steps } from '../joint-actions/next-step';
+import type { CommandTarget, Steps } from '../joint-actions/kind';
+import { findNextSteps } from '../joint-actions/next-step';
 import {
   findFundingTasks,
   searchLimit,
@@ -16,19 +17,17 @@ export const assetCommands: CommandTarget = { aggregate: sharedAsset, id: 'asset
 
 export const findAssetTasks: FindTasks = async (search) => {
   const { viewer, models } = search;
-  const { entries } = await models.sharedAssets.assets({ first: searchLimit });
+  const { entries } = await models.sharedAssets.assets(wholeList);
   const raising = entries.filter(({ phase }) => phase === 'FUNDING');
   return [
     ...(await findFundingTasks(raising, search)),
-    ...(await flatMapAsync(viewer.hasOfficeAnywhere ? entries : [], async (asset) =>
-      findNextStep(assetCommands, asset.id, await listSteps(asset, search), search),
-    )),
+    ...(await findNextSteps(viewer.hasOfficeAnywhere ? entries : [], search)),
     ...(await flatMapAsync(entries, (asset) => findHandOversAndReturns(asset, search))),
   ];
 };
 
 /** The steps of a coordinator before members can book an asset. They depend on its funding and on its proposals. */
-async function listSteps({ id, phase }: AssetDocument, { models }: TaskSearch): Promise<Steps> {
+export async function listAssetSteps(id: string, models: ReadModels, { phase }: AssetDocument): Promise<Steps> {
   if (phase === 'ACQUIRED') return ['commissionAsset'];
   const isFunded = phase === 'FUNDING' && (await models.fundings.ofAction(id)).at(-1)?.outcome === 'REACHED';
   if (phase !== 'PROPOSED' && !isFunded) return [];

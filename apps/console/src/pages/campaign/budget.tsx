@@ -1,21 +1,15 @@
-import { Decimal } from 'decimal.js';
 import { Badge, CheckboxList, FieldGroup, Input, Meter, showsNextRow, Table } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { useVisit } from '../../visit';
+import { plus, priced } from '../../parts/money/amounts';
 import type { Campaign, CampaignData } from './query';
 
-/** The sum of the amounts, with as many decimals as those of the campaign's budget have. */
-export function toBudgetMoney(
-  { currency, budget, proposedBudget }: Campaign,
-  all: readonly { readonly amount: Money }[],
-): Money {
-  const decimals = (budget ?? proposedBudget)?.lines[0]?.amount.amount.split('.')[1]?.length ?? 0;
-  return { amount: Decimal.sum(0, ...all.map(({ amount }) => amount.amount)).toFixed(decimals), currency };
-}
+export const sumAmounts = ({ currency }: Campaign, all: readonly { readonly amount: Money }[]): Money =>
+  priced({ amount: all.reduce((sum, { amount }) => plus(sum, amount.amount), '0'), currency });
 
 /** What was spent on one budget line, or on all. */
 export const spentOn = (campaign: Campaign, name?: string): Money =>
-  toBudgetMoney(
+  sumAmounts(
     campaign,
     campaign.costs.filter(({ line, status }) => status === 'COUNTED' && line === (name ?? line)),
   );

@@ -1,5 +1,5 @@
-import { Badge, Columns, MoreActions, PageHeader, Stack, Stat, Stats, Steps } from '../../components';
-import { isStaff, useVisit, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
+import { Badge, Columns, MoreActions, Stack, Stat, Stats, Steps } from '../../components';
+import { isStaff, useVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
 import { Contributors, Raised } from '../../parts/funding/raised';
@@ -7,16 +7,18 @@ import { FundingSteps, isOpen, membersToPledgeFor } from '../../parts/funding/st
 import { Gain, provenSaving } from '../../parts/money/gain';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
-import { Budget, spentOn, toBudgetMoney } from './budget';
+import { Waiting } from '../../parts/tasks/due';
+import { Budget, spentOn, sumAmounts } from './budget';
 import { campaignDocument, type Campaign, type CampaignData } from './query';
 import { Costs, Sales, SalesReport } from './records';
 import { campaignProgress } from './stage';
 import { startCampaign } from './start';
-import { CampaignSteps, isOver, needsMoney } from './steps';
+import { CampaignSteps, needsMoney } from './steps';
+import { withHeader } from '../../parts/page-content';
 import { campaignList } from './list';
 import { route, forCoordinators } from '../../page';
 import type { PageContent } from '../../frame';
-import { isAboveZero } from '../../parts/money/amounts';
+import { isAboveZero, subtract, withoutSign } from '../../parts/money/amounts';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
 export const campaign = route({ '': campaignList, new: forCoordinators(startCampaign) }, oneCampaign);
@@ -31,50 +33,39 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
     supplier: searchedSupplier(visit),
   });
   if (!data.campaign) return undefined;
-  const body = (
-    <>
-      <Header campaign={data.campaign} />
-      {firm ? <ForMember data={data} firm={firm} /> : await forOfficers(visit, data)}
-    </>
-  );
-  return { title: data.campaign.title, body, isNarrow: firm !== undefined };
-}
-
-function Header({ campaign: found }: { readonly campaign: Campaign }) {
-  const visit = useMemberVisit();
+  const found = data.campaign;
   const { t, linkTo } = visit;
   const phase = needsMoney(found) ? 'FUNDING' : found.phase;
-  const { stages, current, timeLeft } = campaignProgress(
-    { phase, dueAt: isOpen(found) ? found.fundings.at(-1)?.closesAt : null },
-    visit,
-  );
-  return (
+  const dueAt = isOpen(found) ? found.fundings.at(-1)?.closesAt : null;
+  const { stages, current, timeLeft } = campaignProgress({ phase, dueAt }, visit);
+  return withHeader(
+    {
+      back: [linkTo('campaigns'), t('navigation.to.campaigns')],
+      title: found.title,
+      note: found.purpose,
+      actions: <MoreActions of={found} />,
+      badge: (phase === 'CANCELLED' || phase === 'CLOSED') && (
+        <Badge tone={phase === 'CLOSED' ? 'good' : 'bad'}>{t(`campaign.ended.${phase}`)}</Badge>
+      ),
+      isNarrow: firm !== undefined,
+    },
     <>
-      <PageHeader
-        back={[linkTo('campaigns'), t('navigation.to.campaigns')]}
-        title={found.title}
-        note={found.purpose}
-        actions={<MoreActions of={found} />}
-        badge={
-          (phase === 'CANCELLED' || phase === 'CLOSED') && (
-            <Badge tone={phase === 'CLOSED' ? 'good' : 'bad'}>{t(`campaign.ended.${phase}`)}</Badge>
-          )
-        }
-      />
       {phase !== 'CANCELLED' && <Steps steps={stages} current={current} note={timeLeft} />}
-    </>
+      <Saved campaign={found} />
+      {!firm && <Figures campaign={found} />}
+      <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
+      <RejectedPapers of={found} />
+      <Waiting of={found} />
+      {firm ? <ForMember campaign={found} firm={firm} /> : await forOfficers(visit, data)}
+    </>,
   );
 }
 
-function ForMember({ data, firm }: { readonly data: CampaignData; readonly firm: Firm }) {
-  const found = data.campaign!;
+function ForMember({ campaign: found, firm }: { readonly campaign: Campaign; readonly firm: Firm }) {
   const funding = found.fundings.at(-1);
   return (
     <>
-      <ProposalsToDecide all={proposalsAbout(found.id, data.proposals)} />
-      <Saved campaign={found} />
       <Contribution firm={firm} action={found} />
-      <RejectedPapers of={found} />
       <SalesReport firm={firm} campaign={found} />
       {funding && <Raised funding={funding} />}
       <Budget campaign={found} />
@@ -87,49 +78,41 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
   const found = data.campaign!;
   const funding = found.fundings.at(-1);
   const members = await membersToPledgeFor(visit, found);
-  const target = found.budget ? toBudgetMoney(found, found.budget.lines).amount : undefined;
+  const target = found.budget ? sumAmounts(found, found.budget.lines).amount : undefined;
   const isAboutMoney = needsMoney(found) || isOpen(found);
   const fundingSteps = <FundingSteps action={found} members={members} needsMoney={needsMoney(found)} target={target} />;
   return (
-    <>
-      {isOver(found) && <Saved campaign={found} />}
-      <Figures campaign={found} />
-      <ProposalsToDecide all={proposalsAbout(found.id, data.proposals)} />
-      <RejectedPapers of={found} />
-      <Columns hasAside>
-        <Stack>
-          {funding && isOpen(found) && <Raised funding={funding} />}
-          {isAboutMoney && fundingSteps}
-          <CampaignSteps data={data} show="next" />
-          <Budget campaign={found} />
-          <Contributors action={found} />
-          <Costs campaign={found} />
-          <Sales campaign={found} />
-        </Stack>
-        <Stack>
-          {funding && !isOpen(found) && <Raised funding={funding} />}
-          <FindSupplier of={data.suppliers} />
-          <CampaignSteps data={data} show="others" />
-          {!isAboutMoney && fundingSteps}
-        </Stack>
-      </Columns>
-    </>
+    <Columns hasAside>
+      <Stack>
+        {funding && isOpen(found) && <Raised funding={funding} />}
+        {isAboutMoney && fundingSteps}
+        <CampaignSteps data={data} show="next" />
+        <Budget campaign={found} />
+        <Contributors action={found} />
+        <Costs campaign={found} />
+        <Sales campaign={found} />
+      </Stack>
+      <Stack>
+        {funding && !isOpen(found) && <Raised funding={funding} />}
+        <FindSupplier of={data.suppliers} />
+        <CampaignSteps data={data} show="others" />
+        {!isAboutMoney && fundingSteps}
+      </Stack>
+    </Columns>
   );
 }
 
 function Figures({ campaign: found }: { readonly campaign: Campaign }) {
   const { t } = useVisit();
   if (!found.budget) return null;
-  const [planned, spent] = [toBudgetMoney(found, found.budget.lines), spentOn(found)];
-  const isOverspent = Number(spent.amount) > Number(planned.amount);
-  const [more, less] = isOverspent ? [spent, planned] : [planned, spent];
-  const difference = toBudgetMoney(found, [{ amount: more }, { amount: { ...less, amount: `-${less.amount}` } }]);
+  const [planned, spent] = [sumAmounts(found, found.budget.lines), spentOn(found)];
+  const left = subtract(planned, spent);
   return (
     <Stats>
       <Stat label={t('campaign.budget')} value={planned} />
       <Stat label={t('campaign.spent')} value={spent} />
-      <Stat label={t(isOverspent ? 'campaign.overBudget' : 'campaign.unspent')} value={difference} />
-      {found.sales.length > 0 && <Stat label={t('campaign.sales')} value={toBudgetMoney(found, found.sales)} />}
+      <Stat label={t(Number(left.amount) < 0 ? 'campaign.overBudget' : 'campaign.unspent')} value={withoutSign(left)} />
+      {found.sales.length > 0 && <Stat label={t('campaign.sales')} value={sumAmounts(found, found.sales)} />}
     </Stats>
   );
 }

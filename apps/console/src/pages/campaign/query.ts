@@ -3,6 +3,7 @@ import { graphql } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
 import { stageFields } from '../../parts/money/gain';
 import { fundingFields } from '../../parts/funding/query';
+import { dueFields } from '../../parts/tasks/due';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 
 const budgetFields = graphql(`
@@ -70,6 +71,7 @@ export const campaignDocument = graphql(
           }
         }
         ...RejectedPapers
+        ...DueFields
         fundings {
           ...FundingFields
         }
@@ -111,7 +113,7 @@ export const campaignDocument = graphql(
       }
     }
   `,
-  [budgetFields, rejectedPaperFields, fundingFields, stageFields, proposalFields],
+  [budgetFields, dueFields, rejectedPaperFields, fundingFields, stageFields, proposalFields],
 );
 
 export type CampaignData = ResultOf<typeof campaignDocument>;

@@ -1,15 +1,14 @@
 import { Card, Form, Input, Steps } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { clustersDocument } from '../../parts/pickers/clusters';
+import { Cluster, clustersDocument } from '../../parts/pickers/clusters';
 import { campaignProgress } from './stage';
 import { withHeader } from '../../parts/page-content';
 
 /** Starts a campaign. Its own page then asks for the budget, and for the money. */
 export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const clusters = (await visit.query(clustersDocument)).clusters?.nodes ?? [];
-  const values = clusters.length === 1 ? { clusterId: clusters[0]!.id } : {};
+  const clusters = (await visit.query(clustersDocument)).clusters?.nodes;
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
@@ -22,7 +21,6 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
       <Card>
         <Form
           mutation="openCampaign"
-          values={values}
           then={linkTo('campaigns', '{id}')}
           submit={t('campaign.start.submit')}
           cancel={linkTo('campaigns')}
@@ -36,7 +34,7 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
             hint={t('campaign.start.salesRuleHelp')}
             value={t('campaign.start.usualSalesRule')}
           />
-          {clusters.length > 1 && <Input name="clusterId" options={clusters} />}
+          <Cluster label={t('purchase.open.cluster')} of={clusters} />
         </Form>
       </Card>
     </>,

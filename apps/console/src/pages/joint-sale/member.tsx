@@ -5,6 +5,7 @@ import type { PageContent } from '../../frame';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Gain, provenSaving } from '../../parts/money/gain';
+import { Waiting } from '../../parts/tasks/due';
 import { MyPromise } from './promise';
 import { saleDocument, type Sale } from './query';
 import { SaleStages } from './stage';
@@ -17,7 +18,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
   const { jointSale: sale, savings, proposals } = await visit.query(saleDocument, { id, firm: firm?.id ?? null });
   if (!sale) return undefined;
   const { title, item, phase, progress, terms } = sale;
-  // The gain that prices and invoices prove, from what was delivered or, before that, from what the member promised.
+  // The gain is expected from the member's promise until proceeds are shared, and known once they are shared in full.
   const { realised, contracted } = provenSaving(savings) ?? {};
   return withHeader(
     {
@@ -30,15 +31,19 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
     <>
       <SaleStages of={sale} />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
+      <Waiting of={sale} />
       <Credited sale={sale} />
       <Gain
-        of={realised ?? contracted}
+        of={sale.part?.share ? realised : contracted}
         title={t(realised ? 'sale.gain' : 'sale.expectedGain')}
         comparison="sale.comparison"
       />
       {firm && maySend(sale, 'promiseToSell') && <MyPromise firm={firm} sale={sale} />}
       {phase === 'OPEN' && (
-        <Card title={t('sale.promisedShare', { percent: progress, goal: format.quantity(terms.target) })}>
+        <Card
+          title={t('sale.promisedShare', { percent: progress })}
+          note={t('sale.target', { quantity: format.quantity(terms.target) })}
+        >
           <Meter value={progress} of={100} tone="gold" isThick />
         </Card>
       )}
@@ -78,7 +83,7 @@ function Deliveries({ sale: { part } }: Parts) {
       rows={part.deliveries}
       columns={{
         day: {
-          label: t('sale.fields.weighedOn'),
+          label: t('sale.fields.deliveredOn'),
           value: ({ weighedAt }) => ({ at: weighedAt }),
           note: ({ grade }) => grade,
         },

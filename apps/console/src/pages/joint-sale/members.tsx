@@ -1,6 +1,7 @@
 import Decimal from 'decimal.js';
 import { Table } from '../../components';
 import type { Quantity } from '../../texts/formatter';
+import { isAboveZero } from '../../parts/money/amounts';
 import type { OfSale, StaffSale } from './staff.query';
 import { useMemberVisit } from '../../visit';
 
@@ -9,33 +10,38 @@ export const sumQuantities = (all: readonly { readonly quantity: Quantity }[], u
   unit,
 });
 
-const tones = { missing: 'wait', complete: 'good', excused: undefined, notBound: undefined } as const;
+const tones = { missing: 'wait', short: undefined, complete: 'good', excused: undefined, notBound: undefined } as const;
 
 /**
  * A row for each member. Under a contract, a promise binds only if the buyer pays at least the member's lowest price.
+ * Those who still have to deliver come first.
  */
-function buildRows({ parts, contract, item }: StaffSale) {
+export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: string) {
   // The buyer's price in the sale's currency, in which members state their least price. If the buyer takes no goods of
   // this grade, the price is -1, and no promise of it is binding.
   const priceFor = (grade: string) =>
     Number(contract?.prices.find((one) => one.grade === grade)?.unitPrice.amount ?? -1) *
     Number(contract?.exchange?.rate ?? 1);
-  return parts.map(({ enterprise, isExcused, promised, deliveries }) => {
-    const binding = promised.filter(
-      ({ grade, leastPrice }) => !contract || priceFor(grade) >= Number(leastPrice?.amount ?? 0),
-    );
-    const [owed, delivered] = [sumQuantities(binding, item.unit), sumQuantities(deliveries, item.unit)];
-    const isShort = Number(delivered.value) < Number(owed.value);
-    const withoutShortfall = binding.length + deliveries.length > 0 ? 'complete' : 'notBound';
-    const status: keyof typeof tones = isShort ? (isExcused ? 'excused' : 'missing') : withoutShortfall;
-    return { enterprise, owed, delivered, status };
-  });
+  // A sale has no deadline any more once its deliveries are complete.
+  const withShortfall = dueAt && dueAt > now ? 'missing' : 'short';
+  return parts
+    .map(({ enterprise, isExcused, promised, deliveries }) => {
+      const binding = promised.filter(
+        ({ grade, leastPrice }) => !contract || priceFor(grade) >= Number(leastPrice?.amount ?? 0),
+      );
+      const [owed, delivered] = [sumQuantities(binding, item.unit), sumQuantities(deliveries, item.unit)];
+      const isShort = Number(delivered.value) < Number(owed.value);
+      const withoutShortfall = binding.length + deliveries.length > 0 ? 'complete' : 'notBound';
+      const status: keyof typeof tones = isShort ? (isExcused ? 'excused' : withShortfall) : withoutShortfall;
+      return { enterprise, owed, delivered, status };
+    })
+    .sort((a, b) => Number(b.status === 'missing') - Number(a.status === 'missing'));
 }
 
-/** What each member promised and delivered. Those who still have to deliver come first. */
+/** What each member promised and delivered. */
 export function Members({ sale }: OfSale) {
   const { t, format, linkTo } = useMemberVisit();
-  const rows = buildRows(sale).sort((a, b) => Number(b.status === 'missing') - Number(a.status === 'missing'));
+  const rows = listMembers(sale, format.now);
   if (rows.length === 0) return null;
   const hasContract = sale.contract !== null;
   const missing = rows.filter(({ status }) => status === 'missing').length;
@@ -66,6 +72,33 @@ export function Members({ sale }: OfSale) {
           total: true,
           place: 'brief',
         },
+      }}
+    />
+  );
+}
+
+/** Who gets how much of what the buyer has paid, before the proceeds are shared and afterwards. */
+export function Shares({ sale: { shares } }: OfSale) {
+  const { t, format } = useMemberVisit();
+  if (!shares.some(({ proceeds }) => isAboveZero(proceeds))) return null;
+  const column = (name: 'quantity' | 'proceeds' | 'costs' | 'due' | 'amount') => ({
+    label: t(`sale.shares.${name}`),
+    value: (share: (typeof shares)[number]) => share[name],
+    total: true as const,
+  });
+  return (
+    <Table
+      id="shares"
+      title={t('sale.shares.title')}
+      rows={shares}
+      hasDownload
+      columns={{
+        name: { label: t('common.member'), value: ({ enterprise }) => format.name(enterprise) },
+        quantity: column('quantity'),
+        proceeds: column('proceeds'),
+        costs: column('costs'),
+        due: { ...column('due'), place: 'key' },
+        amount: shares.some(({ amount }) => Number(amount.amount)) && column('amount'),
       }}
     />
   );

@@ -14,7 +14,11 @@ interface Row {
   readonly isContract?: boolean;
 }
 
-/** The contract, then the offers with the highest value first, and at the end the price that members would get alone. */
+/** The offers with the highest value first. */
+export const rankOffers = (offers: StaffSale['offers']) =>
+  orderBy(offers, [(one) => Number(one.value?.amount ?? 0)], ['desc']);
+
+/** The contract, then the offers, and at the end the price that members would get alone. */
 function buildRows(visit: MemberVisit, { offers, contract, gatePrices, currency }: StaffSale): Row[] {
   const { t, format } = visit;
   const rowOf = ({ buyer, prices, exchange }: NonNullable<StaffSale['contract']>, until?: string): Row => ({
@@ -29,7 +33,7 @@ function buildRows(visit: MemberVisit, { offers, contract, gatePrices, currency 
   return present<Row>([
     // A later offer of the same buyer does not change the contract.
     contract && { ...rowOf(contract), isContract: true },
-    ...orderBy(offers, [(one) => Number(one.value?.amount ?? 0)], ['desc']).map((offer) => ({
+    ...rankOffers(offers).map((offer) => ({
       ...rowOf(offer, offer.expiresAt),
       value: offer.value,
     })),

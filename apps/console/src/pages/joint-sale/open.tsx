@@ -15,7 +15,12 @@ export async function openSale(visit: MemberVisit): Promise<PageContent> {
       <ItemFields clusters={clusters?.nodes} />
       <FieldGroup label={t('sale.open.grades')}>
         {[1, 2, 3].map((place) => (
-          <Input name={`terms.grades.${place}`} label={`${t('sale.fields.grade')} ${place}`} required={place === 1} />
+          <Input
+            name={`terms.grades.${place}`}
+            label={`${t('sale.fields.grade')} ${place}`}
+            required={place === 1}
+            value={place === 1 ? t('sale.open.usualGrade') : ''}
+          />
         ))}
       </FieldGroup>
       <Input name="terms.target" unitFrom="item.unit" label={t('sale.open.target')} />

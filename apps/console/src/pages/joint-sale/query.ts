@@ -1,5 +1,6 @@
 import { graphql, type ResultField } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
+import { dueFields } from '../../parts/tasks/due';
 import { stageFields } from '../../parts/money/gain';
 
 /**
@@ -87,6 +88,7 @@ export const saleDocument = graphql(
             }
           }
         }
+        ...DueFields
         viewerActions(enterpriseId: $firm) {
           command
           refusal {
@@ -108,7 +110,7 @@ export const saleDocument = graphql(
       }
     }
   `,
-  [stageFields, proposalFields],
+  [dueFields, stageFields, proposalFields],
 );
 
 export type Sale = ResultField<typeof saleDocument, 'jointSale'>;

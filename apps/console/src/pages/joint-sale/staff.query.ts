@@ -2,6 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
+import { dueFields } from '../../parts/tasks/due';
 import { loadAll } from '../../api/all';
 import type { MemberVisit } from '../../visit';
 import { searchedSupplier } from '../../parts/pickers/find-supplier';
@@ -98,6 +99,9 @@ const staffDocument = graphql(
         lots {
           id
           reference
+          sentBy {
+            id
+          }
           grade
           deliveries {
             id
@@ -107,6 +111,10 @@ const staffDocument = graphql(
             }
           }
           result {
+            deduction {
+              amount
+              currency
+            }
             accepted {
               value
               unit
@@ -129,7 +137,33 @@ const staffDocument = graphql(
             id
           }
         }
+        shares {
+          enterprise {
+            name
+          }
+          quantity {
+            value
+            unit
+          }
+          proceeds {
+            amount
+            currency
+          }
+          costs {
+            amount
+            currency
+          }
+          due {
+            amount
+            currency
+          }
+          amount {
+            amount
+            currency
+          }
+        }
         ...RejectedPapers
+        ...DueFields
         viewerActions {
           command
           refusal {
@@ -148,11 +182,12 @@ const staffDocument = graphql(
           id
           name
           status
+          isBuyer
         }
       }
     }
   `,
-  [priceFields, proposalFields, rejectedPaperFields],
+  [dueFields, priceFields, proposalFields, rejectedPaperFields],
 );
 
 const partsDocument = graphql(`
@@ -202,10 +237,7 @@ export async function loadStaffData(visit: MemberVisit, id: string) {
     loadAll(async (after) => (await visit.query(partsDocument, { id, after })).jointSale?.parts),
     membersByName(visit),
   ]);
-  // A former member still hands over what a contract binds it to.
-  const present = new Set(members.map((member) => member.id));
-  const former = parts.flatMap(({ enterprise }) => (enterprise && !present.has(enterprise.id) ? [enterprise] : []));
-  return { ...data, members: [...members, ...former], sale: { ...jointSale, parts } };
+  return { ...data, members, sale: { ...jointSale, parts } };
 }
 
 export type StaffData = NonNullable<Awaited<ReturnType<typeof loadStaffData>>>;

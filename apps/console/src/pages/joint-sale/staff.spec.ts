@@ -2,10 +2,10 @@ import { noMore, shown, visitBy, type Asked } from '../../shown-pages.fixture';
 
 const kg = (value: string) => ({ value, unit: 'kg' });
 const sale = {
-  ...{ id: 'sale_1', title: 'Cocoa', phase: 'COLLECTING', dueAt: null, currency: 'ETB' },
+  ...{ id: 'sale_1', title: 'Cocoa', phase: 'COLLECTING', dueAt: '2026-04-01T00:00:00Z', currency: 'ETB' },
   ...{ item: { name: 'Cocoa', unit: 'kg' }, terms: { grades: ['fermented'], target: kg('500') } },
   ...{ promised: kg('500'), handedOver: kg('480'), gatePrices: [], offers: [], contract: null, lots: [], costs: [] },
-  ...{ parts: { nodes: [], pageInfo: noMore }, rejectedPapers: [], viewerActions: [] },
+  ...{ parts: { nodes: [], pageInfo: noMore }, rejectedPapers: [], viewerActions: [], dueSteps: [], shares: [] },
 };
 const pageOf = (more: object, visit: object = {}) => {
   const answer = () => ({ jointSale: { ...sale, ...more }, enterprises: { nodes: [], pageInfo: noMore } });
@@ -16,9 +16,12 @@ it('The form for a sale’s delivery offers an earlier delivery to correct', asy
   const delivery = { id: 'delivery_1', grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg('480') };
   const part = { enterprise: { id: 'mill', name: 'Mill' }, isExcused: false, promised: [], deliveries: [delivery] };
   const viewerActions = [{ command: 'recordSaleDelivery', refusal: null }];
-  expect(await pageOf({ parts: { nodes: [part], pageInfo: noMore }, viewerActions })).toMatch(
-    /name="corrects"[^]*value="delivery_1">Mill, 480 kg, February 2</,
-  );
+  expect(
+    await pageOf(
+      { parts: { nodes: [part], pageInfo: noMore }, contract: { prices: [] }, viewerActions },
+      { who: { me: { roles: ['COORDINATOR'], enterprises: [] } } },
+    ),
+  ).toMatch(/name="corrects"[^]*value="delivery_1">Mill, 480 kg, February 2</);
 });
 
 it('The page of a sale lists rejected entries from paper, with the reason', async () => {

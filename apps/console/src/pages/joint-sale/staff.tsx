@@ -7,8 +7,9 @@ import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisio
 import { provenSaving } from '../../parts/money/gain';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
+import { Waiting } from '../../parts/tasks/due';
 import { Costs, Lots } from './lots';
-import { Members } from './members';
+import { Members, Shares } from './members';
 import { Offers } from './offers';
 import { loadStaffData, type OfSale } from './staff.query';
 import { SaleStages } from './stage';
@@ -35,6 +36,8 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
       <RejectedPapers of={sale} />
       <FindSupplier of={data.suppliers} />
+      <Shares sale={sale} />
+      <Waiting of={sale} />
       <Steps sale={sale} data={data} />
       <Lots sale={sale} />
       <Costs sale={sale} />

@@ -1,10 +1,13 @@
-import { sumBy } from 'es-toolkit';
+import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Checkbox, FieldGroup, Hidden, Input, ReasonField } from '../../components';
 import type { Quantity } from '../../texts/formatter';
-import { useVisit, type Visit } from '../../visit';
+import { keepsBooks, useMemberVisit, useVisit, type Visit } from '../../visit';
 import { Exchange, Rate } from '../../parts/money/exchange';
+import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
+import { listMembers, sumQuantities } from './members';
+import { rankOffers } from './offers';
 import type { StaffData, StaffSale } from './staff.query';
 
 interface StepProps {
@@ -76,10 +79,11 @@ const fields = {
     const { t, address } = useVisit();
     // A buyer from abroad can offer prices in another currency, which the officer chooses with a link in `Exchange`.
     const currency = address.searchParams.get('currency') ?? props.sale.currency;
-    const buyers = props.data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE');
+    // Buyers come first. A supplier can buy too.
+    const active = props.data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
     return (
       <>
-        <Input name="buyerId" options={buyers ?? []} />
+        <Input name="buyerId" options={sortBy(active, [({ isBuyer }) => Number(!isBuyer)])} />
         <Exchange of={props.sale.currency} named={currency} />
         <Prices {...props} currency={currency} />
         <Input name="deliveryDueAt" day="end" label={t('sale.fields.deliverUntil')} />
@@ -90,19 +94,24 @@ const fields = {
   },
   proposeSaleContract: ({ sale: { offers } }: StepProps) => (
     <>
-      <Input name="buyerId" options={offers.flatMap(({ buyer }) => buyer ?? [])} />
+      <Input name="buyerId" options={rankOffers(offers).flatMap(({ buyer }) => buyer ?? [])} />
       <ReasonField />
     </>
   ),
   recordSaleDelivery: ({ sale, data }: StepProps) => {
-    const { item, terms } = sale;
-    const visit = useVisit();
-    const { t, format } = visit;
+    const { item, contract } = sale;
+    const visit = useMemberVisit();
+    const { t, format, who } = visit;
+    // A former member still hands over what it promised. Nobody records the goods of a member for which they act.
+    const members = uniqBy(
+      [...listMembers(sale, format.now).flatMap(({ enterprise }) => enterprise ?? []), ...data.members],
+      ({ id }) => id,
+    ).filter(({ id }) => !who.me?.enterprises.some((own) => own.id === id));
     const earlier = unsentDeliveries(sale).map((one) => [one.id, deliveryInWords(visit, one)] as const);
     return (
       <>
-        <Input name="enterpriseId" options={data.members} />
-        <Input name="grade" options={terms.grades.map((grade) => ({ id: grade, name: grade }))} />
+        <Input name="enterpriseId" options={members} />
+        <Input name="grade" options={contract!.prices.map(({ grade }) => ({ id: grade, name: grade }))} />
         <Input
           name="quantity"
           label={t('sale.fields.weight', { unit: item.unit })}
@@ -112,8 +121,8 @@ const fields = {
             sale.parts.map(({ enterprise, promised }) => [enterprise?.id ?? '', promised]),
           )}
         />
-        <Input name="weighedAt" day="start" value={format.now} />
-        <Input name="evidence" label={t('sale.fields.weighingSlip')} required />
+        <Input name="weighedAt" day="start" label={t('sale.fields.deliveredOn')} value={format.now} />
+        <Input name="evidence" label={t('sale.fields.deliveryNote')} required />
         {earlier.length > 0 && (
           <Input
             name="corrects"
@@ -142,11 +151,17 @@ const fields = {
     );
   },
   recordSaleLotResult: ({ sale }: StepProps) => {
-    const { t } = useVisit();
+    const { t, who } = useMemberVisit();
     const { lots, item, contract, currency: ownCurrency } = sale;
     // A contract has an exchange rate if its prices are in another currency.
     const currency = (contract?.exchange && contract.prices[0]?.unitPrice.currency) ?? ownCurrency;
-    const offeredLots = haveAllResults(sale) ? lots : lots.filter(({ result }) => !result);
+    const unjudged = lots.filter(({ result }) => !result);
+    // A result can be recorded again, for example at the rate at which the buyer paid.
+    const offeredLots = (unjudged.length > 0 ? unjudged : lots).filter(
+      ({ sentBy }) => sentBy?.id !== who.me?.person?.id,
+    );
+    // With a choice of lots, a figure that is filled in could be that of another one.
+    const onlyLot = offeredLots.length === 1 && offeredLots[0]!.deliveries.length > 0 ? offeredLots[0] : undefined;
     return (
       <>
         <Input
@@ -158,13 +173,19 @@ const fields = {
           name="accepted"
           label={t('purchase.fields.accepted', { unit: item.unit })}
           unit={item.unit}
+          value={onlyLot && (onlyLot.result?.accepted ?? sumQuantities(onlyLot.deliveries, item.unit))}
           expected={expectTotal(
             'lotId',
             offeredLots.map(({ id, deliveries }) => [id, deliveries]),
           )}
           required
         />
-        <Input name="deduction" label={t('sale.fields.deduction', { currency })} currency={currency} />
+        <Input
+          name="deduction"
+          label={t('sale.fields.deduction', { currency })}
+          currency={currency}
+          value={onlyLot?.result?.deduction}
+        />
         {currency !== ownCurrency && <Rate of={ownCurrency} named={currency} />}
         <Input name="evidence" />
       </>
@@ -178,63 +199,54 @@ const fields = {
         <Input name="amount" currency={currency} />
         <Input
           name="supplierId"
-          label={t('common.owedTo')}
+          label={t('sale.fields.creditor')}
           options={[{ id: '', name: t('sale.fields.owedToUs') }, ...(data.suppliers?.nodes ?? [])]}
         />
         <Input name="evidence" />
       </>
     );
   },
+  registerSupplier: () => <Input name="name" />,
   cancelJointSale: ReasonField,
+  closeSaleDeliveries: () => null,
   shareSaleProceeds: () => null,
 } as const;
 
 type Step = keyof typeof fields;
 
-/**
- * The first possible one is the next step. So the steps after the contract come first, in the order of the sale. The
- * contract comes before the prices that it needs, since it is possible only once they are recorded. Costs come last,
- * since they can be recorded at any time.
- */
-const order = [
-  ...(['recordSaleDelivery', 'sendSaleLot', 'recordSaleLotResult', 'shareSaleProceeds'] as const),
-  ...(['proposeSaleContract', 'noteGatePrices', 'recordSaleOffer', 'recordSaleCost'] as const),
-];
+const afterDelivery = ['recordSaleLotResult', 'recordSaleCost'] as const;
+const whileSelling = [
+  ...(['recordSaleDelivery', 'noteGatePrices', 'recordSaleOffer', 'registerSupplier', 'proposeSaleContract'] as const),
+  ...afterDelivery,
+  'cancelJointSale',
+] as const;
 
-/** Members deliver in these phases. Later, a delivery is only recorded to correct a mistake. */
-const isCollecting = ({ phase }: StaffSale): boolean => phase === 'CONTRACTED' || phase === 'COLLECTING';
-
-/**
- * Whether the buyer's results for all lots are recorded. A result can be recorded again, for example at the rate at
- * which the buyer paid.
- */
-const haveAllResults = ({ lots }: StaffSale): boolean => lots.every(({ result }) => result);
-
+/** What is due to the viewer, and below it what can be added or corrected in this phase. */
 export function Steps({ sale, data }: StepProps) {
-  const isOffered = (step: Step): boolean => {
-    if (step === 'recordSaleDelivery' && !isCollecting(sale)) return false;
-    if (step === 'sendSaleLot' && unsentDeliveries(sale).length === 0) return false;
-    if (step === 'recordSaleLotResult' && sale.lots.length === 0) return false;
-    return maySend(sale, step);
-  };
-  const ifNeeded: readonly Step[] = [
-    // Once its proceeds are shared, a sale asks for no further step.
-    ...(sale.phase === 'CLOSED' || sale.phase === 'PAID_OUT'
-      ? order.filter((step) => step !== 'recordSaleLotResult')
-      : []),
-    ...(haveAllResults(sale) ? (['recordSaleLotResult'] as const) : []),
-    'cancelJointSale',
-  ];
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const isSelling = ['OPEN', 'CONTRACTED', 'COLLECTING'].includes(sale.phase);
+  const mayTake = (step: Step) => (step === 'registerSupplier' ? keepsBooks(visit) : maySend(sale, step));
+  // An offer needs a buyer, so the first one is added before it.
+  const due = ownSteps(visit, sale, fields)
+    .map((step) => (step === 'recordSaleOffer' && !mayTake(step) ? 'registerSupplier' : step))
+    .filter(mayTake);
+  const possible: readonly Step[] = isSelling ? whileSelling : afterDelivery;
   return (
     <NextSteps
-      steps={order.filter((step) => isOffered(step) && !ifNeeded.includes(step))}
-      also={ifNeeded.filter(isOffered)}
+      steps={due}
+      also={possible.filter((step) => mayTake(step) && !due.includes(step))}
       // A new cost has no id yet. The empty id tells its form from those that correct a cost.
-      values={{ saleId: sale.id, costId: '' }}
+      values={{ saleId: sale.id, costId: '', isBuyer: 'true' }}
       fieldsOf={(step) => {
         const Fields = fields[step];
         return <Fields sale={sale} data={data} />;
       }}
+      textOf={(step, name) =>
+        t.optional(
+          sale.contract && step !== 'registerSupplier' ? `stepAgain.${step}.${name}` : `sale.step.${step}.${name}`,
+        )
+      }
     />
   );
 }

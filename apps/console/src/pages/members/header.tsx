@@ -6,7 +6,7 @@ import type { PageContent } from '../../frame';
 
 const seesSuppliers = (role: string): boolean => !['MEDIATOR', 'PROGRAMME', 'AUDITOR'].includes(role);
 
-/** A page below the tabs of the members, their suppliers and their networks. */
+/** A page below the tabs of the members, their suppliers, buyers and their networks. */
 export const membersPage = (header: Header, content: ComponentChildren): PageContent =>
   withHeader(
     header,
@@ -18,10 +18,13 @@ export const membersPage = (header: Header, content: ComponentChildren): PageCon
 
 function MembersTabs() {
   const { t, linkTo, who } = useMemberVisit();
+  const lists = who.me?.roles.some(seesSuppliers) ? (['suppliers', 'buyers'] as const) : [];
   const tabs = [
     { href: linkTo('members'), label: t('common.members') },
-    who.me?.roles.some(seesSuppliers) && { href: linkTo('members', 'suppliers'), label: t('people.suppliers.title') },
-    { href: linkTo('members', 'networks'), label: t('people.networks.title') },
+    ...[...lists, 'networks' as const].map((list) => ({
+      href: linkTo('members', list),
+      label: t(`people.${list}.title`),
+    })),
   ];
   return <Tabs label={t('navigation.to.members')} tabs={tabs} />;
 }

@@ -8,12 +8,13 @@ import { networks } from './networks';
 import { suppliers } from './suppliers';
 import { route, forCoordinators } from '../../page';
 
-/** `/members`: all members, one member, the forms to add some, suppliers and networks. */
+/** `/members`: all members, one member, the forms to add some, suppliers, buyers and networks. */
 export const members = route(
   {
     '': allMembers,
     new: addMember,
-    suppliers,
+    suppliers: (visit) => suppliers(visit, 'suppliers'),
+    buyers: (visit) => suppliers(visit, 'buyers'),
     networks,
     import: forCoordinators(importMembers),
     duplicate: forCoordinators(duplicate),

@@ -1,4 +1,4 @@
-// The association's suppliers, each with its record and a link to its account.
+// The association's suppliers or its buyers, each with a link to its account. Suppliers also have a record.
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Badge, Card, EmptyState, FieldGroup, Form, Input, loadPage, Table, type Column } from '../../components';
 import type { PageContent } from '../../frame';
@@ -7,8 +7,8 @@ import { getStakeholderOptions } from '../../parts/members/stakeholders';
 import { membersPage } from './header';
 
 const document = graphql(`
-  query Suppliers($first: Int!, $after: String, $search: String) {
-    suppliers(first: $first, after: $after, search: $search, orderBy: NAME) {
+  query Suppliers($first: Int!, $after: String, $search: String, $isBuyer: Boolean) {
+    suppliers(first: $first, after: $after, search: $search, isBuyer: $isBuyer, orderBy: NAME) {
       pageInfo {
         hasNextPage
         endCursor
@@ -31,17 +31,19 @@ const document = graphql(`
 
 type Supplier = ResultRow<typeof document, 'suppliers'>;
 
-export async function suppliers(visit: MemberVisit): Promise<PageContent> {
+export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'): Promise<PageContent> {
   const { t, format, linkTo } = visit;
-  const page = await loadPage(visit, async (asked) => (await visit.query(document, asked)).suppliers);
+  const isBuyer = list === 'buyers';
+  const page = await loadPage(visit, async (asked) => (await visit.query(document, { ...asked, isBuyer })).suppliers);
   // A share is null while too few orders are known.
-  const share = (label: string, name: 'onTime' | 'accepted' | 'priceHeld'): Column<Supplier> => ({
-    label,
-    value: ({ record }) => (record?.[name] ? format.percent(record[name]) : '–'),
-  });
-  const title = t('people.suppliers.title');
+  const share = (label: string, name: 'onTime' | 'accepted' | 'priceHeld'): Column<Supplier> | false =>
+    !isBuyer && {
+      label,
+      value: ({ record }) => (record?.[name] ? format.percent(record[name]) : '–'),
+    };
+  const title = t(`people.${list}.title`);
   return membersPage(
-    { title, note: t('people.suppliers.help') },
+    { title, note: t(`people.${list}.help`) },
     <>
       <Table
         name={title}
@@ -55,7 +57,7 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
             href: (one) => (keepsBooks(visit) ? linkTo('print', 'statement', one.id) : undefined),
             note: ({ institution }) => institution && t(`programme.bodies.stakeholders.${institution}`),
           },
-          orders: { label: t('people.suppliers.recordColumn'), value: (one) => one.record?.orders },
+          orders: !isBuyer && { label: t('people.suppliers.recordColumn'), value: (one) => one.record?.orders },
           onTime: share(t('tasks.record.onTime'), 'onTime'),
           accepted: share(t('people.suppliers.accepted'), 'accepted'),
           priceHeld: share(t('tasks.record.priceHeld'), 'priceHeld'),
@@ -76,15 +78,21 @@ export async function suppliers(visit: MemberVisit): Promise<PageContent> {
               place: 'end',
             },
         }}
-        empty={<EmptyState icon="truck" title={t('people.suppliers.empty')} />}
+        empty={<EmptyState icon="truck" title={t(`people.${list}.empty`)} />}
       />
       {keepsBooks(visit) && (
         <Card>
-          <Form mutation="registerSupplier" submit={t('people.suppliers.add')}>
-            <FieldGroup label={t('people.suppliers.new')}>
+          <Form mutation="registerSupplier" values={{ isBuyer: String(isBuyer) }} submit={t(`people.${list}.add`)}>
+            <FieldGroup label={t(`people.${list}.new`)}>
               <Input name="name" size={32} />
               <Input name="phone" type="tel" label={t('people.phone')} size={20} />
-              <Input name="institution" label={t('people.suppliers.institution')} options={getStakeholderOptions(t)} />
+              {!isBuyer && (
+                <Input
+                  name="institution"
+                  label={t('people.suppliers.institution')}
+                  options={getStakeholderOptions(t)}
+                />
+              )}
             </FieldGroup>
           </Form>
         </Card>

@@ -1,7 +1,7 @@
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Form, Input, showsNextRow } from '../../components';
+import { Card, FoldedForm, Form, Input, Notice, showsNextRow } from '../../components';
 import type { Holder, Mark } from './query';
-import { useMemberVisit, useVisit } from '../../visit';
+import { useMemberVisit } from '../../visit';
 
 interface ApplyProps {
   readonly mark: Mark;
@@ -11,20 +11,30 @@ interface ApplyProps {
 
 /** The forms by which a member applies for the mark, renews it, answers findings, or gives it up. */
 export function Apply({ mark, members }: ApplyProps) {
-  const visit = useMemberVisit();
   // The member that the viewer acts for. Undefined for people with a role, who apply for one of `members`.
-  const { t, firm } = visit;
-  const holder = mark.holders.find(({ enterprise }) => enterprise?.id === firm?.id);
+  const { t, format, firm } = useMemberVisit();
+  const holder = firm && mark.holders.find(({ enterprise }) => enterprise?.id === firm.id);
   // Versions are numbered from 1, so the number of versions is the latest one.
   const values = { markId: mark.id, enterpriseId: firm?.id, criteriaVersion: mark.criteria.length };
   const isHeld = holder?.standing === 'VALID' || holder?.standing === 'SUSPENDED';
   if (firm ? !maySend(mark, 'applyForMark') : members.length === 0) return null;
-  const products = [...(holder?.licences.at(-1)?.products ?? []), ...Array<undefined>(10)];
+  const products = [...((holder?.application ?? holder?.licences.at(-1))?.products ?? []), ...Array<undefined>(10)];
+  const notice = holder && openNotice(holder, format.now);
   const ending = t(holder?.application ? 'qualityMark.apply.withdraw' : 'qualityMark.apply.giveUp');
   return (
     <>
-      {firm && holder && maySend(mark, 'answerMarkNotice') && hasOpenNotice(holder, visit.format.now) && (
-        <Answer mark={mark} firm={firm.id} own={holder} />
+      {holder?.application && (
+        <Notice tone="wait">
+          {t(holder.application.isChecked ? 'qualityMark.waitsForDecision' : 'qualityMark.waitsForCheck')}
+        </Notice>
+      )}
+      {notice && maySend(mark, 'answerMarkNotice') && (
+        <Card title={t('qualityMark.answer.title', { day: format.day(notice.decidableAt!) })}>
+          <p>{notice.findings}</p>
+          <Form mutation="answerMarkNotice" values={values} submit={t('qualityMark.answer.submit')}>
+            <Input name="reply" type="textarea" label={t('qualityMark.answer.reply')} />
+          </Form>
+        </Card>
       )}
       <FoldedForm
         title={t(isHeld ? 'qualityMark.apply.renew' : firm ? 'qualityMark.apply.title' : 'qualityMark.apply.onPaper')}
@@ -61,29 +71,3 @@ const openNotice = ({ audits }: Holder, now: string) =>
   audits?.find(({ decision, decidableAt, reply }) => isAgainst(decision) && !reply && decidableAt && decidableAt > now);
 
 const isAgainst = (decision: string | null): boolean => decision === 'SUSPEND' || decision === 'REVOKE';
-
-const hasOpenNotice = (own: Holder, now: string): boolean => openNotice(own, now) !== undefined;
-
-interface AnswerProps {
-  readonly mark: Mark;
-  readonly firm: string;
-  readonly own: Holder;
-}
-
-/** What was found wrong with the member's products, and its answer. */
-function Answer({ mark, firm, own }: AnswerProps) {
-  const { t, format } = useVisit();
-  const { findings, decidableAt } = openNotice(own, format.now)!;
-  return (
-    <Card title={t('qualityMark.answer.title', { day: format.day(decidableAt!) })}>
-      <p>{findings}</p>
-      <Form
-        mutation="answerMarkNotice"
-        values={{ markId: mark.id, enterpriseId: firm }}
-        submit={t('qualityMark.answer.submit')}
-      >
-        <Input name="reply" type="textarea" label={t('qualityMark.answer.reply')} />
-      </Form>
-    </Card>
-  );
-}

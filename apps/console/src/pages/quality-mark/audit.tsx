@@ -1,15 +1,17 @@
 import { uniq } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Checkbox, FoldedForm, Input } from '../../components';
-import { useVisit } from '../../visit';
+import { useMemberVisit } from '../../visit';
 import type { Mark } from './query';
 
 /** Records whether a member's products meet the criteria. Another person then gives, renews or withdraws the mark. */
 export function Audit({ mark }: { readonly mark: Mark }) {
-  const { t } = useVisit();
-  // Members that wait for a decision on their application come first in the list.
-  const applied = mark.holders.filter(({ application }) => application);
-  const holders = uniq([...applied, ...mark.holders]).flatMap(({ enterprise }) => enterprise ?? []);
+  const { t, who } = useMemberVisit();
+  // Nobody checks a member for which they act. Applications that wait for a check come first in the list.
+  const others = mark.holders.filter(({ enterprise }) => !who.me?.enterprises.some(({ id }) => id === enterprise?.id));
+  const applied = others.filter(({ application }) => application?.isChecked === false);
+  const licensed = others.filter(({ standing }) => ['VALID', 'SUSPENDED', 'REVOKED'].includes(standing!));
+  const holders = uniq([...applied, ...licensed]).flatMap(({ enterprise }) => enterprise ?? []);
   if (holders.length === 0 || !maySend(mark, 'recordMarkAudit')) return null;
   return (
     <FoldedForm

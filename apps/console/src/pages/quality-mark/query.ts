@@ -32,6 +32,7 @@ export const markDocument = graphql(
               name
             }
             application {
+              isChecked
               products
             }
             licences {

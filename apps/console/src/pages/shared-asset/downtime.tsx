@@ -66,7 +66,7 @@ export function Downtime({ asset }: DowntimeProps) {
     <NextSteps
       steps={[next].filter((step) => maySend(asset, step))}
       also={[other].filter((step) => maySend(asset, step))}
-      isRepeated={isReport}
+      textOf={(step, name) => (isReport ? t.optional(`stepAgain.${step}.${name}`) : undefined)}
       values={{ assetId: asset.id }}
       fieldsOf={(step) => fields[step]}
     />

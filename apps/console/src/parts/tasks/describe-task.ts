@@ -41,7 +41,7 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
   const name = nameSubject(task);
   const request = { title: name, go: enterprise ? t.optional(`request.${command}.action`) : undefined };
   const words = request.go ? request : { title: t.optional(`step.${command}.title`), as: enterprise?.name ?? name };
-  if (command === 'enterPayments') return { ...words, path: ['money', 'receive'] };
+  if (command === 'enterPayments') return { ...words, ...describePayments(visit, task) };
   if (!subject) return undefined;
   const { id } = subject;
   switch (subject.__typename) {
@@ -67,6 +67,12 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
     }
   }
 }
+
+/** Money that comes in and money that goes out have a list each. */
+export const describePayments = ({ t }: MemberVisit, { isPayout }: Pick<Waiting, 'isPayout'>) => ({
+  title: t(isPayout ? 'task.recordPayouts' : 'step.enterPayments.title'),
+  path: ['money', isPayout ? 'pay' : 'receive'],
+});
 
 /** Officers enter payments. Members check their opening balance, and pay their bills. */
 function describeItem({ t, format }: MemberVisit, command: string | null, item: Item): Description {

@@ -1,5 +1,5 @@
 import type { NameIn } from '@jointly/languages';
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, ComponentProps } from 'preact';
 import type { Mutation } from '../../api/mutations';
 import { Badge, Card, FoldedForm, Form, Stack } from '../../components';
 import { useVisit } from '../../visit';
@@ -14,13 +14,17 @@ interface NextStepsProps<Step> {
   readonly steps?: readonly Step[];
   /** Other possible actions, which are never the next step. */
   readonly also?: readonly Step[];
-  /** The steps were taken before, and have the texts `stepAgain.<mutation>`. */
-  readonly isRepeated?: boolean;
+  /** Other words for a step in this place, such as for one that was taken before. */
+  readonly textOf?: (step: Step, name: string) => string | undefined;
   /** Values that every form sends. */
   readonly values: Readonly<Record<string, string>>;
   /** The fields of a step. A step without fields is only a button. */
   readonly fieldsOf: (step: Step) => ComponentChildren;
 }
+
+export const NextStepCard = (props: ComponentProps<typeof Card>) => (
+  <Card {...props} action={<Badge tone="wait">{useVisit().t('common.nextStep')}</Badge>} />
+);
 
 /**
  * The forms for the viewer's next steps. The first is open, and the others are folded. A form that was refused is open
@@ -29,26 +33,21 @@ interface NextStepsProps<Step> {
 export function NextSteps<Step extends TitledStep>({
   steps = [],
   also = [],
-  isRepeated,
+  textOf,
   values,
   fieldsOf,
 }: NextStepsProps<Step>) {
   const { t } = useVisit();
   const [next, ...others] = steps;
   const folded = [...others, ...also];
-  const text = (step: Step, name: string) =>
-    t.optional(isRepeated ? `stepAgain.${step}.${name}` : `step.${step}.${name}`);
+  const text = (step: Step, name: string) => textOf?.(step, name) ?? t.optional(`step.${step}.${name}`);
   const formOf = (step: Step) => ({ mutation: step, values, submit: text(step, 'submit') ?? t('common.save') });
   return (
     <>
       {next && (
-        <Card
-          title={text(next, 'title')}
-          note={text(next, 'help')}
-          action={<Badge tone="wait">{t('common.nextStep')}</Badge>}
-        >
+        <NextStepCard title={text(next, 'title')} note={text(next, 'help')}>
           <Form {...formOf(next)}>{fieldsOf(next)}</Form>
-        </Card>
+        </NextStepCard>
       )}
       {folded.length > 0 && (
         <Stack isTight>

@@ -57,6 +57,7 @@ export const toDoFields = graphql(
     fragment ToDoFields on ToDo {
       command
       dueAt
+      isPayout
       enterprise {
         id
         name

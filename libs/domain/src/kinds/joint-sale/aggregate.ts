@@ -26,6 +26,7 @@ export const jointSale: Aggregate<JointSaleState, JointSaleEvent> = {
       'PromiseToSell',
       'RecordSaleDelivery',
       'ExcuseSalePromise',
+      'CloseSaleDeliveries',
     ]),
     // These can be recorded from a signed paper. Another person then confirms or rejects the record.
     ...confirmationCommands<Sale, JointSaleEvent, 'saleId'>('JointSale', saleApproval, [

@@ -3,4 +3,6 @@ export * from './commands';
 export * from './events';
 export { salePhase, salePhases, type JointSalePhase } from './phase';
 export { poolValue, totalOf } from './rules';
+export { listShares } from './sharing';
+export { listSaleSteps } from './steps';
 export { creditedTo, type JointSaleState, type Sale } from './state';

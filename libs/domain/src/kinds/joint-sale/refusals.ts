@@ -22,6 +22,10 @@ export const saleRefusals = {
     'ASK_SOMEBODY',
   ],
   NOT_CONTRACTED: ['No buyer’s contract is approved yet. Wait for that.', 'WAIT'],
+  DELIVERIES_MISSING: [
+    'Some members have not delivered all that they promised. Wait for them or for the last day, or excuse them.',
+    'WAIT',
+  ],
   IN_A_LOT: ['A delivery is in another lot already. Remove it from that lot first.', 'deliveries', 'REFRESH'],
   LOT_JUDGED: ['The buyer’s result for this lot is recorded already. Withdraw the result first.', 'lotId', 'REFRESH'],
   ABOVE_WORTH: ['The deduction exceeds the price of the lot. Enter a smaller amount.', 'deduction'],

@@ -105,6 +105,16 @@ export const findBindingPromises = (
     priceOf(prices, grade)?.gte(leastPrice?.amount ?? 0),
   );
 
+/** The members that have delivered less than the contract binds them to, and are not excused. */
+export const findShortMembers = (sale: Sale): EnterpriseId[] => {
+  const delivered = sale.deliveries.groupBy(({ enterpriseId }) => enterpriseId);
+  return [...sale.promises.keys()].filter(
+    (id) =>
+      !sale.excused.has(id) &&
+      totalOf([...(delivered.get(id)?.values() ?? [])]).lt(totalOf(findBindingPromises(sale, sale.contract!, id))),
+  );
+};
+
 /** The value at these prices of everything that members have promised. */
 export const poolValue = (sale: Sale, prices: PriceList): Money =>
   sumMoney(

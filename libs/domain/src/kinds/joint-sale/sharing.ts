@@ -1,6 +1,15 @@
 // Shares what a buyer paid, and the costs, among the members of a sale.
 import { sumBy } from 'es-toolkit';
-import { allocate, Decimal, money, quantityToDecimal, type EnterpriseId, type Money } from '@jointly/kernel';
+import {
+  allocate,
+  Decimal,
+  money,
+  quantityOf,
+  quantityToDecimal,
+  subtractMoney,
+  type EnterpriseId,
+  type Money,
+} from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { PriceList } from './events';
 import { isComplete, isOpen } from './phase';
@@ -124,3 +133,25 @@ export const totalKeptAdvances = ({ costs, lots }: Sale, parts: ReadonlyMap<Ente
   sumBy([...parts.values()], ({ due }) => due.minor) +
   sumBy([...costs.values()], ({ amount }) => amount.minor) -
   sumBy([...lots.values()], ({ result }) => result?.amount.minor ?? 0);
+
+/** Each member's result by now. `amount` is the part of it that was not credited yet. */
+export const listShares = (sale: Sale) =>
+  [...partsOf(sale)].map(([enterpriseId, part]) => ({
+    enterpriseId,
+    ...part,
+    quantity: quantityOf(part.quantity, sale.item.unit),
+    amount: subtractMoney(part.due, creditedTo(sale, enterpriseId).inAll),
+  }));
+
+/** Gate prices that were recorded after the last sharing can change what a member would have earned alone. */
+export const isGainOutdated = (sale: Sale): boolean =>
+  isComplete(sale) &&
+  listShares(sale).some(({ enterpriseId, alone }) => {
+    const { share } = creditedTo(sale, enterpriseId);
+    return share !== undefined && share.alone.minor !== alone.minor;
+  });
+
+export const hasSomethingToShare = (sale: Sale): boolean =>
+  (isComplete(sale) && !sale.shared?.isFinal) ||
+  isGainOutdated(sale) ||
+  listShares(sale).some(({ amount }) => amount.minor !== 0);

@@ -1,5 +1,5 @@
 // Enters suppliers and support institutions, and deactivates them.
-import type { Static } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { accept, defineCommand, newIdOf, optional, described, type Aggregate, type Policy } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
@@ -20,6 +20,7 @@ const registerSupplierInput = objectSchema({
   name: described(nameSchema, 'Its name. Stored encrypted.'),
   phone: optional(phoneSchema, 'Its telephone number. Reminders of deadlines go there. Stored encrypted.'),
   email: optional(emailSchema, 'Its e-mail address. Stored encrypted.'),
+  isBuyer: optional(Type.Boolean(), 'True for a buyer of members’ goods.'),
   institution: optional(
     stakeholderSchema,
     'The kind of a support institution, such as a chamber, a bank, a university or a municipality. Absent for others.',

@@ -1,4 +1,5 @@
 // The events and the state of a supplier.
+import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, personal, type EventOf } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { recordedEmailSchema, idSchema, nameSchema, phoneSchema, reasonSchema } from '../../framework/schemas';
@@ -14,6 +15,7 @@ export const SupplierRegistered = defineEvent(
     name: personal(nameSchema, 'supplierId'),
     phone: optional(personal(phoneSchema, 'supplierId')),
     email: optional(personal(recordedEmailSchema, 'supplierId')),
+    isBuyer: optional(Type.Boolean()),
     institution: optional(stakeholderSchema),
   },
 );

@@ -1,8 +1,11 @@
-// Tells a member that its payment was received, and that it has a new invoice.
+// Tells a member of money that was received from it, credited or paid out to it, and of new invoices.
 import { sumBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { formatMoney, money, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { MemberInvoiceDocument } from '@jointly/read-models';
+import { nodesShownTo } from '../../../core/entities/node.fields';
+import type { Viewer } from '../../../core/rights/viewer';
+import type { Listed } from '../../joint-actions/kind';
 import { isRecent } from '../../joint-actions/outcomes';
 import type { FindNews, FoundNews } from './news';
 
@@ -14,29 +17,45 @@ const formatAmount = ({ minor, currency }: Money) => ({
   currency,
 });
 
-export const newsOfPayments: FindNews = async (enterpriseId, models) => {
-  const only = { party: enterpriseId, kinds: ['PAYMENT_IN', 'DEPOSIT'], status: 'POSTED' } as const;
+async function titleOf(actionId: string | null, viewer: Viewer, models: ReadModels): Promise<string> {
+  const [action] = await nodesShownTo(viewer, actionId ? [actionId] : [], models);
+  return (action as Listed | undefined)?.title ?? '';
+}
+
+const newsOfKind = {
+  PAYMENT_IN: 'PAYMENT_RECEIVED',
+  DEPOSIT: 'PAYMENT_RECEIVED',
+  CREDIT: 'CREDITED',
+  PAYMENT_OUT: 'PAID_OUT',
+  ADVANCE: 'PAID_OUT',
+} as const;
+const kinds = Object.keys(newsOfKind) as (keyof typeof newsOfKind)[];
+
+export const newsOfPayments: FindNews = async (enterpriseId, models, viewer) => {
+  const only = { party: enterpriseId, kinds, status: 'POSTED' } as const;
   const { entries } = await models.accounts.items({ first: pageSize, backward: true }, only);
-  return entries
+  const found = entries
     .filter(({ amount, recordedAt }) => amount.minor !== 0 && isRecent(recordedAt, models))
-    .map(({ id: subjectId, amount, paidAt, recordedAt }): FoundNews => ({
+    // Purchases and rounds tell of a credit with its credit note.
+    .filter(({ kind, actionId }) => kind !== 'CREDIT' || !/^(purchase|round)_/.test(actionId ?? ''))
+    .map(async ({ id: subjectId, kind, actionId, purpose, amount, paidAt, recordedAt }) => ({
       subjectId,
       enterpriseId,
-      title: '',
-      became: 'PAYMENT_RECEIVED',
+      title: purpose ?? (await titleOf(actionId, viewer, models)),
+      became: newsOfKind[kind as keyof typeof newsOfKind],
       amount: formatAmount(amount),
       at: paidAt ?? recordedAt,
     }));
+  return Promise.all(found);
 };
 
-export const newsOfInvoices: FindNews = async (enterpriseId, models) => {
+export const newsOfInvoices: FindNews = async (enterpriseId, models, viewer) => {
   const { entries } = await models.memberInvoices.list({ first: pageSize }, { enterpriseId });
   const found = entries
     .filter(({ issuedAt }) => isRecent(issuedAt, models))
     .map(async ({ id: subjectId, kind: became, number, actionId, total, dueAt }): Promise<FoundNews> => {
       const ofSameAction = entries.filter((one) => one.actionId === actionId);
-      const [round] = await models.orderRounds.roundsById([actionId]);
-      const { title = '' } = round ?? (await models.bulkPurchases.action(actionId)) ?? {};
+      const title = await titleOf(actionId, viewer, models);
       const isPaid = await arePaid(ofSameAction, enterpriseId, models);
       return { subjectId, enterpriseId, title, became, number, amount: formatAmount(total), ...(!isPaid && { dueAt }) };
     });

@@ -1,6 +1,7 @@
 import type { News } from '@jointly/console-contract';
 import type { ReadModels } from '@jointly/installation';
 import type { EnterpriseId, JsonObject } from '@jointly/kernel';
+import type { Viewer } from '../../../core/rights/viewer';
 
 /** Something that happened. `version` tells it apart from earlier news of its kind about the same thing. */
 export interface FoundNews extends News {
@@ -10,4 +11,4 @@ export interface FoundNews extends News {
 }
 
 /** Finds what happened to one member within the last week. */
-export type FindNews = (member: EnterpriseId, models: ReadModels) => Promise<FoundNews[]>;
+export type FindNews = (member: EnterpriseId, models: ReadModels, viewer: Viewer) => Promise<FoundNews[]>;

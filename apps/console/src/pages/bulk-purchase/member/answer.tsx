@@ -51,8 +51,12 @@ const isTakenBack = (purchase: MyPurchase): boolean =>
 export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
   const { purchase, quantity } = parts;
   if (answerMutation(purchase) === 'makeCommitment') return standingOrder(visit, parts) !== undefined;
-  return quantity !== undefined && answeredQuantity(purchase)?.value === quantity.value;
+  return quantity !== undefined && !isOutdated(purchase) && answeredQuantity(purchase)?.value === quantity.value;
 }
+
+/** A request counts only for the terms under which it was made. */
+const isOutdated = ({ part, termsVersion }: Parts['purchase']): boolean =>
+  (part?.demand?.termsVersion ?? termsVersion) < termsVersion;
 
 /** Refuses an order if the typed quantity is no longer the one on the button, which is in `said.quantity.value`. */
 checkBefore('makeCommitment', (form, { format }) => {
@@ -116,6 +120,7 @@ export function AnswerForm(parts: Parts) {
     <MutationForm {...form} class="checkout">
       <small>
         {isDeclined(purchase) && <b>{t('purchase.answer.declined')} </b>}
+        {!isOrder && isOutdated(purchase) && <b>{t('purchase.answer.termsChanged')} </b>}
         {isOrder && isTakenBack(purchase) && <b>{t('purchase.myOrder.withdrawn')} </b>}
         {until}
       </small>

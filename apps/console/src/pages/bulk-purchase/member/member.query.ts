@@ -49,6 +49,7 @@ export const memberDocument = graphql(
           response
           isHandedOut
           demand {
+            termsVersion
             flexibleMaximum {
               value
               unit

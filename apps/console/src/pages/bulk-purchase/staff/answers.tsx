@@ -35,6 +35,7 @@ function dueFrom(one: Participant) {
 const tones = {
   unpaid: 'wait',
   notOrdered: 'wait',
+  outdated: 'wait',
   noAnswer: 'wait',
   requested: 'good',
   ordered: 'good',
@@ -44,10 +45,11 @@ const tones = {
 type Status = keyof typeof tones;
 const statuses = Object.keys(tones) as Status[];
 
-function getStatus(one: Participant, { phase }: StaffPurchase): Status {
+function getStatus(one: Participant, { phase, termsVersion }: StaffPurchase): Status {
   if (dueFrom(one)) return 'unpaid';
   if (one.allocations.length > 0) return 'paid';
   if (isBound(one)) return 'ordered';
+  if (hasOnlyRequested(one) && phase === 'OPEN' && one.demand!.termsVersion < termsVersion) return 'outdated';
   if (hasOnlyRequested(one)) return phase === 'COMMITTING' ? 'notOrdered' : 'requested';
   return one.response === 'NONE' ? 'noAnswer' : 'declined';
 }

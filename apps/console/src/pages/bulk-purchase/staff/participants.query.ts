@@ -19,6 +19,7 @@ const participantsDocument = graphql(`
           }
           isHandedOut
           demand {
+            termsVersion
             flexibleMaximum {
               value
               unit

@@ -1,4 +1,5 @@
 import { graphql } from '../../../api/graphql';
+import { dueFields } from '../../../parts/tasks/due';
 import { proposalFields } from '../../../parts/approvals/decisions';
 import { rejectedPaperFields } from '../../../parts/approvals/rejected-papers';
 
@@ -34,6 +35,7 @@ export const staffDocument = graphql(
         }
         endReason
         termsVersion
+        ...DueFields
         currency
         demandClosesAt
         commitmentsCloseAt
@@ -283,5 +285,5 @@ export const staffDocument = graphql(
       }
     }
   `,
-  [proposalFields, rejectedPaperFields],
+  [dueFields, proposalFields, rejectedPaperFields],
 );

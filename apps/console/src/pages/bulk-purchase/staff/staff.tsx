@@ -4,6 +4,7 @@ import type { PageContent } from '../../../frame';
 import { useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { FindSupplier } from '../../../parts/pickers/find-supplier';
+import { Waiting } from '../../../parts/tasks/due';
 import { GroupMessage } from './group-message';
 import { RejectedPapers } from '../../../parts/approvals/rejected-papers';
 import { Invited } from '../tender/invited';
@@ -41,7 +42,8 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
       <PurchaseStages of={purchase} />
       <Ended purchase={purchase} />
       <HeldBack purchase={purchase} />
-      <Waiting purchase={purchase} />
+      <Unconfirmed purchase={purchase} />
+      <Waiting of={purchase} />
       <Figures purchase={purchase} saving={saving} />
       <Conflicts purchase={purchase} />
       {comparesOffers(phase) && <Offers purchase={purchase} />}
@@ -86,7 +88,7 @@ function Actions({ purchase }: OfPurchase) {
 }
 
 /** Says what was entered and counts only once a second person has approved it. */
-function Waiting({ purchase }: OfPurchase) {
+function Unconfirmed({ purchase }: OfPurchase) {
   const { t } = useVisit();
   const count = waitingAnswers(purchase).length;
   return (

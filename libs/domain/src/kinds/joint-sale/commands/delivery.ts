@@ -12,7 +12,7 @@ import {
   type EnterpriseId,
   type Quantity,
 } from '@jointly/kernel';
-import { enterpriseRefusal, requiresMembership, type MemberLookups } from '../../../authority';
+import { enterpriseRefusal, requiresMembership, requiresRole, type MemberLookups } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
 import { amountRefusal, inMinor } from '../../../parts/amounts';
@@ -22,6 +22,7 @@ import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
 import { saleDeliveryFields, SalePromiseExcused } from '../events';
 import { refusal } from '../refusals';
 import {
+  findShortMembers,
   gradesRefusal,
   hasRoomForMember,
   isContracted,
@@ -32,7 +33,7 @@ import {
   type SaleRule,
 } from '../rules';
 import type { Sale } from '../state';
-import { memberSaleCommand } from './sale-command';
+import { memberSaleCommand, saleCommand } from './sale-command';
 
 interface Weighed {
   readonly enterpriseId: EnterpriseId;
@@ -113,6 +114,18 @@ export const RecordSaleDelivery = memberSaleCommand({
   },
 });
 
+const allHaveDelivered: SaleRule = (sale) =>
+  findShortMembers(sale).length > 0 ? refusal('DELIVERIES_MISSING') : undefined;
+
+export const CloseSaleDeliveries = saleCommand({
+  type: 'CloseSaleDeliveries',
+  description:
+    'A coordinator ends the time for deliveries before its last day, so that the sale can be completed. One person is enough: every member has delivered or is excused, and a later delivery still counts.',
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [isContracted, allHaveDelivered],
+  decide: ({ data }, { ended }) => (ended ? accept() : accept({ type: 'SaleHandOverEnded', data })),
+});
+
 const { isExcused, cause } = SalePromiseExcused.schema.properties;
 
 const isNotShared: SaleRule = ({ shared }) =>
@@ -121,7 +134,7 @@ const isNotShared: SaleRule = ({ shared }) =>
 export const ExcuseSalePromise = memberSaleCommand({
   type: 'ExcuseSalePromise',
   description:
-    'A coordinator or a mediator excuses what a member can’t hand over because its harvest was lost. Once another person who does not act for the member has confirmed it, this has no effect on reliability.',
+    'A coordinator or a mediator excuses what a member can’t hand over for a cause beyond its control, such as a lost harvest. Once another person who does not act for the member has confirmed it, this has no effect on reliability.',
   fields: {
     cause,
     isExcused: { ...described(isExcused, 'Whether it is excused. False withdraws an earlier excuse.'), default: true },

@@ -10,7 +10,6 @@ import {
   newIdOf,
   optional,
   partId,
-  quantityOf,
   described,
   subtractMoney,
   recordAs,
@@ -36,8 +35,7 @@ import { saleCostFields, type JointSaleEvent } from '../events';
 import { isComplete } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
-import { totalKeptAdvances, partsOf } from '../sharing';
-import { creditedTo, type Sale } from '../state';
+import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances, partsOf } from '../sharing';
 import { saleCommand } from './sale-command';
 
 /** The id of the cost that this command records. */
@@ -79,28 +77,7 @@ export const RecordSaleCost = saleCommand({
   },
 });
 
-/** What each member is due by now, less everything that it was credited before. */
-const uncreditedParts = (sale: Sale) =>
-  [...partsOf(sale)].map(([enterpriseId, part]) => ({
-    enterpriseId,
-    part,
-    amount: subtractMoney(part.due, creditedTo(sale, enterpriseId).inAll),
-  }));
-
-/** Gate prices that were recorded after the last sharing can change what a member would have earned alone. */
-const isGainOutdated = (sale: Sale): boolean =>
-  isComplete(sale) &&
-  uncreditedParts(sale).some(({ enterpriseId, part }) => {
-    const { share } = creditedTo(sale, enterpriseId);
-    return share !== undefined && share.alone.minor !== part.alone.minor;
-  });
-
-const somethingIsNew: SaleRule = (sale) =>
-  (isComplete(sale) && !sale.shared?.isFinal) ||
-  isGainOutdated(sale) ||
-  uncreditedParts(sale).some(({ amount }) => amount.minor !== 0)
-    ? undefined
-    : refusal('NOTHING_TO_SHARE');
+const somethingIsNew: SaleRule = (sale) => (hasSomethingToShare(sale) ? undefined : refusal('NOTHING_TO_SHARE'));
 
 /** Costs above the association's limit for one person need a second person before members bear them. */
 const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = ({ costs }, { actor }, { association }) => {
@@ -119,7 +96,7 @@ export const ShareSaleProceeds = saleCommand({
   allowed: mayKeepBooks,
   rules: [isContracted, somethingIsNew, costsAreSeenByAnother],
   decide: ({ id, now, data: { saleId } }, sale, { association, account }: AssociationLookups & AccountLookups) => {
-    const { currency, item, terms, contract } = sale;
+    const { currency, terms, contract } = sale;
     const isFinal = isComplete(sale);
     const shareId = newId('charge', id);
     const dueAt = later(now, days(getRules(association).paymentDueDays));
@@ -136,17 +113,13 @@ export const ShareSaleProceeds = saleCommand({
       fromReserve: money(fromReserve, currency),
       lost: money(keptAdvances - fromBuyer - fromReserve, currency),
     };
-    const credits = uncreditedParts(sale).filter(({ amount }) => isFinal || amount.minor !== 0);
+    const credits = listShares(sale).filter(({ amount }) => isFinal || amount.minor !== 0);
     return accept<JointSaleEvent>(
       { type: 'SaleProceedsShared', data: shared },
-      ...credits.map(({ enterpriseId, part, amount }) => {
-        const credit = { creditId: partId('credit', shareId, enterpriseId), amount };
-        const quantity = quantityOf(part.quantity, item.unit);
-        return {
-          type: 'MemberProceedsShared' as const,
-          data: { ...shareFields, enterpriseId, ...part, quantity, ...credit },
-        };
-      }),
+      ...credits.map((share) => ({
+        type: 'MemberProceedsShared' as const,
+        data: { ...shareFields, ...share, creditId: partId('credit', shareId, share.enterpriseId) },
+      })),
     );
   },
 });

@@ -1,0 +1,15 @@
+// Tells a member that it was given a quality mark, or that its licence was suspended or withdrawn.
+import { flatMapAsync } from 'es-toolkit';
+import { wholeList } from '@jointly/read-models';
+import { isRecent } from '../../joint-actions/outcomes';
+import type { FindNews } from './news';
+
+export const newsOfMarks: FindNews = async (enterpriseId, models) =>
+  flatMapAsync((await models.qualityMarks.marks(wholeList)).entries, async ({ id: subjectId, title }) => {
+    const [holder] = await models.qualityMarks.holdersAmong(subjectId, [enterpriseId]);
+    const licence = holder?.licences.at(-1);
+    if (!licence || !isRecent(licence.decidedAt, models)) return [];
+    const { standing, decidedAt: at, endsAt: dueAt } = licence;
+    if (standing === 'GIVEN_UP' || standing === 'EXPIRED') return [];
+    return [{ subjectId, enterpriseId, title, became: `MARK_${standing}` as const, version: at, at, dueAt }];
+  });

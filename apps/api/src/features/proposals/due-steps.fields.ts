@@ -1,0 +1,50 @@
+// What a joint action waits for, and for whom.
+import { mapAsync, uniq } from 'es-toolkit';
+import { accounts } from '@jointly/read-models';
+import { nodesShownTo } from '../../core/entities/node.fields';
+import { defineField } from '../../core/fields/define-field';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { Viewer } from '../../core/rights/viewer';
+import type { Listed } from '../joint-actions/kind';
+import { readModelsOfKinds, stageOf } from '../joint-actions/kinds';
+import { keepOwnSteps, listDueSteps } from '../joint-actions/next-step';
+import { toDoShape } from '../joint-actions/to-do.queries';
+import { actionProposals } from './proposal.fields';
+import { whoMayDecide } from './who-may-decide.fields';
+
+/** The rules are checked for each officer, and a large association has many. */
+const maxOfficers = 50;
+
+export const dueSteps = defineField(JointAction, 'dueSteps', {
+  description:
+    'What is due here, the most urgent first. The `persons` of a step can take it now; without any, it waits for members or for a role that nobody has. While members are still answering, they get only the approvals that they may see.',
+  type: [toDoShape],
+  cost: 1_000,
+  waitsFor: [...whoMayDecide.waitsFor, accounts, readModelsOfKinds()],
+  async answer(viewer, { id }, models) {
+    const [action] = (await nodesShownTo(viewer, [id], models)) as [Listed];
+    const { officers, seesTotals } = await viewer.withRightsIn(id);
+    // A member could change its answer until a step becomes due, and so learn what the others have answered.
+    const steps = seesTotals || stageOf(action) !== 'GATHERING' ? await listDueSteps(action, models) : [];
+    const people = await mapAsync(uniq(officers).slice(0, maxOfficers), async (personId) => {
+      const person = await Viewer.of(models.association, personId, models.load, models.clock);
+      const own = await keepOwnSteps(steps, id, person, models);
+      return { personId, own: person.isCoordinatorOrTreasurer ? [...own, 'enterPayments'] : own };
+    });
+    const [proposal] = await actionProposals.answer(viewer, { id }, models);
+    const deciders = proposal && (await whoMayDecide.answer(viewer, proposal, models)).map((one) => one.id);
+    // Money is received before it is paid out.
+    const toReceive = await models.accounts.items(
+      { first: 1 },
+      { actionId: id, open: true, inFavourOf: 'ASSOCIATION' },
+    );
+    return uniq(proposal ? ['decide', ...steps] : steps).map((command) => ({
+      command,
+      subjectId: id,
+      isPayout: command === 'enterPayments' && toReceive.entries.length === 0,
+      personIds:
+        (command === 'decide' && deciders) ||
+        people.flatMap(({ personId, own }) => (own.includes(command) ? personId : [])),
+    }));
+  },
+});

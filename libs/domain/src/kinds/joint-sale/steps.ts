@@ -1,0 +1,40 @@
+// What is due in a sale.
+import type { Instant } from '@jointly/kernel';
+import { findShortMembers, isSent, poolValue } from './rules';
+import { hasSomethingToShare } from './sharing';
+import type { Sale } from './state';
+
+/** The mutations that are due, the most urgent first. One that does not apply is `false`. */
+export function listSaleSteps(sale: Sale, now: Instant): (string | false)[] {
+  if (sale.status === 'CANCELLED') return [];
+  if (sale.proposed) return ['decide'];
+  return sale.contract ? stepsUnderContract(sale) : stepsBeforeContract(sale, now);
+}
+
+function stepsBeforeContract(sale: Sale, now: Instant) {
+  const { gatePrices, offers, promises } = sale;
+  // An offer is of no use once it has expired, or if it is below the least price of every member.
+  const hasOffer = offers.some(
+    (offer) =>
+      offer.expiresAt > now && offer.deliveryDueAt > now && (promises.isEmpty() || poolValue(sale, offer).minor > 0),
+  );
+  return [
+    gatePrices.length === 0 && 'noteGatePrices',
+    hasOffer ? 'proposeSaleContract' : 'recordSaleOffer',
+    promises.isEmpty() && 'promiseToSell',
+  ];
+}
+
+function stepsUnderContract(sale: Sale) {
+  const { ended, deliveries, lots, words } = sale;
+  const short = ended ? [] : findShortMembers(sale);
+  return [
+    !ended && short.length === 0 && words.isEmpty() && 'closeSaleDeliveries',
+    lots.some(({ result }) => !result) && 'recordSaleLotResult',
+    hasSomethingToShare(sale) && 'shareSaleProceeds',
+    // A delivery that waits for confirmation is not recorded again.
+    short.some((id) => !words.some(({ enterpriseId }) => enterpriseId === id)) && 'recordSaleDelivery',
+    deliveries.some((_delivery, id) => !isSent(sale, id)) && 'sendSaleLot',
+    sale.open.some((count) => count > 0) && 'enterPayments',
+  ];
+}
