@@ -226,7 +226,10 @@ export function Steps({ sale, data }: StepProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const isSelling = ['OPEN', 'CONTRACTED', 'COLLECTING'].includes(sale.phase);
-  const mayTake = (step: Step) => (step === 'registerSupplier' ? keepsBooks(visit) : maySend(sale, step));
+  // An inspector does not see members' deliveries, and so can't choose those of a lot.
+  const isBlind = (step: Step) => step === 'sendSaleLot' && nextLot(sale).length === 0;
+  const mayTake = (step: Step) =>
+    step === 'registerSupplier' ? keepsBooks(visit) : maySend(sale, step) && !isBlind(step);
   // An offer needs a buyer, so the first one is added before it.
   const due = ownSteps(visit, sale, fields)
     .map((step) => (step === 'recordSaleOffer' && !mayTake(step) ? 'registerSupplier' : step))
