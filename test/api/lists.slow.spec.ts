@@ -42,7 +42,7 @@ test('a client pages, sorts and filters lists', async () => {
   const village = await found(server, 'village', 3);
   const { coordinator } = village.by;
   const treasurer = village.by.treasurer;
-  await coordinator.does('correctEntry', { id: village.members[0]!.enterpriseId, name: 'Zebra' });
+  await coordinator.doesApproved('correctEntry', { id: village.members[0]!.enterpriseId, name: 'Zebra' });
   await billed(await demanded(village));
   for (const title of ['Évian', 'Bags']) await coordinator.does('openBulkPurchase', { ...opening(village), title });
   treasurer.token = coordinator.token;

@@ -14,7 +14,7 @@ describe('Importing a list of members', () => {
   it('can add a delegate to a former member, and does not renew its membership', async () => {
     const { by, members } = await found(server, 'village', 1);
     const id = members[0]!.enterpriseId;
-    await by.coordinator.does('endMembership', { enterpriseId: id, reason: 'Moved away.' });
+    await by.coordinator.doesApproved('endMembership', { enterpriseId: id, reason: 'Moved away.' });
     const member = { id, name: 'Presser 0', person: 'Sara', phones: ['0911223344'] };
     await by.coordinator.does('registerEnterprises', { members: [member], evidence });
     const { enterprise } = await by.coordinator.ask(
@@ -93,7 +93,7 @@ describe('Importing a list of members', () => {
     const tola = { name: 'Tola Press', registrationNumber: '7' };
     await enter(mill, sara, tola);
     const [{ id }] = (await preview(tola)).enterprises;
-    await by.coordinator.does('endMembership', { enterpriseId: id, reason: 'Expelled.' });
+    await by.coordinator.doesApproved('endMembership', { enterpriseId: id, reason: 'Expelled.' });
     const outcomes: [object, string][] = [
       [{ name: ' \u200fAmbo Mill' }, 'UNCHANGED'],
       [{ ...mill, registrationNumber: '45871' }, 'UNCHANGED'],

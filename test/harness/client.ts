@@ -41,10 +41,14 @@ export class Client {
     private readonly association: string,
     /** The first server that a test asked of those on one log. */
     private readonly log = url,
+    /** Signs in another person of the association. */
+    private readonly other?: (subject: string) => Promise<Client>,
   ) {}
 
   static async of(server: SpawnedServer, subject: string, association: string): Promise<Client> {
-    return new Client(server.url, await server.token(subject), association);
+    return new Client(server.url, await server.token(subject), association, server.url, (other) =>
+      Client.of(server, other, association),
+    );
   }
 
   private get written(): string | null {
@@ -53,7 +57,7 @@ export class Client {
 
   /** The same person, with the same token, at another server. */
   on({ url }: Pick<SpawnedServer, 'url'>): Client {
-    return new Client(url, this.bearer, this.association, this.log);
+    return new Client(url, this.bearer, this.association, this.log, this.other);
   }
 
   /** `about` is what the request says of itself, where that is not this client's own association. */
@@ -109,6 +113,18 @@ export class Client {
     const payload = await this.say(verb, input, selection);
     if (payload.userErrors.length > 0) throw new Error(`${verb}: ${JSON.stringify(payload.userErrors)}`);
     return payload;
+  }
+
+  /** A mutation that needs a second person. A treasurer of the village approves it. */
+  async doesApproved(verb: string, input: object): Promise<void> {
+    const proposed = await this.does(verb, input, proposals);
+    for (const who of ['treasurer', 'cashier']) {
+      const second = await this.other!(`${who}@${this.association}`);
+      const { userErrors, consistencyToken } = await second.say('decide', verdict(proposed));
+      this.token = consistencyToken ?? this.token;
+      if (userErrors.length === 0) return;
+    }
+    throw new Error(`No treasurer can approve ${verb}.`);
   }
 
   /** The code that a mutation is refused with. */

@@ -87,7 +87,7 @@ test('Auditors and programs with a key read the event feed', async () => {
       const heard = listener.subscribe(`subscription ${feed}`);
       await heard.message();
       const personId = (await donor.ask('{ me { person { id } } }')).me.person.id;
-      await village.by.coordinator.does('revokeRole', { personId, role: 'AUDITOR' });
+      await village.by.coordinator.doesApproved('revokeRole', { personId, role: 'AUDITOR' });
       expect(await heard.ending()).toMatchObject({ code: 'FORBIDDEN' });
       await listener.close();
     });
@@ -163,7 +163,7 @@ test('Auditors and programs with a key read the event feed', async () => {
       const heard = new Listener(server.url, made['secret']).subscribe(`subscription ${feed}`);
       await heard.message();
       const personId = (await cashier.ask('{ me { person { id } } }')).me.person.id;
-      await coordinator.does('revokeRole', { personId, role: 'TREASURER' });
+      await coordinator.doesApproved('revokeRole', { personId, role: 'TREASURER' });
       expect(await heard.ending()).toEqual({ code: 4403, reason: expect.stringContaining('ended with the role') });
     });
 

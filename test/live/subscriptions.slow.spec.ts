@@ -84,7 +84,7 @@ it('A subscription ends when its subscriber loses their role', async () => {
   const heard = (await connect('verifier')).subscribe(purchase, { id: purchaseId });
   await heard.message();
   const personId = (await verifier.ask('{ me { person { id } } }')).me.person.id;
-  await village.by.coordinator.does('revokeRole', { personId, role: 'VERIFIER' });
+  await village.by.coordinator.doesApproved('revokeRole', { personId, role: 'VERIFIER' });
   expect(await heard.ending()).toMatchObject({ code: 'ASSOCIATION_UNKNOWN' });
 });
 

@@ -1,6 +1,7 @@
 import { SpawnedServer } from '../harness/spawned-server';
 import { found, type Village } from '../scenes/village';
 import { isReachedBy, Receivers } from './receivers';
+import { eventually, proposals, verdict } from '../harness/client';
 
 describe('A person signs in by a code that is sent to them', () => {
   let receivers: Receivers;
@@ -71,5 +72,21 @@ describe('A person signs in by a code that is sent to them', () => {
     await ask('one@example.org');
     await receivers.have(before + 1);
     expect(receivers.mails.map(({ to }) => to)).toEqual(['one@example.org']);
+  });
+
+  it('without asking, once two officers have agreed on a sheet; only the others need halves', async () => {
+    const { by, members } = await found(server, 'hamlet', 2, ['coordinator', 'treasurer']);
+    await isReachedBy({ ...village, by }, members[0]!.personId, { phone: '+251911000021' });
+    const personIds = members.map(({ personId }) => personId);
+    await by.treasurer.does(
+      'decide',
+      verdict(await by.coordinator.does('prepareSignInSheet', { personIds }, proposals)),
+    );
+    const sent = () => receivers.posts.filter(({ type, to }) => type === 'sign_in.code' && to === '+251911000021');
+    await eventually(async () => sent().length, Boolean);
+    const { signInSheets } = await by.coordinator.ask('{ signInSheets { codes { isSent } } }');
+    expect(signInSheets).toEqual([{ codes: [{ isSent: true }, { isSent: false }] }]);
+    expect((await send('/enter', { code: sent()[0]!.parts['code']!, then: '/hamlet' })).status).toBe(303);
+    expect(sent()).toHaveLength(1);
   });
 });

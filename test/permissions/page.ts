@@ -1,3 +1,4 @@
+import { allCommands } from '@jointly/domain';
 import { operations } from './requests';
 
 const introduction = `# Permissions
@@ -11,11 +12,38 @@ a running server, and a test compares it.
 - \`decide\` accepts only proposals that wait for the person who decides.
 `;
 
-/** The table as Prettier would write it. */
+const whoActs = `## Who acts alone
+
+Every command says that it takes two people, or why one is enough. A command that says neither does not compile. The list
+leaves out the second person's own steps, and what the system does after a deadline or a decision.
+[Two officers](domain.md#two-officers) says who the second person is in a small association.
+`;
+
+/** The answer in a command's description. Undefined for the system's commands and the second person's. */
+function findAnswer(description: string): readonly [people: string, why: string] | undefined {
+  if (/^(The system|Another) /.test(description)) return undefined;
+  const [, why] = /One person is enough: (.*)\.$/.exec(description) ?? [];
+  return why ? ['one', why] : ['two', /It takes two people ?(.*)\.$/.exec(description)?.[1] || 'always'];
+}
+
+/** A table as Prettier would write it. */
+function tableOf(heads: readonly string[], rows: readonly (readonly string[])[]): string {
+  const widths = heads.map((head, at) => Math.max(head.length, ...rows.map((row) => row[at]!.length)));
+  const line = (cells: readonly string[]) => `| ${cells.map((cell, at) => cell.padEnd(widths[at]!)).join(' | ')} |`;
+  return [...[heads, widths.map((width) => '-'.repeat(width)), ...rows].map(line), ''].join('\n');
+}
+
 export function pageOf(open: readonly (readonly [who: string, operations: ReadonlySet<string>])[]): string {
   const heads = ['', ...open.map(([who]) => who.toLowerCase().replace('_', ' '))];
   const rows = operations.map((name) => [`\`${name}\``, ...open.map(([, may]) => (may.has(name) ? '✓' : ''))]);
-  const widths = heads.map((head, at) => Math.max(head.length, ...rows.map((row) => row[at]!.length)));
-  const line = (cells: readonly string[]) => `| ${cells.map((cell, at) => cell.padEnd(widths[at]!)).join(' | ')} |`;
-  return [introduction, ...[heads, widths.map((width) => '-'.repeat(width)), ...rows].map(line), ''].join('\n');
+  const answers = allCommands
+    .filter(({ isStep }) => !isStep)
+    .toSorted((one, other) => (one.type < other.type ? -1 : 1))
+    .flatMap(({ type, description }) => {
+      const answer = findAnswer(description);
+      return answer ? [[`\`${type}\``, ...answer]] : [];
+    });
+  return [introduction, tableOf(heads, rows), whoActs, tableOf(['command', 'people', 'when, or why'], answers)].join(
+    '\n',
+  );
 }

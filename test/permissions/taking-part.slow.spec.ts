@@ -45,7 +45,7 @@ describe('An association’s data', () => {
     const paper = await paperFor(mediator);
     expect((await fetch(paper)).status).toBe(200);
     const personId = await personOf(mediator);
-    await cast.village.by.coordinator.does('revokeRole', { personId, role: 'MEDIATOR' });
+    await cast.village.by.coordinator.doesApproved('revokeRole', { personId, role: 'MEDIATOR' });
     expect((await fetch(paper)).status).toBe(404);
     expect([...(await openTo(mediator, cast.named, 'former mediator'))]).toEqual([
       ...nothing,

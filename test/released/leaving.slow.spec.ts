@@ -1,4 +1,4 @@
-import { Client } from '../harness/client';
+import { Client, proposals, verdict } from '../harness/client';
 import { jointly } from '../harness/command-line';
 import { releasedServer } from './release';
 
@@ -23,11 +23,9 @@ it('A member of the data of f4bd5063 commits below the price, leaves, and no lon
   expect(await commits('1')).toEqual({ status: 'BINDING', counts: false });
   expect(await commits('99')).toEqual({ status: 'BINDING', counts: true });
 
-  const left = await coordinator!.say(
-    'endMembership',
-    { enterpriseId, reason: 'It closed.' },
-    `query { ${compared} own: ${part} }`,
-  );
+  const proposed = await coordinator!.does('endMembership', { enterpriseId, reason: 'It closed.' }, proposals);
+  const treasurer = await Client.of(server, 'treasurer', 'reop');
+  const left = await treasurer.does('decide', verdict(proposed), `query { ${compared} own: ${part} }`);
   expect(left['query']).toEqual({
     bulkPurchase: { offerComparison: { quantity: { value: '1200' } } },
     own: { part: { commitment: { status: 'WITHDRAWN', counts: false } } },

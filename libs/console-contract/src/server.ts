@@ -61,7 +61,7 @@ export interface Sent {
   /** The secret of a new key. It is shown once, in the answer to the form. */
   readonly secret?: string | null | undefined;
   /** Whether a proposal in the answer waits for a second person. That is unknown while the read model of proposals is late. */
-  readonly awaitsApproval?: boolean | 'unknown';
+  readonly awaitsApproval?: boolean | 'unknown' | 'nobody';
   /** How many members a list added and changed. */
   readonly listed?: Readonly<Record<'entered' | 'updated', number>> | null;
 }

@@ -100,3 +100,4 @@ export { describeEvent, type NameOf } from './catalogue/event-sentences';
 export * from './parties/supplier/commands';
 export * from './parties/supplier/state';
 export * from './framework/who-may-ask';
+export { isAboutChange } from './framework/proposed-changes';

@@ -1,6 +1,7 @@
 // Helpers for projections that store documents: sealed fields, and changes by event type.
 import { withChange, type Recorded, type Change } from '@jointly/projections';
 import { isSealed, sealedAt, type DomainEvent, type SealedAt, type SealedField, type SealPlace } from '@jointly/kernel';
+import { isAboutChange } from '@jointly/domain';
 
 /** The document in a row. */
 export const parseDocument = <Document>(row: { readonly document: string }): Document =>
@@ -51,7 +52,10 @@ export const applyFold = <Tables, E extends DomainEvent>(
   folds: FoldsInto<Tables, E>,
   event: Recorded<E>,
   tables: Tables,
-): void => (folds[event.type as E['type']] as (event: Recorded<E>, tables: Tables) => void)(event, tables);
+): void =>
+  isAboutChange(event)
+    ? undefined
+    : (folds[event.type as E['type']] as (event: Recorded<E>, tables: Tables) => void)(event, tables);
 
 /**
  * For an event that changes no stored document. The read model does not show what it changes, or computes that from the

@@ -29,7 +29,8 @@ const minor = ({ amount }: { amount: string }): number => Math.round(Number(amou
 const sum = (all: number[]): number => all.reduce((one, other) => one + other, 0);
 const line = (article: string, quantity: number) => ({ article, quantity: `${quantity}` });
 const on = (day: string) => moveClock(server, `${day}T08:00:00.000Z`);
-const leaves = ({ enterpriseId }: Member) => by.coordinator.does('endMembership', { enterpriseId, reason: 'Closed.' });
+const leaves = ({ enterpriseId }: Member) =>
+  by.coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Closed.' });
 const fills = ({ by, enterpriseId }: Member, ...lines: object[]) =>
   by.does('setBasket', { roundId, enterpriseId, lines });
 const bill = () => by.treasurer.does('billRound', { roundId });

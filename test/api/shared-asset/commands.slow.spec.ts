@@ -86,7 +86,7 @@ test('Members and officers use the other commands of a shared asset', async () =
     await second!.by.does('releaseBooking', { bookingId });
     expect((await seen(second!.by, bookingId, second!.by)).ending.cause).toBe('LEFT');
     const rules = { ...accessRules, nonMembers: true };
-    await coordinator.does('changeAccessRules', { assetId, rulesVersion: 1, rules });
+    await coordinator.doesApproved('changeAccessRules', { assetId, rulesVersion: 1, rules });
     expect(await coordinator.isRefused('changeAccessRules', { assetId, rulesVersion: 1, rules })).toBe('STALE_RULES');
   });
 

@@ -110,12 +110,12 @@ test('members who share an asset and compete', async () => {
     const { by, enterpriseId } = third!;
     const wish = { assetId, enterpriseId, ...slot(7, '09:00', '10:00') };
     const { bookingId } = await by.does('requestBooking', { ...wish, hold: true }, 'bookingId');
-    await coordinator.does('endMembership', { enterpriseId, reason: 'Moved away.' });
+    await coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Moved away.' });
     // What it held and what it had asked for ended with its membership.
     expect(await by.isRefused('confirmBooking', { bookingId })).toBe('NOT_HELD');
     expect(await inspector.isRefused('decide', verdict(waits))).toBe('NOT_AWAITING_APPROVAL');
     expect(await by.isRefused('requestBooking', wish)).toBe('NOT_A_MEMBER');
-    await coordinator.does('endMembership', { enterpriseId: fourth!.enterpriseId, reason: 'Closed down.' });
+    await coordinator.doesApproved('endMembership', { enterpriseId: fourth!.enterpriseId, reason: 'Closed down.' });
     const { booking: booked } = await book(await pressInService(village, { nonMembers: true }), fourth!, 8);
     await coordinator.does('eraseEntry', { id: fourth!.enterpriseId, reason: 'OBJECTION' });
     await moveClock(server, '2026-01-08T06:00:00.000Z');

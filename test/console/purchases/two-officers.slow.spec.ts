@@ -1,7 +1,7 @@
 import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
-import { appoint, birr, found } from '../../scenes/village';
+import { found } from '../../scenes/village';
 import { download, lookAt } from '../browser/browser';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
@@ -265,17 +265,5 @@ test('A coordinator and a treasurer, with nobody else', async () => {
       (count) => count > 0,
     );
     expect(await owed.count()).toBe(1);
-  });
-
-  await step('are told that a payment of an officer’s own enterprise needs a third person', async () => {
-    const { enterpriseId } = phone!;
-    const personId = (await village.by.coordinator.ask('{ me { person { id } } }')).me.person.id;
-    const officer = { ...phone!, personId, login: { subject: 'coordinator@village' } };
-    await appoint(village, officer, { enterpriseId, scopes: ['COMMIT'] });
-    const party = { kind: 'MEMBER', id: enterpriseId };
-    const payment = { party, direction: 'IN', amount: birr(70), reference: 'Own', paidAt: '2026-01-05T00:00:00Z' };
-    await village.by.treasurer.does('enterPayments', { payments: [payment] });
-    await treasurer.goto(`${server.url}/village/tasks/others`);
-    await treasurer.getByText('No officer can approve the payments of Presser 0').waitFor();
   });
 });

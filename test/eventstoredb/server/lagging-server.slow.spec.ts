@@ -110,7 +110,7 @@ describe('A server whose read models lag', () => {
     const adopts = () => agent.on(other()).isRefused('adoptClusterPlan', { clusterId: village.clusterId, ...plan });
     const { body } = await agent.on(other()).send('{ me { person { id } } }');
     expect(await adopts()).toBeUndefined();
-    await coordinator.does('revokeRole', { personId: body.data.me.person.id, role: 'CDA' });
+    await coordinator.doesApproved('revokeRole', { personId: body.data.me.person.id, role: 'CDA' });
     expect(await adopts()).toBe('NOT_PERMITTED');
   });
 

@@ -50,7 +50,7 @@ test('servers on one log', async () => {
     const adopted = () => there.isRefused('adoptClusterPlan', { clusterId: village.clusterId, ...plan });
     expect(await adopted()).toBeUndefined();
     const { me } = await agent.ask('{ me { person { id } } }');
-    await coordinator.does('revokeRole', { personId: me.person.id, role: 'CDA' });
+    await coordinator.doesApproved('revokeRole', { personId: me.person.id, role: 'CDA' });
     expect(await adopted()).toBe('NOT_PERMITTED');
   });
 

@@ -69,7 +69,7 @@ describe('a guarantee company', () => {
     expect(await owed(bank)).toEqual(due);
 
     const { enterpriseId: id } = defaulter!;
-    await coordinator.does('endMembership', { enterpriseId: id, reason: 'It closed.' });
+    await coordinator.doesApproved('endMembership', { enterpriseId: id, reason: 'It closed.' });
     expect(await coordinator.isRefused('eraseEntry', { id, reason: 'OBJECTION' })).toBe('ACCOUNT_OPEN');
   });
 });

@@ -127,7 +127,7 @@ test('a cluster’s programme', async () => {
     const ready = async () => (await by.coordinator.ask(query, { id: clusterId })).cluster.readiness;
     by.coordinator.token = leaves!.by.token;
     expect(await ready()).toMatchObject([{ members: 2 }]);
-    await by.coordinator.does('endMembership', { enterpriseId: leaves!.enterpriseId, reason: 'It moved.' });
+    await by.coordinator.doesApproved('endMembership', { enterpriseId: leaves!.enterpriseId, reason: 'It moved.' });
     expect(await ready()).toEqual([{ members: 1, enterprises: [{ id: stays!.enterpriseId }] }]);
     await by.coordinator.does('adoptClusterPlan', { clusterId, ...plan });
     expect(await ready()).toEqual([]);

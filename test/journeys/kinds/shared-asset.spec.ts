@@ -76,12 +76,13 @@ test('a filter press, from its funding to the surplus that it brings', async () 
     const shares = (of: typeof first, count: number) => ({ assetId, enterpriseId: of!.enterpriseId, shares: count });
     expect(await coordinator.isRefused('issueShare', shares(first, 60))).toBe('CONTRIBUTION_UNPAID');
     expect([await pays(first!), await pays(second!)]).toEqual(['300.00', '100.00']);
-    const given = (of: typeof first, count: number) =>
-      eventually(
-        () => coordinator.isRefused('issueShare', shares(of, count)),
-        (code) => code !== 'CONTRIBUTION_UNPAID',
+    for (const issue of [shares(first, 60), shares(second, 40)]) {
+      const proposed = await eventually(
+        () => coordinator.say('issueShare', issue, proposals),
+        ({ userErrors }) => userErrors[0]?.code !== 'CONTRIBUTION_UNPAID',
       );
-    expect([await given(first, 60), await given(second, 40)]).toEqual([undefined, undefined]);
+      await village.by.treasurer.does('decide', verdict(proposed));
+    }
     const transfer = { ...shares(second, 30), to: first!.enterpriseId };
     expect(await first!.by.isRefused('transferShare', transfer)).toBe('NO_MANDATE');
     expect(await second!.by.isRefused('transferShare', transfer)).toBe('ABOVE_SHARE_CAP');
@@ -173,7 +174,7 @@ test('a filter press, from its funding to the surplus that it brings', async () 
     await moveClock(server, '2026-01-06T06:30:00.000Z');
     const dearer = { assetId, ...hourly, member: birr('70') };
     expect(await coordinator.isRefused('setTariff', dearer)).toBe('TARIFF_NEEDS_NOTICE');
-    await coordinator.does('setTariff', { assetId, ...hourly, member: birr('40') });
+    await coordinator.doesApproved('setTariff', { assetId, ...hourly, member: birr('40') });
     await moveClock(server, '2026-01-06T08:00:00.000Z');
     expect(await inspector.isRefused('recordReturn', { ...use, reading: '99', condition: 'GOOD' })).toBe(
       'READING_FALLS',

@@ -27,7 +27,7 @@ test('two members buy cheese, get their invoices, and buy again', async () => {
       lines: [{ kind: 'GOODS', amount: birr(100) }],
     };
     await treasurer.does('recordInvoice', { purchaseId, supplierId: village.supplierId, ...invoice, evidence });
-    await coordinator.does('correctEntry', { id: enterpriseId, name: 'Ana’s Shop' });
+    await coordinator.doesApproved('correctEntry', { id: enterpriseId, name: 'Ana’s Shop' });
     await treasurer.does('setBuyerDetails', { enterpriseId, address: 'New Road 9' });
     const fields = `kind issuedAt deliveredAt ${parties} action { id } lines { name quantity unit unitPrice amount { amount } }`;
     expect(await invoices(ana, fields)).toEqual([
@@ -129,7 +129,7 @@ test('two members buy cheese, get their invoices, and buy again', async () => {
     await cashier.does('decide', verdict(await treasurer.does('enterPayments', { payments: [payment] }, proposals)));
     const kept = 'number total { amount } lines { amount { amount } } seller { name taxNumber }';
     const before = await invoices(treasurer, kept);
-    await coordinator.does('endMembership', { enterpriseId, reason: 'Closed down.' });
+    await coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Closed down.' });
     await coordinator.does('eraseEntry', { id: enterpriseId, reason: 'NO_LONGER_NEEDED' });
     expect(await invoices(treasurer, kept, coordinator)).toEqual(before);
     const erased = { buyer: { name: null, address: null, taxNumber: null } };

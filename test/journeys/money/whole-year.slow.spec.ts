@@ -209,7 +209,7 @@ test('an association keeps its books for a year, takes entries back, and goes on
   await auditedStep('writes off the debts of a member that left, and erases it', async () => {
     const { coordinator } = village.by;
     const { enterpriseId, personId } = chaltu;
-    await coordinator.does('endMembership', { enterpriseId, reason: 'Closed.' });
+    await coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Closed.' });
     const erasure = { id: enterpriseId, reason: 'NO_LONGER_NEEDED' };
     expect(await coordinator.isRefused('eraseEntry', erasure)).toBe('ACCOUNT_OPEN');
     for (const kind of ['OPENING', 'DUES'])

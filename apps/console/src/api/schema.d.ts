@@ -1641,8 +1641,8 @@ export type introspection_types = {
       'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'recordedAt': { name: 'recordedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'title': { name: 'title'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
-    'FindingRule': { name: 'FindingRule'; enumValues: 'CHANGE_BEFORE_PAYMENT' | 'DOMINANT_SUPPLIER' | 'HIGH_BASELINE' | 'IDENTICAL_PRICES' | 'LATE_PAYMENTS' | 'NOT_CHEAPEST' | 'PAPER_REUSED' | 'RELIEF_FOR_ONE_MEMBER' | 'RULE_PUT_BACK' | 'SAME_APPROVERS' | 'SHORT_BIDDING' | 'SINGLE_OFFER' | 'SPLIT_PURCHASES'; };
-    'FindingVariant': { name: 'FindingVariant'; enumValues: 'ABOVE_BASELINES' | 'ABOVE_PRICES_PAID' | 'APPROVALS' | 'CONTACT' | 'PAY_TO_ACCOUNT' | 'SEALED_BIDS' | 'WITHOUT_PAPER' | 'WITH_PAPER'; };
+    'FindingRule': { name: 'FindingRule'; enumValues: 'CHANGE_BEFORE_PAYMENT' | 'DOMINANT_SUPPLIER' | 'HIGH_BASELINE' | 'IDENTICAL_PRICES' | 'LATE_PAYMENTS' | 'NOT_CHEAPEST' | 'PAPER_REUSED' | 'RELIEF_FOR_ONE_MEMBER' | 'RULE_PUT_BACK' | 'SAME_APPROVERS' | 'SHORT_BIDDING' | 'SINGLE_OFFER' | 'SPLIT_PURCHASES' | 'WITHOUT_THIRD_OFFICER'; };
+    'FindingVariant': { name: 'FindingVariant'; enumValues: 'ABOVE_BASELINES' | 'ABOVE_PRICES_PAID' | 'APPROVALS' | 'CONTACT' | 'DELEGATE' | 'INTERESTED_OFFICER' | 'PAY_TO_ACCOUNT' | 'SEALED_BIDS' | 'WITHOUT_PAPER' | 'WITH_PAPER'; };
     'Findings': { kind: 'OBJECT'; name: 'Findings'; fields: { 'count': { name: 'count'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'groups': { name: 'groups'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FindingGroup'; ofType: null; }; }; }; } };
       'isAcrossActions': { name: 'isAcrossActions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
@@ -1863,7 +1863,7 @@ export type introspection_types = {
       'supplier': { name: 'supplier'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } };
       'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'voided': { name: 'voided'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
-    'InvoiceApprovalGround': { name: 'InvoiceApprovalGround'; enumValues: 'ABOVE_AGREED' | 'ABOVE_CEILING' | 'DISCOUNT_ABOVE_GOODS' | 'OTHER_TAX_RATE' | 'SAME_RECORDER'; };
+    'InvoiceApprovalGround': { name: 'InvoiceApprovalGround'; enumValues: 'ABOVE_AGREED' | 'ABOVE_CEILING' | 'DISCOUNT_ABOVE_GOODS' | 'OTHER_SUPPLIER' | 'OTHER_TAX_RATE' | 'SAME_RECORDER'; };
     'InvoiceDraft': { kind: 'OBJECT'; name: 'InvoiceDraft'; fields: { 'freight': { name: 'freight'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'InvoiceDraftLine'; ofType: null; }; }; }; } };
       'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
@@ -3047,6 +3047,7 @@ export type introspection_types = {
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ProposalKind'; ofType: null; }; } };
       'mark': { name: 'mark'; type: { kind: 'OBJECT'; name: 'QualityMark'; ofType: null; } };
       'network': { name: 'network'; type: { kind: 'OBJECT'; name: 'Network'; ofType: null; } };
+      'noApprover': { name: 'noApprover'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'paidAt': { name: 'paidAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'proposedAt': { name: 'proposedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -3073,7 +3074,7 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'ProposalEdge': { kind: 'OBJECT'; name: 'ProposalEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; } }; }; };
-    'ProposalKind': { name: 'ProposalKind'; enumValues: 'AWARD' | 'BASELINE' | 'BATCH_REVERSAL' | 'BOOKING' | 'BUDGET' | 'CHARGES' | 'CONTACT' | 'CORRECTION' | 'CREDITS' | 'DISPUTE' | 'DUES' | 'GAIN' | 'HAND_OUT' | 'INVOICE' | 'JOIN' | 'KEY_RESUMPTION' | 'LOGIN' | 'MANDATE' | 'MARK' | 'NETWORK' | 'OPENING_LIST' | 'PAYMENT' | 'PAYMENT_ACCOUNT' | 'PAYMENT_EVIDENCE' | 'PHONE_ORDER' | 'PROGRAM_KEY' | 'ROLE' | 'RULES' | 'SIGN_IN' | 'STAGE' | 'SURPLUS' | 'TENDER' | 'VOTE_COUNT' | 'WORD' | 'YEAR_CLOSING' | 'YEAR_REOPENING'; };
+    'ProposalKind': { name: 'ProposalKind'; enumValues: 'AWARD' | 'BASELINE' | 'BATCH_REVERSAL' | 'BOOKING' | 'BUDGET' | 'CHANGE' | 'CHARGES' | 'CONTACT' | 'CORRECTION' | 'CREDITS' | 'DISPUTE' | 'DUES' | 'GAIN' | 'HAND_OUT' | 'INVOICE' | 'JOIN' | 'KEY_RESUMPTION' | 'LOGIN' | 'MANDATE' | 'MARK' | 'NETWORK' | 'OPENING_LIST' | 'PAYMENT' | 'PAYMENT_ACCOUNT' | 'PAYMENT_EVIDENCE' | 'PHONE_ORDER' | 'PROGRAM_KEY' | 'ROLE' | 'RULES' | 'SIGN_IN' | 'STAGE' | 'SURPLUS' | 'TENDER' | 'VOTE_COUNT' | 'WORD' | 'YEAR_CLOSING' | 'YEAR_REOPENING'; };
     'ProposalStatus': { name: 'ProposalStatus'; enumValues: 'ACCEPTED' | 'LAPSED' | 'OPEN' | 'REJECTED'; };
     'ProposalTerm': { kind: 'OBJECT'; name: 'ProposalTerm'; fields: { 'field': { name: 'field'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'value': { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
@@ -4167,6 +4168,7 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'SignInCode': { kind: 'OBJECT'; name: 'SignInCode'; fields: { 'half': { name: 'half'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'isSent': { name: 'isSent'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isUsed': { name: 'isUsed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } }; }; };
     'SignInProgress': { kind: 'OBJECT'; name: 'SignInProgress'; fields: { 'persons': { name: 'persons'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } }; }; };

@@ -16,7 +16,12 @@ export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: S
   const approval = awaitsApproval === 'unknown' ? t('frame.mayAwaitApproval') : t('frame.awaitsApproval');
   // The answer to a decision lists the proposals that it decided on, which may still wait for further votes.
   const isWaiting = awaitsApproval && readText(form, 'do') !== 'decide' && !form.has('notice.saysWhoApproves');
-  const text = [happened.slice(0, mostLetters), isWaiting && approval].filter(Boolean).join(' ');
+  const text = [
+    happened.slice(0, mostLetters),
+    awaitsApproval === 'nobody' ? t('frame.noApprover') : isWaiting && approval,
+  ]
+    .filter(Boolean)
+    .join(' ');
   return { 'set-cookie': cookie(visit, text) };
 }
 

@@ -10,7 +10,7 @@ const named = ({ members }: Cast, name: string): Member => members.find((one) =>
 
 export function planLeaving(cast: Cast, clock: ServerClock): void {
   const leaving = { enterpriseId: named(cast, leaver.name).enterpriseId, reason: leaver.reason };
-  clock.at(instant(leaver.at), () => cast.by.coordinator.do('endMembership', leaving));
+  clock.at(instant(leaver.at), () => cast.by.coordinator.propose('endMembership', leaving, cast.by.treasurer));
 }
 
 /** @returns the member whose delegate now orders for the network */

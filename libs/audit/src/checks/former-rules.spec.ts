@@ -1,4 +1,12 @@
-import { associationStream, EndMembership, NameCustodians, ScheduleMaintenance } from '@jointly/domain';
+import {
+  associationStream,
+  EndMembership,
+  NameCustodians,
+  ScheduleMaintenance,
+  enterpriseStream,
+  ConfirmRole,
+  GrantRole,
+} from '@jointly/domain';
 import {
   AssetStory,
   coordinator,
@@ -9,6 +17,9 @@ import {
   roleGranted,
   Story,
   testAssociation,
+  hawi,
+  identityOf,
+  treasurer,
 } from '@jointly/domain/testing';
 import type { PersonId, RecordedEvent } from '@jointly/kernel';
 import { entriesOf, exported, verified } from '../testing/story-log';
@@ -26,8 +37,12 @@ function expelledByCoordinatorOf(clusterId: string) {
   const story = new Story();
   const local = delegateOf(memberId(2));
   story.world.tell(associationStream(testAssociation), roleGranted(local, 'COORDINATOR', { clusterIds: [clusterId] }));
-  story.does(EndMembership, { enterpriseId: memberId(1), reason: 'It left.' }, coordinator);
-  return verifiedWith(story.world.log, 'MembershipEnded', local);
+  const data = { enterpriseId: memberId(1), reason: 'It left.' };
+  // Earlier releases ended a membership at once.
+  story.world.tell(enterpriseStream(testAssociation, memberId(1)), { type: 'MembershipEnded', data });
+  const ended = story.world.log.pop()!;
+  const byCommand = { ...ended, metadata: { ...ended.metadata, command: EndMembership.type } };
+  return verifiedWith([...story.world.log, byCommand], 'MembershipEnded', local);
 }
 
 describe('The audit of a log from an earlier release', () => {
@@ -37,6 +52,14 @@ describe('The audit of a log from an earlier release', () => {
 
   it('reports a fault if another cluster’s coordinator ended that membership', async () => {
     expect((await expelledByCoordinatorOf('cluster_other'))[0]).toEqual([expect.stringContaining('was not allowed')]);
+  });
+
+  it('accepts that an officer confirmed their own further role', async () => {
+    const story = new AssetStory().knows(hawi);
+    story.grant(hawi, 'VERIFIER');
+    story.does(GrantRole, { personId: hawi, role: 'INSPECTOR' });
+    story.does(ConfirmRole, { personId: hawi, role: 'INSPECTOR', identity: identityOf(hawi) }, treasurer);
+    expect(await verifiedWith(story.world.log, 'RoleConfirmed', hawi)).toEqual(onlyANote);
   });
 
   it('accepts that a custodian scheduled maintenance over a booking of its own enterprise', async () => {

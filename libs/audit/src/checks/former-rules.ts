@@ -3,11 +3,19 @@ import { associationStream, holdsRole, type ActiveAssociation } from '@jointly/d
 import { parseStreamId, type RecordedEvent, type Refusal } from '@jointly/kernel';
 import type { History } from '../history';
 
+/**
+ * People could confirm their own role. The other commands refused only those who acted for the enterprise at that time,
+ * or whom the joint action knew as its delegates.
+ */
+const wasOpenToOwnMatter =
+  `ConfirmRole ScheduleMaintenance CorrectMeterReading ApproveBooking DeclineBooking ExcuseBooking
+  RecordHandOver RecordReturn CorrectUse ConfirmSharedAssetWord RecordSaleDelivery ExcuseSalePromise ConfirmJointSaleWord
+  VerifyCampaignSales RecordMarkAudit ApproveMarkDecision TurnDownMarkDecision`.split(/\s+/);
+
 /** Whether the refusal comes from a right that has been narrowed since. */
 export function wasAllowedFormerly(event: RecordedEvent, { code }: Refusal, history: History): boolean {
   const { stream, association, data, recordedAt, metadata } = event;
-  // People could schedule maintenance in their own matter.
-  if (code === 'OWN_MATTER') return metadata.command === 'ScheduleMaintenance';
+  if (code === 'OWN_MATTER') return wasOpenToOwnMatter.includes(metadata.command!);
   if (code !== 'NOT_PERMITTED' || parseStreamId(stream).category !== 'enterprise') return false;
   // The coordinator of a cluster had a say about its members.
   const { clusterId = data['clusterId'] as string } = history.at(stream).state as { readonly clusterId?: string };

@@ -149,7 +149,9 @@ async function refusalOf(event: RecordedEvent, history: History): Promise<Refusa
 }
 
 /** The input of the command, as far as the event contains it. A signed paper appears in it as consent. */
-function commandInput({ data }: RecordedEvent): JsonObject {
+function commandInput({ data, metadata }: RecordedEvent): JsonObject {
+  // A delegate who stood in for an officer left the whole input.
+  if (metadata.lookups?.['withoutThirdOfficer'] === 'DELEGATE') return metadata.lookups['input'] as JsonObject;
   const { consent } = data as { readonly consent?: JsonObject };
   return consent?.['evidence'] === undefined ? data : { ...data, evidence: consent['evidence'] };
 }

@@ -1,7 +1,7 @@
 // Who may decide for a member: a delegate, or a coordinator who has the decision on paper.
 import { NamedError, type Command, type Decimal, type Policy } from '@jointly/kernel';
 import { holdsRole, type Role } from '../parties/association/roles';
-import { actsFor, mandateFor } from '../parties/enterprise/state';
+import { everMandated, mandateFor } from '../parties/enterprise/state';
 import type { Consent, Evidence } from '../parts/evidence';
 import { requireExisting } from '../framework/existing';
 import { refusal, noSuch } from '../framework/refusals';
@@ -40,20 +40,20 @@ export const requiresMandate =
   };
 
 /**
- * Checks that a person with one of these roles, who does not act for the enterprise, records something about it with
+ * Checks that a person with one of these roles, who never acted for the enterprise, records something about it with
  * evidence, such as a weight or a loss. Another person may confirm such a record.
  */
 export const witnessedBy =
   (...roles: readonly Role[]): Policy<OnBehalf, unknown, MemberLookups> =>
   (command, state, { association, enterprise }) => {
-    const { actor, now, data } = command;
+    const { actor, data } = command;
     // The confirming command has checked this person: see `mayConfirmRecorded`.
     if (data.confirmed) return undefined;
     const place = placeOf(state, data);
     const refused =
       roleRefusal(association.state, command, roles, undefined, place) ?? enterpriseRefusal(enterprise.state);
     if (refused) return refused;
-    if (actsFor(enterprise.state, actor, now)) return refusal('OWN_MATTER');
+    if (everMandated(enterprise.state, actor)) return refusal('OWN_MATTER');
     return data.evidence ? undefined : refusal('EVIDENCE_NEEDED');
   };
 

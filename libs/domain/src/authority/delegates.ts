@@ -5,6 +5,9 @@ import type { Consent } from '../parts/evidence';
 /** The people who acted for each enterprise in a joint action. They have a personal interest in it. */
 export type Delegates = Map<EnterpriseId, Set<PersonId>>;
 
+export const addDelegate = (delegates: Delegates, enterprise: EnterpriseId, person: PersonId): Delegates =>
+  delegates.update(enterprise, Set<PersonId>(), (people) => people.add(person));
+
 /** Remembers a person who acted for an enterprise as its delegate. */
 export function withDelegate<Action extends { readonly delegates: Delegates }>(
   action: Action,
@@ -12,8 +15,7 @@ export function withDelegate<Action extends { readonly delegates: Delegates }>(
 ): Action {
   const { consent, enterpriseId } = data as { readonly consent?: Consent; readonly enterpriseId?: EnterpriseId };
   if (consent?.how !== 'DELEGATE' || enterpriseId === undefined) return action;
-  const delegates = action.delegates.update(enterpriseId, Set<PersonId>(), (people) => people.add(metadata.actor));
-  return { ...action, delegates };
+  return { ...action, delegates: addDelegate(action.delegates, enterpriseId, metadata.actor) };
 }
 
 /** Whether the person acted for any enterprise. */

@@ -4,3 +4,5 @@ export * from './parties';
 export * from './roles';
 export * from './confirming';
 export * from './unconfirmed-commands';
+export * from './second-person';
+export * from './stand-in';

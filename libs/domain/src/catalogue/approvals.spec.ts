@@ -68,6 +68,7 @@ describe('Every command that approves a proposal', () => {
 const openToProposer = {
   'It takes the proposal back': [
     'RejectBatch',
+    ...['ChangeAccessRules', 'EndMembership', 'IssueShare', 'SetTariff'].map((change) => `Reject${change}`),
     'RejectCorrection',
     'RejectDistribution',
     'RejectHandOut',
@@ -81,7 +82,7 @@ const openToProposer = {
     'TurnDownOrderRoundWord',
     'TurnDownSharedAssetWord',
   ],
-  'It also ends what is in force, which needs no second person': [
+  'It also ends what is in force, where that needs no second person': [
     'DismissLeader',
     'EndMandate',
     'RevokeProgramKey',

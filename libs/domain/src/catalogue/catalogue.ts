@@ -47,6 +47,8 @@ import { commonRefusals } from '../framework/refusals';
 import { signIn } from '../parties/sign-in/commands';
 import { supplier } from '../parties/supplier/commands';
 import { supplierEvents } from '../parties/supplier/state';
+import { changeEvents } from '../framework/proposed-changes';
+import { withStandIn } from '../authority/stand-in';
 
 /** All event types. Each `EventRegistry` is made from them. */
 export const allEvents: readonly EventDefinition[] = collectEvents(
@@ -68,6 +70,7 @@ export const allEvents: readonly EventDefinition[] = collectEvents(
   supplierEvents,
   // Members' commands that were recorded from signed papers.
   paperEvents,
+  changeEvents,
   auditPermitEvents,
   [TitleCorrected, FindingAnswered, ListChoicesRemembered, PoolProgressTold],
   ...kinds.map(({ events }) => events),
@@ -90,7 +93,10 @@ export const allAggregates: readonly AnyAggregate[] = [
   finding,
   rememberedLists,
   ...kinds.flatMap(({ aggregates }) => aggregates),
-];
+].map(({ commands, ...aggregate }: AnyAggregate) => ({
+  ...aggregate,
+  commands: commands.flatMap((command) => [command, ...(command.steps ?? [])]).map(withStandIn),
+}));
 
 /** All rules by which an event of one stream leads to commands on others. */
 export const allProcesses = [...kinds.flatMap(({ process = [] }) => process), networkMandatesProcess, loginProcess];
@@ -104,8 +110,8 @@ export const allProposals = mergeProposals([
 
 /** The categories of all streams in which an association acts. A restore is left out, so that it changes no figure. */
 export const actingCategories: readonly string[] = allAggregates
-  .filter((aggregate) => aggregate !== restores)
-  .map(({ category }) => category);
+  .map(({ category }) => category)
+  .filter((category) => category !== restores.category);
 
 export const allCommands: readonly AnyCommandDefinition[] = allAggregates.flatMap(({ commands }) => commands);
 

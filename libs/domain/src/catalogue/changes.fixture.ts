@@ -56,7 +56,10 @@ import {
   supplierId,
   tomorrow,
   treasurer,
+  easyRules,
+  hourlyTariff,
 } from '../testing';
+import { EndMembership } from '../parties/enterprise/commands';
 
 const enterpriseId = memberId(1);
 const inAYear = later(morning, days(365));
@@ -226,6 +229,15 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     story.does(CorrectEntry, { id: hawi, name: 'Hawi Tolosa', phone: '+251911223344', email: 'hawi@example.org' });
     story.does(CorrectEntry, { id: custodian, identity: identityOf(custodian) });
     story.does(CorrectEntry, { id: supplierId, phone: '+251911000009' });
+    return story;
+  },
+  'another price, other rules and shares of an asset, and the end of a membership'() {
+    const story = new AssetStory({ shareCapital: { shares: 100, capPercent: 100 } }).knows(hawi);
+    story.does(assets.SetTariff, { ...hourlyTariff, member: price('1') });
+    story.does(assets.ChangeAccessRules, { rulesVersion: 1, rules: { ...easyRules, horizonDays: 30 } });
+    story.does(assets.IssueShare, { enterpriseId, shares: 5 });
+    story.does(CorrectEntry, { id: enterpriseId, name: 'Fana Oil' });
+    story.does(EndMembership, { enterpriseId: memberId(2), reason: 'It closed.' });
     return story;
   },
   'two entries of one enterprise'() {

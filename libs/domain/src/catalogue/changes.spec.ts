@@ -10,7 +10,7 @@ const approvals = Object.values(stories).flatMap((story) => approvalsIn(story().
 
 /** Fields of any event that say how something was recorded, and change nothing themselves. */
 const aboutRecording =
-  /^(consent|evidence|paper|awaits\w+|confirmed|\w+By|approvalsOutstanding)\b|termsVersion$|\.(kind|lineId)$/;
+  /^(consent|evidence|paper|awaits\w+|confirmed|\w+By|approvalsOutstanding)\b|(terms|rules)Version$|\.(kind|lineId)$/;
 
 /** Fields that no list needs, by the reason. A new field is listed, or gets a line here. */
 const notListed = Object.values({
@@ -47,6 +47,7 @@ const notListed = Object.values({
     'MemberDeliveryShared',
   ],
   'It is calculated from listed values': [
+    'TariffSet.startsAt',
     ...[
       'CommitmentMade.estimatedCost',
       'CommitmentWithdrawn.reason',

@@ -17,8 +17,7 @@ const isShownByName = (id: string): boolean => /^(person|enterprise|supplier|clu
  */
 export function listProposalChanges(event: RecordedEvent, present?: { state: unknown; now: Instant }): FieldChange[] {
   const { data } = event;
-  const paperChanges =
-    event.type === 'WordRecorded' ? allProposals.changesOfPapers[data['command'] as string] : undefined;
+  const paperChanges = allProposals.changesOfPapers[data['command'] as string];
   const { leftOut = [], adds, effects, before } = { ...allProposals.changes[event.type], ...paperChanges };
   const fields = Object.entries(data).filter(([field]) => !leftOut.includes(field) && !recordingFields.includes(field));
   const readFromState = (values: typeof before): Values =>

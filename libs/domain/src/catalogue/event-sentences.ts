@@ -9,6 +9,7 @@ export const eventSentences: Readonly<Record<string, string>> = {
   AssociationFounded: '{name} was founded',
   RoleGranted: '{personId} was given the role {role}',
   RoleRevoked: '{personId} lost the role {role}',
+  ChangeProposed: 'the change {command} was proposed[ for {subjectId}]',
   EnterpriseRegistered: '{enterpriseId} was entered in the register',
   MemberAdmitted: '{enterpriseId} became a member',
   MembershipEnded: '{enterpriseId} ceased to be a member',

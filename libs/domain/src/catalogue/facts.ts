@@ -23,6 +23,8 @@ import type { PersonState } from '../parties/person/state';
 import type { PlatformEvent, PlatformState } from '../parties/platform/state';
 import type { SignInState } from '../parties/sign-in/state';
 import type { SupplierEvent, SupplierState } from '../parties/supplier/state';
+import { changeFolds } from '../framework/proposed-changes';
+import { mapValues } from 'es-toolkit';
 
 const platformFacts: FactTable<PlatformState, PlatformEvent> = { OperatorAppointed: noFacts };
 
@@ -155,6 +157,7 @@ export const factTable: Readonly<Record<string, Translate>> = {
   ...paperFacts,
   ...auditPermitFacts,
   ...(Object.assign({}, ...kinds.map(({ facts }) => facts)) as Kind['facts']),
+  ...mapValues(changeFolds, () => noFacts),
   FindingAnswered: noFacts,
   ListChoicesRemembered: noFacts,
   LogRestored: noFacts,

@@ -54,9 +54,9 @@ export function splitApproval<State, Data, Approve extends FieldsAndRules, Rejec
   const { findProposal, proposerMayReject, approve, reject, ...shared } = declaration;
   const isProposedByAnother: Check<State, Data> = (state, { actor, data }) =>
     secondPersonRefusal(actor, findProposal(state, data));
-  const isWaiting: Check<State, Data> = (state, { data }) => {
-    const found = findProposal(state, data);
-    return 'by' in found ? undefined : found;
+  const isWaiting: Check<State, Data> = (state, command) => {
+    const found = findProposal(state, command.data);
+    return 'by' in found && !command.isSecond ? undefined : secondPersonRefusal(command.actor, found);
   };
   const withShared = <Own extends FieldsAndRules>(own: Own, check: Check<State, Data>): Own => ({
     ...shared,

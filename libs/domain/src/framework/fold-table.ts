@@ -1,5 +1,6 @@
 import type { DomainEvent, RecordedEvent } from '@jointly/kernel';
 import { requireExisting, type Existing } from './existing';
+import { changeFolds } from './proposed-changes';
 
 /** How each event type changes a state. A missing or unknown event type does not compile. */
 export type FoldTable<State, E extends DomainEvent> = {
@@ -17,7 +18,7 @@ export const unchanged = <State>(state: State): State => state;
 /** Makes the fold of a table. It throws `ImpossibleHistory` for an event about something that was never created. */
 export function evolveByType<State extends object, E extends DomainEvent>(table: FoldTable<State, E>) {
   // A map finds the fold for an event that was just read three times as fast as an object does.
-  const folds = new Map<string, Fold<State, never>>(Object.entries(table));
+  const folds = new Map<string, Fold<State, never>>(Object.entries({ ...(changeFolds as object), ...table }));
   return (state: State, event: RecordedEvent<E>): Existing<State> => {
     const fold = folds.get(event.type)!;
     return typeof fold === 'function'

@@ -27,8 +27,10 @@ export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
   BOOKING: 'An enterprise’s request for an asset.',
   BUDGET: 'A campaign’s budget.',
   CHARGES: 'A charge beside the dues, for chosen members.',
+  CHANGE:
+    'A dismissal, the end of a membership, an excuse for an officer’s enterprise, or an asset’s price, rules or shares.',
   CONTACT: 'A new telephone number or e-mail address of a person.',
-  CORRECTION: 'Another name of a person, or another telephone number or e-mail address of a supplier.',
+  CORRECTION: 'Another name of a person or a firm, or another telephone number or e-mail address of a supplier.',
   CREDITS: 'A credit for chosen members.',
   DISPUTE: 'The outcome of a dispute.',
   DUES: 'A run of dues and joining fees.',
@@ -123,7 +125,7 @@ export interface ProposalsOf<E extends DomainEvent, State = never> {
   readonly opened: ByEvent<E, Proposal | undefined>;
   /** For events that open one: where the list of its changes differs from the event's fields. */
   readonly changes?: ChangesByEvent<E, State>;
-  /** The same for members' commands that are recorded from signed papers, by the command's type. */
+  /** The same for proposed changes and for commands that are recorded from signed papers, by the command's type. */
   readonly changesOfPapers?: Readonly<Record<string, Pick<ChangesOf<JsonObject, State>, 'effects' | 'before'>>>;
   /** The events by which a second person approves one. */
   readonly approved: ByEvent<E, Ended | PartlyApproved>;

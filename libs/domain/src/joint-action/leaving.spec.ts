@@ -30,7 +30,9 @@ const kg = (value: string) => ({ value, unit: 'kg' });
 
 /** Ends the first member's membership. Starting the processes over then must record nothing. */
 function leaves({ world }: Pick<Story, 'world'>): void {
-  const { refusal } = world.ask(EndMembership, { enterpriseId: leaver, reason: 'It moved away.' }, coordinator);
+  const { refusal } = world.approved(
+    world.ask(EndMembership, { enterpriseId: leaver, reason: 'It moved away.' }, coordinator),
+  );
   expect([refusal, world.startOver()]).toEqual([undefined, []]);
 }
 

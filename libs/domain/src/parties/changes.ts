@@ -6,12 +6,13 @@ import type { Cluster, ClusterEvent } from '../programme/state';
 import { isInForce } from './association/roles';
 import { statedRulesOf } from './association/rules';
 import type { ActiveAssociation } from './association/state';
-import { fieldOfDetail } from './entry/corrections';
+import { fieldOfDetail, asNamedId } from './entry/corrections';
 import type { Network } from './network/state';
 import type { AssociationEvent } from './association/events';
 import type { EnterpriseEvent } from './enterprise/events';
 import type { NetworkEvent } from './network/events';
 import type { PersonEvent } from './person/events';
+import { type ChangeEvent } from '../framework/proposed-changes';
 
 /** The present values of the fields that a proposal has. */
 const presentValues = (proposed: Values, present: Values): Values =>
@@ -69,7 +70,7 @@ const ofNetwork: ChangesByEvent<NetworkEvent, Network> = {
   },
 };
 
-const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent, unknown> = {
+const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | ChangeEvent, unknown> = {
   // Only the login waits. It is stored as a hash, and the person who confirms it enters it again.
   EntryCorrected: {
     leftOut: ['subjectId', 'name', 'phone', 'email', 'otherPhones', 'sex', 'yearOfBirth', 'village', 'identity'],
@@ -83,10 +84,11 @@ const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent, unkno
   },
   CorrectionProposed: {
     leftOut: ['subjectId', 'detail'],
-    adds: ({ subjectId, detail }) => (detail === 'NAME' ? { personId: subjectId } : { supplierId: subjectId }),
+    adds: ({ subjectId }) => asNamedId(subjectId),
     before: ({ subjectId, detail }) => ({ [fieldOfDetail[detail]]: new EntryDetail(subjectId, fieldOfDetail[detail]) }),
   },
   DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
+  ChangeProposed: { leftOut: ['said', 'subjectId'], adds: ({ said }) => ({ ...said, rulesVersion: undefined }) },
   WordRecorded: {
     leftOut: ['said'],
     // The version of the terms only makes sure that they have not changed since the paper was signed.

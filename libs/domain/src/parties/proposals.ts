@@ -12,13 +12,22 @@ import { partyChanges } from './changes';
 import type { ClusterEvent } from '../programme/state';
 import { contactIn, type Contact } from './contact/state';
 import { joinProposalId } from './duplicates/kind';
-import { correctedDetails } from './entry/corrections';
+import { correctedDetails, asNamedId } from './entry/corrections';
 import type { AssociationEvent } from './association/events';
 import type { EnterpriseEvent } from './enterprise/events';
 import type { NetworkEvent } from './network/events';
 import type { PersonEvent } from './person/events';
+import { type ChangeEvent } from '../framework/proposed-changes';
+import { pick } from 'es-toolkit';
 
-type PartyEvent = AssociationEvent | ClusterEvent | PersonEvent | EnterpriseEvent | NetworkEvent | PaperEvent;
+type PartyEvent =
+  | AssociationEvent
+  | ClusterEvent
+  | PersonEvent
+  | EnterpriseEvent
+  | NetworkEvent
+  | PaperEvent
+  | ChangeEvent;
 
 const roleProposalId = ({ personId, role }: { readonly personId: string; readonly role: string }): string =>
   `${personId}-${role}`;
@@ -63,7 +72,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     CorrectionProposed: ({ subjectId, detail, correctionId }) => ({
       id: correctionProposalId({ subjectId, detail }),
       kind: 'CORRECTION',
-      ...(detail === 'NAME' ? { personId: subjectId as PersonId } : { supplierId: subjectId }),
+      ...asNamedId(subjectId),
       approve: 'ConfirmCorrection',
       reject: 'RejectCorrection',
       data: { subjectId, detail, correctionId },
@@ -132,6 +141,14 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
             reject: 'EndMandate',
             data: { enterpriseId, mandateId: id, personId },
           },
+    ChangeProposed: ({ changeId, command, said }) => ({
+      id: changeId,
+      kind: 'CHANGE',
+      ...(pick(said, ['assetId', 'enterpriseId', 'personId']) as object),
+      approve: `Approve${command}`,
+      reject: `Reject${command}`,
+      data: { changeId, said },
+    }),
     WordRecorded: ({ wordId: id, enterpriseId, command, said: fields }, { stream }) => {
       const { category, id: actionId } = parseStreamId(stream);
       const kind = category.charAt(0).toUpperCase() + category.slice(1);
@@ -167,6 +184,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       ...(leadership ? [leadership.electionId] : []),
     ],
     MandateConfirmed: 'mandateId',
+    ChangeApproved: 'changeId',
   },
   // Any other change of the rules or the stage ends the proposal.
   lapsed: {
@@ -181,6 +199,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     LeaderDismissed: 'electionId',
     MandateEnded: 'mandateId',
     WordTurnedDown: 'wordId',
+    ChangeRejected: 'changeId',
     CorrectionRejected: correctionProposalId,
     ContactRejected: contactProposalId,
     ContactRemoved: contactProposalId,

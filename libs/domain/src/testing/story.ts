@@ -77,6 +77,8 @@ type CommandData<Definition> =
 export class Story<IdField extends string = never> {
   readonly members: readonly EnterpriseId[];
   readonly currency: Currency;
+  /** Whether a treasurer at once approves a change that `tries` or `does` only proposed. */
+  approvesChanges = true;
 
   constructor(
     { members = 3, currency = 'ETB', rules = {} }: AssociationSetting = {},
@@ -121,7 +123,8 @@ export class Story<IdField extends string = never> {
     occurredAt = this.world.now,
   ): Answer {
     const named = Object.entries(this.named).filter(([name]) => name in definition.input.properties);
-    return this.world.ask(definition, { ...Object.fromEntries(named), ...data } as Data, actor, occurredAt);
+    const answer = this.world.ask(definition, { ...Object.fromEntries(named), ...data } as Data, actor, occurredAt);
+    return this.approvesChanges ? this.world.approved(answer) : answer;
   }
 
   /** Sends a command that must be accepted. */

@@ -141,6 +141,19 @@ export class World {
     return answer;
   }
 
+  /** If the command only proposed a change: the answer with the events that follow once a treasurer has approved it. */
+  approved(answer: Answer): Answer {
+    const proposed = answer.events.find(({ type }) => type === 'ChangeProposed');
+    if (!proposed) return answer;
+    const { command, changeId, said } = proposed.data;
+    const approval = allCommands.find(({ type }) => type === `Approve${command as string}`)!;
+    for (const actor of ['person_treasurer', 'person_treasurer2'] as PersonId[]) {
+      const { refusal, events } = this.ask(approval, { changeId, said }, actor);
+      if (!refusal) return { refusal, events: events.filter(({ type }) => type !== 'ChangeApproved') };
+    }
+    throw new Error(`No treasurer can approve ${command as string}.`);
+  }
+
   /** Records overdue deadlines, checks the command's rules, and appends its events. */
   decide(definition: AnyCommandDefinition, command: Command): Answer {
     const [malformed] = inputRefusals(definition.input, command.data);
@@ -150,12 +163,12 @@ export class World {
     const own = definition.lookupsOf?.(this.state(stream), command.association, command.data);
     const streams: Record<string, StreamId> = { ...definition.lookups?.(command), ...own };
     const known = Object.fromEntries(Object.entries(streams).map(([name, other]) => [name, this.at(other)]));
-    const { events, refusal } = decide(definition, command, this.state(stream), known);
+    const { events, refusal, lookups } = decide(definition, command, this.state(stream), known);
     const { actor, signInBy, onBehalfOf, id, occurredAt, cause } = command;
     const caused = cause && { causationId: cause.eventId };
     const party = onBehalfOf !== undefined && { onBehalfOf };
     const by = { actor, command: definition.type, commandId: id, ...caused, ...party, ...(signInBy && { signInBy }) };
-    const added = events.map((event) => this.append(stream, event, by, occurredAt));
+    const added = events.map((event) => this.append(stream, event, { ...by, ...(lookups && { lookups }) }, occurredAt));
     if (added.length > 0) this.replaceBySnapshot(stream);
     return { refusal, events: [...passed, ...added] };
   }

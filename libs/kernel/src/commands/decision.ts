@@ -22,6 +22,8 @@ export interface Command<Data = JsonObject> {
   /** The person who recorded how the actor signs in; events record it too. */
   readonly signInBy?: PersonId;
   readonly onBehalfOf?: string;
+  /** Set while rules are asked whether the actor could be the second person. Taking one's own proposal back is not. */
+  readonly isSecond?: true;
   readonly correlationId: string;
   readonly causationId: string;
   /** The event that the command follows from, if a process sends it. */
@@ -106,6 +108,8 @@ export interface CommandDefinition<
   readonly mayBeRecordedLater?: true | undefined;
   /** Set if people send it only as a step of something else, such as deciding on a proposal. It has no mutation. */
   readonly isStep?: true | undefined;
+  /** The commands by which a second person decides on this one. The catalogue lists them with it. */
+  readonly steps?: readonly AnyCommandDefinition[];
   /** The stream that the command decides on. */
   stream(command: Command<Data>): StreamId;
   /** The party that the actor acts for, such as the enterprise of a delegate. Every event of the command records it. */

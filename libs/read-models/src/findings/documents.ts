@@ -17,6 +17,7 @@ export const findingRuleSchema = enumSchema('FindingRule', 'A pattern that is wo
   CHANGE_BEFORE_PAYMENT: 'The account that members pay to, or a contact, changed shortly before money moved.',
   RELIEF_FOR_ONE_MEMBER: 'Write-offs and excuses gather on one member.',
   PAPER_REUSED: 'The same paper is the evidence for different things.',
+  WITHOUT_THIRD_OFFICER: 'An officer had an interest in a decision, and there was no third officer to take it.',
   SAME_APPROVERS: 'The same two people are behind nearly all approvals, although there are more officers.',
 });
 export type FindingRule = keyof (typeof findingRuleSchema)['words'];
@@ -43,6 +44,8 @@ export const findingShape = defineDocument('Finding', 'An unusual pattern in the
   variant: optional(
     enumSchema('FindingVariant', 'Which case of its rule a finding is.', {
       SEALED_BIDS: 'The limit is the one above which sealed bids are needed.',
+      INTERESTED_OFFICER: 'The officer with the interest was one of the two people.',
+      DELEGATE: 'The delegate of another member was the second person.',
       APPROVALS: 'The limit is the one above which several approvals are needed.',
       ABOVE_BASELINES: 'The baseline is compared with earlier baselines.',
       ABOVE_PRICES_PAID: 'The baseline is compared with prices that were paid.',

@@ -132,7 +132,16 @@ interface Approvals {
   readonly steps: readonly Step[];
 }
 
+/** The decisions of one month in which an officer had an interest. `variant` says who the other person was. */
+interface OwnMatters {
+  readonly kind: 'ownMatters';
+  readonly key: string;
+  readonly variant: 'INTERESTED_OFFICER' | 'DELEGATE';
+  readonly steps: readonly Step[];
+}
+
 export type Observation =
+  | OwnMatters
   | Purchase
   | Round
   | LatePayments

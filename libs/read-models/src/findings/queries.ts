@@ -18,7 +18,7 @@ export type Limits = Pick<Permit['scope'], 'actions' | 'start' | 'end'>;
 type Notes = { readonly findingId: string; readonly notes: readonly FindingNote[]; readonly sequence: number };
 
 const allRules = Object.keys(rules) as FindingRule[];
-const allKinds = ['purchase', 'round', 'late', 'change', 'rule', 'relief', 'paper', 'approvals'] as const;
+const allKinds = ['purchase', 'round', 'late', 'change', 'rule', 'relief', 'paper', 'approvals', 'ownMatters'] as const;
 
 /** Other requests are answered after this many observations were read, and after each rule. */
 const rowsInStep = 500;

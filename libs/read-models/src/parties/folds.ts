@@ -15,6 +15,7 @@ import {
   type PersonEvent,
   type RoleGrant,
   type SupplierEvent,
+  type CorrectionEvent,
 } from '@jointly/domain';
 import { parseStreamId, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Change } from '@jointly/projections';
@@ -105,7 +106,10 @@ function addMandate(
 }
 
 /** Events about enterprises, their membership, and the people who may act for them. */
-const enterpriseFolds: FoldsInto<DirectoryTables, Exclude<EnterpriseEvent, EntryEvent | JoinEvent>> = {
+const enterpriseFolds: FoldsInto<
+  DirectoryTables,
+  Exclude<EnterpriseEvent, EntryEvent | JoinEvent | CorrectionEvent>
+> = {
   EnterpriseRegistered: (event, { enterprises }) => {
     const { association, occurredAt: registeredAt, sequence: since } = event;
     const { enterpriseId: id, village = null, memberNumber = null, ...entered } = withSealPlaces(event.data, event);

@@ -9,6 +9,9 @@ import {
   SendSignInCode,
   type MessagesState,
   type PersonState,
+  hasValidCodes,
+  signInStream,
+  type SignInState,
 } from '@jointly/domain';
 import { systemActor, type AssociationId, type JsonObject, type PersonId } from '@jointly/kernel';
 import { directory, type AssociationDocument, type PersonDocument } from '@jointly/read-models';
@@ -54,6 +57,23 @@ export class MessagePages implements MessageServer {
 
   private readonly logFailure = ({ code, name }: Error & { readonly code?: string }): void =>
     this.log.warn({ error: code ?? name }, 'a code to sign in could not be sent');
+
+  /** Sends each person on an approved sheet one whole code, as soon as they have a confirmed contact. */
+  async sendCodesOfSheets(): Promise<void> {
+    for (const association of await this.installation.models.acrossAssociations.associationIds()) {
+      const models = this.installation.models.of(association);
+      const { sheets } = (await models.load<SignInState>(signInStream(association))).state;
+      for (const { sheetId, personIds } of sheets.filter((one) => !one.isOwn && hasValidCodes(one, models.clock.now())))
+        for (const person of await models.directory.personsById(personIds))
+          await this.sendCode(
+            (await models.directory.association())!,
+            person,
+            `/${association}`,
+            [],
+            `${sheetId} ${person.id}`,
+          );
+    }
+  }
 
   /** The page that a short link in a text message stands for. Undefined if no person has this link. */
   async behindShortLink(id: string, token: string) {
@@ -108,8 +128,14 @@ export class MessagePages implements MessageServer {
     return (await loadMessages(person, this.installation.models.of(association))).choice;
   }
 
-  private execute(type: string, association: AssociationId, actor: PersonId, data: JsonObject) {
-    return this.installation.executor.execute({ type, association, actor, idempotencyKey: randomUUID(), data });
+  private execute(
+    type: string,
+    association: AssociationId,
+    actor: PersonId,
+    data: JsonObject,
+    idempotencyKey: string = randomUUID(),
+  ) {
+    return this.installation.executor.execute({ type, association, actor, idempotencyKey, data });
   }
 
   private async sendCode(
@@ -117,6 +143,7 @@ export class MessagePages implements MessageServer {
     person: PersonDocument,
     then: string,
     typed: readonly unknown[],
+    idempotencyKey?: string,
   ): Promise<void> {
     const { keys, channels } = this.installation;
     const { id: association, name, locale } = associationDocument;
@@ -129,8 +156,9 @@ export class MessagePages implements MessageServer {
     const chosen = all.find(({ address }) => typed.includes(address)) ?? all[0];
     if (!chosen) return;
     const { contact, address } = chosen;
-    const [codeEvent] = (await this.execute(SendSignInCode.type, association, systemActor, { personId, contact }))
-      .events;
+    const [codeEvent] = (
+      await this.execute(SendSignInCode.type, association, systemActor, { personId, contact }, idempotencyKey)
+    ).events;
     if (!codeEvent) return;
     // Each code belongs to a sheet, even if it is the only one and is not printed.
     const sheetId = codeEvent.data['sheetId'] as string;

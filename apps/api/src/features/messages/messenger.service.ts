@@ -13,6 +13,7 @@ import { readModelNames } from '../../core/queries/query';
 import { toDo } from '../joint-actions/to-do.queries';
 import { Letters } from './letters.service';
 import { never, Outbox } from './outbox';
+import { MessagePages } from './message-pages.service';
 
 /**
  * The time between two checks, in milliseconds: the shortest, what each person adds whose tasks were searched, and the
@@ -33,6 +34,7 @@ export class Messenger implements OnModuleDestroy {
     @Inject(INSTALLATION) private readonly installation: Installation,
     @Inject(LOGGER) private readonly log: Logger,
     private readonly letters: Letters,
+    private readonly pages: MessagePages,
   ) {}
 
   get health(): NamedHealth {
@@ -89,6 +91,7 @@ export class Messenger implements OnModuleDestroy {
     );
     // The loops of all channels share one call of `begin`.
     await (this.beginning ??= this.begin().finally(() => (this.beginning = undefined)));
+    await this.pages.sendCodesOfSheets();
     await outbox.sendAll();
     return seen;
   }

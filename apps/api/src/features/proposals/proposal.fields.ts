@@ -59,7 +59,7 @@ export const waitingForViewer = defineField('Query', 'proposals', {
 
 /**
  * A list of members leaves thousands of these. Only people with a role, or the enterprise's delegates, decide on them.
- * `WORD` is what a signed paper says.
+ * `WORD` is what a signed paper says. About an asset or a sale, a delegate may have to stand in for an officer.
  */
 const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
 
@@ -67,7 +67,10 @@ const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
 async function withoutImpossible(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   if (viewer.hasOfficeAnywhere) return proposals;
   const own = await viewer.ownEnterprises(models.directory);
-  return proposals.filter(({ kind, enterpriseId }) => !kindsFromLists.includes(kind) || own.includes(enterpriseId!));
+  return proposals.filter(
+    ({ kind, enterpriseId, assetId, saleId }) =>
+      !kindsFromLists.includes(kind) || own.includes(enterpriseId!) || (assetId ?? saleId),
+  );
 }
 
 /**

@@ -118,7 +118,7 @@ export async function mayDecide(viewer: Viewer, proposal: ProposalDocument, mode
 /**
  * Whether the person can decide on the proposal now, by the rules of the command that approves it. A change of an account
  * can become impossible while it waits: a refund, if the money for it bounced. Then it can only be rejected, and has to
- * be, since it keeps reserving the party's credit.
+ * be, since it keeps reserving the party's credit. The same holds for a change that another one has overtaken.
  */
 export async function rulesLetDecide(
   who: Pick<Viewer, 'association' | 'person'>,
@@ -128,6 +128,7 @@ export async function rulesLetDecide(
   const input = { ...data, ...(kind === 'DISPUTE' && (await findInvolvement(subjectId, who, models))) };
   const may = async (type: string): Promise<boolean> =>
     !(await refusalNow(definitions.get(type)!, fieldsAcceptedBy(type, input), who, models));
-  const canOnlyReject = kind === 'PAYMENT' && reject !== undefined && proposedById !== who.person;
+  const canOnlyReject =
+    (kind === 'PAYMENT' || kind === 'CHANGE') && reject !== undefined && proposedById !== who.person;
   return (await may(approve)) || (canOnlyReject && may(reject));
 }

@@ -1,13 +1,7 @@
-import { uniq } from 'es-toolkit';
-import { bookOfCommand, ConfirmRole, ConfirmRules } from '@jointly/domain';
+import { uniq, sortBy } from 'es-toolkit';
+import { bookOfCommand } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
-import {
-  personShape,
-  proposalShape,
-  sharedAssets,
-  type PersonDocument,
-  type ProposalDocument,
-} from '@jointly/read-models';
+import { personShape, proposalShape, sharedAssets, type ProposalDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineField } from '../../core/fields/define-field';
 import { mandates, peopleShownTo } from '../parties/association.fields';
@@ -15,6 +9,7 @@ import { filterAsync } from '../../core/queries/filter-async';
 import { Viewer } from '../../core/rights/viewer';
 import { waitsFor } from './proposal.fields';
 import { addInvolvement, mayDecide } from './rights';
+import { defineQuery } from '../../core/queries/query';
 
 /** The most delegates of members who are checked and shown. A large association has thousands. */
 const maxDelegates = 100;
@@ -26,16 +21,42 @@ export const whoMayDecide = defineField(proposalShape, 'waitsFor', {
   type: [personShape],
   cost: 100,
   waitsFor: [...waitsFor, sharedAssets],
-  async answer(viewer, { id }, models): Promise<PersonDocument[]> {
-    const [proposal] = await models.proposals.byIds([id]);
-    if (proposal?.status !== 'OPEN') return [];
-    const deciding = await officersWhoMayDecide(proposal, viewer, models);
-    // Delegates are asked only if no officer can decide.
-    if (deciding.length === 0)
-      deciding.push(...(await whoCan(await delegatesFor(proposal, viewer, models), proposal, models)));
-    return peopleShownTo(viewer, deciding, models);
-  },
+  answer: async (viewer, { id }, models) =>
+    peopleShownTo(viewer, (await findDeciders(id, viewer, models)) ?? [], models),
 });
+
+const allDeciders = defineQuery({
+  waitsFor: whoMayDecide.waitsFor,
+  answer: (viewer, id: string, models) => findDeciders(id, viewer, models, true),
+});
+
+export const noApprover = defineField(proposalShape, 'noApprover', {
+  description: 'If it is open and nobody can decide on it: what to do, in English. Otherwise null.',
+  type: String,
+  nullable: true,
+  cost: 100,
+  resolve: async ({ id }: ProposalDocument, { ask }) =>
+    (await ask(allDeciders, id))?.length === 0
+      ? 'Nobody can approve this now. Appoint one more officer who has no part in it.'
+      : null,
+});
+
+/**
+ * Undefined if it is not open. Delegates are asked only if no officer can decide.
+ * @param seesAll without it, people who may not see all mandates find only delegates that they know
+ */
+async function findDeciders(id: string, viewer: Viewer, models: ReadModels, seesAll = viewer.seesMembers) {
+  const [proposal] = await models.proposals.byIds([id]);
+  if (proposal?.status !== 'OPEN') return undefined;
+  const officers = await officersWhoMayDecide(proposal, viewer, models);
+  if (officers.length > 0) return officers;
+  const { enterpriseId = 'none' } = proposal;
+  const current = (
+    await (seesAll ? models.directory.mandates() : mandates.answer(viewer, { id: enterpriseId }, models))
+  ).filter(({ endedAt }) => !endedAt);
+  const ownFirst = sortBy(current, [(one) => one.enterpriseId !== enterpriseId]).map(({ personId }) => personId);
+  return whoCan([viewer.person, ...ownFirst].slice(0, maxDelegates), proposal, models);
+}
 
 /** The officers, and the custodians of its asset, who can decide on it now. */
 export async function officersWhoMayDecide(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
@@ -49,20 +70,3 @@ const whoCan = (people: readonly PersonId[], proposal: ProposalDocument, models:
     const decider = await Viewer.of(models.association, person, models.load, models.clock);
     return mayDecide(decider, await addInvolvement(decider, proposal, models), models);
   });
-
-/**
- * Delegates who may be able to decide: those of any member on a role or on rules, and those of the enterprise on what is about it.
- * Only people who may see an enterprise's mandates learn who its delegates are. Others find at most themselves.
- */
-async function delegatesFor(
-  { approve, enterpriseId }: ProposalDocument,
-  viewer: Viewer,
-  models: ReadModels,
-): Promise<PersonId[]> {
-  const { person, seesMembers } = viewer;
-  const ofEnterprise = enterpriseId === undefined ? [] : await mandates.answer(viewer, { id: enterpriseId }, models);
-  const ofMembers =
-    [ConfirmRole.type, ConfirmRules.type].includes(approve) && seesMembers ? await models.directory.mandates() : [];
-  const current = [...ofEnterprise, ...ofMembers].filter(({ endedAt }) => endedAt === null);
-  return uniq([person, ...current.map(({ personId }) => personId)]).slice(0, maxDelegates);
-}

@@ -10,6 +10,9 @@ import {
   signInStream,
   type SignInSheet,
   type SignInState,
+  isContactConfirmed,
+  personStream,
+  type PersonState,
 } from '@jointly/domain';
 import { nullable, described } from '@jointly/kernel';
 import { defineDocument, directory, mandateShape, proposalOn, type MandateDocument } from '@jointly/read-models';
@@ -23,6 +26,10 @@ const code = defineDocument('SignInCode', 'A one-time code for one person.', {
   half: described(
     Type.String(),
     'The five letters and digits of it that the viewer hands out. The person types them and the other five, in any order. All ten where the viewer asked for a code of their own.',
+  ),
+  isSent: described(
+    Type.Boolean(),
+    'Whether the server sends the person a whole code, so that nobody has to send halves.',
   ),
   isUsed: described(Type.Boolean(), 'Whether the person has signed in with it.'),
 });
@@ -140,9 +147,11 @@ async function codesOn(sheet: SignInSheet, viewer: Viewer, models: ReadModels) {
   const { association, person } = viewer;
   const usedCodes = await models.directory.usedCodes([sheet]);
   const signedIn = new Set(usedCodes.map(({ personId }) => personId));
-  return personIds.map((personId) => {
+  return mapAsync(personIds, async (personId) => {
+    const { state } = await models.load<PersonState>(personStream(association, personId));
+    const isSent = !isOwn && models.contacts.some((contact) => isContactConfirmed(state, contact));
     const [first, second] = models.signInCode(association, sheetId, personId);
     const half = isOwn ? first + second : person === preparedBy ? first : second;
-    return { personId, half, isUsed: signedIn.has(personId) };
+    return { personId, half, isSent, isUsed: signedIn.has(personId) };
   });
 }

@@ -53,6 +53,12 @@ export async function firstSteps(visit: MemberVisit): Promise<readonly Step[]> {
   const steps = [
     { isDone: Boolean(has.enterprises?.totalCount), title: t('firstSteps.members'), href: linkTo('members', 'import') },
     { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
+    // An officer may have no firm, so this step also ends with the first joint action.
+    {
+      isDone: !has.enterprises?.totalCount || who.me?.enterprises.length || has.jointActions?.nodes.length,
+      title: t('firstSteps.ownFirms'),
+      href: linkTo('members'),
+    },
     {
       isDone: has.suppliers?.nodes.some(({ status }) => status === 'ACTIVE'),
       title: t('common.addSupplier'),

@@ -22,7 +22,7 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
   return (
     <Card title={t('people.members.manage')}>
       <FoldedForm title={t('common.editDetails')} mutation="correctEntry" values={{ id }} submit={t('common.save')}>
-        <Input name="name" value={name ?? ''} size={32} required />
+        <Input name="name" label={t('people.members.newName')} hint={t('people.members.newNameHelp')} size={32} />
         <Input name="village" label={t('people.village')} value={village ?? ''} size={20} />
       </FoldedForm>
       {/* For a member that is in the register already, this mutation adds the person who acts for it. */}

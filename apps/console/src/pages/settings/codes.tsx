@@ -56,7 +56,7 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
 
 function MarkAsSent({ sheets }: { readonly sheets: readonly Sheet[] }) {
   const { t, sentSheets = [] } = useMemberVisit();
-  const ids = sheets.filter(({ codes }) => codes?.some(({ isUsed }) => !isUsed)).map(({ id }) => id);
+  const ids = sheets.filter(({ codes }) => codes?.some(({ isUsed, isSent }) => !isUsed && !isSent)).map(({ id }) => id);
   if (ids.length === 0) return null;
   if (ids.every((id) => sentSheets.includes(id))) return <Notice tone="good">{t('people.codes.markedSent')}</Notice>;
   return (
@@ -75,8 +75,9 @@ function Halves({ sheet }: { readonly sheet: Sheet }) {
   const codes = sheet.codes ?? [];
   const unused = codes.filter(({ isUsed }) => !isUsed);
   const signedIn = codes.length - unused.length;
-  const all = unused.map(({ half, person }) => ({
+  const all = unused.map(({ half, person, isSent }) => ({
     half,
+    isSent,
     person,
     name: format.name(person),
     about: tellApart(t, person, representedBy(sheet, person?.id)),
@@ -98,13 +99,16 @@ function Halves({ sheet }: { readonly sheet: Sheet }) {
           send: {
             label: t('people.codes.send'),
             place: 'end',
-            cell: ({ person, name, link }) => (
-              <Send
-                to={person}
-                text={t('people.codes.message', { name, association: who.association?.name ?? '', link })}
-                subject={t('signIn.title')}
-              />
-            ),
+            cell: ({ person, name, link, isSent }) =>
+              isSent ? (
+                t('people.codes.sentByServer')
+              ) : (
+                <Send
+                  to={person}
+                  text={t('people.codes.message', { name, association: who.association?.name ?? '', link })}
+                  subject={t('signIn.title')}
+                />
+              ),
           },
         }}
       />

@@ -130,22 +130,22 @@ function Roles({ data }: Omit<Parts, 'former'>) {
           value: ({ person }) => person?.phone,
           cell: ({ person }) => <Phone number={person?.phone} />,
         },
-        remove: isCoordinator(visit) &&
-          !isDownload(visit) && {
-            label: t('people.officers.revoke'),
-            place: 'end',
-            cell: ({ person, role, awaits }) =>
-              person && (
-                <Form
-                  mutation="revokeRole"
-                  // A person can have a role whose new version still waits. Only the new version is then taken back.
-                  values={{ personId: person.id, role, ...(awaits && { onlyProposed: 'true' }) }}
-                  then={`${address.pathname}?former=${person.id}`}
-                  submit={t('people.officers.revoke')}
-                  look="plain"
-                />
-              ),
-          },
+        remove: !isDownload(visit) && {
+          label: t('people.officers.revoke'),
+          place: 'end',
+          cell: ({ person, role, awaits }) =>
+            person &&
+            (isCoordinator(visit) || person.id === visit.who.me?.person?.id) && (
+              <Form
+                mutation="revokeRole"
+                // A person can have a role whose new version still waits. Only the new version is then taken back.
+                values={{ personId: person.id, role, ...(awaits && { onlyProposed: 'true' }) }}
+                then={isCoordinator(visit) ? `${address.pathname}?former=${person.id}` : visit.linkTo()}
+                submit={t('people.officers.revoke')}
+                look="plain"
+              />
+            ),
+        },
       }}
     />
   );

@@ -37,7 +37,7 @@ export function ApprovePeople({ all, sheets }: PeopleProps) {
         all={ownHandoverLast(visit, group)}
         title={t(`people.confirm.kinds.${kind}`, { count: group.length })}
         progress={unlessWithheld(() => first.samePaper)}
-        nameOf={(one) => (one.person ?? one.supplier)?.name}
+        nameOf={(one) => (one.person ?? one.supplier ?? one.enterprise)?.name}
       >
         {codes}
       </ApproveTogether>

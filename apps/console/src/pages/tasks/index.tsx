@@ -1,5 +1,4 @@
 // `/tasks`: what the viewer has to approve, their other tasks, and what others have to do.
-import { uniq } from 'es-toolkit';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Facts, LinkButton, Notice, PageHeader, Tabs } from '../../components';
@@ -15,6 +14,7 @@ import { othersTaskFields, OthersTasks, listOthersTasks } from './of-others';
 import { hasCard, loadOwnTasks } from '../../parts/tasks/own';
 import { ToDos } from '../../parts/tasks/rows';
 import { route } from '../../page';
+import { joinWithCommas } from '../../texts/join';
 
 const document = graphql(
   `
@@ -51,14 +51,12 @@ const othersDocument = graphql(
       stuck {
         ...OthersTaskFields
       }
-      allProposals(first: 20, statuses: [OPEN], mine: true) {
+      allProposals(first: 50, statuses: [OPEN]) {
         nodes {
           kind
+          noApprover
           enterprise {
             name
-          }
-          waitsFor {
-            id
           }
         }
       }
@@ -108,16 +106,18 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
 }
 
 async function ofOthers(visit: MemberVisit): Promise<PageContent> {
-  const { t, format } = visit;
+  const { t } = visit;
   const { stuck, allProposals } = await visit.query(othersDocument);
   // These are nobody's task, so the list leaves them out.
-  const members = (allProposals?.nodes ?? []).flatMap(({ kind, enterprise, waitsFor }) =>
-    kind === 'PAYMENT' && enterprise && waitsFor.length === 0 ? format.name(enterprise) : [],
-  );
+  const stuckRequests = (allProposals?.nodes ?? []).filter(({ noApprover }) => noApprover);
   const body = (
     <>
       <Header note={t('tasks.ofOthersHelp')} />
-      {members.length > 0 && <Notice tone="bad">{t('tasks.noApprover', { names: format.list(uniq(members)) })}</Notice>}
+      {stuckRequests.map(({ kind, enterprise }) => (
+        <Notice tone="bad" title={joinWithCommas(enterprise?.name, t(`approval.question.${kind}`))}>
+          {t('frame.noApprover')}
+        </Notice>
+      ))}
       <OthersTasks all={listOthersTasks(visit, stuck)} />
     </>
   );

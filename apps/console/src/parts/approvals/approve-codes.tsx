@@ -35,6 +35,7 @@ export const sheetFields = graphql(`
     codes {
       half
       isUsed
+      isSent
       person {
         id
         name

@@ -25,6 +25,7 @@ const document = graphql(
         codes {
           half
           isUsed
+          isSent
         }
       }
       expiredSignInCodes @include(if: $keepsBooks) {
@@ -74,7 +75,8 @@ export async function loadOwnTasks(visit: MemberVisit, keeps: (one: Waiting) => 
   // viewer's own.
   const toSend = data.signInSheets?.find(
     ({ id, codes }) =>
-      !visit.sentSheets?.includes(id) && codes?.some(({ half, isUsed }) => half.length !== 10 && !isUsed),
+      !visit.sentSheets?.includes(id) &&
+      codes?.some(({ half, isUsed, isSent }) => half.length !== 10 && !isUsed && !isSent),
   );
   const { expiredAt, persons = [] } = data.expiredSignInCodes ?? {};
   const ranOutLately = expiredAt && persons.length > 0 && Date.parse(format.now) - Date.parse(expiredAt) < renewalMs;

@@ -62,7 +62,8 @@ async function own({ assetId, cast }: AssetInPlay): Promise<void> {
     evidence: paper('Bill for sheds and irrigation'),
   };
   await coordinator.propose('recordAcquisition', bought, treasurer);
-  for (const { enterpriseId } of cast.members) await coordinator.do('issueShare', { assetId, enterpriseId, shares: 6 });
+  for (const { enterpriseId } of cast.members)
+    await coordinator.propose('issueShare', { assetId, enterpriseId, shares: 6 }, treasurer);
   await coordinator.do('commissionAsset', { assetId });
 }
 

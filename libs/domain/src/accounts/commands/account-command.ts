@@ -10,8 +10,9 @@ import {
   type StreamState,
   type Policy,
   type StreamId,
+  type PersonId,
 } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../authority';
+import { isNotClusterAgent, requiresRole, type AssociationLookups, listOfficers } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { bookOfCommand, bookField, withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
@@ -30,6 +31,7 @@ import type { SupplierState } from '../../parties/supplier/state';
 import type { SharingOutState } from '../../sharing-out/state';
 import type { AccountEvent, Action, Party } from '../events';
 import type { AccountState, Whose } from '../state/account';
+import { type PaymentInput } from './entries';
 
 /** The party that pays or is paid. */
 export type PartyLookups = AssociationLookups & {
@@ -95,9 +97,34 @@ const partyExists: Policy<OfParty, unknown, PartyLookups> = ({ data }, _state, {
   return isKnown ? undefined : noSuch('member or supplier', 'party');
 };
 
-/** A person who acts or ever acted for an enterprise may not handle its payments, whatever roles they have. */
-const isNotOwnAccount: Policy<OfParty, unknown, PartyLookups> = ({ actor }, _state, { party }) =>
-  'mandates' in party.state && everMandated(party.state, actor) ? refusal('OWN_PAYMENT') : undefined;
+/** Whether the person acts or ever acted for the party. */
+export const hasInterest = ({ party }: PartyLookups, person: PersonId): boolean =>
+  'mandates' in party.state && everMandated(party.state, person);
+
+/**
+ * Nobody handles the payments of their own enterprise, whatever roles they have. Only if there are no two others to do
+ * it, they enter money that comes in with evidence, or confirm it after an officer without an interest entered it.
+ */
+const isNotOwnAccount: AccountRule<Partial<PaymentInput> & { readonly itemId?: string; readonly evidence?: object }> = (
+  command,
+  account,
+  known,
+) => {
+  const { actor, now, data } = command;
+  if (!hasInterest(known, actor)) return undefined;
+  const entry = account.status === 'OPEN' ? account.entered.get(data.itemId!) : undefined;
+  const isProvedReceipt = entry
+    ? entry.kind === 'PAYMENT' &&
+      entry.amount.minor < 0 &&
+      !entry.undoes &&
+      entry.hasEvidence &&
+      !hasInterest(known, entry.enteredBy)
+    : data.direction === 'IN' && data.evidence;
+  const others = listOfficers(known, now).filter(
+    (officer) => !hasInterest(known, officer) && !keepsAccount({ ...command, actor: officer }, account, known),
+  );
+  return isProvedReceipt && others.length < 2 ? undefined : refusal('OWN_PAYMENT');
+};
 
 const isBookkeeper = requiresRole('TREASURER', 'COORDINATOR');
 
@@ -108,14 +135,11 @@ const isBookkeeper = requiresRole('TREASURER', 'COORDINATOR');
  */
 const keepsAccount: Policy<OfParty, unknown, PartyLookups> = (command, state, known) => {
   const { owner, ...ofAssociation } = known;
-  const party = known.party.state;
   const needsHelp =
     owner &&
     'officers' in owner.state &&
     (owner.state.officers.size > 0 || command.data.party.id !== command.data.book) &&
-    owner.state.officers.count(
-      ({ office }, id) => office !== 'BOARD' && !('mandates' in party && everMandated(party, id)),
-    ) < 2;
+    owner.state.officers.count(({ office }, id) => office !== 'BOARD' && !hasInterest(known, id)) < 2;
   return needsHelp && !isBookkeeper(command, state, ofAssociation) ? undefined : isBookkeeper(command, state, known);
 };
 

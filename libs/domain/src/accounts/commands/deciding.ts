@@ -1,6 +1,6 @@
 // A second person confirms or rejects an entry on an account. Only then does it count.
 import { accept, optional, described, type Refusal } from '@jointly/kernel';
-import { getRules } from '../../authority';
+import { getRules, byInterestedOfficer } from '../../authority';
 import type { Proposed } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -11,7 +11,7 @@ import { postEntry } from '../rules/confirmed-items';
 import { effectsOfRejection } from '../rules/effects';
 import { Postings } from '../rules/postings';
 import { findItem, type AccountState, type Entered } from '../state/account';
-import { accountApproval, type AccountRule } from './account-command';
+import { accountApproval, type AccountRule, hasInterest } from './account-command';
 import { reversalRefusal } from './correcting';
 import { coverRefusal } from './cover';
 import { jointActionSchema } from './enter-payment';
@@ -68,7 +68,8 @@ export const [ConfirmItem, RejectItem] = accountApproval({
       ),
     },
     rules: [isStillPossible],
-    decide: ({ now, data }, state, { association }) => {
+    decide: ({ actor, now, data }, state, known) => {
+      const { association } = known;
       const entry = getEntry(state, data.itemId);
       const postings = new Postings(requireExisting(state), now);
       postEntry(postings, entry, getRules(association).smallDifferenceLimit);
@@ -78,7 +79,8 @@ export const [ConfirmItem, RejectItem] = accountApproval({
       const [settlement, ...instalments] = repayments.map((part) => ({ ...part, datedAt: entry.paidAt! }));
       if (settlement) postings.post(settlement, [entry.itemId]);
       for (const part of instalments) postings.post(part);
-      return accept(...postings.events);
+      const isOwnMatter = hasInterest(known, actor) || hasInterest(known, entry.enteredBy);
+      return { ...accept(...postings.events), ...(isOwnMatter && byInterestedOfficer) };
     },
   },
   reject: {

@@ -4,6 +4,7 @@ import type { Asset } from './state/asset';
 import { useToCorrect } from './commands/use/use-correction';
 import { priceOf } from './rules/depreciation';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
+import { tariffAt } from './state/tariffs';
 
 const priceProposalId = (assetId: string): string => `${assetId}_price`;
 
@@ -101,6 +102,8 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     },
   },
   changesOfPapers: {
+    SetTariff: { before: (_, asset, now) => ({ ...tariffAt(asset, now), tariffId: undefined, startsAt: undefined }) },
+    ChangeAccessRules: { before: (_, { rules }) => ({ rules }) },
     ConfirmBooking: {
       effects: ({ bookingId }, { bookings }) => {
         const { start, end } = bookings.get(bookingId as string) ?? {};

@@ -192,16 +192,16 @@ describe('a role', () => {
     },
   );
 
-  it('is revoked by a coordinator, and only where it is held', () => {
+  it('is given up by its holder, and only where it is held', () => {
     const revocation = { personId: hawi, role: 'TREASURER' as const, reason: 'Term is over.' };
     given(...associationWith(roleGranted(hawi, 'TREASURER')))
-      .when(RevokeRole, revocation)
+      .when(RevokeRole, revocation, { actor: hawi })
       .then({ type: 'RoleRevoked', data: revocation });
     given(...associationWith())
       .when(RevokeRole, revocation)
       .refuses('ROLE_NOT_HELD');
     given(...associationWith(roleGranted(hawi, 'TREASURER')))
-      .when(RevokeRole, revocation, { actor: hawi })
+      .when(RevokeRole, { personId: coordinator, role: 'COORDINATOR' }, { actor: hawi })
       .refuses('NOT_PERMITTED');
   });
 
@@ -212,12 +212,12 @@ describe('a role', () => {
       person: [personRegistered(hawi), erased],
     });
     start.when(RevokeRole, { ...revocation, reason: 'Left.' }).refuses('PERSON_ERASED');
-    start.when(RevokeRole, revocation).then({ type: 'RoleRevoked', data: revocation });
+    expect(start.when(RevokeRole, revocation).events).toMatchObject([{ data: { said: revocation } }]);
   });
 
   it('that was revoked gives no more authority', () => {
     given(...associationWith(roleGranted(hawi, 'COORDINATOR')))
-      .when(RevokeRole, { personId: hawi, role: 'COORDINATOR' })
+      .when(RevokeRole, { personId: hawi, role: 'COORDINATOR' }, { actor: hawi })
       .next.known(known)
       .when(GrantRole, { personId: hawi, role: 'TREASURER' }, { actor: hawi })
       .refuses('NOT_PERMITTED');

@@ -10,12 +10,15 @@ import {
   type ActorAndTime,
   type EnterpriseLookups,
   type PersonLookups,
+  memberIdField,
+  needsSecondPerson,
+  requiresOffice,
 } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
 import { lookUpPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
-import { enterpriseIdSchema, instantSchema, personIdSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+import { instantSchema, personIdSchema, reasonSchema, objectSchema } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { actsFor, everMandated, isMember, type EnterpriseState } from '../enterprise/state';
@@ -130,13 +133,6 @@ export const GrantRole = associationCommand({
   decide: ({ data }) => accept({ type: 'RoleGranted', data: { ...data, awaitsConfirmation: true } }),
 });
 
-export const memberIdField = {
-  memberId: optional(
-    enterpriseIdSchema,
-    'The member that the second person acts for, if they hold no role in the association.',
-  ),
-};
-
 /** A lookup needs an id. No enterprise has the id "none". */
 export const lookUpMember = ({ association, data }: Pick<Command<{ memberId?: string }>, 'association' | 'data'>) => ({
   enterprise: enterpriseStream(association, data.memberId ?? 'none'),
@@ -168,7 +164,8 @@ const isSecondPerson: ConfirmRoleRule = (command, association, { enterprise: { s
 
 const isProposedByAnother: ConfirmRoleRule = ({ actor, data }, association) => {
   const by = waitingGrant(requireExisting(association).grants, data)?.awaits;
-  return secondPersonRefusal(actor, by ? { by } : noSuch('proposal'));
+  const refused = secondPersonRefusal(actor, by ? { by } : noSuch('proposal'));
+  return refused ?? (actor === data.personId ? refusal('OWN_MATTER') : undefined);
 };
 
 /** Other coordinators may have left since the role was granted. */
@@ -212,9 +209,9 @@ const isOnlyProposed = (association: AssociationState, { data, now }: Command<Re
   waitingGrant(association.grants, data) !== undefined &&
   (data.onlyProposed ?? !holdsRole(association.grants, data.personId, [data.role], now, 'ANYWHERE'));
 
-/** An unconfirmed role can be rejected by everybody who could confirm it. */
+/** Everybody can resign. An unconfirmed role can be rejected by every officer. */
 const mayRevoke: RevokeRoleRule = (command, association, known) =>
-  isOnlyProposed(association, command) && holdsOffice(association, command)
+  command.actor === command.data.personId || (isOnlyProposed(association, command) && holdsOffice(association, command))
     ? undefined
     : byCoordinator(command, association, known);
 
@@ -235,11 +232,21 @@ const anotherCoordinatorStays: RevokeRoleRule = ({ data: { personId, role, onlyP
 const reasonCanBeKept: RevokeRoleRule = ({ data: { reason } }, _association, { person }) =>
   reason !== undefined && person.state.status === 'ERASED' ? refusal('PERSON_ERASED') : undefined;
 
-export const RevokeRole = associationCommand({
-  type: 'RevokeRole',
-  description: 'A coordinator revokes a role. It takes two people unless the holder resigns.',
-  lookups: lookUpPerson,
-  fields: revokeRoleInput.properties,
-  rules: [mayRevoke, roleIsHeld, anotherCoordinatorStays, reasonCanBeKept],
-  decide: recordAs('RoleRevoked'),
-});
+/** Whether somebody else loses a role that is in force. */
+const isDismissal = (association: AssociationState, { actor, now, data }: Command<RevokeRoleInput>): boolean =>
+  actor !== data.personId &&
+  !data.onlyProposed &&
+  holdsRole(requireExisting(association).grants, data.personId, [data.role], now, 'ANYWHERE');
+
+export const RevokeRole = needsSecondPerson(
+  associationCommand({
+    type: 'RevokeRole',
+    description: 'A coordinator revokes a role, or its holder resigns. It takes two people unless the holder resigns.',
+    lookups: lookUpPerson,
+    fields: revokeRoleInput.properties,
+    rules: [mayRevoke, roleIsHeld, anotherCoordinatorStays, reasonCanBeKept],
+    decide: recordAs('RoleRevoked'),
+  }),
+  isDismissal,
+  requiresOffice,
+);

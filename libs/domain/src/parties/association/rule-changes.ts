@@ -3,13 +3,13 @@
 import { pick } from 'es-toolkit';
 import type { Static } from '@sinclair/typebox';
 import { accept, canonicalJson, Decimal, defineCommand, ifSet, newIdOf, optional, type Policy } from '@jointly/kernel';
-import { holdsOffice, roleRefusal, type EnterpriseLookups } from '../../authority';
+import { holdsOffice, roleRefusal, type EnterpriseLookups, memberIdField } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
-import { byCoordinator, isDelegateOfAnother, lookUpMember, memberIdField } from './officers';
+import { byCoordinator, isDelegateOfAnother, lookUpMember } from './officers';
 import { isInForce, isLimited, type Role } from './roles';
 import { foreignAmount, someRulesSchema, statedRulesOf, withRules, type SomeRules, type StatedRules } from './rules';
 import type { ActiveAssociation, AssociationState } from './state';

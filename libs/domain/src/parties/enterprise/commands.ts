@@ -7,6 +7,7 @@ import {
   roleRefusal,
   type AssociationLookups,
   type ClusterLookups,
+  needsSecondPerson,
 } from '../../authority';
 import { refusal } from '../../framework/refusals';
 import {
@@ -93,17 +94,19 @@ export const AdmitMember = enterpriseCommand({
 });
 
 /** Mandates stay in force, since a former member still pays what it owes. */
-export const EndMembership = enterpriseCommand({
-  type: 'EndMembership',
-  description:
-    'A coordinator ends a membership. Its demands, bookings, pledges and whatever else binds nobody yet end with it. What the enterprise owes stays owed. It takes two people unless it is the person’s own.',
-  fields: {
-    enterpriseId: enterpriseIdSchema,
-    reason: described(reasonSchema, 'Why the membership ends. Stored encrypted.'),
-  },
-  rules: [requiresRole('COORDINATOR'), isRegistered, mustBeMember],
-  decide: recordAs('MembershipEnded'),
-});
+export const EndMembership = needsSecondPerson(
+  enterpriseCommand({
+    type: 'EndMembership',
+    description:
+      'A coordinator ends a membership. Its demands, bookings, pledges and whatever else binds nobody yet end with it. What the enterprise owes stays owed. It takes two people.',
+    fields: {
+      enterpriseId: enterpriseIdSchema,
+      reason: described(reasonSchema, 'Why the membership ends. Stored encrypted.'),
+    },
+    rules: [requiresRole('COORDINATOR'), isRegistered, mustBeMember],
+    decide: recordAs('MembershipEnded'),
+  }),
+);
 
 export const enterprise: Aggregate<EnterpriseState, EnterpriseEvent> = {
   category: 'enterprise',

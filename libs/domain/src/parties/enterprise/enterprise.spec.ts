@@ -101,11 +101,11 @@ describe('a membership', () => {
       .refuses('ALREADY_A_MEMBER');
   });
 
-  it('ends with a reason', () => {
-    given(...memberPress())
+  it('is proposed to end with a reason', () => {
+    const { events } = given(...memberPress())
       .known(known)
-      .when(EndMembership, leaving)
-      .then({ type: 'MembershipEnded', data: leaving });
+      .when(EndMembership, leaving);
+    expect(events).toMatchObject([{ type: 'ChangeProposed', data: { subjectId: press, reason: leaving.reason } }]);
     given(...memberPress())
       .known(known)
       .when(EndMembership, { ...leaving, reason: ' ' })
@@ -125,10 +125,9 @@ describe('a membership', () => {
   });
 
   it('can begin again for the same enterprise after it has ended', () => {
-    given(...memberPress())
+    given(...memberPress({ type: 'MembershipEnded', data: leaving }))
       .known(known)
-      .when(EndMembership, leaving)
-      .next.when(AdmitMember, { enterpriseId: press })
+      .when(AdmitMember, { enterpriseId: press })
       .then(memberAdmitted());
   });
 });

@@ -15,6 +15,7 @@ import {
 } from '../../framework/schemas';
 import type { JoinEvent } from '../duplicates/events';
 import type { EntryEvent } from '../entry/events';
+import { type CorrectionEvent } from '../entry/corrections';
 
 export const enterpriseKindSchema = enumSchema('EnterpriseKind', 'The form in which an enterprise does business.', {
   FIRM: 'A registered firm.',
@@ -131,4 +132,4 @@ export const PlotLocated = defineEvent(
   },
 );
 
-export type EnterpriseEvent = EventOf<typeof import('./events')> | EntryEvent | JoinEvent;
+export type EnterpriseEvent = EventOf<typeof import('./events')> | EntryEvent | JoinEvent | CorrectionEvent;

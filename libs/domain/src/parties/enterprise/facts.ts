@@ -4,6 +4,8 @@ import { noFacts, type FactTable } from '../../framework/fact-table';
 import { forJoinEvents } from '../duplicates/state';
 import type { EnterpriseState } from './state';
 import type { EnterpriseEvent } from './events';
+import { correctionFolds } from '../entry/corrections';
+import { mapValues } from 'es-toolkit';
 
 /** Who was a member, and when. Participation is measured against the members. */
 export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
@@ -15,6 +17,7 @@ export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
   MandateEnded: noFacts,
   MandateMoved: noFacts,
   ...forJoinEvents(noFacts),
+  ...mapValues(correctionFolds, () => noFacts),
   PlotLocated: noFacts,
   EntryCorrected: noFacts,
   EntryErased: noFacts,

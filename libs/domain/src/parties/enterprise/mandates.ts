@@ -1,7 +1,16 @@
 // Who may act for an enterprise. The enterprise decides this itself, through a delegate or on a paper that a second
 // person confirmed.
 import type { Static } from '@sinclair/typebox';
-import { accept, newIdOf, optional, described, recordAs, type Command, type Policy } from '@jointly/kernel';
+import {
+  accept,
+  newIdOf,
+  optional,
+  described,
+  recordAs,
+  type Command,
+  type Policy,
+  type PersonId,
+} from '@jointly/kernel';
 import {
   enterpriseRefusal,
   isClusterAgent,
@@ -13,6 +22,9 @@ import {
   confirmingRefusal,
   type AssociationLookups,
   type PersonLookups,
+  byInterestedOfficer,
+  holdsOffice,
+  listOfficers,
 } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
@@ -21,7 +33,7 @@ import { refusal, noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, objectSchema } from '../../framework/schemas';
 import { evidenceSchema } from '../../parts/evidence';
 import { duplicateRefusal, personIsNoDuplicate } from '../duplicates/is-duplicate';
-import { isMandateInForce, type EnterpriseState } from './state';
+import { isMandateInForce, type EnterpriseState, everMandated } from './state';
 import { mandateScopesSchema } from './events';
 import { enterpriseCommand } from './define';
 
@@ -107,12 +119,18 @@ const confirmMandateInput = objectSchema({
 type ConfirmMandateInput = Static<typeof confirmMandateInput>;
 type ConfirmMandateRule = Policy<ConfirmMandateInput, EnterpriseState, AppointDelegateLookups>;
 
-const isProposedByAnother: ConfirmMandateRule = ({ actor, data }, enterprise) => {
+const isProposedByAnother: ConfirmMandateRule = ({ actor, now, data }, enterprise, known) => {
   const mandate = requireExisting(enterprise).mandates.get(data.mandateId);
   // Until the mandate is confirmed, `awaits` is the person who recorded it.
   const isWaiting = mandate?.awaits !== undefined && !mandate.endedAt && mandate.personId === data.personId;
-  const refused = secondPersonRefusal(actor, isWaiting ? { by: mandate.awaits } : noSuch('proposal'));
-  return refused ?? (data.personId === actor ? refusal('OWN_MATTER') : undefined);
+  if (!isWaiting) return noSuch('proposal');
+  // Officers confirm their own mandate only if there is no third officer, and the other one has no interest in it.
+  const by = mandate.awaits!;
+  const isThird = (officer: PersonId) =>
+    officer !== by && officer !== actor && holdsOffice(known.association.state, { actor: officer, now });
+  const isOwnMatter =
+    data.personId === actor && (everMandated(enterprise, by) || listOfficers(known, now).some(isThird));
+  return secondPersonRefusal(actor, { by }) ?? (isOwnMatter ? refusal('OWN_MATTER') : undefined);
 };
 
 export const ConfirmMandate = enterpriseCommand({
@@ -129,8 +147,10 @@ export const ConfirmMandate = enterpriseCommand({
     // The login must be right. It is not checked for somebody with a role, since two people have done so before.
     (command, _enterprise, known) => loginRefusal(known.association.state, command, known),
   ],
-  decide: ({ data: { enterpriseId, mandateId } }) =>
-    accept({ type: 'MandateConfirmed', data: { enterpriseId, mandateId } }),
+  decide: ({ actor, data: { enterpriseId, mandateId, personId } }) => ({
+    ...accept({ type: 'MandateConfirmed', data: { enterpriseId, mandateId } }),
+    ...(personId === actor && byInterestedOfficer),
+  }),
 });
 
 const endMandateInput = objectSchema({
@@ -157,7 +177,7 @@ const hasNotEnded: EndMandateRule = ({ data }, enterprise) => {
 export const EndMandate = enterpriseCommand({
   type: 'EndMandate',
   description:
-    'A coordinator or its holder ends a mandate. What was done under it stays valid. It takes two people unless it is the person’s own.',
+    'A coordinator or its holder ends a mandate. What was done under it stays valid. One person is enough: protection can’t wait, and the enterprise keeps all its own rights.',
   fields: endMandateInput.properties,
   rules: [isRegistered, mayEndMandate, hasNotEnded],
   decide: recordAs('MandateEnded'),

@@ -6,6 +6,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { joinFolds, type MayBeDuplicate } from '../duplicates/state';
 import type { MandateScope, EnterpriseKind, EnterpriseEvent } from './events';
+import { correctionFolds, type HasCorrections } from '../entry/corrections';
 
 export interface Mandate {
   readonly mandateId: string;
@@ -27,7 +28,7 @@ export interface Mandate {
   readonly endedAt?: Instant;
 }
 
-export interface RegisteredEnterprise extends MayBeDuplicate {
+export interface RegisteredEnterprise extends MayBeDuplicate, HasCorrections {
   /** The history of an erased enterprise is kept, and nothing is added to it. */
   readonly status: 'REGISTERED' | 'ERASED';
   readonly enterpriseId: EnterpriseId;
@@ -73,6 +74,7 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
   },
   MandateMoved: (enterprise, { data }) => withMandate(enterprise, omit(data, ['enterpriseId', 'joinId', 'recordedBy'])),
   ...joinFolds,
+  ...correctionFolds,
   PlotLocated: unchanged,
   MandateEnded: (enterprise, { data, occurredAt }) =>
     withMandate(enterprise, { ...getOrThrow(enterprise.mandates, data.mandateId), endedAt: occurredAt }),

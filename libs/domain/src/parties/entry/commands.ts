@@ -117,8 +117,8 @@ const correctedAtOnce = (subjectId: string, fields: Omit<Correction, 'id' | 'rem
 
 /** An enterprise or a supplier. Only suppliers have contacts. */
 function firmCorrections(command: Command<Correction>): CorrectionEvents {
-  const { id, phone, email, ...others } = command.data;
-  return [...correctedAtOnce(id, others), ...proposedCorrections(command, { phone, email })];
+  const { id, name, phone, email, ...others } = command.data;
+  return [...correctedAtOnce(id, others), ...proposedCorrections(command, { name, phone, email })];
 }
 
 function personCorrections(command: Command<Correction>): CorrectionEvents {
@@ -140,7 +140,7 @@ export const CorrectEntry = defineCommand<
 >({
   type: 'CorrectEntry',
   description:
-    'A coordinator corrects a wrong name, title, telephone number, e-mail address or login. The old value stays on record. A person’s new name, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it. It takes two people for all but titles and details that identify nobody.',
+    'A coordinator corrects a wrong name, title, telephone number, e-mail address or login. The old value stays on record. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it.',
   stream: (command) => titledStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),

@@ -1,4 +1,4 @@
-// A second person decides on another name of a person, or on another contact of a supplier.
+// A second person decides on another name of a person or a firm, or on another contact of a supplier.
 import { recordAs } from '@jointly/kernel';
 import { requiresOffice, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
@@ -20,7 +20,7 @@ export const [ConfirmCorrection, RejectCorrection] = approval({
   proposerMayReject: true,
   approve: {
     type: 'ConfirmCorrection',
-    description: 'Another person confirms a person’s new name, or a supplier’s new telephone number or e-mail address.',
+    description: 'Another person confirms a new name, or a supplier’s new telephone number or e-mail address.',
     decide: recordAs('CorrectionConfirmed'),
   },
   reject: {

@@ -1,5 +1,5 @@
-// Corrections that need a second person. By changing a person's name, one officer could pass that person's rights to
-// somebody else. By changing a supplier's contact, one officer could receive the supplier's link for bidding.
+// Corrections that need a second person. By changing a name, one officer could pass a person's rights or a firm's
+// payments to somebody else. By changing a supplier's contact, one officer could receive its link for bidding.
 import type { Static } from '@sinclair/typebox';
 import {
   defineEvent,
@@ -15,7 +15,7 @@ import {
 import { idSchema, nameSchema, phoneSchema, recordedEmailSchema } from '../../framework/schemas';
 
 const detailSchema = enumSchema('CorrectedDetail', 'What a correction changes.', {
-  NAME: 'The name of a person.',
+  NAME: 'The name of a person, an enterprise or a supplier.',
   PHONE: 'The telephone number of a supplier.',
   EMAIL: 'The e-mail address of a supplier.',
 });
@@ -25,11 +25,14 @@ export type CorrectedDetail = Static<typeof detailSchema>;
 export const fieldOfDetail = { NAME: 'name', PHONE: 'phone', EMAIL: 'email' } as const;
 export const correctedDetails = Object.keys(fieldOfDetail) as CorrectedDetail[];
 
+/** The id under the name of its field, such as `supplierId`. */
+export const asNamedId = (id: string) => ({ [`${id.split('_')[0]}Id`]: id });
+
 export const correctionFields = { subjectId: idSchema, detail: detailSchema, correctionId: idSchema };
 
 export const CorrectionProposed = defineEvent(
   'CorrectionProposed',
-  'A coordinator entered another name for a person, or another contact for a supplier. It applies once another person has confirmed it.',
+  'A coordinator entered another name for a person or a firm, or another contact for a supplier. It applies once another person has confirmed it.',
   {
     ...correctionFields,
     name: optional(personal(nameSchema, 'subjectId')),
@@ -40,7 +43,7 @@ export const CorrectionProposed = defineEvent(
 
 export const CorrectionConfirmed = defineEvent(
   'CorrectionConfirmed',
-  'Another person confirmed a person’s name or a supplier’s contact. It replaces the previous one.',
+  'Another person confirmed a name or a supplier’s contact. It replaces the previous one.',
   correctionFields,
 );
 

@@ -48,13 +48,13 @@ describe('a wrong entry in the register', () => {
     given(personRegistered(hawi), erased).known(known).when(CorrectEntry, correction).refuses('NOT_FOUND');
   });
 
-  it('of a supplier is corrected at once for its name, and after approval for its telephone number', () => {
+  it('of a supplier is corrected after approval', () => {
     const supplier = given(supplierRegistered(supplierId)).known(known);
     const { name, phone } = correction;
     supplier
       .when(CorrectEntry, { ...correction, id: supplierId })
       .then(
-        { type: 'EntryCorrected', data: { subjectId: supplierId, name } },
+        { type: 'CorrectionProposed', data: { subjectId: supplierId, detail: 'NAME', correctionId, name } },
         { type: 'CorrectionProposed', data: { subjectId: supplierId, detail: 'PHONE', correctionId, phone } },
       );
     supplier.when(CorrectEntry, { id: supplierId, yearOfBirth: '1980' }).refuses('NO_CONTACT');

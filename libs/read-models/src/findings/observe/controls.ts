@@ -48,8 +48,17 @@ export function observeApprovals(event: Recorded, tables: Tables): void {
   for (const approved of [lookUp(allProposals.approved, event) ?? []].flat()) {
     const id = typeof approved === 'string' ? approved : approved.partly;
     const proposal = tables.proposed.get(id);
+    if (proposal) noteOwnMatter(event, tables);
     if (proposal && proposal.by !== metadata.actor) countApproval(event, [proposal.by, metadata.actor].sort(), tables);
   }
+}
+
+function noteOwnMatter(event: Recorded, tables: Tables): void {
+  const variant = event.metadata.lookups?.['withoutThirdOfficer'];
+  if (variant !== 'INTERESTED_OFFICER' && variant !== 'DELEGATE') return;
+  const key = `${event.recordedAt.slice(0, 7)} ${variant}`;
+  const { known, put } = observation(tables, 'ownMatters', key);
+  put({ key, variant, steps: withStep(known?.steps ?? [], toStep(event)) });
 }
 
 function countApproval(event: Recorded, personIds: readonly string[], tables: Tables): void {

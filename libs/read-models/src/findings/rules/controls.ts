@@ -17,6 +17,8 @@ export const rulePutBack: Rule = ({ rule: changes = [] }) =>
     }),
   );
 
+export const withoutThirdOfficer: Rule = ({ ownMatters = [] }) => ownMatters;
+
 export const sameApprovers: Rule = ({ approvals = [] }) =>
   [...groupBy(approvals, ({ year }) => year)].flatMap(([year, pairs]) => {
     const outOf = sumBy(pairs, ({ count }) => count);

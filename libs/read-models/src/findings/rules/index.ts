@@ -1,7 +1,7 @@
 import type { FindingRule } from '../documents';
 import { highBaseline } from './baselines';
 import { dominantSupplier, identicalPrices, notCheapest, shortBidding, singleOffer } from './competition';
-import { rulePutBack, sameApprovers } from './controls';
+import { rulePutBack, sameApprovers, withoutThirdOfficer } from './controls';
 import { changeBeforePayment, latePayments, reliefForOneMember } from './money';
 import { paperReused } from './papers';
 import type { Rule } from './rule';
@@ -21,5 +21,6 @@ export const rules: Readonly<Record<FindingRule, Rule>> = {
   CHANGE_BEFORE_PAYMENT: changeBeforePayment,
   RELIEF_FOR_ONE_MEMBER: reliefForOneMember,
   PAPER_REUSED: paperReused,
+  WITHOUT_THIRD_OFFICER: withoutThirdOfficer,
   SAME_APPROVERS: sameApprovers,
 };

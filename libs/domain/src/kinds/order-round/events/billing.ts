@@ -93,6 +93,7 @@ export type FreeLine = Static<typeof freeLineSchema>;
 export const approvalGroundSchema = enumSchema('InvoiceApprovalGround', 'Why an invoice needs a second person.', {
   SAME_RECORDER: 'The person who recorded it also recorded the receipt.',
   OTHER_TAX_RATE: 'A rate of tax differs from the price list.',
+  OTHER_SUPPLIER: 'Its goods are owed to another supplier than the one that was agreed.',
   ABOVE_AGREED: 'It asks for more than was agreed.',
   ABOVE_CEILING: 'With it, the rounds of the last 365 days cost more than the agreed ceiling.',
   DISCOUNT_ABOVE_GOODS: 'Members would get a discount that is worth more than their goods.',

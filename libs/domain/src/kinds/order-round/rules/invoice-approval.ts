@@ -62,6 +62,7 @@ export function approvalGrounds(round: Round, articles: Articles, known: Circums
   const grounds: Record<ApprovalGround, boolean> = {
     SAME_RECORDER: round.receipt!.recordedBy === recorder,
     OTHER_TAX_RATE: paper.lines.some((line) => !new Decimal(line.taxRate).eq(lineBefore(line).taxRate)),
+    OTHER_SUPPLIER: !credited && paper.lines.length > 0 && paper.owed.supplierId !== round.supplierId,
     ABOVE_AGREED: credited
       ? paper.freight > credited.freight ||
         paper.lines.some((line) => isHigher(line.unitPrice, lineBefore(line).unitPrice)) ||

@@ -8,6 +8,7 @@ import {
   oneOfSchema,
   personIdSchema,
   reasonSchema,
+  enterpriseIdSchema,
 } from '../../../framework/schemas';
 import { readingSchema, slotSchema, bookingIdFields } from './schemas';
 import { downtimeCauseSchema } from './enums';
@@ -28,6 +29,10 @@ export const DowntimeReported = defineEvent(
     ...downtimeFields,
     cause: downtimeCauseSchema,
     reportedBy: personIdSchema,
+    actsFor: optional(
+      Type.Array(enterpriseIdSchema),
+      'The enterprises with bookings that the reporter acts or acted for.',
+    ),
     note: optional(
       personal(reasonSchema, 'reportedBy'),
       'What is known about it. Null if nothing is known or it was erased.',

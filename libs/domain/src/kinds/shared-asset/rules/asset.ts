@@ -1,19 +1,24 @@
 // Rules that several commands on shared assets have in common.
-import type { Command, EnterpriseId, PersonId, Refusal } from '@jointly/kernel';
+import type { AssociationId, Command, EnterpriseId, PersonId, Refusal } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import { hasRoleOrOffice, placeOf, type AssociationLookups } from '../../../authority';
 import type { ActionRule } from '../../../joint-action/commands-on';
 import { notInOwnMatter } from '../../../parts/another-person';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { refusal } from '../refusals';
-import type { Asset, Booking } from '../state/asset';
+import type { Asset, Booking, SharedAssetState } from '../state/asset';
 import { isKept } from '../state/old-bookings';
+import { enterpriseStream } from '../../../framework/streams';
+import { everMandated } from '../../../parties/enterprise/state';
 
 /** A rule about the asset itself. */
 export type AssetRule<Data = unknown, Lookups = unknown> = ActionRule<Asset, Data, Lookups>;
 
 /** The asset must not be retired. */
 export const isShared: AssetRule = ({ status }) => (status === 'RETIRED' ? refusal('ASSET_RETIRED') : undefined);
+
+/** Before that, nobody can have booked it. */
+export const isInService = (asset: SharedAssetState): asset is Asset => 'commissionedAt' in asset;
 
 export const isCommissioned: AssetRule = ({ commissionedAt }) =>
   commissionedAt ? undefined : refusal('ASSET_NOT_AVAILABLE');
@@ -24,9 +29,25 @@ export const isCustodianOrCoordinator: AssetRule<unknown, AssociationLookups> = 
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'a custodian of the asset or a coordinator' });
 
+/** Looks up the enterprises that could owe something for a booking. The asset may not know all their delegates. */
+export const lookUpUsers = ({ bookings }: Asset, association: AssociationId) =>
+  Object.fromEntries(
+    [...bookings.values()].flatMap(({ cutOffPassed, enterpriseId: id }) =>
+      cutOffPassed ? [[id, enterpriseStream(association, id)]] : [],
+    ),
+  );
+
+/** Those of the enterprises from `lookUpUsers` that the person acts or acted for. */
+export const findOwnUsers = (known: object, person: PersonId): EnterpriseId[] =>
+  Object.values(known).flatMap(({ state }) =>
+    state.mandates && everMandated(state, person) ? state.enterpriseId : [],
+  );
+
 /** The actor must never have acted for the enterprise of this use. */
-export const ownUseRefusal = ({ delegates }: Asset, use: Booking | undefined, actor: PersonId): Refusal | undefined =>
-  use && delegates.get(use.enterpriseId)?.has(actor) ? refusal('OWN_MATTER') : undefined;
+export const ownUseRefusal = ({ delegates }: Asset, use: Booking | undefined, actor: PersonId, known = {}) =>
+  use && (delegates.get(use.enterpriseId)?.has(actor) || findOwnUsers(known, actor).includes(use.enterpriseId))
+    ? refusal('OWN_MATTER')
+    : undefined;
 
 interface OfBooking {
   readonly bookingId: string;

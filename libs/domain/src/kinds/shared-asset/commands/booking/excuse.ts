@@ -10,6 +10,8 @@ import { decidesForOthers, onBooking } from '../../rules/asset';
 import { bookingIdFields } from '../../events/schemas';
 import { assetCommand } from '../asset-command';
 import { billEvents } from '../../rules/billing';
+import { listOfficers, needsSecondPerson } from '../../../../authority';
+import { everMandated } from '../../../../parties/enterprise/state';
 
 /** A no-show or a late release, which set `blamedBy`, can be excused once. So can a time that was billed as booked. */
 const isToBeExcused = onBooking(({ blamedBy, excused, usage }) => {
@@ -18,22 +20,25 @@ const isToBeExcused = onBooking(({ blamedBy, excused, usage }) => {
 });
 
 /** The booking still counts towards the quota, since its time was reserved. */
-export const ExcuseBooking = assetCommand({
-  type: 'ExcuseBooking',
-  description:
-    'A custodian or coordinator who does not act for the enterprise excuses its no-show, its late release, or an unused time that was billed as booked. This has no effect on its reliability, and the fee or charge is returned. One person is enough: the enterprise asked, and this person has no interest in it.',
-  fields: {
-    ...bookingIdFields,
-    reason: described(reasonSchema, 'Why it was not the enterprise’s fault, such as illness or a flood.'),
-  },
-  lookups: withEnterprise,
-  rules: [...decidesForOthers, isToBeExcused],
-  allowedWhenClosed: true,
-  decide: ({ data, now }, asset) => {
-    const booking = getOrThrow(asset.bookings, data.bookingId);
-    const returned = booking.bill
-      ? billEvents(asset, { ...booking, excused: true }, now)
-      : feeWaivedEvents(asset, booking, 'EXCUSED');
-    return accept<SharedAssetEvent>({ type: 'BookingExcused', data }, ...returned);
-  },
-});
+export const ExcuseBooking = needsSecondPerson(
+  assetCommand({
+    type: 'ExcuseBooking',
+    description:
+      'A custodian or coordinator who does not act for the enterprise excuses its no-show, its late release, or an unused time that was billed as booked. This has no effect on its reliability, and the fee or charge is returned. It takes two people if an officer acts for the enterprise.',
+    fields: {
+      ...bookingIdFields,
+      reason: described(reasonSchema, 'Why it was not the enterprise’s fault, such as illness or a flood.'),
+    },
+    lookups: withEnterprise,
+    rules: [...decidesForOthers, isToBeExcused],
+    allowedWhenClosed: true,
+    decide: ({ data, now }, asset) => {
+      const booking = getOrThrow(asset.bookings, data.bookingId);
+      const returned = booking.bill
+        ? billEvents(asset, { ...booking, excused: true }, now)
+        : feeWaivedEvents(asset, booking, 'EXCUSED');
+      return accept<SharedAssetEvent>({ type: 'BookingExcused', data }, ...returned);
+    },
+  }),
+  (_asset, { now }, known) => listOfficers(known, now).some((officer) => everMandated(known.enterprise.state, officer)),
+);

@@ -1,11 +1,11 @@
 // Changes the access rules and the custodians of an asset.
 import { accept, described, recordAs } from '@jointly/kernel';
-import { requiresRole } from '../../../../authority';
+import { requiresRole, needsSecondPerson } from '../../../../authority';
 import { withAssociation } from '../../../../framework/lookups';
 import { accessRulesRefusal } from '../../rules/access-rules';
 import { CustodiansNamed } from '../../events';
 import { refusal } from '../../refusals';
-import type { AssetRule } from '../../rules/asset';
+import { isInService, type AssetRule } from '../../rules/asset';
 import { accessRulesSchema, rulesVersionSchema } from '../../events/schemas';
 import { custodiansAreKnown, lookUpCustodians } from './custodians';
 import { assetCommand } from '../asset-command';
@@ -15,26 +15,30 @@ const changesTheRulesInForce: AssetRule<{ readonly rulesVersion: number }> = ({ 
     ? undefined
     : refusal('STALE_RULES', { version: rulesVersion, field: 'rulesVersion' });
 
-export const ChangeAccessRules = assetCommand({
-  type: 'ChangeAccessRules',
-  description:
-    'A coordinator replaces the access rules. Existing bookings keep the rules under which they were made. It takes two people once the asset is in service.',
-  fields: {
-    rulesVersion: described(
-      rulesVersionSchema,
-      'The version that is being changed. This prevents overwriting a change that you have not seen.',
-    ),
-    rules: described(accessRulesSchema, 'All rules, in their new version.'),
-  },
-  allowed: [requiresRole('COORDINATOR')],
-  rules: [changesTheRulesInForce, (_asset, { data }) => accessRulesRefusal(data.rules)],
-  decide: ({ data }) => accept({ type: 'AccessRulesChanged', data: { ...data, rulesVersion: data.rulesVersion + 1 } }),
-});
+export const ChangeAccessRules = needsSecondPerson(
+  assetCommand({
+    type: 'ChangeAccessRules',
+    description:
+      'A coordinator replaces the access rules. Existing bookings keep the rules under which they were made. It takes two people once the asset is in service.',
+    fields: {
+      rulesVersion: described(
+        rulesVersionSchema,
+        'The version that is being changed. This prevents overwriting a change that you have not seen.',
+      ),
+      rules: described(accessRulesSchema, 'All rules, in their new version.'),
+    },
+    allowed: [requiresRole('COORDINATOR')],
+    rules: [changesTheRulesInForce, (_asset, { data }) => accessRulesRefusal(data.rules)],
+    decide: ({ data }) =>
+      accept({ type: 'AccessRulesChanged', data: { ...data, rulesVersion: data.rulesVersion + 1 } }),
+  }),
+  isInService,
+);
 
 export const NameCustodians = assetCommand({
   type: 'NameCustodians',
   description:
-    'A coordinator names the people who hand the asset over and take it back from now on. It takes two people once the asset is in service.',
+    'A coordinator names the people who hand the asset over and take it back from now on. One person is enough: they get no right that the coordinator lacks.',
   fields: CustodiansNamed.schema.properties,
   lookups: (command) => ({ ...withAssociation(command), ...lookUpCustodians(command) }),
   allowed: [requiresRole('COORDINATOR'), custodiansAreKnown],

@@ -1,6 +1,12 @@
 // Ownership shares of an asset, which enterprises receive and pass on.
 import { recordAs, type Command, type EnterpriseId, type StreamState } from '@jointly/kernel';
-import { isNotClusterAgent, requiresMembership, requiresRole, type MemberLookups } from '../../../../authority';
+import {
+  isNotClusterAgent,
+  requiresMembership,
+  requiresRole,
+  type MemberLookups,
+  needsSecondPerson,
+} from '../../../../authority';
 import { withEnterprise } from '../../../../framework/lookups';
 import { enterpriseStream, fundingStream } from '../../../../framework/streams';
 import { contributionRefusal, unpaidRefusal } from '../../../../funding/holds';
@@ -27,21 +33,22 @@ export const withFunding = (command: Command<Pick<Issue, 'enterpriseId'> & { rea
   funding: fundingStream(command.association, command.data.assetId),
 });
 
-export const IssueShare = assetCommand<MemberLookups & FundingLookups, typeof ShareIssued.schema.properties>({
-  type: 'IssueShare',
-  description:
-    'A coordinator gives an enterprise shares in the asset. It takes two people once the asset is in service.',
-  fields: ShareIssued.schema.properties,
-  lookups: withFunding,
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent, requiresMembership],
-  rules: [
-    (asset, { data }) => holdingRefusal(asset, data.enterpriseId, data.shares),
-    enoughSharesAreLeft,
-    // An enterprise that has pledged gets its shares only once it has paid.
-    (_asset, { data }, { funding }) => contributionRefusal(funding.state, data.enterpriseId, 'enterpriseId'),
-  ],
-  decide: recordAs('ShareIssued'),
-});
+export const IssueShare = needsSecondPerson(
+  assetCommand<MemberLookups & FundingLookups, typeof ShareIssued.schema.properties>({
+    type: 'IssueShare',
+    description: 'A coordinator gives an enterprise shares in the asset. It takes two people.',
+    fields: ShareIssued.schema.properties,
+    lookups: withFunding,
+    allowed: [requiresRole('COORDINATOR'), isNotClusterAgent, requiresMembership],
+    rules: [
+      (asset, { data }) => holdingRefusal(asset, data.enterpriseId, data.shares),
+      enoughSharesAreLeft,
+      // An enterprise that has pledged gets its shares only once it has paid.
+      (_asset, { data }, { funding }) => contributionRefusal(funding.state, data.enterpriseId, 'enterpriseId'),
+    ],
+    decide: recordAs('ShareIssued'),
+  }),
+);
 
 const { to, shares } = ShareTransferred.schema.properties;
 

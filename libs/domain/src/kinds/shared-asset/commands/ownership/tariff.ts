@@ -1,15 +1,16 @@
 // The price of use.
 import type { Static, TObject } from '@sinclair/typebox';
-import { accept, later, newIdOf, optional, type Instant } from '@jointly/kernel';
-import { requiresRole } from '../../../../authority';
+import { accept, later, newIdOf, optional, type Instant, latest } from '@jointly/kernel';
+import { requiresRole, needsSecondPerson } from '../../../../authority';
 import { instantSchema } from '../../../../framework/schemas';
 import { refusal } from '../../refusals';
-import type { AssetRule } from '../../rules/asset';
+import { isInService, type AssetRule } from '../../rules/asset';
 import { tariffTermsSchema, type TariffTerms } from '../../events/schemas';
 import { isDearer, tariffNoticePeriod } from '../../rules/tariffs';
 import { assetCommand } from '../asset-command';
 import { areValidAmounts } from '../../../../parts/amounts';
 import { tariffAt } from '../../state/tariffs';
+import { type Asset } from '../../state/asset';
 
 const tariff = {
   ...tariffTermsSchema.properties,
@@ -27,30 +28,41 @@ const isNotInThePast: AssetRule<{ readonly startsAt?: Instant }> = (_asset, { da
   data.startsAt === undefined || data.startsAt >= now ? undefined : refusal('TARIFF_IN_THE_PAST');
 
 /** Enterprises with bookings must have time to release them free of charge before a higher price applies. */
+function earliestStart(asset: Asset, terms: Proposed, now: Instant): Instant {
+  const startsAt = latest(now, terms.startsAt ?? now);
+  const replaced = tariffAt(asset, startsAt);
+  const needsNotice = replaced && isDearer({ ...terms, startsAt }, replaced);
+  return needsNotice ? latest(startsAt, later(now, tariffNoticePeriod(asset))) : startsAt;
+}
+
 const leavesTimeToRelease: AssetRule<Proposed> = (asset, { data, now }) => {
-  const startsAt = data.startsAt ?? now;
-  const replacedTariff = tariffAt(asset, startsAt);
-  const earliest = later(now, tariffNoticePeriod(asset));
-  if (!replacedTariff || startsAt >= earliest || !isDearer({ ...data, startsAt }, replacedTariff)) return undefined;
-  return refusal('TARIFF_NEEDS_NOTICE', { earliest });
+  const earliest = earliestStart(asset, data, now);
+  return earliest > (data.startsAt ?? now) ? refusal('TARIFF_NEEDS_NOTICE', { earliest }) : undefined;
 };
 
 const hasNeededMeter: AssetRule<Pick<TariffTerms, 'basis'>> = ({ meterUnit }, { data }) =>
   data.basis === 'METER' && meterUnit === undefined ? refusal('NO_METER', { field: 'basis' }) : undefined;
 
 /** A tariff that begins at the same time as another replaces it. */
-export const SetTariff = assetCommand({
-  type: 'SetTariff',
-  description:
-    'A coordinator sets the price of use from a point in time on. It takes two people once the asset is in service.',
-  fields: tariff,
-  allowed: [requiresRole('COORDINATOR')],
-  rules: [
-    isNotInThePast,
-    hasNeededMeter,
-    areValidAmounts('member', 'nonMember', 'minimumCharge', 'noShowFee', 'lateReleaseFee'),
-    leavesTimeToRelease,
-  ],
-  decide: ({ id, now, data }) =>
-    accept({ type: 'TariffSet', data: { ...data, startsAt: data.startsAt ?? now, tariffId: newTariffId(id) } }),
-});
+export const SetTariff = needsSecondPerson(
+  assetCommand({
+    type: 'SetTariff',
+    description:
+      'A coordinator sets the price of use from a point in time on. It takes two people once the asset is in service and has a price.',
+    fields: tariff,
+    allowed: [requiresRole('COORDINATOR')],
+    rules: [
+      isNotInThePast,
+      hasNeededMeter,
+      areValidAmounts('member', 'nonMember', 'minimumCharge', 'noShowFee', 'lateReleaseFee'),
+      leavesTimeToRelease,
+    ],
+    // If the approval comes late, the tariff starts later too.
+    decide: ({ id, now, data }, asset) =>
+      accept({
+        type: 'TariffSet',
+        data: { ...data, startsAt: earliestStart(asset, data, now), tariffId: newTariffId(id) },
+      }),
+  }),
+  (asset) => isInService(asset) && asset.tariffs.size > 0,
+);

@@ -15,7 +15,15 @@ import type { SharedAssetEvent } from '../../events';
 import { isNotBefore } from '../../../../parts/in-order';
 import { displaceBookings, withPromotions, stateAfter } from '../../rules/freeing';
 import { refusal } from '../../refusals';
-import { isCommissioned, isCustodianOrCoordinator, type AssetRule, isOwnBooking, onBooking } from '../../rules/asset';
+import {
+  isCommissioned,
+  isCustodianOrCoordinator,
+  type AssetRule,
+  isOwnBooking,
+  onBooking,
+  findOwnUsers,
+  lookUpUsers,
+} from '../../rules/asset';
 import { type Slot, bookingIdField } from '../../events/schemas';
 import type { Asset } from '../../state/asset';
 import { allActForEnterprise } from '../../state/downtimes';
@@ -77,17 +85,23 @@ export const ReportDowntime = assetCommand({
     note: optional(reasonSchema, 'What is known about it.'),
   },
   rules: [isCustodianOrCoordinator, isCommissioned, wasInService, endsInTheFuture, canLastThatLong],
-  decide: ({ id, now, actor: reportedBy, occurredAt, data }, asset) => {
+  lookupsOf: lookUpUsers,
+  decide: ({ id, now, actor: reportedBy, occurredAt, data }, asset, known) => {
+    const actsFor = findOwnUsers(known, reportedBy);
     const { start, end: knownEnd } = knownDowntime(asset, occurredAt);
     const downtimeId = asset.downtime?.downtimeId ?? newId('downtime', id);
-    const event: SharedAssetEvent = { type: 'DowntimeReported', data: { ...data, downtimeId, start, reportedBy } };
+    const event: SharedAssetEvent = {
+      type: 'DowntimeReported',
+      data: { ...data, downtimeId, start, reportedBy, ...(actsFor.length > 0 && { actsFor }) },
+    };
+    const reported = stateAfter(asset, [event], now);
     const displacements = displaceBookings(
       asset,
       { start: knownEnd, end: data.expectedEndAt },
       now,
       'DOWNTIME',
       downtimeId,
-    ).filter((displacement) => !displacesOwnLateBooking(asset, displacement, reportedBy));
+    ).filter((displacement) => !displacesOwnLateBooking(reported, displacement, reportedBy));
     return accept(...withPromotions(asset, [event, ...displacements, ...correctedBills(asset, event, now)], now));
   },
 });

@@ -10,7 +10,13 @@ import { MaintenancePlanSet, type SharedAssetEvent } from '../../events';
 import { displaceBookings, withPromotions } from '../../rules/freeing';
 import { fitsTheMeter } from '../../rules/meter';
 import { refusal } from '../../refusals';
-import { isCommissioned, isCustodianOrCoordinator, ownUseRefusal, type AssetRule } from '../../rules/asset';
+import {
+  isCommissioned,
+  isCustodianOrCoordinator,
+  ownUseRefusal,
+  type AssetRule,
+  lookUpUsers,
+} from '../../rules/asset';
 import { readingSchema, slotSchema, type Slot } from '../../events/schemas';
 import type { Asset } from '../../state/asset';
 import { displacementRefusal, withDueMaintenance } from '../../rules/upkeep';
@@ -93,10 +99,10 @@ const displacesNotTooMany: AssetRule<Slot> = (asset, { data }) =>
  * Custodians can't displace a booking of their own enterprise after its cut-off. Otherwise they could avoid the fee for
  * a late release or a no-show.
  */
-const displacesNoOwnLateBooking: AssetRule<Slot> = (asset, { actor, data }) =>
+const displacesNoOwnLateBooking: AssetRule<Slot, object> = (asset, { actor, data }, known) =>
   firstRefusalIn(blocksWithin(asset.calendar, data), ({ id }) => {
     const booking = asset.bookings.get(id);
-    return booking?.cutOffPassed && isUpcoming(booking) ? ownUseRefusal(asset, booking, actor) : undefined;
+    return booking?.cutOffPassed && isUpcoming(booking) ? ownUseRefusal(asset, booking, actor, known) : undefined;
   });
 
 export const ScheduleMaintenance = assetCommand({
@@ -104,6 +110,7 @@ export const ScheduleMaintenance = assetCommand({
   description:
     'A custodian or coordinator schedules maintenance. Bookings in that time are displaced. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
   fields: { title: described(nameSchema, 'The planned work.'), ...slotSchema.properties },
+  lookupsOf: lookUpUsers,
   rules: [
     isCustodianOrCoordinator,
     isCommissioned,

@@ -6,7 +6,13 @@ import { billEvents, useRefusal } from '../../rules/billing';
 import type { SharedAssetEvent } from '../../events';
 import { correctionRefusal, fitsTheMeter } from '../../rules/meter';
 import { refusal } from '../../refusals';
-import { ownUseRefusal, isCommissioned, isCustodianOrCoordinator, type AssetRule } from '../../rules/asset';
+import {
+  ownUseRefusal,
+  isCommissioned,
+  isCustodianOrCoordinator,
+  type AssetRule,
+  lookUpUsers,
+} from '../../rules/asset';
 import { readingSchema } from '../../events/schemas';
 import type { Asset, Booking } from '../../state/asset';
 import { dueMaintenance, withDueMaintenance } from '../../rules/upkeep';
@@ -52,8 +58,8 @@ const canBeCorrected: AssetRule<Correction> = (asset, { data, now }) => {
   return reading.value === data.reading ? refusal('NOTHING_TO_CORRECT') : undefined;
 };
 
-const isNotOwnUse: AssetRule<Correction> = (asset, { data, actor }) =>
-  ownUseRefusal(asset, bookingWithReading(asset, data.readingId), actor);
+const isNotOwnUse: AssetRule<Correction, object> = (asset, { data, actor }, known) =>
+  ownUseRefusal(asset, bookingWithReading(asset, data.readingId), actor, known);
 
 /** With the corrected reading, the use must not cost more than the largest possible amount. */
 const staysPlausible: AssetRule<Correction> = (asset, { data }) => {
@@ -72,6 +78,7 @@ export const CorrectMeterReading = assetCommand({
     reading: described(readingSchema, 'The correct reading. It has to lie between the previous and the next one.'),
     reason: described(reasonSchema, 'What was wrong.'),
   },
+  lookupsOf: lookUpUsers,
   rules: [
     isCustodianOrCoordinator,
     canBeCorrected,

@@ -7,12 +7,14 @@ import { withoutBlock, withBlock, type Block } from '../calendar';
 import type { Asset, Downtime, Maintenance, MaintenancePlan, SharedAssetState } from '../asset';
 import type * as upkeepEvents from '../../events/upkeep';
 import { downtimesUntil } from '../downtimes';
+import { addDelegate } from '../../../../authority/delegates';
 
 export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvents>> = {
   // A new report replaces the present downtime, for example with a later expected end.
-  DowntimeReported: (asset, { data: { downtimeId, start, expectedEndAt, reportedBy } }) => {
+  DowntimeReported: (asset, { data: { downtimeId, start, expectedEndAt, reportedBy, actsFor = [] } }) => {
+    const delegates = actsFor.reduce((all, id) => addDelegate(all, id, reportedBy), asset.delegates);
     const reporters = uniq([...(asset.downtime?.reporters ?? []), reportedBy]);
-    return outOfService(backInService(asset), { downtimeId, start, expectedEndAt, reporters });
+    return outOfService(backInService({ ...asset, delegates }), { downtimeId, start, expectedEndAt, reporters });
   },
   // Nobody knows how long it will last, so it takes no time from the calendar.
   BreakdownReported: (asset, { data: { downtimeId }, occurredAt: start, metadata }) => ({

@@ -1,0 +1,251 @@
+import { later, type PersonId } from '@jointly/kernel';
+import { EnterPayment } from '../accounts';
+import { associationStream, enterpriseStream } from '../framework/streams';
+import {
+  ExcuseBooking,
+  IssueShare,
+  ReportDowntime,
+  ScheduleMaintenance,
+  SetTariff,
+  tariffAt,
+} from '../kinds/shared-asset';
+import { ConfirmRole, GrantRole, RevokeRole } from '../parties/association/officers';
+import { holdsRole, type Role } from '../parties/association/roles';
+import type { ActiveAssociation } from '../parties/association/state';
+import { EndMembership } from '../parties/enterprise/commands';
+import { AppointDelegate, ConfirmMandate } from '../parties/enterprise/mandates';
+import { CorrectEntry } from '../parties/entry/commands';
+import {
+  AssetStory,
+  coordinator,
+  custodian,
+  decidingCommand,
+  delegateAppointed,
+  delegateOf,
+  etb,
+  hourlyTariff,
+  identityOf,
+  idIn,
+  memberId,
+  monday,
+  officers,
+  paper,
+  price,
+  secondTreasurer,
+  testAssociation,
+  tomorrow,
+  treasurer,
+  type Answer,
+} from '../testing';
+import { lookUp } from '../framework/proposals';
+import { allProposals } from '../catalogue/catalogue';
+
+const [own, hers, other] = [memberId(1), memberId(2), memberId(3)];
+const outsider = delegateOf(other);
+
+/** The coordinator acts for the first member, and the treasurer for the second. Only these officers stay. */
+class SmallAssociation extends AssetStory {
+  constructor(staying: readonly PersonId[] = [coordinator, treasurer]) {
+    super({ shareCapital: { shares: 100, capPercent: 100 } });
+    this.approvesChanges = false;
+    this.knows(treasurer);
+    for (const [personId, role] of officers.filter(([person]) => !staying.includes(person)))
+      this.world.tell(associationStream(testAssociation), { type: 'RoleRevoked', data: { personId, role } });
+    this.appoint(coordinator, own).appoint(treasurer, hers);
+  }
+
+  appoint(person: PersonId, enterpriseId: typeof own): this {
+    const mandate = delegateAppointed(person, { enterpriseId });
+    this.world.tell(enterpriseStream(testAssociation, enterpriseId), mandate);
+    return this;
+  }
+
+  /** Sends the command that decides on the proposal, as the mutation `decide` does. */
+  decides({ events }: Answer, actor: PersonId, memberId?: string, step: 'approve' | 'reject' = 'approve'): Answer {
+    const proposal = lookUp(allProposals.opened, events.at(-1)!)!;
+    const data = { ...proposal.data, ...(memberId && { memberId }) };
+    const { definition, input } = decidingCommand(proposal[step]!, { ...proposal, data });
+    return this.world.ask(definition, input, actor);
+  }
+
+  holds(person: PersonId, role: Role): boolean {
+    const { grants } = this.world.state<ActiveAssociation>(associationStream(testAssociation));
+    return holdsRole(grants, person, [role], this.world.now);
+  }
+
+  receives(actor: PersonId, more: object = { evidence: paper }): Answer {
+    const payment = { party: { kind: 'MEMBER', id: own }, direction: 'IN', amount: etb(10), ...more } as const;
+    return this.tries(EnterPayment, { ...payment, paidAt: this.world.now, reference: 'Dues' }, actor);
+  }
+}
+
+const codeOf = ({ refusal }: Answer) => refusal?.code;
+const typesOf = ({ events }: Answer) => events.map(({ type }) => type);
+const markOf = ({ events }: Answer) => events[0]?.metadata.lookups?.['withoutThirdOfficer'];
+
+describe('One coordinator alone', () => {
+  it('can’t dismiss the treasurer, who can’t stop the dismissal either; another officer approves it', () => {
+    const story = new SmallAssociation([coordinator, treasurer, secondTreasurer]);
+    const proposed = story.tries(RevokeRole, { personId: treasurer, role: 'TREASURER', reason: 'Absent.' });
+    expect(story.holds(treasurer, 'TREASURER')).toBe(true);
+    expect(codeOf(story.decides(proposed, coordinator))).toBe('SAME_PERSON');
+    expect(codeOf(story.decides(proposed, treasurer, hers, 'reject'))).toBe('OWN_MATTER');
+    expect(codeOf(story.decides(proposed, outsider, other))).toBe('NOT_PERMITTED');
+    expect(codeOf(story.decides(proposed, outsider, other, 'reject'))).toBe('NOT_PERMITTED');
+    expect(typesOf(story.decides(proposed, secondTreasurer))).toEqual(['ChangeApproved', 'RoleRevoked']);
+    expect(story.holds(treasurer, 'TREASURER')).toBe(false);
+  });
+
+  it('needs the delegate of a member without officers to dismiss the only other officer', () => {
+    const story = new SmallAssociation();
+    const proposed = story.tries(RevokeRole, { personId: treasurer, role: 'TREASURER' });
+    expect(codeOf(story.decides(proposed, delegateOf(own), own))).toBe('NOT_PERMITTED');
+    expect(codeOf(story.decides(proposed, delegateOf(own), other))).toBe('NOT_PERMITTED');
+    expect(markOf(story.decides(proposed, outsider, other))).toBe('DELEGATE');
+    expect(story.holds(treasurer, 'TREASURER')).toBe(false);
+  });
+
+  it('can’t end a membership, rename a firm or a supplier, or give shares', () => {
+    const story = new SmallAssociation();
+    const answers = [
+      story.tries(EndMembership, { enterpriseId: other, reason: 'Expelled.' }),
+      story.tries(IssueShare, { enterpriseId: own, shares: 5 }),
+      story.tries(CorrectEntry, { id: other, name: 'Fana Oil' }),
+      story.tries(CorrectEntry, { id: 'supplier_adama', name: 'Fana Oil' }),
+    ];
+    expect(answers.flatMap(typesOf)).toEqual([
+      'ChangeProposed',
+      'ChangeProposed',
+      'CorrectionProposed',
+      'CorrectionProposed',
+    ]);
+    expect(answers.map((one) => codeOf(story.decides(one, treasurer)))).toEqual(answers.map(() => undefined));
+  });
+
+  it('can’t reprice a machine, and the approver can’t put another price in its place', () => {
+    const story = new SmallAssociation();
+    const proposed = story.tries(SetTariff, { ...hourlyTariff, member: price('0.01') });
+    expect(tariffAt(story.asset, story.world.now)!.member).toEqual(price('200'));
+    const [event] = proposed.events;
+    const said = { ...(event!.data['said'] as object), member: price('0.02') };
+    const changed = { ...proposed, events: [{ ...event!, data: { ...event!.data, said } }] };
+    expect(codeOf(story.decides(changed, treasurer))).toBe('NOT_FOUND');
+    story.decides(proposed, treasurer);
+    expect(tariffAt(story.asset, story.world.now)!.member).toEqual(price('0.01'));
+  });
+});
+
+it('A higher price that is approved late still leaves members time to release their bookings', () => {
+  const story = new SmallAssociation();
+  const startsAt = later(story.world.now, 48 * 3_600_000);
+  const proposed = story.tries(SetTariff, { ...hourlyTariff, member: price('300'), startsAt });
+  const { events } = story.wait(72).decides(proposed, treasurer);
+  expect(events.at(-1)!.data['startsAt']).toBe(later(story.world.now, 48 * 3_600_000));
+});
+
+it('An officer resigns alone', () => {
+  const story = new SmallAssociation();
+  expect(typesOf(story.tries(RevokeRole, { personId: treasurer, role: 'TREASURER' }, treasurer))).toEqual([
+    'RoleRevoked',
+  ]);
+});
+
+it('Nobody confirms their own role', () => {
+  const story = new SmallAssociation().knows(outsider);
+  for (const [personId, memberId] of [
+    [outsider, other],
+    [treasurer, hers],
+  ] as const) {
+    story.does(GrantRole, { personId, role: 'VERIFIER' });
+    const input = { personId, role: 'VERIFIER', identity: identityOf(personId), memberId } as const;
+    expect(codeOf(story.tries(ConfirmRole, input, personId))).toBe('OWN_MATTER');
+  }
+});
+
+describe('A custodian whom the asset does not know as a firm’s delegate', () => {
+  function lateBooking() {
+    const story = new SmallAssociation();
+    const bookingId = story.book(3, monday('10:00'), monday('12:00'));
+    return { story: story.appoint(custodian, other).at(monday('09:30')), bookingId };
+  }
+
+  it('can’t displace its booking by maintenance after the cut-off', () => {
+    const slot = { title: 'Oil', start: monday('10:00'), end: monday('11:00') };
+    expect(codeOf(lateBooking().story.tries(ScheduleMaintenance, slot, custodian))).toBe('OWN_MATTER');
+  });
+
+  it('does not free it of the fee by reporting a downtime', () => {
+    const { story } = lateBooking();
+    story.does(ReportDowntime, { expectedEndAt: tomorrow(8), cause: 'BREAKDOWN' }, custodian);
+    expect(story.at(monday('13:00')).owes(other)).toBe(100_00);
+  });
+});
+
+describe('With two officers who are members', () => {
+  it.each([
+    ['the treasurer enters and the coordinator confirms', treasurer, coordinator],
+    ['the coordinator enters and the treasurer confirms', coordinator, treasurer],
+  ])('the coordinator’s firm pays with evidence: %s, and the event says so', (_, first, second) => {
+    const story = new SmallAssociation();
+    const entered = story.receives(first);
+    expect(codeOf(story.decides(entered, outsider, other))).toBe('NOT_PERMITTED');
+    expect(markOf(story.decides(entered, second))).toBe('INTERESTED_OFFICER');
+    expect(story.owes(own)).toBe(-10_00);
+  });
+
+  it('a payment without evidence, and a payout, need another member’s delegate', () => {
+    const story = new SmallAssociation();
+    for (const more of [{}, { direction: 'OUT', evidence: paper }]) {
+      expect(codeOf(story.receives(coordinator, more))).toBe('OWN_PAYMENT');
+      const entered = story.receives(treasurer, more);
+      expect(codeOf(story.decides(entered, coordinator, own))).toBe('OWN_PAYMENT');
+      expect(codeOf(story.decides(entered, delegateOf(hers), hers))).toBe('NOT_PERMITTED');
+      expect(markOf(story.decides(entered, outsider, other))).toBe('DELEGATE');
+    }
+    expect(story.owes(own)).toBe(0);
+  });
+
+  it('that delegate can reject it too', () => {
+    const story = new SmallAssociation();
+    expect(typesOf(story.decides(story.receives(treasurer, {}), outsider, other, 'reject'))).toEqual(['ItemRejected']);
+  });
+
+  it('two officers of one firm are not enough for its payment', () => {
+    const story = new SmallAssociation().appoint(treasurer, own);
+    const entered = story.receives(treasurer);
+    expect(codeOf(story.decides(entered, coordinator))).toBe('OWN_PAYMENT');
+    expect(markOf(story.decides(entered, outsider, other))).toBe('DELEGATE');
+  });
+
+  it('an excuse for the treasurer’s firm needs another member’s delegate', () => {
+    const story = new SmallAssociation();
+    const bookingId = story.book(2, monday('10:00'), monday('12:00'));
+    const proposed = story.at(monday('13:00')).tries(ExcuseBooking, { ...story.naming(bookingId), reason: 'Ill.' });
+    expect([story.owes(hers), codeOf(story.decides(proposed, treasurer, hers))]).toEqual([100_00, 'OWN_MATTER']);
+    story.decides(proposed, outsider, other);
+    expect(story.owes(hers)).toBe(0);
+  });
+});
+
+it('With a third treasurer, an officer has no part in their own firm’s payment', () => {
+  const story = new SmallAssociation([coordinator, treasurer, secondTreasurer]);
+  expect(codeOf(story.receives(coordinator))).toBe('OWN_PAYMENT');
+  const entered = story.receives(treasurer);
+  expect([coordinator, outsider].map((one) => codeOf(story.decides(entered, one, other)))).toEqual([
+    'OWN_PAYMENT',
+    'NOT_PERMITTED',
+  ]);
+  const confirmed = story.decides(entered, secondTreasurer);
+  expect([codeOf(confirmed), markOf(confirmed)]).toEqual([undefined, undefined]);
+});
+
+it.each([
+  ['is enough without a third officer', [coordinator, treasurer], 'INTERESTED_OFFICER'],
+  ['is refused if there is a third officer', [coordinator, treasurer, secondTreasurer], 'OWN_MATTER'],
+])('The treasurer’s confirmation of her own mandate %s', (_, staying, expected) => {
+  const story = new SmallAssociation(staying);
+  const mandate = { enterpriseId: other, personId: treasurer, identity: identityOf(treasurer) };
+  const mandateId = idIn(story.does(AppointDelegate, { ...mandate, scopes: ['COMMIT'], evidence: paper }), 'mandateId');
+  const answer = story.tries(ConfirmMandate, { ...mandate, mandateId }, treasurer);
+  expect(codeOf(answer) ?? markOf(answer)).toBe(expected);
+});

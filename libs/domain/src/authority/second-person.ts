@@ -1,0 +1,96 @@
+// Makes a command wait for a second person.
+import { isEqual } from 'es-toolkit';
+import {
+  accept,
+  firstRefusal,
+  ifSet,
+  newIdOf,
+  type AnyCommandDefinition,
+  type Command,
+  type CommandDefinition,
+  type DomainEvent,
+  type EnterpriseId,
+  type JsonObject,
+  type StreamState,
+} from '@jointly/kernel';
+import { commandsIn } from '../framework/commands-in';
+import { withAssociation, withEnterprise } from '../framework/lookups';
+import { changeFields, type HasChanges } from '../framework/proposed-changes';
+import { noSuch, refusal } from '../framework/refusals';
+import { everMandated } from '../parties/enterprise/state';
+import type { AssociationLookups, MemberLookups, PolicyOn } from './parties';
+import { requiresRole } from './roles';
+
+type Deciding = { readonly changeId: string; readonly said: JsonObject };
+type Lookups = AssociationLookups & Partial<MemberLookups>;
+
+/**
+ * Where `isNeeded`, the command is only proposed. Its `steps` approve and reject it.
+ * @param mayDecide who can be the second person, unless the change is about them or their enterprise
+ */
+export const needsSecondPerson = <Data, State, Known extends Record<string, StreamState>, E extends DomainEvent>(
+  definition: CommandDefinition<Data, State, Known, E>,
+  isNeeded: (state: State, command: Command<Data>, known: Known) => unknown = () => true,
+  mayDecide = requiresRole('COORDINATOR', 'TREASURER'),
+): CommandDefinition<Data, State, Known> => ({
+  ...definition,
+  steps: stepsOf(definition, mayDecide),
+  decide: (command, state, known) =>
+    isNeeded(state, command, known) ? propose(command as Command) : definition.decide(command, state, known),
+});
+
+function propose({ id, type: command, data: { reason, ...said } }: Command) {
+  const about = ifSet({ subjectId: said['personId'] ?? said['enterpriseId'], reason });
+  return accept({ type: 'ChangeProposed', data: { changeId: newIdOf('change')(id), command, said, ...about } });
+}
+
+function stepsOf(definition: AnyCommandDefinition, mayDecide: PolicyOn<AssociationLookups>) {
+  const { type, input, policies } = definition;
+  // The reason is sealed into the proposal, and no decision can open it.
+  const reason = 'reason' in input.properties && { reason: 'The approved request gives the reason.' };
+  const asSent = (command: Command<Deciding>) => ({ ...command, data: { ...command.data.said, ...reason } });
+  const { approval } = commandsIn<HasChanges, DomainEvent, Lookups, Deciding>({
+    stream: (command) => definition.stream(asSent(command)),
+    lookups(command) {
+      const sent = asSent(command) as Command<{ enterpriseId: EnterpriseId }>;
+      return { ...(sent.data.enterpriseId ? withEnterprise : withAssociation)(sent), ...definition.lookups?.(sent) };
+    },
+    allowed: [
+      ({ actor, data }, _state, { enterprise }) =>
+        actor === data.said['personId'] || (enterprise && everMandated(enterprise.state, actor))
+          ? refusal('OWN_MATTER')
+          : undefined,
+      mayDecide,
+    ],
+  });
+  return approval({
+    fields: changeFields,
+    findProposal({ changes }, { changeId, said }) {
+      const change = changes?.[changeId];
+      return change?.command === type && isEqual(change.said, said) ? change : noSuch('proposal');
+    },
+    proposerMayReject: true,
+    approve: {
+      type: `Approve${type}`,
+      description: 'Another person approves a proposed change. It takes effect.',
+      rules: [
+        // The change must still be possible. Time alone does not make it impossible.
+        (command, state, known) => {
+          const { by: actor, at: now } = state.changes![command.data.changeId]!;
+          return firstRefusal(policies, { ...asSent(command), actor, now }, state, known);
+        },
+      ],
+      decide(command, state, known) {
+        // What it creates gets the id that its proposer was told.
+        const { id } = state.changes![command.data.changeId]!;
+        const { events } = definition.decide({ ...asSent(command), id }, state, known);
+        return accept({ type: 'ChangeApproved', data: command.data }, ...events);
+      },
+    },
+    reject: {
+      type: `Reject${type}`,
+      description: 'Another person rejects a proposed change, or its proposer takes it back.',
+      decide: ({ data }) => accept({ type: 'ChangeRejected', data }),
+    },
+  });
+}

@@ -1,0 +1,82 @@
+// In a small association every officer is a member. If an officer has an interest in a proposal, and no other officer
+// can decide on it, the delegate of another member is the second person. All rules but those on roles apply to them.
+import { omit, uniq } from 'es-toolkit';
+import type { Set } from 'immutable';
+import {
+  firstRefusal,
+  optional,
+  type AnyCommandDefinition,
+  type Command,
+  type PersonId,
+  type StreamState,
+  type Instant,
+} from '@jointly/kernel';
+import { requireExisting } from '../framework/existing';
+import { enterpriseIdSchema, objectSchema } from '../framework/schemas';
+import { associationStream, enterpriseStream } from '../framework/streams';
+import { isInForce } from '../parties/association/roles';
+import { actsFor, everMandated, isMember, type EnterpriseState } from '../parties/enterprise/state';
+import type { AssociationLookups } from './parties';
+
+export const memberIdField = {
+  memberId: optional(
+    enterpriseIdSchema,
+    'The member that the second person acts for, if they hold no role in the association.',
+  ),
+};
+
+/** The people with a role in the association, or with an office in the consortium that owns the book. */
+export function listOfficers({ association, owner }: AssociationLookups, now: Instant): PersonId[] {
+  const grants = requireExisting(association.state).grants.filter((grant) => isInForce(grant, now));
+  const elected = owner && 'officers' in owner.state ? owner.state.officers.keys() : [];
+  return uniq([...grants.map(({ personId }) => personId), ...elected]);
+}
+
+/** Marks the events of a decision that an officer with an interest took part in, since there is no third officer. */
+export const byInterestedOfficer = { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } };
+
+type Lookups = AssociationLookups & { readonly standIn?: StreamState<EnterpriseState> };
+type State = { readonly custodians?: Set<PersonId> };
+
+const refusalsForInterest = ['OWN_PAYMENT', 'OWN_MATTER', 'CONFLICT_OF_INTEREST', 'SAME_ENTERPRISE'];
+
+function standsIn({ policies }: AnyCommandDefinition, command: Command, state: State, known: Lookups): boolean {
+  const member = known.standIn?.state;
+  if (!member || !isMember(member) || !actsFor(member, command.actor, command.now)) return false;
+  const others = [...listOfficers(known, command.now), ...(state.custodians ?? [])].filter(
+    (one) => one !== command.actor,
+  );
+  const refusals = others.map((actor) => firstRefusal(policies, { ...command, actor, isSecond: true }, state, known));
+  return (
+    refusals.every(Boolean) &&
+    refusals.some((one) => refusalsForInterest.includes(one!.code)) &&
+    !others.some((officer) => everMandated(member, officer))
+  );
+}
+
+/** Opens a second person's step to a stand-in. Its events then say so, with the input by which it can be verified. */
+export function withStandIn(step: AnyCommandDefinition): AnyCommandDefinition {
+  // A step with this field has rules of its own about members' delegates.
+  if (!step.isStep || step.input.properties['memberId']) return step;
+  return {
+    ...step,
+    input: objectSchema({ ...step.input.properties, ...memberIdField }),
+    lookups(command) {
+      const { association, data } = command;
+      const ofMember = data.memberId && {
+        association: associationStream(association),
+        standIn: enterpriseStream(association, data.memberId),
+      };
+      return { ...ofMember, ...step.lookups?.(command) };
+    },
+    policies: step.policies.map((policy) => (...given) => {
+      const refused = policy(...given);
+      return refused?.code === 'NOT_PERMITTED' && standsIn(step, ...given) ? undefined : refused;
+    }),
+    decide(command, state, known) {
+      const decision = step.decide({ ...command, data: omit(command.data, ['memberId']) }, state, known);
+      const lookups = { withoutThirdOfficer: 'DELEGATE', input: omit(command.data, ['reason']) };
+      return firstRefusal(step.policies, command, state, known) ? { ...decision, lookups } : decision;
+    },
+  };
+}

@@ -1,0 +1,126 @@
+// Nothing waits for nobody: every kind of proposal is put before two or three officers who are all members.
+import fc from 'fast-check';
+import { memoize, uniq } from 'es-toolkit';
+import { firstRefusal, type DomainEvent, type EnterpriseId, type PersonId, type StreamId } from '@jointly/kernel';
+import { lookUp } from '../framework/proposals';
+import { associationStream, enterpriseStream } from '../framework/streams';
+import type { Role } from '../parties/association/roles';
+import {
+  approvalsIn,
+  decidingCommand,
+  delegateAppointed,
+  delegateOf,
+  enterpriseRegistered,
+  happened,
+  memberAdmitted,
+  memberId,
+  officers,
+  roleGranted,
+  stateAfter,
+  testAssociation,
+  custodian,
+} from '../testing';
+import { allProposals } from './catalogue';
+import { stories } from './changes.fixture';
+
+/** Every proposal of the stories, with the log before its approval. The stories have all kinds of proposals. */
+const cases = Object.values(stories).flatMap((story) => {
+  const { world } = story();
+  return approvalsIn(world).map(({ opening, effects: [approval] }) => {
+    const proposal = lookUp(allProposals.opened, opening)!;
+    const log = world.log.slice(0, world.log.indexOf(approval!));
+    return {
+      world,
+      proposal,
+      log,
+      proposer: proposal.proposedById ?? opening.metadata.actor,
+      now: approval!.recordedAt,
+    };
+  });
+});
+type Case = (typeof cases)[number];
+
+/** The proposer has the first of the roles. `firms` are the numbers of the members that the officers act for. */
+const boards = fc.record({
+  roles: fc
+    .tuple(
+      fc.constantFrom<Role[]>(['COORDINATOR', 'TREASURER'], ['TREASURER', 'COORDINATOR']),
+      fc.constantFrom<Role[]>([], [], ['TREASURER'], ['INSPECTOR'], ['AWARD_COMMITTEE']),
+    )
+    .map((roles) => roles.flat()),
+  firms: fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 3, maxLength: 3 }),
+});
+type Board = typeof boards extends fc.Arbitrary<infer One> ? One : never;
+
+/** A member without an officer. */
+const outside = memberId(99);
+
+/** The officers and custodians who can approve it, and whether the delegate of the member outside can. */
+function findDeciders({ world, proposal, log, proposer, now }: Case, { roles, firms }: Board) {
+  const isOfficer = officers.some(([person]) => person === proposer);
+  const people = roles.map((_, at) => (at === 0 && isOfficer ? proposer : (`person_officer${at}` as PersonId)));
+  const told = (stream: StreamId, events: readonly DomainEvent[]) => events.map((one) => happened(stream, 0, one));
+  const appointed = (person: PersonId, enterpriseId: EnterpriseId) =>
+    told(enterpriseStream(testAssociation, enterpriseId), [delegateAppointed(person, { enterpriseId })]);
+  // A proposed change is checked again with the rights of its proposer.
+  const held =
+    proposal.kind === 'CHANGE' && roles[0] === 'TREASURER' ? [roles[1]!, roles[0], ...roles.slice(2)] : roles;
+  const changed = [
+    ...log.filter(({ type, data }) => type !== 'RoleGranted' || data['awaitsConfirmation']),
+    ...told(
+      associationStream(testAssociation),
+      people.map((person, at) => roleGranted(person, held[at]!)),
+    ),
+    ...people.flatMap((person, at) => appointed(person, memberId(firms[at]!))),
+    ...told(enterpriseStream(testAssociation, outside), [enterpriseRegistered(outside), memberAdmitted(outside)]),
+    ...appointed(delegateOf(outside), outside),
+  ];
+  const stateOf = memoize((stream: StreamId) => stateAfter(changed, stream));
+  const mayApprove = (actor: PersonId, member: object = {}): boolean => {
+    const { definition, input } = decidingCommand(proposal.approve, {
+      ...proposal,
+      data: { ...proposal.data, ...member },
+    });
+    const command = { ...world.command(definition, input, actor), now };
+    const state = stateOf(definition.stream(command));
+    const streams: Record<string, StreamId> = {
+      ...definition.lookups?.(command),
+      ...definition.lookupsOf?.(state, testAssociation, input),
+    };
+    const known = Object.entries(streams).map(([name, stream]) => [name, { state: stateOf(stream) }]);
+    return !firstRefusal(definition.policies, command, state, Object.fromEntries(known));
+  };
+  return {
+    officers: [...people, custodian].filter((person) => mayApprove(person)),
+    isOpenToDelegate: mayApprove(delegateOf(outside), { memberId: outside }),
+  };
+}
+
+const outcomes = fc
+  .sample(boards, { seed: 67, numRuns: 15 })
+  .flatMap((board) => cases.map((one) => ({ ...one, board, ...findDeciders(one, board) })));
+const commandsOf = (all: typeof outcomes): string[] => uniq(all.map(({ proposal }) => proposal.approve)).sort();
+
+/** These need a person in a role that the association may lack. `Proposal.noApprover` then says so. */
+const needingRole: Readonly<Record<string, string>> = {
+  ApproveDisputeOutcome: 'a mediator or the commission',
+  ApproveMarkDecision: 'a second coordinator, or the commission',
+  ConfirmJoin: 'an officer who never acted for the duplicate',
+  ConfirmVotes: 'a second coordinator, or an officer of the consortium',
+};
+
+describe('With two or three officers who are members', () => {
+  it('somebody can approve every proposal', () => {
+    const stuck = outcomes.filter(({ officers, isOpenToDelegate }) => officers.length === 0 && !isOpenToDelegate);
+    expect(commandsOf(stuck)).toEqual(Object.keys(needingRole));
+  });
+
+  it('the proposer never approves', () => {
+    expect(commandsOf(outcomes.filter(({ officers, proposer }) => officers.includes(proposer)))).toEqual([]);
+  });
+
+  it('another member’s delegate is asked only if no officer can approve, or about a role', () => {
+    const needless = outcomes.filter(({ officers, isOpenToDelegate }) => officers.length > 0 && isOpenToDelegate);
+    expect(commandsOf(needless)).toEqual(['ConfirmRole']);
+  });
+});

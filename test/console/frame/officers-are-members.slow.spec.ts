@@ -1,0 +1,80 @@
+import { Client, proposals, verdict } from '../../harness/client';
+import { jointly } from '../../harness/command-line';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found } from '../../scenes/village';
+import { openTask, send, signIn } from '../driver';
+
+test('Two officers who are members', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
+  const { coordinator, treasurer } = village.by;
+  const [his, hers, other] = village.members;
+  const [hisPage, herPage, delegatesPage] = await signIn(server, village, [coordinator, treasurer, other!.by]);
+  const idOf = async (one: Client) => (await one.ask('{ me { person { id } } }')).me.person.id;
+  const party = { kind: 'MEMBER', id: his!.enterpriseId };
+  const payment = { party, direction: 'IN', amount: birr(70), reference: 'Dues', paidAt: '2026-01-05T00:00:00Z' };
+  const enters = (more: object) =>
+    treasurer.does(
+      'enterPayments',
+      { payments: [{ ...payment, ...more }] },
+      'proposals { id noApprover waitsFor { id } }',
+    );
+
+  await step('become the contact persons of their firms', async () => {
+    await hisPage.goto(`${server.url}/village`);
+    await hisPage.getByText('add each as the contact person of their firm').waitFor();
+    for (const [officer, { enterpriseId }] of [
+      [coordinator, his!],
+      [treasurer, hers!],
+    ] as const) {
+      const mandate = { enterpriseId, personId: await idOf(officer), scopes: ['COMMIT'], evidence };
+      await treasurer.does('decide', verdict(await coordinator.does('appointDelegate', mandate, proposals)));
+    }
+  });
+
+  await step('record the coordinator’s dues with a receipt, and no member sees it', async () => {
+    const entered = await enters({ evidence });
+    expect(entered['proposals']).toMatchObject([{ noApprover: null, waitsFor: [{ id: await idOf(coordinator) }] }]);
+    expect((await other!.by.ask('{ proposals { id } }')).proposals).toEqual([]);
+    await coordinator.does('decide', verdict(entered));
+  });
+
+  await step('have another member’s contact person approve a refund', async () => {
+    const entered = await enters({ direction: 'OUT', reference: 'Refund' });
+    expect(entered['proposals']).toMatchObject([{ noApprover: null, waitsFor: [{ id: other!.personId }] }]);
+    await delegatesPage.goto(`${server.url}/village/tasks`);
+    await openTask(delegatesPage, 'Approve 1 ');
+    await delegatesPage.getByRole('row').filter({ hasText: 'Presser 0' }).filter({ hasText: '70.00' }).waitFor();
+    await send(delegatesPage, 'Approve selected');
+    expect((await other!.by.ask('{ proposals { id } }')).proposals).toEqual([]);
+  });
+
+  await step('have that person decide on a dismissal', async () => {
+    const dismissal = { personId: await idOf(treasurer), role: 'TREASURER', reason: 'Often absent.' };
+    const proposed = await coordinator.does('revokeRole', dismissal, proposals);
+    await delegatesPage.goto(`${server.url}/village/tasks`);
+    await delegatesPage.getByText('Remove this person’s role?').waitFor();
+    await delegatesPage.getByText('Often absent.').waitFor();
+    await other!.by.does('decide', verdict(proposed, 'AGAINST', 'She was ill.'));
+  });
+
+  await step('are told at once if nobody can approve', async () => {
+    const ending = { enterpriseId: other!.enterpriseId, reason: 'It closed.' };
+    await coordinator.doesApproved('endMembership', ending);
+    const entered = await enters({ reference: 'Cash' });
+    expect(entered['proposals'][0].noApprover).toContain('Appoint one more officer');
+    await herPage.goto(`${server.url}/village/tasks/others`);
+    await herPage.getByText('Nobody can approve this now.').waitFor();
+  });
+
+  await step('leave a log that verifies, in which an auditor finds these decisions', async () => {
+    const { findings } = await treasurer.ask('{ findings { groups { rule findings { variant } } } }');
+    const found = findings.groups.find(({ rule }: { rule: string }) => rule === 'WITHOUT_THIRD_OFFICER').findings;
+    expect(found).toEqual(expect.arrayContaining([{ variant: 'INTERESTED_OFFICER' }, { variant: 'DELEGATE' }]));
+    expect((await jointly(server.directory, ['audit', 'verify', server.directory])).out).toContain(
+      'No fault was found',
+    );
+  });
+});
