@@ -4387,6 +4387,7 @@ export type introspection_types = {
       'withoutFirst': { name: 'withoutFirst'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'Till': { name: 'Till'; enumValues: 'BANK' | 'CASH' | 'MOBILE' | 'TAX'; };
     'ToDo': { kind: 'OBJECT'; name: 'ToDo'; fields: { 'beganAt': { name: 'beganAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+      'book': { name: 'book'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'command': { name: 'command'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };

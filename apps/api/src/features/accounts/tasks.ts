@@ -1,4 +1,5 @@
 import type { FindTasks } from '../joint-actions/tasks';
+import { inKeptBooks } from './kept-books';
 import { myObligations } from './open-items.fields';
 
 /** What the viewer's enterprises owe and do not dispute. */
@@ -8,10 +9,9 @@ export const findBillsToPay: FindTasks = async ({ viewer, models }) =>
     .map(({ id: subjectId, dueAt, partyId: enterpriseId }) => ({ command: null, dueAt, subjectId, enterpriseId }));
 
 /** The payments that members have reported. Nobody checks that of an enterprise for which they act. */
-export const findPaymentsToCheck: FindTasks = async ({ viewer, own, models }) => {
-  if (!viewer.isCoordinatorOrTreasurer) return [];
-  const filter = { book: null, open: true, isReportedPaid: true } as const;
+export const findPaymentsToCheck = inKeptBooks(async (book, { own, models }) => {
+  const filter = { book, open: true, isReportedPaid: true } as const;
   return (await models.accounts.items({ first: 500 }, filter)).entries
     .filter(({ partyId }) => !own.some((id) => id === partyId))
     .map(({ id, paymentNotice }) => ({ command: 'enterPayments', dueAt: paymentNotice!.pauseEndsAt, subjectId: id }));
-};
+});

@@ -1,7 +1,8 @@
 import { days, later, type Instant } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
 import { partition, sortBy, uniqBy } from 'es-toolkit';
-import type { TaskSearch, ToDo } from '../joint-actions/tasks';
+import type { ToDo } from '../joint-actions/tasks';
+import { inKeptBooks } from './kept-books';
 import { refundable } from './refundable';
 
 /** The most open items that are looked at. */
@@ -14,26 +15,27 @@ const leadTime = days(7);
  * For people who enter payments: each bill of a supplier, the money that has to be paid back to members, and the joint
  * actions for which another payment is due, in or out.
  */
-export async function findPaymentsToEnter({ viewer, models }: TaskSearch): Promise<ToDo[]> {
-  if (!viewer.holds('COORDINATOR', 'TREASURER')) return [];
-  // Without a book, these are the items of the association itself. Each consortium has a book of its own.
+export const findPaymentsToEnter = inKeptBooks(async (book, { own, models }) => {
   const [toReceive, toPay, entered] = await Promise.all([
-    models.accounts.items(firstPage, { book: null, open: true, inFavourOf: 'ASSOCIATION' }),
-    models.accounts.items(firstPage, { book: null, open: true, inFavourOf: 'PARTY' }),
-    models.accounts.items(firstPage, { book: null, status: 'ENTERED' }),
+    models.accounts.items(firstPage, { book, open: true, inFavourOf: 'ASSOCIATION' }),
+    models.accounts.items(firstPage, { book, open: true, inFavourOf: 'PARTY' }),
+    models.accounts.items(firstPage, { book, status: 'ENTERED' }),
   ]);
 
   const itemsToEnter = [...toReceive.entries, ...toPay.entries].filter(
-    (item) => !entered.entries.some((entry) => isEntryFor(entry, item)),
+    (item) =>
+      !entered.entries.some((entry) => isEntryFor(entry, item)) && !(book && own.some((id) => id === item.partyId)),
   );
   const [bills, others] = partition(itemsToEnter, isSuppliersBill);
-  const refunds = await refundable(others, models);
+  const refunds = book ? [] : await refundable(others, models);
+  // What a consortium owes without a due date, such as a dividend, is due at once.
+  const dated = book ? others.map((item) => ({ ...item, dueAt: item.dueAt ?? item.recordedAt })) : others;
   return [
     ...bills.filter(({ disputeId }) => disputeId === null).map(taskFor),
-    ...dueByAction(others, later(models.clock.now(), leadTime)),
+    ...dueByAction(dated, later(models.clock.now(), leadTime)),
     ...refunds.map(taskFor),
   ];
-}
+});
 
 /** Whether an unconfirmed entry pays or reverses the item. A payment that names no item is known by its party and amount. */
 function isEntryFor(
@@ -56,6 +58,7 @@ function dueByAction(items: readonly ItemDocument[], until: Instant): ToDo[] {
   return uniqBy(sortBy(due, ['dueAt']), ({ actionId }) => actionId).map((item) => ({
     ...taskFor(item),
     subjectId: item.actionId!,
+    bookId: item.bookId,
     isPayout: item.inFavourOf === 'PARTY',
   }));
 }

@@ -3,11 +3,19 @@ import type { ConsortiumPhase } from '@jointly/domain';
 import { flatMapAsync } from 'es-toolkit';
 import { days, later, type EnterpriseId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
+import { wholeList } from '@jointly/read-models';
 import { fundingCommands, type ActionStage, type Kind } from '../joint-actions/kind';
 import { isRecent, outcomesOfFunding, type Outcome } from '../joint-actions/outcomes';
 import { searchLimit } from '../joint-actions/tasks';
 import { newestConsortia, consortiumVisibility } from './consortium.fields';
-import { consortiumCommands, findFoundingTasks, findInvitations, findMeetingsToRecord, findVotesToCast } from './tasks';
+import {
+  consortiumCommands,
+  findConsortiumTasks,
+  findInvitations,
+  findMeetingsToRecord,
+  findVotesToCast,
+  listConsortiumSteps,
+} from './tasks';
 
 const consortiumStages: Readonly<Record<ConsortiumPhase, ActionStage>> = {
   PROPOSED: 'PREPARING',
@@ -26,9 +34,10 @@ export const consortiumKind: Kind = {
   visibility: consortiumVisibility,
   list: newestConsortia,
   stages: consortiumStages,
-  tasks: [findInvitations, findVotesToCast, findMeetingsToRecord, findFoundingTasks],
+  steps: listConsortiumSteps,
+  tasks: [findInvitations, findVotesToCast, findMeetingsToRecord, findConsortiumTasks],
   outcomes: async (own, models) => {
-    const { entries } = await models.consortia.newest({ first: searchLimit });
+    const { entries } = await models.consortia.newest(wholeList);
     const funded = await outcomesOfFunding(entries, own, models);
     return [...funded, ...(await outcomesOfVotes(own, models))];
   },

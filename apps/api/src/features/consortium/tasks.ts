@@ -1,10 +1,19 @@
 // What officers and members have to do in consortia and their meetings.
 import { CastBallot, consortium, GiveProxy, RecordMinutes, ReportVotes, SignStatutes } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { wholeList } from '@jointly/read-models';
 import { days, later } from '@jointly/kernel';
 import { flatMapAsync } from 'es-toolkit';
-import type { CommandTarget } from '../joint-actions/kind';
-import { findNextStep } from '../joint-actions/next-step';
-import { askToAnswer, searchLimit, type FindTasks, type PossibleTask } from '../joint-actions/tasks';
+import type { CommandTarget, Listed, Steps } from '../joint-actions/kind';
+import { findNextSteps } from '../joint-actions/next-step';
+import {
+  askToAnswer,
+  findFundingTasks,
+  searchLimit,
+  type FindTasks,
+  type FoundTask,
+  type PossibleTask,
+} from '../joint-actions/tasks';
 import { partsOfConsortium } from './consortium.fields';
 
 export const consortiumCommands: CommandTarget = {
@@ -59,15 +68,36 @@ export const findMeetingsToRecord: FindTasks = async ({ models }) => {
   });
 };
 
-/** Consortia that can be founded because enough members signed, and those whose statutes an enterprise can sign. */
-export const findFoundingTasks: FindTasks = async (search) => {
-  const { own, models } = search;
-  const { entries } = await models.consortia.newest({ first: searchLimit });
-  const unfounded = entries.filter(({ phase }) => phase === 'PROPOSED' || phase === 'SIGNING');
+/** The founders sign and pay. After the registration, a meeting elects the officers, who then pay what is decided. */
+export async function listConsortiumSteps(id: string, models: ReadModels, { phase }: Listed): Promise<Steps> {
+  const open = await models.accounts.items({ first: 1 }, { actionId: id, open: true });
+  const [meeting] = (await models.consortia.meetings(id, { first: 1 })).entries;
+  const isCalled = meeting && !meeting.isCancelled && meeting.items.some(({ result }) => !result);
   return [
-    ...(await flatMapAsync(unfounded, ({ id }) => findNextStep(consortiumCommands, id, ['foundConsortium'], search))),
-    ...unfounded.flatMap(({ id, signatures, registrationDueAt: dueAt }) =>
-      askToAnswer(own, signatures, { definition: SignStatutes, input: { consortiumId: id }, subjectId: id, dueAt }),
-    ),
+    isSigning(phase) && 'foundConsortium',
+    open.entries.length > 0 && 'enterPayments',
+    // The last meeting of a consortium that is wound up approves its accounts.
+    (phase === 'REGISTERED' || phase === 'DISSOLVING') && (isCalled ? 'castBallot' : 'callMeeting'),
   ];
+}
+
+const isSigning = (phase: string): boolean => phase === 'PROPOSED' || phase === 'SIGNING';
+
+/** Members sign statutes and answer calls for capital. Officers take the next step. */
+export const findConsortiumTasks: FindTasks = async (search) => {
+  const { viewer, own, models } = search;
+  const { entries } = await models.consortia.newest(wholeList);
+  const founding = await flatMapAsync(
+    entries,
+    async ({ id, phase, signatures, registrationDueAt: dueAt }): Promise<FoundTask[]> => {
+      const task = { subjectId: id, dueAt };
+      if (isSigning(phase))
+        return askToAnswer(own, signatures, { ...task, definition: SignStatutes, input: { consortiumId: id } });
+      // The command can't be checked in advance, since it names an enterprise that does not exist yet.
+      return phase === 'FOUNDED' && (await viewer.within(id)).holds('COORDINATOR')
+        ? [{ ...task, command: 'registerConsortium' }]
+        : [];
+    },
+  );
+  return [...founding, ...(await findNextSteps(entries, search)), ...(await findFundingTasks(entries, search))];
 };

@@ -14,6 +14,7 @@ export interface ToDo {
   readonly enterpriseId?: string;
   /** For the payments of a joint action: whether the money goes out. */
   readonly isPayout?: boolean;
+  readonly bookId?: string | null;
 }
 
 /** It becomes a task if the viewer may send the command with this input now. */

@@ -14,6 +14,7 @@ const shape = {
   dueAt: nullable(instantSchema, 'The deadline. Null if there is none.'),
   subjectId: described(idSchema, 'What it is about: a joint action, a booking, a proposal or a debt.'),
   enterpriseId: optional(enterpriseIdSchema, 'The enterprise that the viewer would act for.'),
+  bookId: optional(idSchema, 'For the payments of a joint action: the consortium in whose book they are recorded.'),
   isPayout: optional(Type.Boolean(), 'For the payments of a joint action: whether the money goes out.'),
   beganAt: optional(instantSchema, 'When it began to wait. Only for what waits for others.'),
   personIds: optional(Type.Array(personIdSchema), 'The people who can do it. Empty in the viewer’s own list of tasks.'),

@@ -1,10 +1,12 @@
 // What a joint action waits for, and for whom.
 import { mapAsync, uniq } from 'es-toolkit';
+import { ifSet } from '@jointly/kernel';
 import { accounts } from '@jointly/read-models';
 import { nodesShownTo } from '../../core/entities/node.fields';
 import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { Viewer } from '../../core/rights/viewer';
+import { mayEnterOn } from '../accounts/kept-books';
 import type { Listed } from '../joint-actions/kind';
 import { readModelsOfKinds, stageOf } from '../joint-actions/kinds';
 import { keepOwnSteps, listDueSteps } from '../joint-actions/next-step';
@@ -14,6 +16,7 @@ import { whoMayDecide } from './who-may-decide.fields';
 
 /** The rules are checked for each officer, and a large association has many. */
 const maxOfficers = 50;
+const maxItems = 3;
 
 export const dueSteps = defineField(JointAction, 'dueSteps', {
   description:
@@ -26,22 +29,25 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
     const { officers, seesTotals } = await viewer.withRightsIn(id);
     // A member could change its answer until a step becomes due, and so learn what the others have answered.
     const steps = seesTotals || stageOf(action) !== 'GATHERING' ? await listDueSteps(action, models) : [];
+    const listOpen = async (inFavourOf?: 'ASSOCIATION') =>
+      (await models.accounts.items({ first: maxItems }, { actionId: id, open: true, ...ifSet({ inFavourOf }) }))
+        .entries;
+    // Money is received before it is paid out.
+    const toReceive = await listOpen('ASSOCIATION');
+    const open = toReceive.length > 0 ? toReceive : await listOpen();
     const people = await mapAsync(uniq(officers).slice(0, maxOfficers), async (personId) => {
       const person = await Viewer.of(models.association, personId, models.load, models.clock);
       const own = await keepOwnSteps(steps, id, person, models);
-      return { personId, own: person.isCoordinatorOrTreasurer ? [...own, 'enterPayments'] : own };
+      const mayEnter = await mapAsync(open, ({ partyId, bookId }) => mayEnterOn(partyId, bookId, person, models));
+      return { personId, own: mayEnter.includes(true) ? [...own, 'enterPayments'] : own };
     });
     const [proposal] = await actionProposals.answer(viewer, { id }, models);
     const deciders = proposal && (await whoMayDecide.answer(viewer, proposal, models)).map((one) => one.id);
-    // Money is received before it is paid out.
-    const toReceive = await models.accounts.items(
-      { first: 1 },
-      { actionId: id, open: true, inFavourOf: 'ASSOCIATION' },
-    );
     return uniq(proposal ? ['decide', ...steps] : steps).map((command) => ({
       command,
       subjectId: id,
-      isPayout: command === 'enterPayments' && toReceive.entries.length === 0,
+      isPayout: command === 'enterPayments' && toReceive.length === 0,
+      bookId: open[0]?.bookId,
       personIds:
         (command === 'decide' && deciders) ||
         people.flatMap(({ personId, own }) => (own.includes(command) ? personId : [])),

@@ -1,48 +1,54 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Card, Facts, Form, Input, Steps } from '../../components';
+import { Card, Facts, Form, Input, LinkButton, Notice, Steps } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
+import { dueFields, ownSteps, Waiting } from '../../parts/tasks/due';
+import { NextStepCard, NextSteps } from '../../parts/tasks/next-steps';
 import { keepsBooks, useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
 
-export const foundingFields = graphql(`
-  fragment FoundingFields on Consortium {
-    id
-    title
-    phase
-    currency
-    exchange {
+export const foundingFields = graphql(
+  `
+    fragment FoundingFields on Consortium {
+      id
+      title
+      phase
       currency
-      rate
-      source
-    }
-    statutesVersion
-    signatures {
-      shares
-      enterprise {
-        id
-        name
+      exchange {
+        currency
+        rate
+        source
+      }
+      statutesVersion
+      ...DueFields
+      signatures {
+        shares
+        enterprise {
+          id
+          name
+        }
+      }
+      rules {
+        rule
+        value
+        clause
+      }
+      law {
+        rule
+        value
+        clause
+      }
+      viewerActions(enterpriseId: $firm) {
+        command
+        refusal {
+          code
+        }
       }
     }
-    rules {
-      rule
-      value
-      clause
-    }
-    law {
-      rule
-      value
-      clause
-    }
-    viewerActions(enterpriseId: $firm) {
-      command
-      refusal {
-        code
-      }
-    }
-  }
-`);
+  `,
+  [dueFields],
+);
 
 export type Founding = ResultOf<typeof foundingFields>;
 
@@ -68,28 +74,44 @@ export function FoundingStages({ of: { phase } }: Pick<FoundingProps, 'of'>) {
   return stages[phase] === undefined ? null : <Steps steps={steps} current={stages[phase]} />;
 }
 
-/** The forms to sign the statutes, to found the consortium and to register it. */
+/** What is due until the first election, or whom it waits for, and the form to sign the statutes. */
 export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { readonly holdsShares: boolean }) {
   const visit = useMemberVisit();
-  const { t, firm } = visit;
+  const { t, linkTo, firm } = visit;
   // Later, an enterprise signs in order to be admitted.
   const mayJoin = firm && !holdsShares && maySend(of, 'signStatutes');
+  const fields = {
+    foundConsortium: (
+      <Input
+        name="isPaidDirectly"
+        type="radio"
+        label={t('consortium.found.payee')}
+        value="true"
+        options={{ true: t('consortium.found.toConsortium'), '': t('consortium.found.toAssociation') }}
+      />
+    ),
+    registerConsortium: (
+      <>
+        <Input name="registrationNumber" label={t('consortium.register.number')} required />
+        <Input name="evidence" label={t('consortium.register.extract')} />
+      </>
+    ),
+  };
+  const isFounded = of.phase === 'FOUNDED';
   return (
     <>
-      {maySend(of, 'foundConsortium') && (
-        <Card title={t('step.foundConsortium.title')} note={t('consortium.sign.help')}>
-          <Form mutation="foundConsortium" values={{ consortiumId: of.id }} submit={t('step.foundConsortium.submit')}>
-            <Input
-              name="isPaidDirectly"
-              type="radio"
-              label={t('consortium.found.payee')}
-              value="true"
-              options={{ true: t('consortium.found.toConsortium'), '': t('consortium.found.toAssociation') }}
-            />
-          </Form>
-        </Card>
+      <Waiting of={of} />
+      {isFounded && !isCoordinator(visit) && <Notice tone="wait">{t('step.registerConsortium.waits')}</Notice>}
+      <NextSteps
+        steps={isFounded && isCoordinator(visit) ? ['registerConsortium'] : ownSteps(visit, of, fields)}
+        values={{ consortiumId: of.id }}
+        fieldsOf={(step) => fields[step]}
+      />
+      {ownSteps(visit, of, { callMeeting: true }).length > 0 && (
+        <NextStepCard title={t('step.callMeeting.title')} note={t('consortium.callHelp', { phase: of.phase })}>
+          <LinkButton href={linkTo('consortia', of.id, 'call')}>{t('meeting.call.writeAgenda')}</LinkButton>
+        </NextStepCard>
       )}
-      {of.phase === 'FOUNDED' && isCoordinator(visit) && <Register id={of.id} />}
       {(isSigning(of.phase) || mayJoin) && <Sign of={of} members={members} />}
     </>
   );
@@ -137,18 +159,6 @@ function Sign({ of, members }: FoundingProps) {
           look="danger"
         />
       )}
-    </Card>
-  );
-}
-
-function Register({ id }: { readonly id: string }) {
-  const { t } = useVisit();
-  return (
-    <Card title={t('consortium.register.title')}>
-      <Form mutation="registerConsortium" values={{ consortiumId: id }} submit={t('consortium.register.submit')}>
-        <Input name="registrationNumber" label={t('consortium.register.number')} required />
-        <Input name="evidence" label={t('consortium.register.extract')} />
-      </Form>
     </Card>
   );
 }

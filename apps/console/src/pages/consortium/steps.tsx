@@ -31,6 +31,7 @@ export function Steps({ meeting }: StepsProps) {
     <NextSteps
       steps={minutes ? [] : offeredSteps('reportVotes', 'recordMinutes', 'callMeeting')}
       also={minutes ? offeredSteps('callMeeting', 'recordMinutes') : offeredSteps('cancelMeeting')}
+      textOf={(step, name) => t.optional(`meeting.again.${step}.${name}`)}
       // Every form sends all of these. The API takes those that the mutation has.
       values={{ consortiumId: consortium!.id, meetingId: id, secondCallOf: id, itemId: uncounted?.id ?? '' }}
       fieldsOf={(step) => {

@@ -54,13 +54,11 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
     case 'Dispute':
       return { title: t('task.dispute'), as: subject.action?.title, path: ['disputes', id] };
     case 'Meeting':
-      return { ...request, path: ['meetings', id] };
+      return { ...words, path: ['meetings', id] };
     case 'Booking':
       return { ...words, path: ['equipment', subject.asset?.id ?? ''] };
     case 'Cluster':
       return { ...words, path: ['clusters', id, ...(clusterTabs[command!] ?? [])] };
-    case 'Consortium':
-      return { ...words, as: enterprise ? `${enterprise.name}, ${name}` : name, path: ['consortia', id] };
     default: {
       const folder = folders[subject.__typename as keyof typeof folders];
       return folder && { ...words, path: [folder, id] };
@@ -69,9 +67,9 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
 }
 
 /** Money that comes in and money that goes out have a list each. */
-export const describePayments = ({ t }: MemberVisit, { isPayout }: Pick<Waiting, 'isPayout'>) => ({
+export const describePayments = ({ t }: MemberVisit, { isPayout, book }: Pick<Waiting, 'isPayout' | 'book'>) => ({
   title: t(isPayout ? 'task.recordPayouts' : 'step.enterPayments.title'),
-  path: ['money', isPayout ? 'pay' : 'receive'],
+  path: ['money', ...(book ? [book.id] : []), isPayout ? 'pay' : 'receive'],
 });
 
 /** Officers enter payments. Members check their opening balance, and pay their bills. */

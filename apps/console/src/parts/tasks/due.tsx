@@ -11,6 +11,9 @@ export const dueFields = graphql(`
     dueSteps {
       command
       isPayout
+      book {
+        id
+      }
       persons {
         id
         name

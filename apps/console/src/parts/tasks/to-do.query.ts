@@ -58,6 +58,9 @@ export const toDoFields = graphql(
       command
       dueAt
       isPayout
+      book {
+        id
+      }
       enterprise {
         id
         name

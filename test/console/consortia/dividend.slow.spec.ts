@@ -1,0 +1,113 @@
+import { eventually, moveClock } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
+import { openTask, send, signIn, type Page } from '../driver';
+
+const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();
+
+test('A consortium, from its founding to a dividend, by its tasks and next steps alone', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
+  const [secretary, treasurer, chair, keeper, member] = await signIn(server, village, [
+    village.by.coordinator,
+    village.by.treasurer,
+    village.members[0]!.by,
+    village.members[1]!.by,
+    village.members[2]!.by,
+  ]);
+  await secretary.goto(`${server.url}/village/consortia/new`);
+  await send(secretary, 'Propose consortium', { Name: 'Mill', 'Price of a share': '1000' });
+  const address = secretary.url();
+  const read = (page: Page) => page.goto(address).then(() => textOf(page));
+  const shows = (page: Page, text: string) =>
+    eventually(
+      () => read(page),
+      (all) => all.includes(text),
+    );
+
+  async function recordPayment(page: Page, task: string, firm: string): Promise<void> {
+    await page.goto(address);
+    await page.getByRole('link', { name: task }).click();
+    await page.getByRole('row').filter({ hasText: firm }).getByRole('link', { name: 'Record payment' }).click();
+    await send(page, 'Record payment');
+  }
+  async function approvePayments(page: Page): Promise<void> {
+    await openTask(page, 'payment');
+    await page.goto(`${server.url}/village/money/confirm`);
+    for (const box of await page.getByRole('checkbox').all()) await box.check();
+    await send(page, 'Approve selected');
+  }
+  async function vote(page: Page): Promise<void> {
+    await openTask(page, 'Vote');
+    for (const place of [0, 1]) await page.getByRole('button', { name: 'Yes' }).nth(place).click();
+  }
+
+  await step('is signed, founded and registered, and each founder’s capital is recorded once', async () => {
+    expect(await textOf(secretary)).toContain('Waiting for more members to sign');
+    for (const [place, page] of [chair, keeper, member].entries()) {
+      await openTask(page, 'Sign the statutes');
+      await send(page, `Sign the statutes for Presser ${place}`);
+    }
+    await openTask(secretary, 'Found the consortium');
+    await send(secretary, 'Found consortium');
+    expect(await read(member)).toMatch(/Waiting for a coordinator[^]*Pay 1,000.00 ETB to the consortium/);
+    for (const place of [0, 1, 2]) await recordPayment(treasurer, 'Record payments', `Presser ${place}`);
+    await approvePayments(secretary);
+    await openTask(secretary, 'Record the registration');
+    await send(secretary, 'Record registration', { 'Registration number': 'ET-77' });
+    expect(await read(member)).toMatch(/Call a meeting: waiting for Almaz[^]*Bank\s+3,000.00 ETB\s+Net assets/);
+  });
+
+  await step('invites its members to elect officers, and says who has not voted', async () => {
+    await openTask(secretary, 'Call a meeting');
+    await secretary.getByRole('link', { name: 'Write the agenda' }).click();
+    expect(await textOf(secretary)).not.toContain('Pay a dividend');
+    for (const [place, office] of ['chair', 'treasurer'].entries()) {
+      const candidates = secretary.locator('details', { hasText: `Candidates for ${office}` });
+      await candidates.locator('summary').click();
+      await candidates.getByLabel(`Delegate of Presser ${place}`).check();
+    }
+    await send(secretary, 'Call meeting');
+    expect(await textOf(secretary)).toContain('Waiting for the meeting');
+    await openTask(member, 'See the agenda');
+    await member.getByText('Shall Delegate of Presser 0 be our chair?').waitFor();
+    await moveClock(server, '2026-01-13T08:00:00Z');
+    for (const page of [chair, keeper]) await vote(page);
+    await secretary.goto(member.url());
+    expect(await textOf(secretary)).toContain('Not voted yet (1)');
+    await moveClock(server, '2026-01-14T08:00:00Z');
+    await shows(secretary, 'Officers');
+    await openTask(secretary, 'File the signed minutes');
+  });
+
+  await step('approves the accounts in its books and a dividend at one meeting', async () => {
+    const income = { book: address.split('/').at(-1), category: 'OTHER', reason: 'Milling.', reference: 'Voucher 1' };
+    const amount = { amount: '1200', currency: 'ETB' };
+    await village.members[1]!.by.does('enterIncome', { ...income, amount, paidAt: '2026-01-14T07:00:00Z' });
+    await approvePayments(chair);
+    await chair.goto(address);
+    await chair.getByRole('link', { name: 'Call a meeting' }).click();
+    await chair.getByLabel('Approve the accounts (net assets: 4,200.00 ETB)').check();
+    await chair.getByLabel('Pay a dividend').check();
+    await expect(send(chair, 'Call meeting', { Amount: '9000' })).rejects.toThrow('1,200.00 ETB at most');
+    await send(chair, 'Call meeting', { Amount: '900' });
+    await moveClock(server, '2026-01-22T08:00:00Z');
+    for (const page of [chair, keeper, member]) await vote(page);
+    expect(await textOf(member)).toMatch(/net assets of 4,200.00 ETB[^]*Bank\s+4,200.00 ETB/);
+    await moveClock(server, '2026-01-23T08:00:00Z');
+    await shows(member, 'You will receive 300.00 ETB.');
+  });
+
+  await step('pays the dividend, and the association approves what goes to an officer’s own firm', async () => {
+    await openTask(keeper, 'Record payouts');
+    expect(await textOf(keeper)).toContain('Presser 2');
+    for (const firm of ['Presser 0', 'Presser 2']) await recordPayment(keeper, 'Record payouts', firm);
+    await recordPayment(chair, 'Record payouts', 'Presser 1');
+    for (const page of [chair, treasurer]) await approvePayments(page);
+    await member.goto(`${server.url}/village/money`);
+    expect(await textOf(member)).toMatch(/Capital\s+Settled[^]*1,000.00[^]*Dividend\s+Settled[^]*300.00/);
+    expect(await read(keeper)).toMatch(/^(?![^]*Next step)[^]*Bank\s+3,300.00 ETB/);
+  });
+});
