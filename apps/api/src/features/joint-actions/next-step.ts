@@ -29,9 +29,3 @@ export const findNextSteps = (actions: readonly Listed[], { viewer, models }: Ta
     const [command] = await keepOwnSteps(await listDueSteps(action, models), action.id, viewer, models);
     return command ? [{ command, dueAt: null, subjectId: action.id }] : [];
   });
-
-/** The first of these steps that the viewer may take, for a kind that does not list its `steps`. */
-export const findNextStep = async (_target: unknown, id: string, steps: string[], { viewer, models }: TaskSearch) =>
-  (await keepOwnSteps(steps, id, viewer, models))
-    .slice(0, 1)
-    .map((command) => ({ command, dueAt: null, subjectId: id }));
