@@ -61,9 +61,9 @@ export interface News {
   readonly became:
     | ('GOES_AHEAD' | 'FAILED' | 'CANCELLED' | 'LEFT_OUT' | 'PASSED' | 'REJECTED' | 'COUNTED')
     | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED')
-    | ('PHONE_ORDER' | 'COLLECTION_CHANGED')
+    | ('PHONE_ORDER' | 'COLLECTION_CHANGED' | 'BOOKING_LOST' | 'BOOKING_MISSED')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
-  /** When goods arrived, or when a payment was made. */
+  /** When goods arrived, a payment was made, or a booking was to begin. */
   readonly at?: string;
   /** Where and when members collect their goods. */
   readonly place?: string | null;

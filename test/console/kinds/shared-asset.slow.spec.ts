@@ -1,8 +1,8 @@
-import { eventually, proposals, verdict } from '../../harness/client';
+import { eventually, proposals, verdict, moveClock } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
-import { birr, found, type Village } from '../../scenes/village';
-import { pressInService, slot } from '../../scenes/workshop';
+import { birr, found, type Village, evidence } from '../../scenes/village';
+import { pressInService, slot, personOf, press as newPress } from '../../scenes/workshop';
 import { flawsOf, lookAt } from '../browser/browser';
 import { paper, send, signIn, type Locator, type Page } from '../driver';
 
@@ -213,5 +213,62 @@ test('The page of a shared asset', async () => {
       () => coordinator.goto(`${server.url}/village/equipment`).then(() => phase.innerText()),
       (shown) => shown === 'Retired',
     );
+  });
+
+  await step('takes the invoice’s total for a machine that a grant helps to pay', async () => {
+    const { coordinator: officer, inspector } = village.by;
+    const { assetId: actionId } = await officer.does(
+      'registerAsset',
+      newPress(village, await personOf(inspector)),
+      'assetId',
+    );
+    await officer.does('openFunding', { actionId, target: birr('40000'), closesAt: '2026-01-20T08:00:00Z' });
+    await officer.does('recordGrant', {
+      actionId,
+      grantor: 'Ministry',
+      goesBack: 'NEVER',
+      amount: birr('40000'),
+      evidence,
+    });
+    await officer.does('closeFunding', { actionId });
+    await open(coordinator, actionId);
+    await send(coordinator, 'Record purchase', { 'Invoice total': '40,000', 'Expected life': '10' });
+    const [treasurer] = await signIn(server, village, [village.by.treasurer]);
+    await open(treasurer, actionId);
+    await treasurer.getByText(/Approve the purchase for 40,000.00/).waitFor();
+    await treasurer.getByRole('button', { name: /Approve 40,000.00/ }).waitFor();
+  });
+
+  await step('bills the booked time until a member’s breakdown, on one invoice for the month', async () => {
+    const other = await pressInService(village, { isBilledAsBooked: true, isInvoicedMonthly: true });
+    const { enterpriseId, by } = village.members[1]!;
+    for (const day of [6, 7])
+      await by.does('requestBooking', { assetId: other, enterpriseId, ...slot(day, '08:00', '12:00') });
+    await moveClock(server, '2026-01-07T06:00:00.000Z');
+    await eventually(
+      () => open(second, other).then(() => second.getByText('In use').count()),
+      (count) => count === 1,
+    );
+    await second.getByText('Report a breakdown').click();
+    await send(second, 'Report breakdown', { 'What is broken?': 'The belt tore' });
+    await custodian.goto(`${server.url}/village`);
+    await custodian.getByText('Report downtime').waitFor();
+    await open(custodian, other);
+    await custodian.getByText('The belt tore').waitFor();
+    await send(custodian, 'Confirm breakdown', { 'Expected back in service': '2026-01-09T08:00' });
+    await open(second, other);
+    await second.getByText('Out of order: 8:00 – 18:00').waitFor();
+
+    await moveClock(server, '2026-02-01T06:00:00.000Z');
+    const query = '{ memberInvoices(first: 9) { nodes { id number paymentReference total { amount } } } }';
+    const { memberInvoices } = await eventually(
+      () => by.ask(query),
+      (found) => found.memberInvoices.nodes.length > 0,
+    );
+    expect(memberInvoices.nodes).toMatchObject([{ number: '000001', total: { amount: '250.00' } }]);
+    const items = '{ accountItems(first: 99, kinds: [CHARGE]) { nodes { invoiceNumber paymentReference amount { amount } } } }';
+    const { paymentReference } = memberInvoices.nodes[0];
+    const charge = { invoiceNumber: '000001', paymentReference, amount: { amount: '250.00' } };
+    expect((await village.by.treasurer.ask(items)).accountItems.nodes).toContainEqual(charge);
   });
 });

@@ -18,6 +18,7 @@ import { newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from './news/news';
 import { newsOfPurchases } from './news/purchases';
 import { newsOfCollection, newsOfHandOuts, newsOfRounds } from './news/rounds';
+import { newsOfBookings } from './news/bookings';
 
 /** One thing that a message can tell. Its key begins with the id of what it is about. */
 export interface Topic extends Task {
@@ -49,7 +50,15 @@ const joinKey = (...parts: readonly (string | false | null | undefined)[]): stri
 
 async function newsFor(own: readonly EnterpriseId[], viewer: Viewer, models: ReadModels): Promise<FoundNews[]> {
   if (own.length === 0) return [];
-  const finders = [newsOfPurchases, newsOfRounds, newsOfHandOuts, newsOfCollection, newsOfPayments, newsOfInvoices];
+  const finders = [
+    newsOfBookings,
+    newsOfPurchases,
+    newsOfRounds,
+    newsOfHandOuts,
+    newsOfCollection,
+    newsOfPayments,
+    newsOfInvoices,
+  ];
   const found = await Promise.all([
     // These come first, since silence makes them binding and a short message names only the first things.
     ...own.map((member) => newsOfPhoneOrders(member, models, viewer)),

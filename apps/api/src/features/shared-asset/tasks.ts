@@ -19,15 +19,18 @@ export const findAssetTasks: FindTasks = async (search) => {
   const { viewer, models } = search;
   const { entries } = await models.sharedAssets.assets(wholeList);
   const raising = entries.filter(({ phase }) => phase === 'FUNDING');
+  const kept = entries.filter(({ custodianIds }) => viewer.hasOfficeAnywhere || custodianIds.includes(viewer.person));
   return [
     ...(await findFundingTasks(raising, search)),
-    ...(await findNextSteps(viewer.hasOfficeAnywhere ? entries : [], search)),
+    ...(await findNextSteps(kept, search)),
     ...(await flatMapAsync(entries, (asset) => findHandOversAndReturns(asset, search))),
   ];
 };
 
-/** The steps of a coordinator before members can book an asset. They depend on its funding and on its proposals. */
-export async function listAssetSteps(id: string, models: ReadModels, { phase }: AssetDocument): Promise<Steps> {
+/** What is due before members can book an asset, for the first time or after a breakdown. */
+export async function listAssetSteps(id: string, models: ReadModels, { phase, downtime }: AssetDocument): Promise<Steps> {
+  if (downtime?.isUnconfirmed) return ['reportDowntime'];
+  if (downtime) return [downtime.expectedEndAt <= models.clock.now() && 'endDowntime'];
   if (phase === 'ACQUIRED') return ['commissionAsset'];
   const isFunded = phase === 'FUNDING' && (await models.fundings.ofAction(id)).at(-1)?.outcome === 'REACHED';
   if (phase !== 'PROPOSED' && !isFunded) return [];
@@ -36,7 +39,7 @@ export async function listAssetSteps(id: string, models: ReadModels, { phase }: 
   return [entries.every(({ kind }) => kind !== 'INVOICE') && 'recordAcquisition'];
 }
 
-/** The bookings for which the viewer hands the asset over to a member, or takes it back. */
+/** The bookings for which the viewer hands the asset over to a member, or takes it back. A use as booked needs neither. */
 async function findHandOversAndReturns(
   { id: assetId, custodianIds }: AssetDocument,
   { viewer, models }: TaskSearch,
@@ -44,7 +47,10 @@ async function findHandOversAndReturns(
   if (!custodianIds.includes(viewer.person) && !viewer.holds('COORDINATOR')) return [];
   const only = { asset: assetId, statuses: ['CONFIRMED', 'IN_USE'] } as const;
   const { entries } = await models.bookings.bookings({ first: searchLimit }, only);
-  return entries.map(({ id, enterpriseId, status, end, noShowAt }) => ({
+  const toRecord = entries.filter(
+    ({ isBilledAsBooked, handOver }) => !(handOver ? handOver.isAsBooked : isBilledAsBooked),
+  );
+  return toRecord.map(({ id, enterpriseId, status, end, noShowAt }) => ({
     ...(status === 'IN_USE'
       ? { definition: RecordReturn, dueAt: end }
       : { definition: RecordHandOver, dueAt: noShowAt }),

@@ -17,7 +17,7 @@ const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<
   CHANGE: { change: ['command'] },
   CONTACT: { contact: ['personId'] },
   CORRECTION: { person: ['personId'], supplier: ['supplierId'], member: ['enterpriseId'] },
-  COST: { cost: ['amount'], purchase: ['price'], run: ['cost'] },
+  COST: { cost: ['amount'], purchase: ['total'], run: ['cost'] },
   GAIN: { sales: ['enterpriseId', 'amount'], gain: ['gain'] },
   INVOICE: { dearer: ['supplierId', 'difference'], invoice: ['supplierId', 'number'], cost: ['amount'] },
   LOGIN: { login: ['personId'] },
