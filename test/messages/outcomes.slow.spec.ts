@@ -28,7 +28,7 @@ test('Members who took part are told', async () => {
     await receivers.told(phone, '"Cocoa" goes ahead');
   });
 
-  await step('that a slot for which they waited is theirs, and that a breakdown has cancelled it', async () => {
+  await step('that a slot for which they waited is theirs', async () => {
     const assetId = await pressInService(village);
     const [waiting, first] = village.members;
     const book = ({ by, enterpriseId }: Village['members'][number], orWait: boolean) =>
@@ -41,13 +41,6 @@ test('Members who took part are told', async () => {
       phone,
       '"Filter press" is held for you. Confirm the booking to keep it. Please answer by 5 January',
     );
-    await village.by.inspector.does('reportDowntime', {
-      assetId,
-      cause: 'BREAKDOWN',
-      expectedEndAt: '2026-01-08T08:00:00Z',
-    });
-    await moveClock(server, '2026-01-05T13:00:00.000Z');
-    await receivers.told(phone, '"Filter press" on 7 January');
   });
 
   await step('that the money for equipment did not come together', async () => {

@@ -231,6 +231,8 @@ test('The page of a shared asset', async () => {
       evidence,
     });
     await officer.does('closeFunding', { actionId });
+    await open(second, actionId);
+    await second.getByText(/Waiting for the coordinator to buy it/).waitFor();
     await open(coordinator, actionId);
     await send(coordinator, 'Record purchase', { 'Invoice total': '40,000', 'Expected life': '10' });
     const [treasurer] = await signIn(server, village, [village.by.treasurer]);
@@ -266,7 +268,8 @@ test('The page of a shared asset', async () => {
       (found) => found.memberInvoices.nodes.length > 0,
     );
     expect(memberInvoices.nodes).toMatchObject([{ number: '000001', total: { amount: '250.00' } }]);
-    const items = '{ accountItems(first: 99, kinds: [CHARGE]) { nodes { invoiceNumber paymentReference amount { amount } } } }';
+    const items =
+      '{ accountItems(first: 99, kinds: [CHARGE]) { nodes { invoiceNumber paymentReference amount { amount } } } }';
     const { paymentReference } = memberInvoices.nodes[0];
     const charge = { invoiceNumber: '000001', paymentReference, amount: { amount: '250.00' } };
     expect((await village.by.treasurer.ask(items)).accountItems.nodes).toContainEqual(charge);

@@ -28,7 +28,11 @@ export const findAssetTasks: FindTasks = async (search) => {
 };
 
 /** What is due before members can book an asset, for the first time or after a breakdown. */
-export async function listAssetSteps(id: string, models: ReadModels, { phase, downtime }: AssetDocument): Promise<Steps> {
+export async function listAssetSteps(
+  id: string,
+  models: ReadModels,
+  { phase, downtime }: AssetDocument,
+): Promise<Steps> {
   if (downtime?.isUnconfirmed) return ['reportDowntime'];
   if (downtime) return [downtime.expectedEndAt <= models.clock.now() && 'endDowntime'];
   if (phase === 'ACQUIRED') return ['commissionAsset'];

@@ -5,6 +5,7 @@ import { proposalFields } from '../../parts/approvals/decisions';
 import { stageFields } from '../../parts/money/gain';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { exchangeFields } from './exchanges';
+import { dueFields } from '../../parts/tasks/due';
 
 const weekFields = graphql(`
   fragment WeekFields on CalendarWeek {
@@ -246,6 +247,7 @@ export const assetDocument = graphql(
           }
         }
         ...RejectedPapers
+        ...DueFields
         week(date: $day) {
           ...WeekFields
         }
@@ -264,7 +266,7 @@ export const assetDocument = graphql(
       }
     }
   `,
-  [exchangeFields, fundingFields, pastFields, proposalFields, rejectedPaperFields, stageFields, weekFields],
+  [dueFields, exchangeFields, fundingFields, pastFields, proposalFields, rejectedPaperFields, stageFields, weekFields],
 );
 
 export type Booking = ResultField<typeof bookingsDocument, 'sharedAsset'>['bookings']['nodes'][number];

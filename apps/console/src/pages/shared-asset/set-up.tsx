@@ -10,6 +10,7 @@ import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { AssetSteps, isToBeBought, priceWaits, stepsBeforeService } from './steps';
 import { Prices } from './tariff';
 import type { Asset } from './asset.query';
+import { Waiting } from '../../parts/tasks/due';
 
 const suppliersDocument = graphql(`
   query SuppliersOfEquipment($search: String) {
@@ -66,6 +67,10 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
       <VisitContext.Provider value={visit}>
         <RejectedPapers of={asset} />
       </VisitContext.Provider>
+      {visit.firm && !isMoneyFirst && steps.includes('recordAcquisition') && (
+        <Notice tone="wait">{visit.t('equipment.awaitingPurchase')}</Notice>
+      )}
+      {!isMoneyFirst && <Waiting of={asset} />}
       {!isMoneyFirst && ownSteps}
       {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await fundingSection(visit, asset)}
       {isMoneyFirst && ownSteps}
