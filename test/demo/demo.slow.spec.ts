@@ -6,6 +6,7 @@ import { figuresOfAll } from '../released/totals';
 import { caughtUp } from '../harness/caught-up';
 import { jointly } from '../harness/command-line';
 import { playDemo, type Ready } from './demo-process';
+import { checkBooks } from './demo-books';
 import { checkYearOfOilPressers } from './demo-year';
 import { faultsOf, findPages, visitWith, type Visitor } from './every-page';
 import { figuresAt } from './figures';
@@ -92,6 +93,8 @@ describe('The demonstration', () => {
     expect(phases.get(failed)).toEqual({ phase: 'FAILED', endReason: 'THRESHOLD_NOT_MET' });
     expect(phases.get(underway)).toEqual({ phase: 'COMMITTING', endReason: null });
   });
+
+  checkBooks(() => ready);
 
   checkYearOfOilPressers(
     () => ready,

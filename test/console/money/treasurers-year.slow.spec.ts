@@ -171,24 +171,25 @@ test('A treasurer keeps the books of a year and of the next January', async () =
   await step('prints the statement with last year beside it, what members saved, and the checkpoint', async () => {
     await treasurer.goto(`${money}/statement?year=2026-12-31`);
     await treasurer.getByRole('link', { name: 'Print' }).click();
-    expect([
-      ...(await rowsOf('Assets')),
-      ...(await rowsOf('Liabilities and funds')),
-      ...(await rowsOf('What members saved')),
-    ]).toEqual([
+    const parts = await Promise.all(['Assets', 'Liabilities and funds', 'What members saved'].map(rowsOf));
+    expect(parts.flat()).toEqual([
       'Assets 2026 2025',
       'Bank 990.00 1,000.00',
       'Cash 150.00 200.00',
+      'Total money on hand 1,140.00 1,200.00',
       'Owed by members 718.30 40.00',
+      'Total to receive 718.30 40.00',
       'Total assets 1,858.30 1,240.00',
       'Liabilities and funds 2026 2025',
       'Loans 300.00 300.00',
+      'Total liabilities 300.00 300.00',
       'Reserves 948.30 940.00',
       'Shared out or put into reserves -8.30 0.00',
-      'Surplus or deficit of the year 618.30 0.00',
+      'Surplus or deficit of the year 618.30 –',
+      'Total own funds 1,558.30 940.00',
       'Total liabilities and funds 1,858.30 1,240.00',
       'What members saved 2026 2025',
-      'Compared with estimated prices 121.70 0.00',
+      'Compared with estimated prices 121.70 –',
     ]);
     const file = join(server.directory, 'mill.ndjson');
     await jointly(server.directory, ['audit', 'export', 'mill', '--to', file]);

@@ -551,6 +551,7 @@ export type introspection_types = {
       'payables': { name: 'payables'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'receivables': { name: 'receivables'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'reserves': { name: 'reserves'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'settledNextYear': { name: 'settledNextYear'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'yearEndsAt': { name: 'yearEndsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } }; }; };
     'Booking': { kind: 'OBJECT'; name: 'Booking'; fields: { 'asset': { name: 'asset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'bill': { name: 'bill'; type: { kind: 'OBJECT'; name: 'UsageBill'; ofType: null; } };

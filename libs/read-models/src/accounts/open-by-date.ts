@@ -32,11 +32,11 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
   for (const { itemId, open } of standing)
     addToOpen(itemId, open - tables.items.getOrThrow(itemId).open.minor + (matched.get(itemId) ?? 0), eventDate);
   for (const { debit, credit, minor } of matches) {
+    const pair = [debit, credit].map((id) => tables.items.getOrThrow(id));
     // Two items settle each other from the date on which both are open. Undoing a match counts from their own dates.
-    const date = [debit, credit]
-      .map((id) => tables.items.getOrThrow(id))
-      .map(({ openedAt, belongsAt, datedAt }) => (minor > 0 ? openedAt : (belongsAt ?? datedAt)))
-      .reduce(latest, eventDate);
+    const dates = pair.map(({ openedAt, belongsAt, datedAt }) => (minor > 0 ? openedAt : (belongsAt ?? datedAt)));
+    // What is written off, or no longer, is a line of this posting, and so has its date.
+    const date = pair.some(isWriteOff) ? eventDate : dates.reduce(latest, eventDate);
     for (const id of [debit, credit]) addToOpen(id, -minor, date);
   }
 }

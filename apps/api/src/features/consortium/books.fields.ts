@@ -2,17 +2,11 @@
 import { afterAccounts, consortiumStream, freeSurplus, type ConsortiumState } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { described, moneySchema, subtractMoney } from '@jointly/kernel';
-import {
-  accounts,
-  buildSection,
-  consortia,
-  consortiumShape,
-  defineDocument,
-  directory,
-  sectionShape,
-} from '@jointly/read-models';
+import { accounts, consortia, consortiumShape, defineDocument, directory, sectionShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
+import { presentSections } from '../financial-years/annual-statement.fields';
+import { readBook } from '../financial-years/book-years';
 import { consortiumVisibility } from './consortium.fields';
 
 const booksShape = defineDocument('ConsortiumBooks', 'What a consortium owns and owes by its books today.', {
@@ -26,10 +20,7 @@ const booksShape = defineDocument('ConsortiumBooks', 'What a consortium owns and
 async function readBooks(book: string, models: ReadModels) {
   const { state } = await models.load<ConsortiumState>(consortiumStream(models.association, book));
   if (state.status === 'ABSENT' || !state.enterpriseId) return null;
-  const all = await models.accounts.balances({ book });
-  const balances = new Map(all.map(({ account, balance }) => [account, balance.minor]));
-  const assets = buildSection('ASSET', balances, new Map(), state.currency);
-  const liabilities = buildSection('LIABILITY', balances, new Map(), state.currency);
+  const { assets, liabilities } = await presentSections(await readBook(book, models));
   const netAssets = subtractMoney(assets.total, liabilities.total);
   return { assets, liabilities, netAssets, surplus: freeSurplus(afterAccounts(state, netAssets)) };
 }

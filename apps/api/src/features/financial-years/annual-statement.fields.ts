@@ -29,11 +29,9 @@ import { AnnualStatementArgs } from './year.args';
 export const balancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
   balancesOfYear(await queries.balances(opening), await queries.balances(closing));
 
-/** The balances as the balance sheet shows them. A statement that set debts off when it was closed keeps its figures. */
-async function withoutSetOff({ queries, years }: Book, balances: Balances, { closing: cut }: YearCuts) {
-  const isSetOff = years.closings.some(({ sequence, isGross }) => sequence === cut.sequence && !isGross);
-  return isSetOff ? balances : withDebtsApart(balances, await queries.debts(cut));
-}
+/** The balances as the balance sheet shows them. */
+const withoutSetOff = async ({ queries }: Book, balances: Balances, { closing }: YearCuts) =>
+  withDebtsApart(balances, await queries.debtsApart(closing));
 
 export function buildSections({ currency }: Book, balances: Balances, before: Balances = new Map()) {
   const section = (accountClass: AccountClass) => buildSection(accountClass, balances, before, currency);
@@ -47,6 +45,12 @@ export function buildSections({ currency }: Book, balances: Balances, before: Ba
     liabilities: section('LIABILITY'),
     funds: section('EQUITY'),
   };
+}
+
+/** The statement of the present year, without the year before. */
+export async function presentSections(book: Book) {
+  const cuts = cutsOfYear(book.yearAt(book.now), book.years);
+  return buildSections(book, await withoutSetOff(book, await balancesBetween(book, cuts), cuts));
 }
 
 /** Compares a count with the books. Those of a closed year are the books at its closing. */

@@ -12,7 +12,7 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { described, earliest, money, moneySchema, type Instant } from '@jointly/kernel';
 import { agedDebts, agedDebtShape, defineDocument, itemSideSchema, type ItemDocument } from '@jointly/read-models';
-import { mapValues, sumBy } from 'es-toolkit';
+import { mapValues, sum, sumBy } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { PageArgs } from '../../core/fields/general.args';
@@ -21,17 +21,18 @@ import { DateTime } from '../../core/graphql/types/scalars';
 import { badInput } from '../../core/http/fault';
 import { connectionOf } from '../../core/lists/paging';
 import { pageAmong } from '../../core/lists/sorting';
-import { BookArg, BookArgs, inBook, toStoredBook } from '../accounts/book.args';
+import { BookArg, BookArgs, toStoredBook } from '../accounts/book.args';
 import { refundable } from '../accounts/refundable';
 import { requireBook, waitsFor, type Book } from './book-years';
 
 const summaryShape = defineDocument(
   'BookSummary',
-  'Where a book stands. The annual statement has `receivables` as owed by parties, and `payables`, `paidInAdvance` and `paidForNextYear` together as owed to them.',
+  'Where a book stands. The annual statement has `receivables` and `settledNextYear` as owed by parties, and `payables`, `paidInAdvance` and `paidForNextYear` together as owed to them.',
   {
     money: described(moneySchema, 'The money in the bank, in cash and in mobile accounts.'),
     receivables: described(moneySchema, 'The open bills of this year and earlier ones. No credit is deducted.'),
     notYetDue: described(moneySchema, 'The open bills that count in a later year, such as next year’s dues.'),
+    settledNextYear: described(moneySchema, 'Bills of this year that a credit for a later year has settled.'),
     payables: described(moneySchema, 'What has to be paid: invoices, refunds and members’ shares. Loans are apart.'),
     paidInAdvance: described(moneySchema, 'Deposits, and what members paid for bills that are still to come.'),
     paidForNextYear: described(moneySchema, 'What was paid already for bills that count in a later year.'),
@@ -66,21 +67,24 @@ export const bookSummary = defineField('Query', 'bookSummary', {
   async answer(viewer, args, models) {
     const book = await requireBook(viewer, args, models);
     const yearEndsAt = book.yearAt(book.now).endsAt;
-    const balances = [...(await book.queries.posted({ until: yearEndsAt, sequence: null }))];
+    const cut = { until: yearEndsAt, sequence: null };
+    const balances = [...(await book.queries.posted(cut))];
     if (balances.length === 0 && !(await book.queries.firstDate())) return null;
     const [open, advances] = [await book.queries.sumOpenItems(yearEndsAt), await findAdvances(book, models)];
     const sumGroups = (...groups: AccountGroup[]) =>
       sumBy(balances, ([account, minor]) => (groups.includes(groupOfAccount(account)) ? minor : 0));
     const sumOpen = (side: string, isLater = 0) =>
       open.find((one) => one.side === side && one.isLater === isLater)?.minor ?? 0;
+    const debts = sum([...(await book.queries.debtsApart(cut)).values()]);
     const paidInAdvance = sumBy(advances, ({ open }) => open.minor);
     const figures = {
       money: sumGroups('BANK', 'CASH', 'MOBILE'),
       receivables: sumOpen('ASSOCIATION'),
       notYetDue: sumOpen('ASSOCIATION', 1),
+      settledNextYear: debts - sumOpen('ASSOCIATION'),
       payables: sumOpen('PARTY') - paidInAdvance,
       paidInAdvance,
-      paidForNextYear: sumOpen('ASSOCIATION') - sumOpen('PARTY') - sumGroups('MEMBERS', 'SUPPLIERS', 'OTHER_PARTIES'),
+      paidForNextYear: debts - sumOpen('PARTY') - sumGroups('MEMBERS', 'SUPPLIERS', 'OTHER_PARTIES'),
       loans: -sumGroups('LOANS'),
       reserves: -sumGroups('RESERVES'),
     };
@@ -104,10 +108,13 @@ class DebtsArgs extends PageArgs {
   inFavourOf?: ItemDocument['inFavourOf'] | null;
 }
 
-async function findOpenItems({ now, yearAt }: Book, args: DebtsArgs, { accounts }: ReadModels) {
-  const { book, datedUntil: at } = inBook(args);
-  if (!at) return (await accounts.items({ first: mostOpen + 1 }, { book: book ?? null, open: true })).entries;
-  return accounts.openItemsByDate(at > now ? yearAt(momentBefore(at)).endsAt : at, mostOpen + 1, book);
+async function findOpenItems(
+  { now, yearAt, queries }: Book,
+  { book, periodEndsAt: at }: DebtsArgs,
+  { accounts }: ReadModels,
+) {
+  if (!at) return (await accounts.items({ first: mostOpen + 1 }, { book: toStoredBook(book), open: true })).entries;
+  return queries.openBefore(at > now ? yearAt(momentBefore(at)).endsAt : at, mostOpen + 1);
 }
 
 /** @throws Fault FORBIDDEN, BAD_USER_INPUT */

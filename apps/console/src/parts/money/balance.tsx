@@ -21,6 +21,10 @@ export const balanceFields = graphql(`
       amount
       currency
     }
+    settledNextYear {
+      amount
+      currency
+    }
     payables {
       amount
       currency
@@ -45,7 +49,7 @@ type Summary = ResultOf<typeof balanceFields>;
 /** Each main figure is the sum of its list. What is not in that sum is named beside it. */
 const apartFrom = {
   money: [],
-  receivables: ['notYetDue'],
+  receivables: ['notYetDue', 'settledNextYear'],
   payables: ['paidInAdvance', 'paidForNextYear', 'loans'],
 } as const;
 type Figure = keyof typeof apartFrom;

@@ -50,7 +50,8 @@ async function company(scene: Scene): Promise<Founded> {
     chair.by,
   );
   const refinery = { subject: 'INVEST', assetId, amount: birr('900000.00') };
-  const trialSeason = { subject: 'SPEND', amount: birr('200000.00') };
+  // With the refinery's depreciation of 9,863.01 until the yearly meeting, that is a loss of 200,000.
+  const trialSeason = { subject: 'SPEND', amount: birr('190136.99') };
   const second = await meet(play, 'General meeting: a refinery', [refinery, trialSeason], { byTellers: true });
   // 31 votes for it, 9 against it, and 3 abstentions.
   for (const itemId of second.items) await report(play, itemId, [31, 9, 3], chair);
@@ -58,7 +59,7 @@ async function company(scene: Scene): Promise<Founded> {
   const bill = { assetId, ...bought, evidence: paper('Bill for the refinery') };
   await chair.by.propose('recordAcquisition', bill, treasurer.by);
   const paid = { party: { kind: 'BOOK', id: consortiumId }, book: consortiumId, direction: 'OUT', paidAt: clock.now };
-  const payments = [{ ...paid, amount: birr('900000.00'), reference: 'Refinery and trial season' }];
+  const payments = [{ ...paid, amount: birr('890136.99'), reference: 'Refinery and trial season' }];
   await chair.by.propose('enterPayments', { payments }, treasurer.by);
 
   await clock.pass(100);

@@ -75,8 +75,10 @@ export function effectsOfDispute(
   { itemId, disputeId, dueAt }: Disputing,
   now: Instant,
 ): Effects {
-  const { dues, minor } = getOrThrow(items, itemId);
-  const item = { disputed: disputeId, dues: dueAt && minor > 0 ? [...dues, { by: itemId, dueAt }] : dues };
+  const disputed = getOrThrow(items, itemId);
+  const { dues, minor } = disputed;
+  const isLater = dueAt && minor > 0 && dueAt > (currentDueDate(items, disputed) ?? '');
+  const item = { disputed: disputeId, dues: isLater ? [...dues, { by: itemId, dueAt }] : dues };
   const before = { ...account, items: updateOrThrow(items, itemId, item) };
   const draft = new Draft(before, itemId);
   matchOpenItems(draft);

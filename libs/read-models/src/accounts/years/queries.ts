@@ -1,9 +1,10 @@
 import { associationBook } from '@jointly/domain';
-import { ifSet, money, type Instant, type Money } from '@jointly/kernel';
+import { groupBy, ifSet, money, type Instant, type Money } from '@jointly/kernel';
 import { sql, type Expression, type SqlBool } from 'kysely';
-import { orderBy, sortBy, sum } from 'es-toolkit';
+import { orderBy, sortBy, sum, sumBy } from 'es-toolkit';
+import { parseDocument } from '../../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../../paging';
-import type { AccountItemKind } from '../documents';
+import type { AccountItemKind, ItemDocument } from '../documents';
 import type { accounts } from '../projection';
 import { allOf, type Reader, type Select } from '../../reader';
 import { sumCashBook, type CashBookRequest } from '../cash-book';
@@ -59,6 +60,26 @@ function withFeeLines(lines: readonly Line[]): Line[] {
   return orderBy([...lines, ...feeLines(isOfAction ? toReserve : 0)], [([, one]) => Math.sign(one)], ['desc']);
 }
 
+const otherSide = { ASSOCIATION: 'PARTY', PARTY: 'ASSOCIATION' } as const;
+
+/**
+ * An item with the amount that was open at an earlier time. That is below zero between a backdated write-off and the day
+ * on which the item was open again, and the other side is then entitled to it.
+ */
+export function withOpenAmount(row: { readonly document: string; readonly open: number }): ItemDocument {
+  const item = parseDocument<ItemDocument>(row);
+  const inFavourOf = row.open < 0 ? otherSide[item.inFavourOf] : item.inFavourOf;
+  return { ...item, inFavourOf, open: money(Math.abs(row.open), item.open.currency) };
+}
+
+function sumDebts(open: readonly ItemDocument[]): Balances {
+  const byParty = groupBy(
+    open.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'),
+    ({ partyId }) => `party:${partyId}`,
+  );
+  return new Map([...byParty].map(([account, debts]) => [account, sumBy(debts, ({ open }) => open.minor)]));
+}
+
 /** Queries on the financial years of one book. */
 export class YearQueries {
   /** @param book null for the association's own */
@@ -92,14 +113,22 @@ export class YearQueries {
     return sumWithFees(this.datedBetween(null, until));
   }
 
-  /** What each party owes at a cut, without deducting its credit. */
-  debts({ until, sequence }: Cut): Promise<Balances> {
-    return this.debtsWhere(allOf([sql`${ownDate} < ${until}`, sequence !== null && sql`sequence < ${sequence}`]));
+  /** What each party owes at a cut, without deducting its credit. Nothing for a closing whose statement set them off. */
+  async debtsApart({ until, sequence }: Cut): Promise<Balances> {
+    if ((await this.years()).closings.some((one) => one.sequence === sequence && !one.isGross)) return new Map();
+    return sumDebts(
+      await this.openWhere(allOf([sql`${ownDate} < ${until}`, sequence !== null && sql`sequence < ${sequence}`])),
+    );
   }
 
   /** What all parties owe by the entries of a period that has no start. */
   async totalDebts(period: Pick<InBook, 'upTo' | 'datedUntil'>): Promise<number> {
-    return sum([...(await this.debtsWhere(isWithin(period))).values()]);
+    return sum([...sumDebts(await this.openWhere(isWithin(period))).values()]);
+  }
+
+  /** The items that are open by the entries with an earlier accounting date, the earliest due first. */
+  openBefore(datedUntil: Instant, maxItems: number): Promise<ItemDocument[]> {
+    return this.openWhere(isWithin({ datedUntil }), maxItems);
   }
 
   /** The sums of what is open now, by the side that is entitled, and by whether it counts from `laterFrom` on. */
@@ -171,7 +200,8 @@ export class YearQueries {
     return found.flatMap(({ kind, ...sums }) => (kind ? [{ kind, ...sums }] : []));
   }
 
-  private async debtsWhere(isCounted: Expression<SqlBool>): Promise<Balances> {
+  /** @param maxItems -1 for all */
+  private async openWhere(isCounted: Expression<SqlBool>, maxItems = -1): Promise<ItemDocument[]> {
     const openAmounts = this.reader
       .from('openChanges', { book: this.book })
       .where(isCounted)
@@ -180,12 +210,12 @@ export class YearQueries {
     const found = await this.reader
       .fromResult(openAmounts.as('past'))
       .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || past.item`))
-      .where('past.open', '>', 0)
-      .where(itemField('inFavourOf'), '=', 'ASSOCIATION')
-      .select([sql<string>`'party:' || party`.as('account'), sql<number>`sum(past.open)`.as('minor')])
-      .groupBy(sql`1`)
+      .where('past.open', '!=', 0)
+      .select(['items.document', 'past.open'])
+      .orderBy(itemField('dueAt'))
+      .limit(maxItems)
       .execute();
-    return new Map(found.map(({ account, minor }) => [account, minor]));
+    return found.map(withOpenAmount);
   }
 
   private datedBetween(from: Instant | null, until: Instant | null): Entries {

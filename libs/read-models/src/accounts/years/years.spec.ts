@@ -129,6 +129,20 @@ it('A statement has a row for each category, and those that the book added are i
   ]);
 });
 
+it.each([
+  ['are apart in a statement', true, 9_500_00],
+  ['stay set off in a year that was closed so', false, 0],
+])('A party’s debts and its credit %s', async (_, isGross, owed) => {
+  const story = billed();
+  change(story, 'close', 2026);
+  if (!isGross) delete (story.world.log.find(({ type }) => type === 'YearClosed')!.data as { isGross?: true }).isGross;
+  const debts = await read(story, async (accounts) => {
+    const queries = accounts.yearsOfBook();
+    return queries.debtsApart(cutsOfYear(yearOf(2027), await queries.years()).opening);
+  });
+  expect(debts.get(`party:${member}`) ?? 0).toBe(owed);
+});
+
 it('Setting one account number keeps the others, and a rejected closing is not listed', async () => {
   const story = billed();
   story.does(SetAccountNumbers, { numbers: [{ group: 'BANK', number: '512' }] }, treasurer);

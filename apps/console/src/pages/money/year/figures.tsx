@@ -21,8 +21,6 @@ interface PartProps {
   readonly statement: Statement;
   /** Below the total, such as the surplus. */
   readonly result?: Line;
-  /** Set for the two sides of the balance sheet. */
-  readonly isBalance?: boolean;
 }
 
 const hasPreviousAmount = (rows: readonly Pick<Line, 'previous'>[]): boolean =>
@@ -32,17 +30,18 @@ const hasPreviousAmount = (rows: readonly Pick<Line, 'previous'>[]): boolean =>
  * One part of a statement as a table. The year before has a column unless the book was empty then. If it only has the
  * opening balances, its income and expenses are unknown, and not zero.
  */
-export function PartTable({ part: { title, lines, total }, statement, result, isBalance }: PartProps) {
+export function PartTable({ part, statement, result }: PartProps) {
   const visit = useVisit();
+  const { title, lines, total } = part;
   const { income, expenses, assets, liabilities, funds, membersSaved } = statement;
   const wasKept = hasPreviousAmount([...income.rows, ...expenses.rows, ...membersSaved]);
   const hasPrevious = wasKept || hasPreviousAmount([...assets.rows, ...liabilities.rows, ...funds.rows]);
   const [name, previousName] = yearNames(visit, statement);
-  const row = ({ label, amount, previous, isSubtotal }: Line) => (
+  const row = ({ label, amount, previous, isSubtotal, isOfYear = part.isOfYear }: Line) => (
     <tr class={isSubtotal ? 'subtotal' : undefined}>
       <th scope="row">{label}</th>
       <td class="num">{visit.format.exact(amount)}</td>
-      {hasPrevious && <td class="num">{previous && (wasKept || isBalance) ? visit.format.exact(previous) : '–'}</td>}
+      {hasPrevious && <td class="num">{previous && (wasKept || !isOfYear) ? visit.format.exact(previous) : '–'}</td>}
     </tr>
   );
   return (

@@ -66,8 +66,8 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
       <PartTable part={income} statement={statement} />
       <PartTable part={expenses} statement={statement} result={result} />
       <h3>{t('year.balanceOn', { day: visit.format.dayAndYear(balanceDay(visit, statement)) })}</h3>
-      <PartTable part={assets} statement={statement} isBalance />
-      <PartTable part={liabilities} statement={statement} isBalance />
+      <PartTable part={assets} statement={statement} />
+      <PartTable part={liabilities} statement={statement} />
       {saved.lines.length > 0 && <PartTable part={saved} statement={statement} />}
       <CashCount statement={statement} />
       <p>

@@ -135,10 +135,12 @@ export interface Line {
   readonly previous?: Money;
   /** Set for the sum of the lines above it. Downloads leave it out. */
   readonly isSubtotal?: boolean;
+  /** Set for what happened within the year, unlike a balance. */
+  readonly isOfYear?: boolean;
 }
 
 /** A part of a statement. */
-export interface Part {
+export interface Part extends Pick<Line, 'isOfYear'> {
   readonly title: string;
   readonly lines: readonly Line[];
   readonly total?: Line;
@@ -170,8 +172,9 @@ export function buildParts({ t }: Visit, statement: Statement) {
     title: t(`year.parts.${name}`),
     lines,
     total: totalOf(name, lines),
+    isOfYear: name === 'income' || name === 'expenses',
   });
-  const result = { label: t('year.result'), amount: surplus, previous: previousSurplus };
+  const result = { label: t('year.result'), amount: surplus, previous: previousSurplus, isOfYear: true };
   const saved = membersSaved.map(({ isHard, ...amounts }) => ({
     label: t(isHard ? 'year.savedHard' : 'year.savedSoft'),
     ...amounts,
@@ -189,6 +192,6 @@ export function buildParts({ t }: Visit, statement: Statement) {
       ...withSubtotal('debts', linesOf('liabilities')),
       ...withSubtotal('funds', [...linesOf('funds'), result]),
     ]),
-    saved: { title: t('year.parts.saved'), lines: saved } satisfies Part,
+    saved: { title: t('year.parts.saved'), lines: saved, isOfYear: true } satisfies Part,
   };
 }

@@ -108,8 +108,8 @@ function Figures({ book, statement }: { readonly book: Book; readonly statement:
             <LinkButton href={linkToAgeing(book, side, format.field(day))}>{t(`year.lists.${side}`)}</LinkButton>
           ))}
         >
-          <PartTable part={assets} statement={statement} isBalance />
-          <PartTable part={liabilities} statement={statement} isBalance />
+          <PartTable part={assets} statement={statement} />
+          <PartTable part={liabilities} statement={statement} />
         </Card>
       </Columns>
     </>
