@@ -70,6 +70,8 @@ export function givenFor(timeZone: string, currency: string): Given {
     start: month('2025-06-01'),
     end: month('2025-07-01'),
     sequence: '1',
+    amount: '"10"',
+    direction: 'IN',
   };
 }
 

@@ -1,0 +1,92 @@
+// Reads everything that a person can get from a server.
+import { getNamedType, getNullableType, isInterfaceType, isListType, isObjectType } from 'graphql';
+import type { Client } from '../harness/client';
+import type { Browsing } from '../harness/sign-in';
+import type { SpawnedServer } from '../harness/spawned-server';
+import { argumentsOf, everyField, type Descend, type Given } from '../released/every-field';
+import { givenFor, idsIn } from '../released/failures';
+import { schema } from './requests';
+
+export type Question = readonly [document: string, variables: object];
+
+/** Of people and enterprises there are many that differ in nothing. */
+const mostOfAType: Readonly<Record<string, number>> = { Person: 1, Enterprise: 1 };
+
+/**
+ * Values are asked to their end, and lists of things one step deep. A link to a single thing is answered like `node`,
+ * which is asked for each thing anyway.
+ */
+const intoLists: Descend = ({ name, type }, depth) => {
+  const named = getNamedType(type);
+  const isThing = isInterfaceType(named) || (isObjectType(named) && named.getInterfaces().length > 0);
+  if (!isThing) return name === 'edges' || (depth === 0 && named.name.endsWith('Connection')) ? undefined : depth;
+  return depth > 0 && isListType(getNullableType(type)) ? depth - 1 : undefined;
+};
+
+/**
+ * Every query with every field, and every field of each thing that the log names.
+ * @param knowing a person who finds all things
+ * @param first the ids to begin with
+ */
+export async function everyQuestion(server: SpawnedServer, knowing: Client, first: string[], about: Given) {
+  const given = { ...givenFor('Africa/Addis_Ababa', 'ETB'), first: '20', ...about };
+  const questions = Object.values(schema.getQueryType()!.getFields()).flatMap((field) => {
+    const asked = new Set([false, true].map((all) => `${field.name}${argumentsOf(field, given, all)}`));
+    const type = getNamedType(field.type);
+    const selections = type.name === 'Node' ? [] : everyField(schema, type, given, 1, intoLists);
+    return [...asked].flatMap((one) => selections.map((selection): Question => [`{ ${one} { ${selection} } }`, {}]));
+  });
+  const counts = new Map<string, number>();
+  for (const id of new Set([...first, ...idsIn(server.directory, 'village')])) {
+    const { body } = await knowing.inTurn('query ($id: ID!) { node(id: $id) { __typename } }', { id });
+    const type = body.data.node?.__typename as string | undefined;
+    if (!type || (counts.get(type) ?? 0) >= (mostOfAType[type] ?? Infinity)) continue;
+    counts.set(type, (counts.get(type) ?? 0) + 1);
+    for (const selection of everyField(schema, schema.getType(type)!, given, 1, intoLists))
+      questions.push([`query ($id: ID!) { node(id: $id) { ... on ${type} { ${selection} } } }`, { id }]);
+  }
+  return questions;
+}
+
+/** The answers, each by the beginning of its question. */
+export async function answersTo(questions: readonly Question[], reader: Client): Promise<[string, string][]> {
+  const answers: [string, string][] = [];
+  for (const [document, variables] of questions) {
+    const { body } = await reader.inTurn(document, variables);
+    const where = `${document.slice(0, 70)} ${JSON.stringify(variables)}`;
+    const failure = body.errors?.find((one: { extensions?: { code: string } }) => !refusals.has(one.extensions?.code));
+    if (failure) throw new Error(`${where}: ${JSON.stringify(failure)}`);
+    answers.push([where, JSON.stringify(body)]);
+  }
+  return answers;
+}
+
+const refusals = new Set<unknown>(['NOT_FOUND', 'FORBIDDEN', 'BAD_USER_INPUT']);
+
+/** Pages that differ only in their ids, order or filter are of one kind. A download is a kind of its own. */
+const kindOf = (path: string): string =>
+  path.replace(/_\w+|\d+|\?.*/g, '') + (path.includes('download=') ? ' file' : '');
+
+/** The pages and downloads at these paths, and one of each other kind behind their links. */
+export async function pagesFor(open: Browsing, paths: readonly string[]): Promise<[string, string][]> {
+  const queue = new Map(paths.map((path) => [kindOf(path), path]));
+  const pages: [string, string][] = [];
+  for (const path of queue.values()) {
+    // Workbooks are packed, and have the same cells as the CSV file.
+    const answer = await open(path.replace('=xlsx', '=csv'));
+    if (answer.status >= 500) throw new Error(`${path} answers ${answer.status}.`);
+    const text = await answer.text();
+    pages.push([path, text]);
+    for (const [, link] of text.replaceAll('&amp;', '&').matchAll(/href="(\/village\/[^"#]*)/g))
+      if (!queue.has(kindOf(link!))) queue.set(kindOf(link!), link!);
+  }
+  return pages;
+}
+
+/** The papers and calendars whose addresses are in what was read. */
+export function filesIn(read: readonly [string, string][], { url }: SpawnedServer): Promise<[string, string][]> {
+  const found = read.flatMap(([where, text]) =>
+    [...text.matchAll(/\/(evidence|calendar)\/[\w.-]+/g)].map(([path]) => [path, where] as const),
+  );
+  return Promise.all([...new Map(found)].map(async ([path, where]) => [where, await (await fetch(url + path)).text()]));
+}
