@@ -1,5 +1,6 @@
 // What an asset earns and costs, and how much it is used.
-import { days, Decimal } from '@jointly/kernel';
+import { Temporal } from 'temporal-polyfill';
+import { Decimal } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { maySend } from '../../api/mutations';
 import {
@@ -26,11 +27,14 @@ import { suppliersFor } from './set-up';
 import { rateInWords } from './tariff';
 import { withoutSign, isZero } from '../../parts/money/amounts';
 
-/** The last twelve months, including this moment. */
-export async function loadStatement(visit: MemberVisit, { id }: Asset) {
-  const end = shift(visit.format.now, 1);
-  const start = shift(end, -days(365));
-  return (await visit.query(statementDocument, { id, start, end })).sharedAsset?.statement;
+/** The last twelve months, including this moment. People who may not see each use get the last twelve that are over. */
+export function loadStatement(visit: MemberVisit, { id }: Asset) {
+  const load = async (end: Temporal.ZonedDateTime) => {
+    const period = { start: end.subtract({ years: 1 }).toInstant().toString(), end: end.toInstant().toString() };
+    return (await visit.query(statementDocument, { id, ...period })).sharedAsset?.statement;
+  };
+  const now = Temporal.Instant.from(shift(visit.format.now, 1)).toZonedDateTimeISO(visit.format.timeZone);
+  return load(now).catch(() => load(now.with({ day: 1 }).startOfDay()));
 }
 
 export function Figures({ statement: { uses, utilisation, costRecovery } }: { readonly statement: Statement }) {
