@@ -48,10 +48,21 @@ export async function inspectAll(viewer: Viewer, look: Look, models: ReadModels)
   await inspectOnce(viewer, look, models);
 }
 
-async function recordLook(viewer: Viewer, { at, about, view }: Look, idempotencyKey: string, { execute }: ReadModels) {
+async function recordLook(viewer: Viewer, look: Look, idempotencyKey: string, models: ReadModels) {
   if (viewer.isCoordinatorOrTreasurer) return {};
-  const { association, person: actor, signInBy } = viewer;
-  const { refusal } = await execute({
+  const { refusal } = await sendLook(viewer, look, idempotencyKey, models);
+  if (refusal) throw forbidden(refusal.message);
+  return viewer.permit?.scope ?? {};
+}
+
+/** Records that an auditor looks at something. It is refused without a permit. */
+export const sendLook = (
+  { association, person: actor, signInBy }: Viewer,
+  { at, about, view }: Look,
+  idempotencyKey: string,
+  { execute }: ReadModels,
+) =>
+  execute({
     type: InspectLog.type,
     association,
     actor,
@@ -59,6 +70,3 @@ async function recordLook(viewer: Viewer, { at, about, view }: Look, idempotency
     idempotencyKey,
     data: { at, ...(about && { about }), ...ifSet({ view }) },
   });
-  if (refusal) throw forbidden(refusal.message);
-  return viewer.permit?.scope ?? {};
-}

@@ -1,7 +1,8 @@
 // What an auditor's permit opens, and what it keeps closed.
-import { associationBook, bookOf, InspectLog, isWithin, qualityMarkStream, titledStream } from '@jointly/domain';
-import { ifSet, parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
+import { associationBook, bookOf, isWithin, qualityMarkStream, titledStream } from '@jointly/domain';
+import { parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
+import { sendLook } from './inspect';
 import type { OpensUnderPermit, Viewer } from './viewer';
 
 /** The stream of a joint action or a quality mark; undefined for every other id. */
@@ -36,15 +37,8 @@ export function openingUnderPermit(models: ReadModels): OpensUnderPermit {
 
 async function openAndRecord(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
   if (!isCovered(viewer, id, models)) return false;
-  const { association, person: actor, signInBy } = viewer;
-  const { refusal } = await models.execute({
-    type: InspectLog.type,
-    association,
-    actor,
-    ...ifSet({ signInBy }),
-    // A page asks several times. Looks at the same thing within one minute are one event.
-    idempotencyKey: `${id} ${models.clock.now().slice(0, 16)}`,
-    data: { at: 'RECORDS', ...(id !== associationBook && { about: id }) },
-  });
+  const look = { at: 'RECORDS', about: id === associationBook ? null : id } as const;
+  // A page asks several times. Looks at the same thing within one minute are one event.
+  const { refusal } = await sendLook(viewer, look, `${id} ${models.clock.now().slice(0, 16)}`, models);
   return !refusal;
 }

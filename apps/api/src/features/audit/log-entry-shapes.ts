@@ -47,7 +47,7 @@ export const logEntryShape = defineDocument('LogEntry', 'An event with its figur
 /** `since` is the event's number again, by which pages are ordered. */
 export interface LogEntry extends Omit<Static<typeof logEntryShape>, 'papers'> {
   readonly since: number;
-  readonly papers: readonly { readonly uri: SealedAt | null; readonly sha256: string; readonly isSignedList?: true }[];
+  readonly papers: readonly { readonly uri: SealedAt | null; readonly sha256: string }[];
 }
 
 export const underPermit =

@@ -31,8 +31,6 @@ const uploadCost = ({ length }: Buffer): number => 2_000 + length / 50;
 export interface Claimed {
   readonly uri: SealedAt | null;
   readonly sha256: string;
-  /** Set by a query that knows that many members signed it, however it was recorded. */
-  readonly isSignedList?: true;
   /** Set by a query that knows whether the viewer may open it if it is a list. */
   readonly seesLists?: boolean;
 }
@@ -88,8 +86,8 @@ export class EvidenceFiles {
   }
 
   /** Whether it was recorded as a list about many members. */
-  isList({ uri, sha256, isSignedList }: Claimed): boolean {
-    return isSignedList ?? this.installation.models.name(uri) === `${listScheme}${sha256}`;
+  isList({ uri, sha256 }: Claimed): boolean {
+    return this.installation.models.name(uri) === `${listScheme}${sha256}`;
   }
 
   /**

@@ -6,17 +6,16 @@ import { eventAt } from '../../core/queries/event-at';
 import { defineQuery } from '../../core/queries/query';
 import { mayCite, withRightsAt } from '../../core/rights/citing';
 import { isFull } from '../../core/rights/inspect';
-import type { Viewer } from '../../core/rights/viewer';
 import { EvidenceFiles, type Claimed } from './evidence-files.service';
-
-const readsAll = ({ isCoordinatorOrTreasurer, permit }: Viewer): boolean =>
-  isCoordinatorOrTreasurer || (permit !== undefined && isFull(permit.scope));
 
 /** The person who sends or reads a paper, and whether they may open every paper that they find. */
 export const evidenceAccess = defineQuery({
   waitsFor: [],
-  answer: (viewer) =>
-    Promise.resolve({ reader: { association: viewer.association, person: viewer.person }, opensAll: readsAll(viewer) }),
+  answer: ({ association, person, isCoordinatorOrTreasurer, permit }) =>
+    Promise.resolve({
+      reader: { association, person },
+      opensAll: isCoordinatorOrTreasurer || (permit && isFull(permit.scope)),
+    }),
 });
 
 interface Citation extends Pick<SealPlace, 'stream' | 'eventId'>, Pick<Claimed, 'sha256' | 'seesLists'> {

@@ -52,7 +52,6 @@ const withoutWhoCame = (training: TrainingDocument) => ({
   enterpriseIds: [],
   guestIds: [],
   attendance: null,
-  evidence: { ...training.evidence, isSignedList: true },
 });
 
 /** Everybody may know what took place. Who came is for people who may see totals over all members. */
