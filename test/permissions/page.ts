@@ -10,6 +10,10 @@ a running server, and a test compares it.
   shows only what the person may see.
 - A delegate acts for their own enterprise. A coordinator can act for any enterprise with its signed paper.
 - \`decide\` accepts only proposals that wait for the person who decides.
+- An office alone shows nothing. People read a proposal if they may read what it is about, proposed it, can decide on it
+  now, or decided it.
+- The delegate of a former member reads only its own records, the joint actions that bound it, and the enterprises that
+  it knew.
 `;
 
 const whoActs = `## Who acts alone
