@@ -77,6 +77,10 @@ export const isStaff = ({ who, address }: MemberVisit): boolean =>
 
 export const isCoordinator = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.includes('COORDINATOR'));
 
+/** The commission proposes joint actions, and a coordinator carries them on. */
+export const mayPropose = (visit: MemberVisit): boolean =>
+  isCoordinator(visit) || Boolean(visit.who.me?.roles.includes('COMMISSION'));
+
 /** People with one of these roles keep the accounts of the association. */
 export const keepsBooks = ({ who }: MemberVisit): boolean =>
   Boolean(who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'TREASURER'));

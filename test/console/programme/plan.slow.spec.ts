@@ -222,10 +222,10 @@ test('A cluster’s plan', async () => {
     await agent.getByRole('heading', { name: vision }).waitFor();
   });
 
-  await step('is read by members, without the figures of all and without forms', async () => {
+  await step('is read by members, with the progress and without forms', async () => {
     await member.getByRole('link', { name: 'Plan', exact: true }).click();
     const text = await member.getByRole('main').innerText();
-    expect(text).toMatch(/Members taking part\s+target: 12/);
+    expect(text).toMatch(/Members taking part\s+0 of 12/);
     expect(await member.getByText('Revise the plan').count()).toBe(0);
   });
 

@@ -1,6 +1,7 @@
+import { moveClock } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { found, giveRole, opening, plan } from '../../scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
 
 test('A programme over several clusters, in the pages', async () => {
@@ -52,6 +53,15 @@ test('A programme over several clusters, in the pages', async () => {
     expect(await main(coordinator)).toMatch(/What buyers ask for\s+Hotels\s+Oil in cans/);
   });
 
+  await step('keeps the recorded ranking when marks change later', async () => {
+    const marks = [{ criterion: 'Jobs', mark: 1, source: 'A visit' }];
+    await village.by.coordinator.does('markCandidate', { clusterId: village.clusterId, marks });
+    const before = coordinator.url();
+    await coordinator.goto(`${clusters}/all/selection`);
+    expect(await main(coordinator)).toMatch(/1\. Pressers\s+9 Chosen[^]*2\. Weavers[^]*today’s marks[^]*1\. Weavers/);
+    await coordinator.goto(before);
+  });
+
   await step('records a partner cluster with a joint venture', async () => {
     await send(coordinator, 'Add partner cluster', { Name: 'Adama', 'Country or region': 'Oromia' });
     await send(coordinator, 'Save result', { Title: 'A day in Adama', 'Participants from both clusters': '43' });
@@ -62,12 +72,15 @@ test('A programme over several clusters, in the pages', async () => {
     const firms = `${clusters}/${village.clusterId}/firms`;
     for (const member of members) {
       await member.goto(firms);
+      await member.locator('[name=practices][value=RECYCLING]').check();
       await send(member, 'Send figures', { 'Jobs at the end': '12', Sales: '1,500' });
     }
     await coordinator.goto(firms);
     await send(coordinator, 'Close reporting and publish');
     await members[0]!.goto(firms);
-    expect(await main(members[0]!)).toMatch(/3 firms reported[^]*36[^]*Fewer than three firms[^]*4,500/);
+    expect(await main(members[0]!)).toMatch(
+      /3 firms reported[^]*36 \(from 3 of 3 firms\)[^]*Fewer than three firms[^]*4,500/,
+    );
     await coordinator.goto(`${clusters}/all`);
     await coordinator.getByText('Write a strategy').click();
     await coordinator.locator('[name="targets.0.indicator"]').selectOption('JOBS');
@@ -77,8 +90,35 @@ test('A programme over several clusters, in the pages', async () => {
       'What is counted': 'Jobs',
       Figure: '100',
     });
-    expect(await main(coordinator)).toMatch(/More jobs[^]*36 \/ 100/);
+    expect(await main(coordinator)).toMatch(/More jobs[^]*36 \/ 100, from 3 of 3 firms/);
     expect((await members[0]!.goto(`${clusters}/all`))!.status()).toBe(404);
+  });
+
+  await step('has a practice as a target, which members follow and the report lists', async () => {
+    await coordinator.goto(`${clusters}/${village.clusterId}`);
+    await coordinator.getByLabel('Vision').fill('Clean oil.');
+    await coordinator.getByLabel('By', { exact: true }).first().fill('2026-12-31');
+    await coordinator.getByLabel('Firms that recycle their waste').fill('10');
+    await coordinator.getByRole('button', { name: 'Adopt this plan' }).click();
+    await members[0]!.goto(`${clusters}/${village.clusterId}`);
+    expect(await main(members[0]!)).toMatch(/Firms that recycle their waste\s+3 of 10[^]*from 3 of 3 firms/);
+    await coordinator.goto(`${clusters}/${village.clusterId}/report`);
+    expect(await main(coordinator)).toMatch(/Totals of 2025[^]*ecycl[^]*3 of 3/);
+  });
+
+  await step('lets the commission propose a purchase, which becomes the coordinator’s task', async () => {
+    const commission = await giveRole(server, village, 'chair', { role: 'COMMISSION' });
+    const [page] = await signIn(server, village, [commission]);
+    for (const kind of ['purchases', 'sales', 'campaigns', 'consortia']) {
+      await page.goto(`${clusters}/${village.clusterId}`);
+      expect(await page.locator(`a[href="/village/${kind}/new"]`).count()).toBe(1);
+      expect((await page.goto(`${server.url}/village/${kind}/new`))!.status()).toBe(200);
+    }
+    const { purchaseId } = await commission.does('openBulkPurchase', opening(village), 'purchaseId');
+    const enterpriseIds = [village.members[0]!.enterpriseId];
+    expect(await commission.isRefused('inviteEnterprises', { purchaseId, enterpriseIds })).toBe('NOT_PERMITTED');
+    const { me } = await village.by.coordinator.ask('{ me { toDo { command subject { id } } } }');
+    expect(me.toDo).toContainEqual({ command: 'inviteEnterprises', subject: { id: purchaseId } });
   });
 
   await step('records a training of workers, and says whose sex is not recorded', async () => {
@@ -87,5 +127,15 @@ test('A programme over several clusters, in the pages', async () => {
     await coordinator.locator('input[type=file]').setInputFiles(paper);
     await coordinator.getByRole('button', { name: 'Save training' }).click();
     expect(await main(coordinator)).toContain('trainers and workers: 1, sex not recorded: 1');
+  });
+
+  await step('gives a new reporter 30 days for a period that ended long ago', async () => {
+    const { clusterId, by } = village;
+    const { by: reporter, personId: reporterId } = village.members[0]!;
+    await moveClock(server, '2026-06-15T08:00:00.000Z');
+    const targets = [{ name: 'Stalls', level: 'OUTPUT', value: '5', every: 'QUARTER', reporterId }];
+    await by.coordinator.does('adoptClusterPlan', { clusterId, ...plan, targets });
+    const { me } = await reporter.ask('{ me { toDo { command dueAt } } }');
+    expect(me.toDo).toContainEqual({ command: 'reportClusterFigure', dueAt: '2026-07-15T08:00:00.000Z' });
   });
 });

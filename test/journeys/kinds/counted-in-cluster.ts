@@ -11,7 +11,7 @@ interface Story {
 
 /** Checks what the programme of a cluster shows of a purchase that was closed. */
 export async function checkClusterFigures({ server, village, purchaseId }: Story): Promise<void> {
-  await step('moves the targets of its cluster, which only people with a role see', async () => {
+  await step('moves the targets of its cluster, of which members see savings rounded down', async () => {
     const query = '{ clusters(first: 1) { nodes { targets { name first reached } } } }';
     const seenBy = async (who: Client): Promise<Record<string, string>[] | null> =>
       (await who.ask(query, {}, village.by.cashier.token)).clusters.nodes[0].targets;
@@ -27,7 +27,8 @@ export async function checkClusterFigures({ server, village, purchaseId }: Story
       'TRADED: 0, 0',
     ];
     expect(visible).toEqual(figures);
-    expect(await seenBy(village.members[0]!.by)).toBeNull();
+    const ofMember = (await seenBy(village.members[0]!.by))!.map(({ reached }) => reached);
+    expect(ofMember).toEqual(['3', '1', '7600', '100', '0', '0']);
   });
 
   await step('is in the report of the cluster for the period in which it took place', async () => {
@@ -59,6 +60,11 @@ export async function checkClusterFigures({ server, village, purchaseId }: Story
     expect(months[4]).toEqual({ members: 3, actions: 1, takingPart: 3, saved: '7670', kept: '100', linked: 3 });
     expect((await seenBy(by.agent)).ties).toMatchObject({ ...counts, enterprises: [] });
     expect(await seenBy(members[0]!.by)).toEqual({ ties: null, months: null });
+    const allowed = await by.coordinator.does('changeRules', { networkNames: 'AGENTS_TOO' }, proposals);
+    expect((await seenBy(by.agent)).ties.enterprises).toEqual([]);
+    await by.cashier.does('decide', verdict(allowed));
+    expect((await seenBy(by.agent)).ties.enterprises).toHaveLength(3);
+    expect((await seenBy(by.verifier)).ties.enterprises).toEqual([]);
   });
 
   await step('counts in the figures of its cluster, and not in those of another', async () => {

@@ -14,7 +14,7 @@ const ClusterActivityInput: Fields = [
   { name: 'responsible', type: 'String' },
 ];
 const ReportingInterval = ['HALF_YEAR', 'MONTH', 'QUARTER', 'YEAR'];
-const ClusterIndicator = ['DIAGNOSTICS', 'EXPORTS', 'JOBS', 'JOBS_OF_WOMEN', 'JOBS_OF_YOUNG', 'JOINT_ACTIONS', 'JOINT_VENTURES', 'KEPT', 'PEOPLE_TRAINED', 'PLANS', 'SALES', 'SAVED', 'TAKING_PART', 'TRADED', 'TRAINED'];
+const ClusterIndicator = ['DIAGNOSTICS', 'EQUAL_PAY', 'EXPORTS', 'JOBS', 'JOBS_OF_WOMEN', 'JOBS_OF_YOUNG', 'JOINT_ACTIONS', 'JOINT_VENTURES', 'KEPT', 'NO_CHILD_LABOUR', 'PEOPLE_TRAINED', 'PLANS', 'RECYCLING', 'SAFETY', 'SAFE_CHEMICALS', 'SALES', 'SAVED', 'SAVING_ENERGY', 'SAVING_WATER', 'SOCIAL_INSURANCE', 'TAKING_PART', 'TRADED', 'TRAINED', 'WRITTEN_CONTRACTS'];
 const ResultLevel = ['ACTIVITY', 'IMPACT', 'INPUT', 'OUTCOME', 'OUTPUT'];
 const ClusterTargetInput: Fields = [
   { name: 'every', type: 'ReportingInterval', codes: ReportingInterval },
@@ -104,6 +104,7 @@ const AccessRulesInput: Fields = [
 const ClusterStage = ['PERFORMING', 'PRE_CLUSTER', 'UNDERPERFORMING'];
 const Contact = ['EMAIL', 'PHONE'];
 const Disclosure = ['BANDED', 'OPEN'];
+const NetworkNames = ['AGENTS_TOO', 'BOOKKEEPERS'];
 const AllocationMethod = ['EQUAL', 'PROPORTIONAL', 'UNIFORM_PRICE'];
 const AllocationTermsInput: Fields = [
   { name: 'DUTY', type: 'AllocationMethod', isRequired: true, codes: AllocationMethod },
@@ -673,6 +674,7 @@ export const forms = {
     { name: 'graceDays', type: 'Int' },
     { name: 'invoiceTolerance', type: 'Decimal' },
     { name: 'minimumMembershipShare', type: 'Decimal' },
+    { name: 'networkNames', type: 'NetworkNames', codes: NetworkNames },
     { name: 'paymentDueDays', type: 'Int' },
     { name: 'paymentReference', type: 'MoneyInput', fields: MoneyInput },
     { name: 'purchaseFee', type: 'Decimal', isShare: true },

@@ -1,11 +1,11 @@
 // The figures of a cluster that its targets are compared with.
-import { sortBy } from 'es-toolkit';
-import { localTime, type ClusterIndicator } from '@jointly/domain';
+import { isNil, sortBy } from 'es-toolkit';
+import { localTime, practiceSchema, type ClusterIndicator } from '@jointly/domain';
 import { actedTogether, type ActedTogether } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, moneyToDecimal, type Instant } from '@jointly/kernel';
 import type { ClusterDocument, Scope } from '@jointly/read-models';
-import { sumFirmReports } from './firm-totals';
+import { sumFirmReports, type FirmTotals } from './firm-totals';
 import { trainedUntil } from './training.fields';
 
 /** What members did together until `asOf`, or until now. */
@@ -21,25 +21,35 @@ export async function readActedTogether(
   return { participation: participation.figure, savings: savings.figure };
 }
 
-/** The published totals of the latest year that was over by then. */
-async function firmFiguresAt(cluster: ClusterDocument, { directory }: ReadModels, asOf?: Instant) {
-  const { currency, timeZone } = (await directory.association())!;
-  const year = Math.max(0, ...cluster.publishedYears.filter((one) => !asOf || one < localTime(asOf, timeZone).year));
-  const { jobs, women, young, sales, exports } = sumFirmReports(
-    year,
-    await directory.firmReports(cluster.id, year),
-    currency,
-  );
-  return {
-    JOBS: jobs,
-    JOBS_OF_WOMEN: women,
-    JOBS_OF_YOUNG: young,
-    SALES: sales && moneyToDecimal(sales),
-    EXPORTS: exports && moneyToDecimal(exports),
-  };
+/** The totals of firms' reports that can be targets, each with its field in a report. */
+const firmFigures = {
+  JOBS: 'jobs',
+  JOBS_OF_WOMEN: 'women',
+  JOBS_OF_YOUNG: 'young',
+  SALES: 'sales',
+  EXPORTS: 'exports',
+} as const;
+
+export const isReportedByFirms = (indicator = ''): boolean =>
+  indicator in firmFigures || indicator in practiceSchema.words;
+
+interface Figure {
+  readonly value: string | null;
+  /** For a total of firms' reports: on how many firms it rests, and how many could have reported. */
+  readonly firms?: number;
+  readonly members?: number;
 }
 
-export type FindFigure = (target: { readonly indicator?: ClusterIndicator; readonly name: string }) => string | null;
+/** A total of firms' reports, or the number of firms that have a practice. */
+function findFirmFigure(totals: FirmTotals, indicator: ClusterIndicator): Figure {
+  const field = firmFigures[indicator as keyof typeof firmFigures] as keyof FirmTotals['answers'] | undefined;
+  const total = field ? totals[field] : totals.practices.find(({ practice }) => practice === indicator)?.firms;
+  if (isNil(total)) return { value: null };
+  const value = typeof total === 'number' ? String(total) : moneyToDecimal(total).toFixed();
+  return { value, firms: field ? totals.answers[field] : totals.firms, members: totals.members };
+}
+
+export type FindFigure = (target: { readonly indicator?: ClusterIndicator; readonly name: string }) => Figure;
 
 /** The figures of a cluster at a moment, or now if it is left out. */
 export async function figuresAt(
@@ -49,7 +59,10 @@ export async function figuresAt(
   asOf?: Instant,
 ): Promise<FindFigure> {
   const { directory, indicators, ties } = models;
-  const { currency } = (await directory.association())!;
+  const { currency, timeZone } = (await directory.association())!;
+  // Firms' reports count once their totals are published and their year is over.
+  const year = Math.max(0, ...cluster.publishedYears.filter((one) => !asOf || one < localTime(asOf, timeZone).year));
+  const totals = await sumFirmReports(cluster.id, year, models);
   const isKnown = (at: Instant | undefined) => at !== undefined && (!asOf || at <= asOf);
   const trainings = await directory.trainings(cluster.id);
   const hires = (await ties.all()).filter(
@@ -57,9 +70,8 @@ export async function figuresAt(
       isHire && isKnown(recordedAt) && (!scope.action || scope.action.includes(actionId)),
   );
   const twinned = cluster.twins.flatMap(({ results }) => results).filter(({ happenedAt }) => isKnown(happenedAt));
-  const computed: Readonly<Record<ClusterIndicator, Decimal | number | null>> = {
+  const computed: Readonly<Partial<Record<ClusterIndicator, Decimal | number | null>>> = {
     ...actedTogether(await readActedTogether(scope, indicators, asOf), currency),
-    ...(await firmFiguresAt(cluster, models, asOf)),
     // `TRAINED` counts member enterprises, and `PEOPLE_TRAINED` the guests, such as workers.
     TRAINED: trainedUntil(trainings, asOf),
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),
@@ -72,7 +84,8 @@ export async function figuresAt(
   const known = cluster.figures.filter(({ countedAt }) => isKnown(countedAt));
   const reported = sortBy(known, ['countedAt']);
   return ({ indicator, name }) => {
-    const figure = indicator ? computed[indicator] : (reported.findLast((one) => one.name === name)?.value ?? null);
-    return figure === null ? null : new Decimal(figure).toFixed();
+    if (isReportedByFirms(indicator)) return findFirmFigure(totals, indicator!);
+    const figure = indicator ? computed[indicator] : reported.findLast((one) => one.name === name)?.value;
+    return { value: isNil(figure) ? null : new Decimal(figure).toFixed() };
   };
 }

@@ -34,10 +34,7 @@ export const totals = defineField(clusterShape, 'firmTotals', {
   cost: 500,
   waitsFor: [directory],
   async answer(_viewer, { id }, models) {
-    const { currency } = (await models.directory.association())!;
     const years = (await requireCluster(id, models)).publishedYears.toSorted((one, other) => other - one);
-    return mapAsync(years, async (year) =>
-      sumFirmReports(year, await models.directory.firmReports(id, year), currency),
-    );
+    return mapAsync(years, (year) => sumFirmReports(id, year, models));
   },
 });

@@ -1,13 +1,22 @@
 // The totals of what a cluster's firms reported, in a form that reveals no single firm.
 import { Type, type Static } from '@sinclair/typebox';
 import { practiceSchema, reportYearSchema } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
 import { described, money, moneySchema, nullable } from '@jointly/kernel';
-import { defineDocument, type FirmReportDocument } from '@jointly/read-models';
-import { countBy, orderBy, sum } from 'es-toolkit';
+import { defineDocument } from '@jointly/read-models';
+import { countBy, mapValues, orderBy, sum } from 'es-toolkit';
 import { smallestGroup } from './training.fields';
 
 const unlessFew = 'Null if fewer than three firms have a part in it.';
 const people = (text: string) => nullable(Type.Integer(), `${text} ${unlessFew}`);
+
+const figures = {
+  jobs: 'The firms that reported their jobs.',
+  women: 'Those that reported the women among them.',
+  young: 'Those that reported the people under 35.',
+  sales: 'Those that reported their sales.',
+  exports: 'Those that reported their exports.',
+};
 
 export const firmTotalsShape = defineDocument(
   'FirmTotals',
@@ -15,6 +24,18 @@ export const firmTotalsShape = defineDocument(
   {
     year: reportYearSchema,
     firms: described(Type.Integer(), 'The firms that reported.'),
+    members: described(
+      Type.Integer(),
+      'The firms that could have reported: the cluster’s members now, and at least `firms`.',
+    ),
+    answers: described(
+      defineDocument(
+        'FirmAnswers',
+        'How many firms gave each figure.',
+        mapValues(figures, (text) => described(Type.Integer(), text)),
+      ),
+      'On how many firms each total rests.',
+    ),
     jobs: people('The people who worked in them at the end of the year.'),
     women: people('The women among them.'),
     young: people('Those under 35 among them.'),
@@ -31,7 +52,7 @@ export const firmTotalsShape = defineDocument(
     ),
   },
 );
-type FirmTotals = Static<typeof firmTotalsShape>;
+export type FirmTotals = Static<typeof firmTotalsShape>;
 
 /** A sum in which only one or two firms have a part would be their own figure. */
 function sumUnlessFew(values: readonly (number | undefined)[]): number | null {
@@ -42,7 +63,10 @@ function sumUnlessFew(values: readonly (number | undefined)[]): number | null {
   return isShown ? sum(parts) : null;
 }
 
-export function sumFirmReports(year: number, reports: readonly FirmReportDocument[], currency: string): FirmTotals {
+export async function sumFirmReports(clusterId: string, year: number, { directory }: ReadModels): Promise<FirmTotals> {
+  const { currency } = (await directory.association())!;
+  const reports = await directory.firmReports(clusterId, year);
+  const { total } = await directory.enterprises({ first: 1 }, { clusterId, membership: 'MEMBER' });
   const people = (name: 'jobs' | 'women' | 'young') => sumUnlessFew(reports.map((report) => report[name]));
   const amount = (name: 'sales' | 'exports') => {
     const minor = sumUnlessFew(reports.map((report) => report[name]?.minor));
@@ -57,5 +81,7 @@ export function sumFirmReports(year: number, reports: readonly FirmReportDocumen
     .filter(({ firms }) => firms >= smallestGroup);
   const practices = orderBy(common, ['firms'], ['desc']);
   const counted = { jobs: people('jobs'), women: people('women'), young: people('young') };
-  return { year, firms: reports.length, ...counted, sales: amount('sales'), exports: amount('exports'), practices };
+  const answers = mapValues(figures, (_, name) => reports.filter((report) => report[name] !== undefined).length);
+  const basis = { firms: reports.length, members: Math.max(total ?? 0, reports.length), answers };
+  return { year, ...basis, ...counted, sales: amount('sales'), exports: amount('exports'), practices };
 }

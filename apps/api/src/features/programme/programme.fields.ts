@@ -1,23 +1,31 @@
 // The targets of a cluster's plan, with the figures so far.
 import { ArgsType, Int } from '@nestjs/graphql';
-import type { Static } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { IsInt, Min } from 'class-validator';
 import { mapAsync, orderBy } from 'es-toolkit';
 import { declineCountShape, type Participation } from '@jointly/indicators';
 import { targetSchema } from '@jointly/domain';
-import { nullable, quantityValueSchema } from '@jointly/kernel';
+import { Decimal, nullable, optional, quantityValueSchema } from '@jointly/kernel';
 import { clusterFigureShape, clusterShape, defineDocument, directory, facts } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import { stuck } from '../joint-actions/stuck.queries';
 import { toDoShape } from '../joint-actions/to-do.queries';
-import { figuresAt } from './figures';
+import { figuresAt, type FindFigure } from './figures';
+import { smallestGroup } from './training.fields';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
 import { requireCluster, findClusterScope } from './cluster-actions';
 
+/** What a total of firms' reports rests on. */
+export const basisFields = {
+  firms: optional(Type.Integer(), 'For a total of firms’ reports: the firms that `reached` rests on.'),
+  members: optional(Type.Integer(), 'For such a total: the firms that could have reported.'),
+};
+
 const targetResultShape = defineDocument('TargetResult', 'A target beside the figures so far.', {
   ...targetSchema.properties,
+  ...basisFields,
   first: nullable(quantityValueSchema, 'The figure when the plan started. Null if there was none.'),
   reached: nullable(
     quantityValueSchema,
@@ -34,16 +42,31 @@ class TargetsArgs extends SomePeriodArgs {
   version?: number | null;
 }
 
+/**
+ * The figure as members see it. Savings and obligations kept could tell of one rival, so they need three members that
+ * took part, and are rounded down: to a tenth of the target, and to five percent.
+ */
+function coarsened(findFigure: FindFigure, target: Static<typeof targetSchema>): string | null {
+  const { value } = findFigure(target);
+  if (!value || (target.indicator !== 'SAVED' && target.indicator !== 'KEPT')) return value;
+  if (Number(findFigure({ indicator: 'TAKING_PART', name: '' }).value) < smallestGroup) return null;
+  const step = target.indicator === 'SAVED' ? new Decimal(target.value).div(10) : 5;
+  return new Decimal(value).toNearest(step, Decimal.ROUND_FLOOR).toFixed();
+}
+
 export const targetResults = defineField(clusterShape, 'targets', {
-  description: `The targets of its plan with the figures so far, most of them computed from the log. ${nullIfHidden}`,
+  description: `The targets of its plan with the figures so far, most of them computed from the log. Members can’t choose a period, and get savings and obligations kept rounded down. Null for others who may not see totals.`,
   type: [targetResultShape],
   nullable: true,
   args: TargetsArgs,
   cost: 2_000,
   // `facts` holds what `indicators` and `ties` read.
   waitsFor: [facts, directory, ...jointActions.waitsFor],
-  async answer(viewer, { id, version, start, end }, models): Promise<TargetResult[] | null> {
-    if (!viewer.seesTotals) return null;
+  async answer(viewer, { id, version, ...period }, models): Promise<TargetResult[] | null> {
+    const { seesTotals } = viewer;
+    if (!seesTotals && (await viewer.ownEnterprises(models.directory)).length === 0) return null;
+    // Two close moments would show what one member did between them.
+    const { start, end }: SomePeriodArgs = seesTotals ? period : {};
     const cluster = await requireCluster(id, models);
     // The requested version of the plan, or the latest one that was adopted before the end of the period.
     const planIndex = cluster.plans.findLastIndex((one) =>
@@ -56,7 +79,11 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const [figureAtStart, latestFigure] = await mapAsync([start ?? plan.startsAt, until], (asOf) =>
       figuresAt(cluster, scope, models, asOf),
     );
-    return plan.targets.map((target) => ({ ...target, first: figureAtStart!(target), reached: latestFigure!(target) }));
+    return plan.targets.map((target) => {
+      const shown = (find: FindFigure) => (seesTotals ? find(target).value : coarsened(find, target));
+      const { value: _, ...basis } = latestFigure!(target);
+      return { ...target, ...basis, first: shown(figureAtStart!), reached: shown(latestFigure!) };
+    });
   },
 });
 

@@ -14,18 +14,22 @@ import {
   type Programme,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, described, nullable, optional, quantityValueSchema } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
+import { Decimal, described, ifSet, nullable, optional, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, evidence, sealedText, withSealPlaces } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import type { Viewer } from '../../core/rights/viewer';
 import { figuresAt, type FindFigure } from './figures';
-import { targetResults } from './programme.fields';
+import { basisFields, targetResults } from './programme.fields';
 import { findClusterScope } from './cluster-actions';
 
-const candidateShape = defineDocument('Candidate', 'A cluster that may be chosen for support.', {
+const rankFields = {
   clusterId: described(idSchema, 'The cluster, as `clusters` lists it.'),
-  marks: described(marksSchema, 'Its marks by the present criteria. Those that are missing count as 0.'),
   score: described(quantityValueSchema, 'The weighted average of its marks, from 0 to 10, with two decimals.'),
+};
+
+const candidateShape = defineDocument('Candidate', 'A cluster that may be chosen for support.', {
+  ...rankFields,
+  marks: described(marksSchema, 'Its marks by the present criteria. Those that are missing count as 0.'),
   rank: described(Type.Integer(), 'Its place, from 1. Candidates with the same score share one.'),
 });
 
@@ -34,10 +38,14 @@ const selectionShape = defineDocument(
   'How the steering committee chooses the clusters to support.',
   {
     criteria: criteriaSchema,
-    candidates: described(Type.Array(candidateShape), 'The candidates, the best first.'),
+    candidates: described(Type.Array(candidateShape), 'The candidates by their present marks, the best first.'),
     decision: nullable(
       defineDocument('SelectionDecision', 'The choice of the steering committee.', {
         clusterIds: described(clusterIdsSchema, 'The chosen clusters.'),
+        ranking: described(
+          Type.Array(defineDocument('RecordedRank', 'A candidate as it stood when the choice was made.', rankFields)),
+          'The ranking that was recorded with it, the best first. Later marks and criteria don’t change it.',
+        ),
         decidedAt: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
         reason: optional(sealedText, 'Why it departs from the ranking. Null if none was given.'),
         evidence: described(evidence, 'The signed minutes.'),
@@ -53,6 +61,7 @@ const strategyShape = defineDocument('ProgrammeStrategy', 'What several clusters
     Type.Array(
       defineDocument('ProgrammeTargetResult', 'A target of a strategy beside the figure so far.', {
         ...programmeTargetSchema.properties,
+        ...basisFields,
         reached: nullable(
           quantityValueSchema,
           'The sum of its clusters’ figures, now or at the end of the strategy. Null if none has one.',
@@ -66,9 +75,6 @@ const strategyShape = defineDocument('ProgrammeStrategy', 'What several clusters
 export const loadProgramme = async ({ association, load }: ReadModels): Promise<Programme> =>
   (await load<Programme>(programmeStream(association))).state;
 
-/** A role that is limited to some clusters does not show how the others do. */
-const seesAll = (viewer: Viewer): boolean => viewer.seesTotals || viewer.holds('PROGRAMME');
-
 export const selection = defineField('Query', 'clusterSelection', {
   description:
     'The criteria, the ranking of candidates and the choice among them. Null without a role over all clusters.',
@@ -76,7 +82,8 @@ export const selection = defineField('Query', 'clusterSelection', {
   cost: 100,
   waitsFor: [],
   async answer(viewer, _args, models) {
-    if (!seesAll(viewer)) return null;
+    // A role that is limited to some clusters does not show how the others do.
+    if (!viewer.seesTotals && !viewer.holds('PROGRAMME')) return null;
     const programme = await loadProgramme(models);
     const { criteria, decision } = programme;
     const decided = decision && { ...withSealPlaces(decision.data, decision), decidedAt: decision.occurredAt };
@@ -100,8 +107,10 @@ export const strategy = defineField('Query', 'programmeStrategy', {
     for (const cluster of covered)
       figures.push(await figuresAt(cluster, await findClusterScope(viewer, cluster.id, models), models, asOf));
     const targets = adopted.targets.map((target) => {
-      const known = figures.flatMap((findFigure) => findFigure(target) ?? []);
-      return { ...target, reached: known.length > 0 ? Decimal.sum(...known).toFixed() : null };
+      const known = figures.map((findFigure) => findFigure(target)).filter(({ value }) => value !== null);
+      const reached = known.length > 0 ? Decimal.sum(...known.map(({ value }) => value!)).toFixed() : null;
+      const total = (count: 'firms' | 'members') => sumBy(known, (one) => one[count] ?? 0) || undefined;
+      return { ...target, reached, ...ifSet({ firms: total('firms'), members: total('members') }) };
     });
     return { ...adopted, targets };
   },

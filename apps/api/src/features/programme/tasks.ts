@@ -1,28 +1,15 @@
 // The tasks of a programme: diagnostics of chosen clusters, and reports that are due.
-import {
-  calendarLater,
-  localTime,
-  maxClusters,
-  RecordClusterStudy,
-  ReportFirmFigures,
-  type ClusterIndicator,
-} from '@jointly/domain';
-import { days, earliest, later, type Instant } from '@jointly/kernel';
+import { calendarLater, localTime, maxClusters, RecordClusterStudy, ReportFirmFigures } from '@jointly/domain';
+import { days, earliest, later, latest, type Instant } from '@jointly/kernel';
 import type { ClusterDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import type { Viewer } from '../../core/rights/viewer';
 import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch, type ToDo } from '../joint-actions/tasks';
+import { isReportedByFirms } from './figures';
 import { loadProgramme } from './selection.fields';
 
 const monthsIn = { MONTH: 1, QUARTER: 3, HALF_YEAR: 6, YEAR: 12 } as const;
 const daysToReport = 30;
-const reportedByFirms: readonly (ClusterIndicator | undefined)[] = [
-  'JOBS',
-  'JOBS_OF_WOMEN',
-  'JOBS_OF_YOUNG',
-  'SALES',
-  'EXPORTS',
-];
 
 interface Now {
   readonly at: Instant;
@@ -47,7 +34,11 @@ function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: Clust
     const isTheirs = reporterId ? reporterId === viewer.person : viewer.holds('COORDINATOR', 'CDA');
     const period = isTheirs && !indicator && every ? lastPeriod(plan!, monthsIn[every], now) : undefined;
     if (!period || figures.some((one) => one.name === name && one.countedAt > period.from)) return [];
-    return later(period.until, days(daysToReport));
+    // Somebody who was named after the period ended has the whole time too.
+    const lastWithout = plans.findLastIndex(({ targets }) =>
+      targets.every((one) => one.name !== name || one.reporterId !== reporterId || one.every !== every),
+    );
+    return later(latest(period.until, plans[lastWithout + 1]!.adoptedAt), days(daysToReport));
   });
   return due.length > 0 ? [{ command: 'reportClusterFigure', dueAt: due.reduce(earliest), subjectId }] : [];
 }
@@ -61,7 +52,7 @@ async function findFirmReportsDue(
   const plan = cluster.plans.at(-1);
   const year = localTime(now.at, now.timeZone).year - 1;
   const isAsked =
-    plan?.targets.some(({ indicator }) => reportedByFirms.includes(indicator)) &&
+    plan?.targets.some(({ indicator }) => isReportedByFirms(indicator)) &&
     localTime(later(plan.endsAt, -1), now.timeZone).year >= year;
   if (!isAsked || own.length === 0 || cluster.publishedYears.includes(year)) return [];
   const reports = await models.directory.firmReports(cluster.id, year);
@@ -84,7 +75,7 @@ export const findProgrammeTasks: FindTasks = async (search) => {
   const { entries } = await models.directory.clusters({ first: maxClusters });
   const diagnostics = await findDiagnosticsDue(entries, search);
   const planned = entries.filter(({ plans }) =>
-    plans.at(-1)?.targets.some(({ every, indicator }) => every ?? reportedByFirms.includes(indicator)),
+    plans.at(-1)?.targets.some(({ every, indicator }) => every ?? isReportedByFirms(indicator)),
   );
   if (planned.length === 0) return diagnostics;
   const now = { at: models.clock.now(), timeZone: (await models.directory.association())!.timeZone };

@@ -34,7 +34,7 @@ const tiesShape = defineDocument('Ties', 'Who acted together with whom in a clus
   withoutFirst: described(count, 'How many would be linked without the member that took part in most joint actions.'),
   enterpriseIds: described(
     Type.Array(enterpriseIdSchema),
-    'The members in the order of `places`. Empty if the viewer is neither coordinator nor treasurer.',
+    'The members in the order of `places`. Only for coordinators and treasurers, and for development agents if the rule `networkNames` allows it.',
   ),
   actions: described(
     Type.Array(
@@ -48,7 +48,6 @@ const tiesShape = defineDocument('Ties', 'Who acted together with whom in a clus
   partners: described(Type.Array(partnerShape), 'The institutions, suppliers and buyers that members worked with.'),
 });
 
-/** Only coordinators and treasurers see names. */
 export const ties = defineField(clusterShape, 'ties', {
   description: `Who acted together with whom in a period. ${nullIfHidden}`,
   type: tiesShape,
@@ -60,7 +59,8 @@ export const ties = defineField(clusterShape, 'ties', {
     if (!viewer.seesTotals) return null;
     const { entries } = await models.directory.enterprises(wholeList, { clusterId: id, membership: 'MEMBER' });
     const ids = entries.map((one) => one.id);
-    const enterpriseIds = viewer.seesMembers ? ids : shuffled(ids);
+    const seesNames = viewer.seesMembers || (viewer.rules.networkNames === 'AGENTS_TOO' && viewer.holds('CDA'));
+    const enterpriseIds = seesNames ? ids : shuffled(ids);
     const members = new Set<string>(enterpriseIds);
     const all = (await models.ties.all()).filter(
       ({ recordedAt }) => (!start || recordedAt >= start) && (!end || recordedAt < end),
@@ -77,7 +77,7 @@ export const ties = defineField(clusterShape, 'ties', {
       density: String(Number((linkedPairs / (pairs || 1)).toFixed(6))),
       withoutAgent: countLinked(buildGraph(members, await withoutAgents(all, models)), members),
       withoutFirst: countLinkedWithoutFirst(graph, members),
-      enterpriseIds: viewer.seesMembers ? enterpriseIds : [],
+      enterpriseIds: seesNames ? enterpriseIds : [],
       partners: await findPartners(id, actions, models),
       actions: actions.map((actionId) => ({
         actionId,

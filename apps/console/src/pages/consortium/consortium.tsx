@@ -30,11 +30,11 @@ import { FoundingStages, FoundingSteps, signersFor } from './founding';
 import { proposeConsortium } from './propose';
 import { Statutes } from './statutes';
 import { consortiumList } from './list';
-import { route, forCoordinators } from '../../page';
+import { route } from '../../page';
 import type { PageContent } from '../../frame';
 
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
-export const consortium = route({ '': consortiumList, new: forCoordinators(proposeConsortium) }, oneConsortium);
+export const consortium = route({ '': consortiumList, new: proposeConsortium }, oneConsortium);
 
 async function oneConsortium(visit: MemberVisit, id: string, part?: string): Promise<PageContent | undefined> {
   const { t, firm } = visit;

@@ -5,10 +5,11 @@ import { useVisit, withParameter, isCoordinator, useMemberVisit, type MemberVisi
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { firmsDocument, type FirmReport, type FirmTotals } from './firms.query';
 import { ClusterHeader, mayPlan, type Chosen } from './header';
+import { describeBasis } from './targets';
 
 const people = ['jobs', 'women', 'young'] as const;
 const amounts = ['sales', 'exports'] as const;
-const practices = [
+export const practices = [
   'WRITTEN_CONTRACTS',
   'SOCIAL_INSURANCE',
   'SAFETY',
@@ -46,29 +47,24 @@ function ReportFields({ report }: { readonly report?: FirmReport | undefined }) 
   );
 }
 
-function Totals({ of }: { readonly of: FirmTotals }) {
-  const { t, format } = useVisit();
-  const withheld = t('programme.firms.withheld');
+export function Totals({ of }: { readonly of: FirmTotals }) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const figures = [...people, ...amounts].map((name) => {
+    const total = of[name];
+    const basis = describeBasis(visit, { ...of, firms: of.answers[name] });
+    const text = total !== null && (typeof total === 'number' ? format.number(total) : format.money(total));
+    return [t(`programme.firmFigures.${name}`), text ? `${text} (${basis})` : t('programme.firms.withheld')] as const;
+  });
+  const adopted = of.practices.map(
+    ({ practice, firms: k }) => [t(`programme.practices.${practice}`), t('results.share', { k, n: of.firms })] as const,
+  );
   return (
     <Card
       title={t('programme.firms.totalsOf', { year: String(of.year) })}
       note={t('programme.firms.reported', { count: of.firms })}
     >
-      <Facts
-        of={[
-          ...people.map(
-            (name) =>
-              [t(`programme.firmFigures.${name}`), of[name] === null ? withheld : format.number(of[name])] as const,
-          ),
-          ...amounts.map(
-            (name) => [t(`programme.firmFigures.${name}`), of[name] ? format.money(of[name]) : withheld] as const,
-          ),
-          ...of.practices.map(
-            ({ practice, firms: k }) =>
-              [t(`programme.practices.${practice}`), t('results.share', { k, n: of.firms })] as const,
-          ),
-        ]}
-      />
+      <Facts of={[...figures, ...adopted]} />
     </Card>
   );
 }

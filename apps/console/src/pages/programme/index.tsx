@@ -1,6 +1,18 @@
-import { Badge, Card, Columns, EmptyState, LinkButton, Notice, Row, Stack, Task, TaskCard } from '../../components';
+import {
+  Badge,
+  Card,
+  Columns,
+  EmptyState,
+  LinkButton,
+  Menu,
+  Notice,
+  Row,
+  Stack,
+  Task,
+  TaskCard,
+} from '../../components';
 import type { Page } from '../../page';
-import { withParameter, useMemberVisit } from '../../visit';
+import { mayPropose, withParameter, useMemberVisit } from '../../visit';
 import { parties, type Named } from '../../parts/pickers/parties';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { Activities } from './activities';
@@ -68,7 +80,7 @@ function PlanTab({
           <Activities clusterId={id} cluster={cluster} plan={plan} actions={actions} trainings={trainings} />
         </Stack>
         <Stack>
-          {plan && <Targets targets={plan.targets} results={targets} />}
+          {plan && <Targets targets={plan.targets} results={targets} isRounded={cluster.declined === null} />}
           {version === null && <Figures clusterId={id} plan={plan} figures={isPlanner ? figures : null} />}
           {others.length > 0 && (
             <TaskCard title={t('programme.versions')}>
@@ -120,13 +132,20 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
   if (part === 'training') return trainingPage(visit, id, trainingId);
   const version = Number(address.searchParams.get('version')) || null;
   const data = await visit.query(programmeDocument, { id, version, supplier: searchedSupplier(visit) });
-  // `targets` are the figures reached so far. They are null for viewers who may not see totals of all members.
-  const seesTotals = data.cluster!.targets !== null;
+  // `declined` is null for viewers who may not see totals of all members.
+  const seesTotals = data.cluster!.declined !== null;
   const props = { data, isPlanner: seesTotals && mayPlan(visit) };
   const actions = (
     <>
       {Boolean(data.networks?.nodes.length) && (
         <LinkButton href={linkTo('people', 'networks')}>{t('people.networks.title')}</LinkButton>
+      )}
+      {mayPropose(visit) && (
+        <Menu label={t('programme.propose')}>
+          {(['purchases', 'sales', 'campaigns', 'consortia'] as const).map((kind) => (
+            <a href={linkTo(kind, 'new')}>{t(`jointActions.start.${kind}`)}</a>
+          ))}
+        </Menu>
       )}
       {props.isPlanner && (
         <LinkButton href={linkTo('clusters', id, 'training')} icon="add">

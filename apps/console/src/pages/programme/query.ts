@@ -157,6 +157,8 @@ export const programmeDocument = graphql(
         targets(version: $version) {
           first
           reached
+          firms
+          members
         }
         trainings {
           ...TrainingFields

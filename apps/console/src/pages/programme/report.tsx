@@ -5,9 +5,11 @@ import { useMemberVisit, type MemberVisit } from '../../visit';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { Seal, sealFields } from '../../parts/print/seal';
 import { Activities } from './activities';
+import { Totals } from './firms';
+import { totalsFields } from './firms.query';
 import { ClusterHeader, type Chosen } from './header';
 import { planFields, trainingFields } from './query';
-import { formatFigure, getTargetName } from './targets';
+import { describeBasis, formatFigure, getTargetName } from './targets';
 import { describeAttendance } from './training';
 import type { Sheet } from '../../download';
 
@@ -25,6 +27,11 @@ const document = graphql(
           value
           first
           reached
+          firms
+          members
+        }
+        firmTotals {
+          ...FirmTotalsFields
         }
         results(start: $start, end: $end) {
           members
@@ -56,7 +63,7 @@ const document = graphql(
       }
     }
   `,
-  [sealFields, planFields, trainingFields],
+  [sealFields, planFields, trainingFields, totalsFields],
 );
 
 type Target = NonNullable<ResultField<typeof document, 'cluster'>['targets']>[number];
@@ -72,6 +79,8 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
   if (!targets || !results || !attendance) return undefined;
   const plan = cluster!.plans.findLast(({ adoptedAt }) => !end || adoptedAt < end);
   const trainings = cluster!.trainings.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end));
+  // The latest year that was over by the end of the period, as in the targets.
+  const totals = cluster!.firmTotals.find(({ year }) => !end || year < Number(format.field(end).slice(0, 4)));
   const sheet = (): Sheet => ({
     name: `${t('programme.report.title')} ${name}`,
     head: [
@@ -85,12 +94,14 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
         t('saving.saved'),
       ],
       ...Object.values(t.labels('programme.training.counts', ['members', 'women', 'men', 'under35'])),
+      t('programme.report.firms'),
     ],
     // The rows of targets, joint actions and trainings share these columns. Each kind leaves some of them empty.
     rows: [
       ...targets.map((target) => [
         ...[t(`programme.levels.${target.level}`), getTargetName(visit, target), null],
         ...[target.first, target.reached, target.value].map((value) => value && Number(value)),
+        ...[null, null, null, null, null, target.firms],
       ]),
       ...results.map(({ action, members, saved }) => [
         ...[t('common.jointActions'), action?.title, null, null, null, null],
@@ -99,6 +110,10 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
       ...trainings.map(({ topic, heldAt, attendance: came }) => [
         ...[t('programme.report.trainings'), topic, format.field(heldAt), null, null, null, null],
         ...(came ? [came.members, came.women, came.men, came.under35] : []),
+      ]),
+      ...(totals?.practices ?? []).map(({ practice, firms }) => [
+        ...[t('programme.firms.practices'), t(`programme.practices.${practice}`), String(totals!.year), null, firms],
+        ...[null, null, null, null, null, null, totals!.firms],
       ]),
     ],
   });
@@ -116,6 +131,7 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
           <PeriodForm />
         </Card>
         {targets.length > 0 && <TargetsTable targets={targets} />}
+        {totals && <Totals of={totals} />}
         <Card title={t('programme.report.trainings')}>
           <p>{describeAttendance(visit, attendance)}</p>
         </Card>
@@ -150,7 +166,11 @@ function TargetsTable({ targets }: { readonly targets: readonly Target[] }) {
       rows={targets}
       pageSize={Infinity}
       columns={{
-        name: { label: t('common.name'), value: (target) => getTargetName(visit, target) },
+        name: {
+          label: t('common.name'),
+          value: (target) => getTargetName(visit, target),
+          note: (target) => describeBasis(visit, target),
+        },
         first: column(t('programme.report.start'), 'first'),
         reached: column(t('programme.report.end'), 'reached'),
         value: column(t('programme.report.target'), 'value'),

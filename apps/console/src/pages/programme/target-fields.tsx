@@ -2,12 +2,13 @@
 import { FieldGroup, Hidden, Input, showsNextRow } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
+import { practices } from './firms';
 import type { Plan, Target } from './query';
 import { levels, getUnit } from './targets';
 import { withEmptyRows } from './text-rows';
 
 /** Figures that are computed from the log or from the reports of firms, with their level in the result chain. `ClusterIndicator` explains them. */
-export const computed = {
+const computed = {
   JOINT_ACTIONS: 'OUTPUT',
   TAKING_PART: 'OUTPUT',
   TRAINED: 'OUTPUT',
@@ -22,7 +23,9 @@ export const computed = {
   SALES: 'IMPACT',
   EXPORTS: 'IMPACT',
 } as const;
-type Indicator = keyof typeof computed;
+
+/** What a target can be computed from. A practice counts the firms that report it, and is an outcome. */
+export const indicators = [...(Object.keys(computed) as (keyof typeof computed)[]), ...practices];
 
 interface MeasuringProps {
   readonly row: number;
@@ -65,11 +68,9 @@ interface TargetFieldsProps {
 export function TargetFields({ present, people }: TargetFieldsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const indicators = Object.keys(computed) as Indicator[];
   // A second target for a computed figure has a row like those that people count themselves.
   const hasField = (target: Plan['targets'][number]): boolean =>
-    target.indicator !== null &&
-    target.indicator in computed &&
+    indicators.some((one) => one === target.indicator) &&
     target === present.find(({ indicator }) => indicator === target.indicator);
   const ownTargets = withEmptyRows(
     present.filter((target) => !hasField(target)),
@@ -80,7 +81,7 @@ export function TargetFields({ present, people }: TargetFieldsProps) {
       <FieldGroup label={t('programme.plan.automaticTargets')}>
         {indicators.map((indicator, row) => {
           const {
-            level = computed[indicator],
+            level = computed[indicator as keyof typeof computed] ?? 'OUTCOME',
             value,
             name,
             forWhom,

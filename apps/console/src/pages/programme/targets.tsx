@@ -1,12 +1,14 @@
 import { Card, Meter } from '../../components';
-import { useMemberVisit, type MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 import type { Cluster, Target } from './query';
 
 interface TargetsProps {
   readonly targets: readonly Target[];
-  /** In the same order; null for viewers who may not see totals of all members. */
+  /** In the same order; null for viewers who are no members and may not see totals. */
   readonly results: Cluster['targets'];
+  /** Members get savings and obligations kept rounded down. */
+  readonly isRounded: boolean;
 }
 
 const amounts: readonly Target['indicator'][] = ['SAVED', 'SALES', 'EXPORTS'];
@@ -21,6 +23,10 @@ export const getUnit = ({ who }: MemberVisit, indicator: Target['indicator']): s
 /** A target's figure with its unit. */
 export const formatFigure = (visit: MemberVisit, { indicator }: Pick<Target, 'indicator'>, value: string): string =>
   `${visit.format.number(value, { maximumFractionDigits: amounts.includes(indicator) ? 0 : 6 })}${getUnit(visit, indicator)}`;
+
+/** On how many firms a total of their reports rests: "from 3 of 49 firms". */
+export const describeBasis = ({ t }: Visit, { firms, members }: { firms?: number | null; members?: number | null }) =>
+  firms ? t('programme.firms.basis', { firms, members: members! }) : undefined;
 
 /** The levels of a plan, the highest first. */
 export const levels = ['IMPACT', 'OUTCOME', 'OUTPUT', 'ACTIVITY', 'INPUT'] as const;
@@ -39,7 +45,7 @@ export function computeProgress(
 }
 
 /** Each target with its figure when the plan started, the one now, and the one to reach. */
-export function Targets({ targets, results }: TargetsProps) {
+export function Targets({ targets, results, isRounded }: TargetsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const figure = (target: Target, value: string) => formatFigure(visit, target, value);
@@ -78,7 +84,15 @@ export function Targets({ targets, results }: TargetsProps) {
                 )}
               </small>
             )}{' '}
-            {first && <small>{t('programme.startValue', { figure: figure(target, first) })}</small>}
+            <small>
+              {joinWithDots(
+                first && t('programme.startValue', { figure: figure(target, first) }),
+                describeBasis(visit, target),
+                isRounded &&
+                  ['SAVED', 'KEPT'].includes(target.indicator!) &&
+                  t(reached ? 'programme.roundedDown' : 'programme.fromThree'),
+              )}
+            </small>
           </div>
         ))}
       </Card>

@@ -16,6 +16,7 @@ const document = graphql(`
         graceDays
         invoiceTolerance
         minimumMembershipShare
+        networkNames
         paymentDueDays
         purchaseFee
         salesTax
@@ -67,7 +68,8 @@ const rules = {
   sealedBidsAbove: ['money', 'lowerNotZero'],
   invoiceTolerance: ['share', 'lower'],
   costLimit: ['money', 'lower'],
-  disclosure: ['disclosure', 'coarse'],
+  disclosure: ['choice', 'coarse'],
+  networkNames: ['choice', 'fewerNames'],
   paymentDueDays: ['number', 'none'],
   graceDays: ['number', 'none'],
   smallDifferenceLimit: ['money', 'lower'],
@@ -89,7 +91,7 @@ const groups = {
     'salesTax',
     'financialYearStartMonth',
   ],
-  results: ['minimumMembershipShare', 'reliabilityHalfLifeDays', 'reliabilityMinimumObservations'],
+  results: ['minimumMembershipShare', 'reliabilityHalfLifeDays', 'reliabilityMinimumObservations', 'networkNames'],
 } as const;
 
 export async function settings(visit: MemberVisit): Promise<PageContent> {
@@ -151,13 +153,11 @@ function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, all: Rule
       const options = Object.fromEntries(Array.from({ length: 12 }, (_, at) => [at + 1, nameOf(Date.UTC(2000, at))]));
       return { label, field: <Input {...props} options={options} value={month} />, text: options[month] };
     }
-    case 'disclosure': {
-      const options = t.labels('code', ['BANDED', 'OPEN']);
-      return {
-        label,
-        field: <Input {...props} options={options} value={value} />,
-        text: options[all.disclosure],
-      };
+    case 'choice': {
+      const codes = name === 'disclosure' ? (['BANDED', 'OPEN'] as const) : (['BOOKKEEPERS', 'AGENTS_TOO'] as const);
+      const options: Readonly<Record<string, string>> = t.labels('code', codes);
+      const chosen = all[name] ? value : codes[0];
+      return { label, field: <Input {...props} options={options} value={chosen} />, text: options[chosen] };
     }
   }
 }

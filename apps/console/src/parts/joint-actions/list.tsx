@@ -2,7 +2,7 @@
 import { EmptyState, LinkButton, Table, type IconName } from '../../components';
 import type { PageContent } from '../../frame';
 import type { StageProgress } from './progress';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { mayPropose, type MemberVisit } from '../../visit';
 import { PeriodForm, readPeriod } from '../pickers/period';
 import { withHeader } from '../page-content';
 
@@ -39,7 +39,7 @@ type Kind = 'purchases' | 'sales' | 'campaigns' | 'consortia';
 export function jointActionList(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly Listed[]): PageContent {
   const { t, linkTo } = visit;
   const title = t(`navigation.to.${kind}`);
-  const start = isCoordinator(visit) && (
+  const start = mayPropose(visit) && (
     <LinkButton href={linkTo(kind, 'new')} look="primary" icon="add">
       {t(`jointActions.start.${kind}`)}
     </LinkButton>

@@ -46,11 +46,11 @@ export const OpenCampaign = defineCommand<
 >({
   type: 'OpenCampaign',
   description:
-    'A coordinator opens a campaign, such as a fair that members attend together. One person is enough: it binds no member that does not agree.',
+    'A coordinator or the commission opens a campaign, such as a fair that members attend together. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => campaignStream(association, newCampaignId(id)),
   lookups: withCluster,
   input: opening,
-  policies: [requiresRole('COORDINATOR'), clusterExists],
+  policies: [requiresRole('COORDINATOR', 'COMMISSION'), clusterExists],
   // The id is derived from the command, so an existing campaign with this id was opened by this very command.
   decide: ({ id, data }, { status }, { association }) => {
     const { currency } = requireExisting(association.state);

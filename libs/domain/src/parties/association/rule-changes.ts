@@ -28,6 +28,7 @@ const mayChangeAlone: { readonly [Name in RuleName]?: MayChange<Name> } = {
   costLimit: (to, from) => to.minor < from.minor,
   smallDifferenceLimit: (to, from) => to.minor <= (from?.minor ?? 0),
   disclosure: (to) => to === 'BANDED',
+  networkNames: (to) => to === 'BOOKKEEPERS',
   // This rule is deprecated and has no effect, so any change is harmless.
   paymentReference: () => true,
 };
@@ -41,7 +42,7 @@ const isSameValue = (one: StatedRules[RuleName] = '0', other: StatedRules[RuleNa
 /** The rules that have other values than the present ones. Without a setting, the year starts in January. */
 export const changedRules = (rules: SomeRules, present: StatedRules): RuleName[] =>
   (Object.keys(rules) as RuleName[]).filter(
-    (name) => !isSameValue(rules[name], { financialYearStartMonth: 1, ...present }[name]),
+    (name) => !isSameValue(rules[name], { financialYearStartMonth: 1, networkNames: 'BOOKKEEPERS', ...present }[name]),
   );
 
 const mayBeChangedAlone = <Name extends RuleName>(name: Name, rules: SomeRules, present: StatedRules): boolean =>

@@ -42,6 +42,7 @@ const looser: Required<Omit<SomeRules, 'paymentReference'>> = {
   reliabilityMinimumObservations: 1000,
   minimumMembershipShare: '1',
   financialYearStartMonth: 7,
+  networkNames: 'AGENTS_TOO',
 };
 
 describe('When a coordinator changes the association’s rules,', () => {

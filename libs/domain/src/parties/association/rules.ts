@@ -68,6 +68,13 @@ export const statedRulesSchema = named(
       'A payment that is too low or too high by up to this amount settles its bill, if the difference is 1 % of the bill at most. Leave it out, or give zero, to let no difference go.',
     ),
     disclosure: disclosureSchema,
+    networkNames: optional(
+      enumSchema('NetworkNames', 'Who sees the names of members in the picture of who acted together.', {
+        BOOKKEEPERS: 'Coordinators and treasurers.',
+        AGENTS_TOO: 'The development agents of the cluster too.',
+      }),
+      'Who sees the names in a cluster’s network. Absent for BOOKKEEPERS.',
+    ),
     paymentReference: described(
       amountSchema,
       'Deprecated, and without effect: reliability compares a member’s payments with its own usual amount.',

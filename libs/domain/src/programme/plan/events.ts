@@ -1,7 +1,9 @@
 // What a cluster wants to reach, and who does what for it. Also figures that people report, such as jobs.
 import { Type, type Static, type TSchema } from '@sinclair/typebox';
+import { mapValues } from 'es-toolkit';
 import { defineEvent, named, optional, personal, quantityValueSchema, described, enumSchema } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
+import { practiceSchema } from '../firm-reports/events';
 import {
   enterpriseIdSchema,
   idSchema,
@@ -30,6 +32,7 @@ export const clusterIndicatorSchema = enumSchema('ClusterIndicator', 'A figure t
   JOINT_VENTURES: 'The joint ventures with partner clusters.',
   DIAGNOSTICS: 'The clusters that have a diagnostic study: 0 or 1 for one cluster.',
   PLANS: 'The clusters that have a plan: 0 or 1 for one cluster.',
+  ...mapValues(practiceSchema.words, (practice) => `The firms that report this practice: ${practice}`),
 });
 export type ClusterIndicator = Static<typeof clusterIndicatorSchema>;
 

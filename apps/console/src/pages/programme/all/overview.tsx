@@ -4,9 +4,10 @@ import { graphql } from '../../../api/graphql';
 import { Card, CheckboxList, Facts, FoldedForm, Input, showsNextRow, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { joinWithCommas } from '../../../texts/join';
 import { mayPlan, type Named } from '../header';
-import { computed } from '../target-fields';
-import { formatFigure, getTargetName } from '../targets';
+import { indicators as computed } from '../target-fields';
+import { describeBasis, formatFigure, getTargetName } from '../targets';
 import { withEmptyRows } from '../text-rows';
 import { ProgrammeHeader } from './header';
 
@@ -28,6 +29,8 @@ const document = graphql(`
         indicator
         value
         reached
+        firms
+        members
       }
     }
     clusters(first: 100) {
@@ -53,6 +56,8 @@ const targetsDocument = graphql(`
         indicator
         value
         reached
+        firms
+        members
       }
     }
   }
@@ -63,14 +68,15 @@ type Strategy = ResultOf<typeof document>['programmeStrategy'];
 type Target = NonNullable<Strategy>['targets'][number];
 
 const progress = (visit: MemberVisit, target: Target): string =>
-  `${target.reached === null ? '–' : formatFigure(visit, target, target.reached)} / ${formatFigure(visit, target, target.value)}`;
+  joinWithCommas(
+    `${target.reached === null ? '–' : formatFigure(visit, target, target.reached)} / ${formatFigure(visit, target, target.value)}`,
+    describeBasis(visit, target),
+  );
 
 function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; readonly clusters: readonly Named[] }) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const summable = [...Object.keys(computed).filter((one) => one !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as NonNullable<
-    Target['indicator']
-  >[];
+  const summable = [...computed.filter((one) => one !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as const;
   const indicators = { '': t('programme.all.reported'), ...t.labels('programme.indicators', summable) };
   return (
     <FoldedForm

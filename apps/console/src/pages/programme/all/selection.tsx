@@ -4,8 +4,8 @@ import {
   Badge,
   Card,
   Checkbox,
-  Columns,
   EmptyState,
+  Facts,
   FieldGroup,
   FoldedForm,
   Form,
@@ -46,6 +46,13 @@ const document = graphql(`
           id
         }
         decidedAt
+        ranking {
+          cluster {
+            id
+            name
+          }
+          score
+        }
         reason
         evidence {
           path
@@ -59,7 +66,7 @@ type Candidate = Selection['candidates'][number];
 
 const findMark = (candidate: Candidate | undefined, name: string) =>
   candidate?.marks.find(({ criterion }) => criterion === name);
-const isChosen = ({ decision }: Selection, { cluster }: Candidate): boolean =>
+const isChosen = ({ decision }: Selection, { cluster }: Pick<Candidate, 'cluster'>): boolean =>
   decision?.clusters.some(({ id }) => id === cluster?.id) ?? false;
 
 function Ranking(selection: Selection) {
@@ -75,6 +82,7 @@ function Ranking(selection: Selection) {
   return (
     <Table
       name={t('programme.selection.ranking')}
+      title={t('programme.selection.presentMarks')}
       rows={selection.candidates}
       hasDownload
       columns={{
@@ -171,6 +179,17 @@ function Decision({ isPlanner, ...selection }: Selection & { readonly isPlanner:
   );
   return (
     <Card title={t('programme.selection.decision')} note={note}>
+      {decision && (
+        <Facts
+          of={decision.ranking.map((one) => [
+            `${1 + decision.ranking.findIndex(({ score }) => score === one.score)}. ${one.cluster!.name}`,
+            <>
+              {format.number(one.score)}{' '}
+              {isChosen(selection, one) && <Badge tone="good">{t('programme.selection.chosen')}</Badge>}
+            </>,
+          ])}
+        />
+      )}
       {decision?.reason && <p>{decision.reason}</p>}
       {isPlanner && (
         <FoldedForm
@@ -201,16 +220,14 @@ export async function selectionPage(visit: MemberVisit, clusters: readonly Named
   const body = (
     <>
       <ProgrammeHeader />
+      <Decision {...selection} isPlanner={isPlanner} />
       <Ranking {...selection} />
-      <Columns>
-        {isPlanner && (
-          <Card title={visit.t('programme.selection.marks')}>
-            <Criteria {...selection} />
-            {selection.criteria.length > 0 && clusters.map((cluster) => <Marks {...selection} cluster={cluster} />)}
-          </Card>
-        )}
-        <Decision {...selection} isPlanner={isPlanner} />
-      </Columns>
+      {isPlanner && (
+        <Card title={visit.t('programme.selection.marks')}>
+          <Criteria {...selection} />
+          {selection.criteria.length > 0 && clusters.map((cluster) => <Marks {...selection} cluster={cluster} />)}
+        </Card>
+      )}
     </>
   );
   return { title, body };

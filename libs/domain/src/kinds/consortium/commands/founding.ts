@@ -69,7 +69,7 @@ const endsInTheFuture: Rule = ({ data, now }) =>
 export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookups, ConsortiumEvent>({
   type: 'ProposeConsortium',
   description:
-    'A coordinator proposes to found a consortium, such as an association, a joint company or a guarantee company. One person is enough: it binds no member that does not agree.',
+    'A coordinator or the commission proposes to found a consortium, such as an association, a joint company or a guarantee company. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => consortiumStream(association, newConsortiumId(id)),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
@@ -78,7 +78,14 @@ export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookup
     pack: rulePackStream(association, data.rulePackId ?? 'none'),
   }),
   input: proposal,
-  policies: [requiresRole('COORDINATOR'), isNotClusterAgent, clusterExists, packExists, keepsTheLaw, endsInTheFuture],
+  policies: [
+    requiresRole('COORDINATOR', 'COMMISSION'),
+    isNotClusterAgent,
+    clusterExists,
+    packExists,
+    keepsTheLaw,
+    endsInTheFuture,
+  ],
   decide: ({ id, data: { rulePackId, ...proposed } }, _state, { association, pack }) => {
     const { currency, rules } = requireExisting(association.state);
     const law = (packIn(rulePackId, pack)?.rules ?? []).map((one) => pick(one, ['rule', 'value', 'clause', 'subject']));

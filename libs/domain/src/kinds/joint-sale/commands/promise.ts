@@ -34,12 +34,12 @@ export const OpenJointSale = defineCommand<
 >({
   type: 'OpenJointSale',
   description:
-    'A coordinator opens a joint sale. Its terms never change, because members consent to them with their promise. One person is enough: it binds no member that does not agree.',
+    'A coordinator or the commission opens a joint sale. Its terms never change, because members consent to them with their promise. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => jointSaleStream(association, newSaleId(id)),
   lookups: withCluster,
   input: opening,
   policies: [
-    requiresRole('COORDINATOR'),
+    requiresRole('COORDINATOR', 'COMMISSION'),
     clusterExists,
     ({ data }) => quantityRefusal(data, data.terms.target, 'terms.target'),
   ],

@@ -47,12 +47,13 @@ export const newPurchaseId = (command: CommandId, book?: string): string => owne
 
 export const OpenBulkPurchase = defineCommand<Opening, BulkPurchaseState, Lookups, BulkPurchaseEvent>({
   type: 'OpenBulkPurchase',
-  description: 'A coordinator opens a bulk purchase. One person is enough: it binds no member that does not agree.',
+  description:
+    'A coordinator opens a bulk purchase, or the commission proposes one. It stays a draft until members are invited. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id, data }) => bulkPurchaseStream(association, newPurchaseId(id, data.book)),
   lookups: withCluster,
   input: opening,
   policies: [
-    requiresRole('COORDINATOR'),
+    requiresRole('COORDINATOR', 'COMMISSION'),
     bookOwnerCanAct,
     clusterExists,
     ({ data, now }) => termsRefusal(data.item, data.terms, now),
