@@ -128,6 +128,8 @@ function findMonthByName(word: string, names: MonthNames): number | undefined {
   return found.size === 1 ? [...found][0] : undefined;
 }
 
+export const isMonthName = (word: string): boolean => findMonthByName(word, monthNames(undefined)) !== undefined;
+
 /** The day as "2027-01-18", if the calendar has it. A year of two digits is one from 2000 on. */
 function toIsoDay(year: string, month: string, day: string): string | undefined {
   if (year.length !== 2 && !/^(19|20|21)\d\d$/.test(year)) return undefined;

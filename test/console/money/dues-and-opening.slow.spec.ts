@@ -131,7 +131,11 @@ test('A treasurer who starts to keep the books here', async () => {
     await treasurer.getByLabel('Receipt or invoice').setInputFiles(paper);
     await send(treasurer, 'Record an expense', { Amount: '1,200', 'What it was for': 'Store, January' });
     await open(treasurer, 'money/shortfall');
-    await send(treasurer, 'Record a shortfall', { Amount: '15', Reason: 'Wrong change given' });
+    await treasurer.getByLabel('Amount').fill('15');
+    await treasurer.getByLabel('Reason').fill('Wrong change given');
+    await press(treasurer, 'Record a shortfall');
+    await treasurer.getByLabel('Record it anyway').check();
+    await send(treasurer, 'Record a shortfall');
     expect(await approveEntries()).toMatch(/Store, January.*Wrong change given/);
     await booked({ 'expense:rent': 1_200, 'expense:shortfall': 15, bank: 8_800, cash: -15, reserve: -6_900 });
     await shows(treasurer, 'money', /Rent and utilities/);
@@ -154,6 +158,17 @@ test('A treasurer who starts to keep the books here', async () => {
     await booked({ 'expense:bank_fees': 3.5, 'revenue:interest': -12.25, bank: 8_808.75 });
     await bring();
     expect(await text(treasurer)).toMatch(/2 entered already/);
+  });
+
+  await step('is proposed the category that the bank’s text had last, and books a row as a refund', async () => {
+    await open(treasurer, 'money/bank');
+    const buffer = Buffer.from('Date;Text;Amount\n2026-01-04;LEDGER FEE JAN 77;-4,00\n2026-01-04;FEE RETURNED;4,00');
+    await treasurer.getByLabel(/^Choose the bank’s/).setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer });
+    await press(treasurer, /^Preview/);
+    await treasurer.getByLabel('Or record as income').selectOption('Refund: Bank fees');
+    await press(treasurer, /^Enter/);
+    expect(await approveEntries()).toMatch(/(?=.*Refund, received by bank)(?=.*LEDGER FEE JAN 77)/);
+    await booked({ 'expense:bank_fees': 3.5, bank: 8_808.75 });
   });
 
   const record = async (category: string, fields: Record<string, string>, tick?: string) => {

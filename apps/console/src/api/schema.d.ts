@@ -427,6 +427,7 @@ export type introspection_types = {
       'onlyInList': { name: 'onlyInList'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnbookedBankRow'; ofType: null; }; }; }; } };
       'onlyInListTotal': { name: 'onlyInListTotal'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'BankRow': { kind: 'OBJECT'; name: 'BankRow'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'categoryAccount': { name: 'categoryAccount'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'certainty': { name: 'certainty'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Certainty'; ofType: null; }; } };
       'day': { name: 'day'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'direction': { name: 'direction'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'PaymentDirection'; ofType: null; }; } };

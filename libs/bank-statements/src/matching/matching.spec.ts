@@ -2,6 +2,7 @@ import { makePaymentReference } from '@jointly/domain';
 import type { BankRow } from '../list';
 import type { Known } from './known-data';
 import { matchBankRows } from './matching';
+import { recurringWords } from './parties-named';
 
 const row = (text: string, amount: string, over: Partial<BankRow> = {}): BankRow => ({
   day: '2027-01-18',
@@ -136,4 +137,12 @@ describe('One transfer for several bills', () => {
     const named = row(`${makePaymentReference('b0')}, ${makePaymentReference('b2')}`, '30');
     expect(matched([named], bills)).toEqual(['SURE abay b0 b2']);
   });
+});
+
+it.each([
+  ['RENT JANUARY 2027 REF 8812', 'Rent Feb. 27 ref 9001', true],
+  ['LOYER JANV 0127', 'LOYER FÉVRIER 0227', true],
+  ['MARKET FEE', 'LEDGER FEE', false],
+])('"%s" and "%s" have the same recurring words: %s', (one, other, isSame) => {
+  expect(recurringWords(one) === recurringWords(other)).toBe(isSame);
 });

@@ -1,7 +1,7 @@
 // Finds the parties that the text of a payment names.
 import { uniq } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
-import { wordsOf } from '@jointly/tables';
+import { isMonthName, wordsOf } from '@jointly/tables';
 import type { Known, KnownParty, Payment } from './known-data';
 
 /**
@@ -69,6 +69,13 @@ export function partyFinderAmong({ parties, payments }: Known): (text: string) =
     return payer ? [payer] : named(text);
   };
 }
+
+/** What the bank writes again from month to month: its text without numbers and without the names of months. */
+export const recurringWords = (text: string): string =>
+  extractPayer(text)
+    .split(' ')
+    .filter((word) => !isMonthName(word))
+    .join(' ');
 
 /** The words of a text, in lower case and without accents. Single letters are left out. */
 export const significantWords = (text: string): string[] =>

@@ -11,6 +11,7 @@ import { badInput, Fault } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { readBankList } from './read-bank-list';
 import { BankListArgs, BankRowsArgs } from './bank-list.args';
+import { categoryFinder } from './known-for-rows';
 import { itemAt } from './item.queries';
 
 const unreadRow = defineDocument('UnreadBankRow', 'A row of a bank statement that was not read as a payment.', {
@@ -63,6 +64,7 @@ const bankRow = defineDocument('BankRow', 'A line of a bank statement, and the i
     'The open items that it may pay, 4 at most. If it is sure, all that it pays.',
   ),
   partyId: nullable(idSchema, 'The party that the text names, or whose payment the last one with this text was.'),
+  categoryAccount: nullable(Type.String(), 'The category in which a row with the same words was entered last.'),
   repeatsId: nullable(
     idSchema,
     'For ENTERED: the entry or the opening balance that records it. Otherwise an entry with the same party, amount and day.',
@@ -92,7 +94,7 @@ export const readBankRows = defineField('Query', 'bankRows', {
   cost: 1_000,
   waitsFor: [accounts, directory],
   async answer(viewer, args, models): Promise<object[]> {
-    const { list, payments, rows, lines, known, items, recorded } = await compareList(viewer, args, models);
+    const { list, payments, rows, lines, entries, known, items, recorded } = await compareList(viewer, args, models);
     const unread = listUnread(list);
     const notes = list.notes.filter(({ code }) => code !== 'TITLE').slice(0, 20);
     if (rows.length === 0 && unread.length > 0)
@@ -103,6 +105,7 @@ export const readBankRows = defineField('Query', 'bankRows', {
 
     const keyOf = ({ partyIds, day, minor }: (typeof rows | typeof lines)[number]) => `${partyIds[0]} ${day} ${minor}`;
     const alike = new Map(lines.flatMap((line) => (line.partyIds[0] ? [[keyOf(line), line]] : [])));
+    const findCategory = categoryFinder(entries, models);
     const itemAsOfNow = itemAt(models.clock.now());
     return matchBankRows(payments, known, (index) => recorded.has(rows[index]!)).map(
       ({ certainty, itemIds, partyId = null }, index) => {
@@ -117,6 +120,7 @@ export const readBankRows = defineField('Query', 'bankRows', {
           doubts: [...row.remarks, ...notes].map(({ code }) => code),
           certainty,
           partyId,
+          categoryAccount: findCategory(row),
           amount: parseMoney(row.amount, row.currency ?? list.currency),
           reference,
           repeatsId: (recorded.get(row) ?? alike.get(keyOf(row)))?.itemId ?? null,

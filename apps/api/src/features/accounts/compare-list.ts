@@ -83,6 +83,7 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
     payments,
     rows,
     lines,
+    entries,
     known,
     items,
     period,

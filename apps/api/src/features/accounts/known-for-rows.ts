@@ -3,7 +3,7 @@ import { makePaymentReference } from '@jointly/domain';
 import { formatMoney, indexBy } from '@jointly/kernel';
 import type { ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { referencesIn, type BankRow, type Bill, type Known } from '@jointly/bank-statements';
+import { recurringWords, referencesIn, type BankRow, type Bill, type Known } from '@jointly/bank-statements';
 import { loadDelegateNames } from '../parties/delegates';
 
 const allEntries = { first: 20_000 };
@@ -42,6 +42,16 @@ export async function readKnownForRows(
     bills: await billsNamedBy(rows, models, book),
   };
   return { known, items: indexBy(owedItems, 'id') };
+}
+
+/** Returns the category that was used last for a row's text, for money in the same direction. */
+export function categoryFinder(earlier: readonly ItemDocument[], models: ReadModels) {
+  const used = new Map<string, string>();
+  for (const { categoryAccount, undoesId, amount, inFavourOf, reference } of earlier) {
+    const words = categoryAccount && !undoesId && amount.minor > 0 && recurringWords(models.name(reference) ?? '');
+    if (words) used.set(`${inFavourOf === 'PARTY'} ${words}`, categoryAccount);
+  }
+  return ({ direction, text }: BankRow) => used.get(`${direction === 'IN'} ${recurringWords(text)}`) ?? null;
 }
 
 /** The bills whose payment references appear in the rows. */

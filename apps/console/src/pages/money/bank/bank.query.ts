@@ -33,6 +33,7 @@ const document = graphql(
         reference
         isFee
         certainty
+        categoryAccount
         amount {
           amount
           currency
@@ -45,6 +46,7 @@ const document = graphql(
         items {
           id
           purpose
+          reason
           invoiceNumber
           booking {
             start

@@ -11,8 +11,8 @@ import { billFor } from '../../../parts/money/bill';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
+import { listCategories } from '../categories';
 import { Related } from '../payments/doubts';
-import { listCategories } from '../payments/own-entries';
 import { getPartyKind } from '../payments/pay';
 import type { Match } from './bank.query';
 
@@ -59,11 +59,8 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
   const asksWho = match.certainty !== 'SURE' && !match.isFee;
   const isSame = form?.get(`${name}with`) === payment && form.has(`${name}who`) === asksWho;
   const earlier = (field = '') => (isSame ? (form.getAll(name + field) as string[]) : undefined);
-  const chosen =
-    earlier() ??
-    (isReady(visit, row)
-      ? [match.isFee ? ownEntry(book, 'expense', 'BANK_FEES') : partyAndItem(book, match, ...match.items)]
-      : []);
+  const chosen = earlier() ?? [proposeChoice(visit, book, row)];
+  const options = optionsFor(visit, book, match);
   const categories = categoriesFor(visit, book, match);
   return (
     <>
@@ -72,10 +69,12 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
       <Related as="repeats" to={match.repeats} />
       <fieldset>
         <legend class="hide">{t('money.bank.choosePayer')}</legend>
-        {optionsFor(visit, book, match).map(({ value, party, note }) => (
+        {options.map(({ value, party, note }) => (
           <label class="choice">
             <input
-              type={match.certainty === 'SURE' ? 'checkbox' : 'radio'}
+              type={
+                match.certainty === 'SURE' || (match.categoryAccount && options.length === 1) ? 'checkbox' : 'radio'
+              }
               name={name}
               value={value}
               checked={chosen.includes(value)}
@@ -97,7 +96,10 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
         {match.certainty !== 'SURE' && (
           <select name={name} aria-label={categories[0]![1]}>
             {categories.map(([value, label]) => (
-              <option value={value} selected={value !== '' && chosen.includes(value)}>
+              <option
+                value={value}
+                selected={value !== '' && chosen.includes(value) && !options.some((one) => one.value === value)}
+              >
                 {label}
               </option>
             ))}
@@ -106,6 +108,19 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
       </fieldset>
     </>
   );
+}
+
+const findLastCategory = (book: Book, { categoryAccount }: Match) =>
+  book.categories.find(({ account, isHidden }) => account === categoryAccount && !isHidden)?.account;
+
+/** What is chosen at first. The category that was used last is not, if the row is in doubt or may pay an open item. */
+function proposeChoice(visit: MemberVisit, book: Book, row: Row): string | undefined {
+  const { isFee, items, amount, repeats } = row.value;
+  const categoryAccount = findLastCategory(book, row.value);
+  if (isReady(visit, row))
+    return isFee ? ownEntry(book, categoryAccount ?? 'expense:bank_fees') : partyAndItem(book, row.value, ...items);
+  const isInDoubt = repeats ?? (row.remarks.length > 0 || items.some(({ open }) => open.amount === amount.amount));
+  return categoryAccount && !isInDoubt ? ownEntry(book, categoryAccount) : undefined;
 }
 
 /** The fields of the payment, without its party. */
@@ -131,7 +146,7 @@ function optionsFor({ t, format }: MemberVisit, book: Book, match: Match) {
   const { items, party, certainty } = match;
   const paying = (item: Item, ...further: readonly Item[]) => ({
     value: partyAndItem(book, match, item, ...further),
-    party: item.party ?? item.action?.title,
+    party: item.party ?? item.action?.title ?? item.reason,
     note:
       further.length > 0
         ? t('money.bank.paysBills', { count: items.length })
@@ -139,7 +154,11 @@ function optionsFor({ t, format }: MemberVisit, book: Book, match: Match) {
   });
   if (certainty === 'SURE') return [paying(items[0]!, ...items.slice(1))];
   const advance = party ? [{ value: partyAndItem(book, match), party, note: t('money.bank.advancePayment') }] : [];
-  return [...items.map((item) => paying(item)), ...advance];
+  const account = findLastCategory(book, match);
+  const lastUsed = account
+    ? [{ value: ownEntry(book, account), party: book.nameCategory(account), note: t('money.bank.lastUsed') }]
+    : [];
+  return [...items.map((item) => paying(item)), ...advance, ...lastUsed];
 }
 
 /** The party of the payment, and the items that it pays. Without an item, it is an advance payment. */
@@ -153,18 +172,21 @@ function partyAndItem(book: Book, match: Match, ...[item, ...further]: readonly 
   }).toString();
 }
 
-const ownEntry = (book: Book, kind: 'income' | 'expense', category: string): string =>
-  new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, [`${kind}Category`]: category }).toString();
+const ownEntry = (book: Book, account: string): string =>
+  new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, account }).toString();
 
-/** A row that is no party's payment, such as a fee of the bank, is the book's own expense or income. */
-function categoriesFor(
-  { t }: MemberVisit,
-  book: Book,
-  { direction }: Match,
-): (readonly [value: string, label: string])[] {
-  const kind = direction === 'IN' ? 'income' : 'expense';
-  const categories = Object.entries(listCategories(t, kind)).map(
-    ([code, name]) => [ownEntry(book, kind, code), name] as const,
-  );
-  return [['', t(kind === 'income' ? 'money.bank.asIncome' : 'money.bank.asExpense')], ...categories];
+/** A row that is no party's payment, such as a fee of the bank, is the book's own expense or income, or a refund of one. */
+function categoriesFor(visit: MemberVisit, book: Book, { direction }: Match): [value: string, label: string][] {
+  const { t } = visit;
+  const [usual, refunded] = direction === 'IN' ? ['revenue', 'expense'] : ['expense', 'revenue'];
+  const list = (prefix: string) =>
+    Object.entries(listCategories(visit, book, prefix)).map(([account, name]): [string, string] => [
+      ownEntry(book, account),
+      prefix === usual ? name : t('money.categories.refund', { name }),
+    ]);
+  return [
+    ['', t(direction === 'IN' ? 'money.bank.asIncome' : 'money.bank.asExpense')],
+    ...list(usual),
+    ...list(refunded),
+  ];
 }

@@ -3,7 +3,7 @@ import { Card, Checkbox, CheckboxWithFields, Form, Input } from '../../../compon
 import { loadActiveSuppliers } from '../../../parts/pickers/parties';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { listCategories as listOffered } from '../categories';
+import { listCategories } from '../categories';
 import { bookFormPage } from '../form-page';
 import { TillField } from '../till';
 
@@ -13,7 +13,7 @@ export const ownEntry =
   async (visit: MemberVisit, book: Book) => {
     const { t, format } = visit;
     const title = t(`money.forms.${kind}.title`);
-    const options = listOffered(visit, book, prefix);
+    const options = listCategories(visit, book, prefix);
     const isCount = prefix?.includes(':');
     return bookFormPage(
       visit,
@@ -48,19 +48,3 @@ export const ownEntry =
       </Card>,
     );
   };
-
-/** The standard categories for the rows of a bank's list. */
-export const listCategories = (t: MemberVisit['t'], kind: 'income' | 'expense') =>
-  kind === 'income'
-    ? t.labels('code.incomeCategory', ['DONATIONS', 'GRANTS', 'SERVICES', 'INTEREST', 'OTHER'] as const)
-    : t.labels('code.expenseCategory', [
-        'RENT',
-        'STAFF',
-        'OFFICE',
-        'TRAVEL',
-        'MEETINGS',
-        'FEES',
-        'BANK_FEES',
-        'INTEREST',
-        'OTHER',
-      ] as const);
