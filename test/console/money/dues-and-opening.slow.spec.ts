@@ -27,6 +27,8 @@ test('A treasurer who starts to keep the books here', async () => {
   const approveEntries = async () => {
     await open(coordinator, 'money/confirm');
     const shown = await text(coordinator);
+    // An entry with a warning is not ticked beforehand.
+    for (const entry of await coordinator.getByRole('checkbox').all()) await entry.check();
     await send(coordinator, 'Approve selected');
     return shown;
   };
@@ -157,7 +159,7 @@ test('A treasurer who starts to keep the books here', async () => {
     expect(await approveEntries()).toMatch(/Bank fees/);
     await booked({ 'expense:bank_fees': 3.5, 'revenue:interest': -12.25, bank: 8_808.75 });
     await bring();
-    expect(await text(treasurer)).toMatch(/2 entered already/);
+    expect(await text(treasurer)).toMatch(/2 recorded already/);
   });
 
   await step('is proposed the category that the bank’s text had last, and books a row as a refund', async () => {
@@ -185,6 +187,7 @@ test('A treasurer who starts to keep the books here', async () => {
     const bill = { Amount: '300', Date: '2025-12-20', 'What it was for': 'Fire policy', 'Voucher number': 'V-7' };
     await record('Expense: Insurance', bill, 'Not paid yet');
     expect(await approveEntries()).toMatch(/Unpaid bill.*Category: Insurance/);
+    await shows(treasurer, 'tasks', /Pay a cost of .*300\.00/);
     await shows(treasurer, 'money/pay', /Insurance Fire policy.*300\.00/);
     await treasurer.getByRole('link', { name: 'Insurance' }).click();
     await send(treasurer, 'Record payment');
@@ -254,5 +257,17 @@ test('A treasurer who starts to keep the books here', async () => {
     await send(treasurer, 'Send for approval');
     await approve('Charge these dues?');
     await booked({ 'revenue:dues': -700 });
+  });
+
+  await step('is asked to take back next year’s dues of a member that leaves, and not this year’s', async () => {
+    await by.coordinator.does('endMembership', { enterpriseId: members[1]!.enterpriseId, reason: 'Moved away.' });
+    for (const { id } of (await by.treasurer.ask('{ proposals { id } }')).proposals)
+      await by.treasurer.does('decide', { decisions: [{ proposalId: id, verdict: 'FOR' }] });
+    await openTask(treasurer, 'Take back “Dues 2027” of Presser 1');
+    await send(treasurer, 'Take back');
+    await approve('Take back these entries?');
+    await booked({ 'revenue:dues': -500 });
+    await open(treasurer, 'tasks');
+    expect(await text(treasurer)).not.toContain('Take back');
   });
 });

@@ -46,8 +46,11 @@ function isEntryFor(
   return settlesId === null && partyId === item.partyId && amount.minor === item.open.minor;
 }
 
-const isSuppliersBill = ({ kind, partyId, inFavourOf }: ItemDocument): boolean =>
-  kind === 'INVOICE' || (kind === 'OPENING' && inFavourOf === 'PARTY' && partyId.startsWith('supplier_'));
+/** The book's own bill is one too, although it may name no supplier. */
+const isSuppliersBill = ({ kind, partyId, inFavourOf, actionId }: ItemDocument): boolean =>
+  kind === 'INVOICE' ||
+  (kind === 'ADVANCED' && !actionId) ||
+  (kind === 'OPENING' && inFavourOf === 'PARTY' && partyId.startsWith('supplier_'));
 
 const taskFor = ({ id: subjectId, dueAt }: ItemDocument): ToDo => ({ command: 'enterPayments', dueAt, subjectId });
 

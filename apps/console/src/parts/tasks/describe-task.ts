@@ -72,10 +72,14 @@ export const describePayments = ({ t }: MemberVisit, { isPayout, book }: Pick<Wa
   path: ['money', ...(book ? [book.id] : []), isPayout ? 'pay' : 'receive'],
 });
 
-/** Officers enter payments. Members check their opening balance, and pay their bills. */
+/** Officers enter payments, and take back leavers' charges. Members check their opening balance, and pay their bills. */
 function describeItem({ t, format }: MemberVisit, command: string | null, item: Item): Description {
   if (command === 'openDispute')
     return { title: t('task.checkOpening'), go: t('request.openDispute.action'), path: ['money'] };
+  if (command === 'reverseBatch') {
+    const title = t('task.takeBack', { charge: item.purpose ?? '', member: format.name(item.party) });
+    return { title, path: ['money', 'batches', item.batch!.id, item.party!.id] };
+  }
   const amount = format.money(item.open);
   if (command !== 'enterPayments') {
     const about = item.action?.title ?? item.purpose ?? undefined;

@@ -115,8 +115,12 @@ export const toDoFields = graphql(
           book {
             id
           }
+          batch {
+            id
+          }
           party {
             __typename
+            id
             name
           }
           action {
