@@ -41,6 +41,8 @@ test('A shared machine and a consortium, from nothing, in the pages of two offic
     await change.getByLabel('Monday').first().uncheck();
     await change.getByRole('group', { name: 'Tuesday' }).getByLabel('Until').fill('12:30');
     await change.getByRole('button', { name: 'Save' }).click();
+    await treasurer.goto(coordinator.url());
+    await send(treasurer, 'Approve');
     await coordinator.getByRole('link', { name: 'Bookings' }).click();
     const times = await coordinator.locator('section', { hasText: 'Available times' }).innerText();
     expect(times).toMatch(/Tuesday 6 January\s*8:00 – 12:30/);

@@ -113,12 +113,8 @@ test('Members pool money, in the pages alone', async () => {
     await follow(coordinator, 'Upkeep');
     await send(coordinator, 'Record reading', { 'Meter reading': '360' });
     expect(await coordinator.getByRole('link', { name: 'Correct' }).count()).toBe(4);
-    for (const [tab, text] of [
-      ['Funding', 'Target reached'],
-      ['Joint runs', 'No joint runs yet'],
-    ] as const) {
-      await follow(coordinator, tab);
-      await coordinator.getByText(text).waitFor();
-    }
+    expect(await coordinator.getByRole('link', { name: 'Joint runs' }).count()).toBe(0);
+    await follow(coordinator, 'Funding');
+    await coordinator.getByText('Target reached').waitFor();
   });
 });

@@ -234,7 +234,7 @@ test('The page of a shared asset', async () => {
     await open(second, actionId);
     await second.getByText(/Waiting for the coordinator to buy it/).waitFor();
     await open(coordinator, actionId);
-    await send(coordinator, 'Record purchase', { 'Invoice total': '40,000', 'Expected life': '10' });
+    await send(coordinator, 'Record purchase', { 'Purchase price': '40,000', 'Expected life': '10' });
     const [treasurer] = await signIn(server, village, [village.by.treasurer]);
     await open(treasurer, actionId);
     await treasurer.getByText(/Approve the purchase for 40,000.00/).waitFor();
