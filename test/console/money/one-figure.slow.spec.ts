@@ -7,6 +7,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { cheeseDelivered } from '../../scenes/cheese';
 import { birr, evidence, found, giveRole } from '../../scenes/village';
+import { send, signIn } from '../driver';
 import { rowsIn } from './hledger';
 import { expectAgreementAt, expectOneFigure, statementOf, type ReadBook } from './one-figure';
 import { approved, daysAfter, endOf, ownCategory, reduces, steps, type Books } from './random-year';
@@ -114,6 +115,21 @@ test('A treasurer reads the same figures around the turn of a year', async () =>
     expect(await file('/money/ageing')).toMatch(/until=2026-12-10[^"]*download=csv|download=csv[^"]*until=2026-12-10/);
   });
 
+  await step('finds the cash 40 short and later 40 over, which leaves no result', async () => {
+    const [treasurer, cashier] = await signIn(books.server, books.village, [by.treasurer, by.cashier]);
+    for (const form of ['shortfall', 'surplus']) {
+      await treasurer.goto(`${books.server.url}/village/money/${form}`);
+      await treasurer.locator('[name="amount.amount"]').fill('40');
+      await treasurer.locator('[name="reason"]').fill('Counted.');
+      await treasurer.locator('form:has([name="reason"]) button').last().click();
+      await cashier.goto(`${books.server.url}/village/money/confirm`);
+      for (const box of await cashier.locator('tbody input[type=checkbox]').all()) await box.check();
+      await send(cashier, 'Approve selected');
+      await caughtUp(books.server);
+      expect(await statementOf(read)).toMatchObject({ surplus: form === 'shortfall' ? -40_00 : 0 });
+    }
+  });
+
   await step('has the totals in the cash book, and a transfer’s amount in its file', async () => {
     await enters('enterTransfer', { from: 'BANK', to: 'CASH', amount: birr(300), reason: 'Change.' });
     await enters('enterExpense', {
@@ -124,8 +140,8 @@ test('A treasurer reads the same figures around the turn of a year', async () =>
       reason: 'Rent.',
       evidence,
     });
-    expect(await words('/money')).toContain('Money in 269.50 Money out 340.00');
-    expect(await words('/money?show=CASH')).toContain('Money in 300.00 Money out 340.00');
+    expect(await words('/money')).toContain('Money in 309.50 Money out 380.00');
+    expect(await words('/money?show=CASH')).toContain('Money in 340.00 Money out 380.00');
     const transfer = rowsIn(await file('/money/cashbook?download=csv')).find((row) => row[1]!.includes('Change.'))!;
     expect([transfer[3], transfer.at(-1)]).toEqual(['', '300.00']);
   });
@@ -137,7 +153,7 @@ test('A treasurer reads the same figures around the turn of a year', async () =>
       expect(await closes(books)).toBe(true);
       const print = await words('/money/annual-statement?year=2026-12-31');
       expect(print).toMatch(
-        /Total income 0\.00 – .*Total expenses 340\.00 – .*Total money on hand 54,929\.50 55,000\.00/,
+        /Total income 40\.00 – .*Total expenses 380\.00 – .*Total money on hand 54,929\.50 55,000\.00/,
       );
       expect(print).toMatch(/Total liabilities 15,519\.50 15,250\.00 .*Total own funds 39,810\.00 40,150\.00/);
       expect(print).toMatch(/Cash count 2026 2025 Cash counted on .*? 4,960\.00 – /);
