@@ -54,7 +54,8 @@ describe('the conventions of the API', () => {
     const within =
       /\.(id|lineId|readingId|allocationId|causeId|invoiceId|offerId|reportId|creditsId|insteadOf|undoes|reserve)$/;
     const bare = fieldsWhere(things, (field) => named(field) === 'ID');
-    expect(bare.filter((field) => !within.test(field))).toEqual([]);
+    // The advances only mark rows of `accountItems`, and can be thousands: too many to load for a summary.
+    expect(bare.filter((field) => !within.test(field))).toEqual(['BookSummary.advances']);
   });
 
   it('an input that has the id of a part does not also need the id of its joint action', () => {
