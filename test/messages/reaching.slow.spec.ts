@@ -168,9 +168,9 @@ test('Messages reach a member at the contact that an officer approved', async ()
   });
 
   await step('Members are asked to approve what no officer can, and are told why', async () => {
-    const { coordinator, treasurer } = village.by;
+    const { treasurer } = village.by;
     const { id } = (await treasurer.ask('{ me { person { id } } }')).me.person;
-    await coordinator.doesApproved('revokeRole', { personId: id, role: 'TREASURER' });
+    await treasurer.does('revokeRole', { personId: id, role: 'TREASURER' });
     await moveClock(server, '2026-01-21T05:00:00.000Z');
     await receivers.told(mail, 'aucun responsable ne peut le faire');
   });
