@@ -74,7 +74,9 @@ it('An import stops when its coordinator loses the role, and another one complet
   const second = await giveRole(server, city, 'third', { role: 'COORDINATOR' });
   const { me } = await second.ask('{ me { person { id } } }');
   const list = { members: mills(120), evidence };
-  beforeRegistering('Mill 99', () => coordinator.doesApproved('revokeRole', { personId: me.person.id, role: 'COORDINATOR' }));
+  beforeRegistering('Mill 99', () =>
+    coordinator.doesApproved('revokeRole', { personId: me.person.id, role: 'COORDINATOR' }),
+  );
   const { userErrors } = await second.say('registerEnterprises', list);
   expect(userErrors.length).toBeGreaterThan(20);
   expect((await coordinator.ask(count)).enterprises.totalCount).toBeLessThan(100);

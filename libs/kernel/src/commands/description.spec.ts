@@ -2,7 +2,13 @@ import { Type } from '@sinclair/typebox';
 import type { StreamId } from '../values/ids';
 import { accept, defineCommand } from './decision';
 
-const rest = { type: 'Pay', input: Type.Object({}), stream: () => '' as StreamId, policies: [], decide: () => accept() };
+const rest = {
+  type: 'Pay',
+  input: Type.Object({}),
+  stream: () => '' as StreamId,
+  policies: [],
+  decide: () => accept(),
+};
 
 // The check of types runs this test: it fails if the marked line compiles.
 it('A command compiles only if it says that it needs a second person, or why one is enough', () => {

@@ -89,7 +89,7 @@ describe('When a coordinator changes the association’s rules,', () => {
     const confirms = (member: typeof own) =>
       story.tries(ConfirmRules, { ruleChangeId, memberId: member }, delegateOf(member)).refusal?.code;
     expect(confirms(other)).toBe('NOT_PERMITTED');
-    for (const [personId, role] of officers.slice(1)) story.does(RevokeRole, { personId, role });
+    for (const [personId, role] of officers.slice(1)) story.does(RevokeRole, { personId, role }, personId);
     expect([rulesIn(story).costLimit, confirms(own), confirms(other)]).toEqual([
       etb(1_000),
       'NOT_PERMITTED',
