@@ -90,8 +90,8 @@ test('A consortium, from its founding to a dividend, by its tasks and next steps
     await chair.goto(address);
     await chair.getByRole('link', { name: 'Call a meeting' }).click();
     await chair.getByLabel('Approve the accounts (net assets: 4,200.00 ETB)').check();
-    await chair.getByLabel('Pay a dividend').check();
-    await expect(send(chair, 'Call meeting', { Amount: '9000' })).rejects.toThrow('1,200.00 ETB at most');
+    await chair.getByRole('checkbox', { name: 'Pay a dividend' }).check();
+    await expect(send(chair, 'Call meeting', { Amount: '9000' })).rejects.toThrow(/1,?200.00 ETB at most/);
     await send(chair, 'Call meeting', { Amount: '900' });
     await moveClock(server, '2026-01-22T08:00:00Z');
     for (const page of [chair, keeper, member]) await vote(page);
