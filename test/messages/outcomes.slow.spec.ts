@@ -25,7 +25,7 @@ test('Members who took part are told', async () => {
     await by.does('promiseToSell', { saleId, enterpriseId, promised: [{ grade: 'fermented', quantity: kg(500) }] });
     await contractCocoa(village, saleId);
     await moveClock(server, '2026-01-05T09:10:00.000Z');
-    await receivers.told(phone, '"Cocoa" goes ahead');
+    await receivers.told(phone, '"Cocoa" has a buyer. Deliver what you promised by');
   });
 
   await step('that a slot for which they waited is theirs', async () => {

@@ -273,7 +273,7 @@ export const staffDocument = graphql(
       proposals {
         ...ProposalFields
       }
-      suppliers(first: 100, search: $supplier) {
+      suppliers(first: 100, search: $supplier, isBuyer: false) {
         pageInfo {
           hasNextPage
         }

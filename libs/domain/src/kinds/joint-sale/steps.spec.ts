@@ -1,0 +1,45 @@
+import { compact } from 'es-toolkit';
+import { SaleStory } from '../../testing';
+import { CloseSaleDeliveries } from './commands';
+import { listShares } from './sharing';
+import { listSaleSteps } from './steps';
+
+const due = ({ sale, world }: SaleStory) => compact(listSaleSteps(sale, world.now));
+
+describe('The due steps of a sale', () => {
+  it('ask for another offer once all have expired', () => {
+    const story = new SaleStory().gate();
+    story.promises(1, 500);
+    expect(due(story)).toEqual(['recordSaleOffer']);
+    story.offers();
+    expect(due(story)).toEqual(['proposeSaleContract']);
+    expect(due(story.wait(365))).toEqual(['recordSaleOffer']);
+  });
+
+  it('do not ask again for a delivery that waits for confirmation', () => {
+    const story = new SaleStory().contracts(500);
+    const weighed = story.weighs(1, 500);
+    expect(due(story)).toEqual([]);
+    story.confirms(weighed);
+    expect(due(story)).toEqual(['closeSaleDeliveries', 'sendSaleLot']);
+  });
+
+  it('begin with sharing what the buyer has paid, although a member has still to deliver', () => {
+    const story = new SaleStory().contracts(500, 300);
+    story.judges(story.sends(story.delivers(1, 500)), 500);
+    expect(due(story)).toEqual(['recordSaleDelivery', 'enterPayments']);
+    expect(due(story.buyerPays())).toEqual(['shareSaleProceeds', 'recordSaleDelivery']);
+    const announced = listShares(story.sale).map(({ amount }) => amount.minor);
+    story.shares();
+    expect([announced, listShares(story.sale).map(({ due: total }) => total.minor)]).toEqual([[1_300_00, 0], announced]);
+  });
+});
+
+it('Deliveries can be closed early only once every member has delivered all that it promised', () => {
+  const story = new SaleStory().contracts(500);
+  story.delivers(1, 499);
+  expect(story.tries(CloseSaleDeliveries, {}).refusal?.code).toBe('DELIVERIES_MISSING');
+  story.delivers(1, 1);
+  story.does(CloseSaleDeliveries, {});
+  expect(story.sale.ended).toBe(true);
+});

@@ -1,0 +1,125 @@
+import { caughtUp } from '../../harness/caught-up';
+import { proposals, verdict } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { found, opening, type Village } from '../../scenes/village';
+import { send, signIn } from '../driver';
+import { walk, type Answers } from './walk';
+
+interface OpenItem {
+  readonly id: string;
+  readonly inFavourOf: string;
+  readonly open: object;
+  readonly party: { readonly __typename: string; readonly id: string } | null;
+}
+
+/** Pays everything of a joint action that is in one of the lists under Money. It fails if that list has nothing. */
+async function pay({ by }: Village, actionId: string, list: string): Promise<void> {
+  const fields = 'id inFavourOf open { amount currency } party { __typename id }';
+  const { accountItems } = await by.treasurer.ask(
+    `{ accountItems(actionId: "${actionId}", open: true, first: 20) { nodes { ${fields} } } }`,
+  );
+  const payments = (accountItems.nodes as OpenItem[])
+    .filter(({ inFavourOf }) => inFavourOf === (list === 'pay' ? 'PARTY' : 'ASSOCIATION'))
+    .map(({ id, open, party }) => ({
+      party: party
+        ? { kind: party.__typename === 'Supplier' ? 'SUPPLIER' : 'MEMBER', id: party.id }
+        : { kind: 'BOOK', id: 'association' },
+      ...{
+        direction: list === 'pay' ? 'OUT' : 'IN',
+        amount: open,
+        obligationId: id,
+        reference: id,
+        paidAt: '2026-01-05T00:00:00Z',
+      },
+    }));
+  expect(payments).not.toEqual([]);
+  await by.coordinator.does('decide', verdict(await by.treasurer.does('enterPayments', { payments }, proposals)));
+}
+
+test('Each kind of joint action reaches its end by what its page offers, and no offered form is refused', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { by } = village;
+  const [coordinator, treasurer, first, second] = await signIn(server, village, [
+    by.coordinator,
+    by.treasurer,
+    ...village.members.map((member) => member.by),
+  ] as const);
+  const people = { officers: { coordinator, treasurer }, members: { first: first!, second: second! } };
+
+  const start = async (folder: string, button: string, fields: Record<string, string>) => {
+    await coordinator.goto(`${server.url}/village/${folder}/new`);
+    await send(coordinator, button, fields);
+    return coordinator.url();
+  };
+  const play = (address: string, end: string, answers: Answers, isCurious = false) => {
+    const id = address.split('/').at(-1)!;
+    const isAtEnd = async () => {
+      await caughtUp(server);
+      return (await by.coordinator.ask(`{ node(id: "${id}") { ... on JointAction { stage } } }`)).node.stage === end;
+    };
+    return walk({ address, ...people, answers, isCurious, isAtEnd, pay: (list) => pay(village, id, list) });
+  };
+
+  const startSale = () =>
+    start('sales', 'Create sale', {
+      ...{ Name: 'Stools', Product: 'Stool', Unit: 'stool', 'Target quantity': '20' },
+      'Source of the price': 'The market',
+    });
+  const sale = { 'promised.0.quantity': '10', 'noteGatePrices prices': '8', 'recordSaleOffer prices': '12' };
+
+  await step('a sale, from a buyer that has to be added', async () => {
+    await by.coordinator.does('deactivateSupplier', { supplierId: village.supplierId });
+    const address = await startSale();
+    await treasurer.goto(address);
+    await treasurer.getByText('Add a buyer’s offer: waiting for Almaz.').waitFor();
+    const done = await play(address, 'CLOSED', sale);
+    expect(done.filter((one) => /noteGatePrices|recordSaleDelivery|shareSaleProceeds/.test(one))).toHaveLength(4);
+    await coordinator.goto(address);
+    const page = await coordinator.getByRole('main').innerText();
+    expect(page).toMatch(/Who gets how much[^]*Presser 0\s+10 stools\s+120.00/);
+    expect(page).not.toMatch(/Next step|Choose a buyer|Change the buyer|Still to/);
+    await coordinator.goto(`${server.url}/village/members/buyers`);
+    expect(await coordinator.getByRole('table').innerText()).toMatch(/^(?![^]*Seed Union)[^]*Any/);
+  });
+  await step(
+    'a sale in which every folded form is sent too',
+    async () => void (await play(await startSale(), 'CLOSED', sale, true)),
+  );
+
+  const startFair = () => start('campaigns', 'Continue to budget', { Name: 'Fair', Goal: 'To find buyers.' });
+  const fair = {
+    'lines.0.name': 'Stands',
+    'lines.0.amount.amount': '100',
+    'lines.0.alone': '80',
+    'pledge amount': '60',
+    'Cost amount': '100',
+  };
+
+  await step('a fair, whose savings count with the form’s defaults', async () => {
+    const address = await startFair();
+    await play(address, 'CLOSED', fair);
+    await first!.goto(address);
+    await first!.getByText('Alone this costs 80.00, together 50.00.').waitFor();
+  });
+  await step(
+    'a fair in which every folded form is sent too',
+    async () => void (await play(await startFair(), 'CLOSED', fair, true)),
+  );
+
+  await step('a machine, until it can be booked', async () => {
+    const answers = { 'openFunding target': '100', 'pledge amount': '50', 'recordAcquisition (price|total)': '100' };
+    await play(await start('equipment', 'Add equipment', { Name: 'Planer' }), 'RUNNING', answers);
+  });
+
+  await step('a purchase', async () => {
+    await by.coordinator.does('registerSupplier', { name: 'Mill' });
+    const { purchaseId } = await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+    await play(`${server.url}/village/purchases/${purchaseId}`, 'CLOSED', {
+'(registerDemand|makeCommitment) quantity.value': '300',
+'recordDelivery quantity': '600',
+'(declareBaseline|recordOffer) .*tiers.0.*(from|minimum).*value': '0', 'recordOffer .*tiers.0.unitPrice.amount': '8', 'declareBaseline .*tiers.0.unitPrice.amount': '10',});
+  });
+});
