@@ -19,12 +19,10 @@ import {
 } from '@jointly/domain/testing';
 import type { PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import { campaignShape } from '@jointly/read-models';
-import { entityQuery } from './core/entities/entity-registry';
-import { RegisterEntities } from './core/entities/register-entities';
 import { findPaymentsToEnter } from './features/accounts/to-enter';
 import { campaignKind } from './features/campaign/kind';
-import { RegisterKind } from './features/joint-actions/kinds';
+// The module registers its kind.
+import './features/campaign/campaign.module';
 import { consortiumKind } from './features/consortium/kind';
 import { unanswered } from './features/dispute/dispute.fields';
 import { collectTasks } from './features/joint-actions/to-do.queries';
@@ -125,9 +123,7 @@ it('The association still has to answer a dispute after the member has made two 
 });
 
 it('An old campaign has its task behind any number of finished ones, and a voided cost does not count', async () => {
-  RegisterKind(campaignKind)(Object);
-  RegisterEntities({ shape: campaignShape, idPrefix: 'campaign', query: entityQuery([], () => Promise.resolve([])) })(Object);
-  const story = new CampaignStory();
+  const story = new CampaignStory().budgets(100);
   const budget = { lines: [{ name: 'Stand' }] };
   const old = { id: story.id, phase: 'UNDERWAY', budget, costs: [{ line: 'Stand', status: 'VOIDED' }], open: [] };
   const all = [...Array<object>(60).fill({ id: 'campaign_1', phase: 'CLOSED' }), old];
@@ -135,15 +131,26 @@ it('An old campaign has its task behind any number of finished ones, and a voide
     campaigns: { campaigns: ({ first }: { first: number }) => Promise.resolve({ entries: all.slice(0, first) }) },
     fundings: { ofAction: () => Promise.resolve([{ outcome: 'REACHED' }]) },
   });
-  expect(await collectTasks(campaignKind.tasks, { viewer, own: [], models })).toMatchObject([{ command: 'recordCampaignCost' }]);
+  expect(await collectTasks(campaignKind.tasks, { viewer, own: [], models })).toMatchObject([
+    { command: 'recordCampaignCost' },
+  ]);
 });
 
 it('The task to record the payments of a joint action says whether the money goes out', async () => {
   const story = new Story();
-  const item = (actionId: string, inFavourOf: string) => ({ id: actionId, actionId, inFavourOf, kind: 'CHARGE', dueAt: story.world.now });
+  const item = (actionId: string, inFavourOf: string) => ({
+    id: actionId,
+    actionId,
+    inFavourOf,
+    kind: 'CHARGE',
+    dueAt: story.world.now,
+  });
   const items = (_page: object, { inFavourOf }: { inFavourOf?: string }) =>
     Promise.resolve({ entries: inFavourOf ? [item(`sale_${inFavourOf}`, inFavourOf)] : [] });
-  const { viewer, models } = await viewing(story, treasurer, { accounts: { items } });
+  const { viewer, models } = await viewing(story, treasurer, {
+    accounts: { items },
+    consortia: { consortia: () => Promise.resolve({ entries: [] }) },
+  });
   expect(await findPaymentsToEnter({ viewer, own: [], models })).toMatchObject([
     { subjectId: 'sale_ASSOCIATION', isPayout: false },
     { subjectId: 'sale_PARTY', isPayout: true },

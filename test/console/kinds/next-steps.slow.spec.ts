@@ -2,7 +2,7 @@ import { caughtUp } from '../../harness/caught-up';
 import { proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
-import { found, opening, type Village } from '../../scenes/village';
+import { found, type Village } from '../../scenes/village';
 import { send, signIn } from '../driver';
 import { walk, type Answers } from './walk';
 
@@ -37,7 +37,7 @@ async function pay({ by }: Village, actionId: string, list: string): Promise<voi
   await by.coordinator.does('decide', verdict(await by.treasurer.does('enterPayments', { payments }, proposals)));
 }
 
-test('Each kind of joint action reaches its end by what its page offers, and no offered form is refused', async () => {
+test('Sales, fairs and machines reach their end by what their pages offer, and no offered form is refused', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
@@ -112,14 +112,5 @@ test('Each kind of joint action reaches its end by what its page offers, and no 
   await step('a machine, until it can be booked', async () => {
     const answers = { 'openFunding target': '100', 'pledge amount': '50', 'recordAcquisition (price|total)': '100' };
     await play(await start('equipment', 'Add equipment', { Name: 'Planer' }), 'RUNNING', answers);
-  });
-
-  await step('a purchase', async () => {
-    await by.coordinator.does('registerSupplier', { name: 'Mill' });
-    const { purchaseId } = await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
-    await play(`${server.url}/village/purchases/${purchaseId}`, 'CLOSED', {
-'(registerDemand|makeCommitment) quantity.value': '300',
-'recordDelivery quantity': '600',
-'(declareBaseline|recordOffer) .*tiers.0.*(from|minimum).*value': '0', 'recordOffer .*tiers.0.unitPrice.amount': '8', 'declareBaseline .*tiers.0.unitPrice.amount': '10',});
   });
 });

@@ -116,6 +116,16 @@ function writeDocument(schema: GraphQLSchema, mutation: string): string {
   }`;
 }
 
+/** The sentence about a malformed value begins with its path. Pages mark the field, and say only what is wrong. */
+function withoutPath(refusal: Refusal & { readonly path: string }): Refusal {
+  const { code, path, message } = refusal;
+  if (code !== 'INVALID_INPUT') return refusal;
+  // Several numbers are typed into one field.
+  const [phone] = /^.*[pP]hones?\b/.exec(path) ?? [];
+  if (phone) return { ...refusal, code: 'NOT_A_PHONE', path: phone };
+  return { ...refusal, values: [{ name: 'why', text: message.replace(/^\S+ /, '') }] };
+}
+
 /** An unclear text and an unsuitable document are reported beside the form, like every other error. */
 async function readOrRefuse(
   type: GraphQLInputObjectType,
@@ -125,7 +135,7 @@ async function readOrRefuse(
   try {
     const { input, unclear, findField } = await readForm(type, form, reader);
     if (unclear.length > 0) return { refused: unclear };
-    return { input, placeInForm: (one) => ({ ...one, path: one.path ? findField(one.path) : null }) };
+    return { input, placeInForm: (one) => (one.path ? withoutPath({ ...one, path: findField(one.path) }) : one) };
   } catch (error) {
     if (error instanceof Fault || error instanceof UnsupportedPaper)
       return { refused: [refuseForm(readKnown(error)!)] };

@@ -50,7 +50,9 @@ export async function serverFor(
       const holder = holderOfSession(who);
       const { association } = who;
       const context = { holder, correlationId: request.id, association, atLeast: cookies.written, isPage: true };
-      const answer = (await reply.graphql(document, context, variables)) as Answer;
+      // A reply to GET runs no mutation. The one exception is that reading a page sets the language of messages.
+      const runner = String(document).includes('done: chooseMessages(') ? http : reply;
+      const answer = (await runner.graphql(document, context, variables)) as Answer;
       cookies.noteErrors(answer.errors);
       return answer;
     };

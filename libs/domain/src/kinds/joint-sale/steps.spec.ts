@@ -31,7 +31,10 @@ describe('The due steps of a sale', () => {
     expect(due(story.buyerPays())).toEqual(['shareSaleProceeds', 'recordSaleDelivery']);
     const announced = listShares(story.sale).map(({ amount }) => amount.minor);
     story.shares();
-    expect([announced, listShares(story.sale).map(({ due: total }) => total.minor)]).toEqual([[1_300_00, 0], announced]);
+    expect([announced, listShares(story.sale).map(({ due: total }) => total.minor)]).toEqual([
+      [1_300_00, 0],
+      announced,
+    ]);
   });
 });
 
