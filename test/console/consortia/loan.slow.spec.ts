@@ -81,6 +81,7 @@ test('A bank’s loan to shoemakers, in the pages of two officers of their conso
     const money = company.replace('/consortia/', '/money/');
     await chair.goto(`${money}/statement`);
     await chair.getByRole('link', { name: '2026 has ended' }).click();
+    await chair.getByLabel('I compared the statements').check();
     await send(chair, 'Close 2026', { 'Cash counted': '0' });
     await treasurer.goto(`${money}/close-year?year=2026-12-31`);
     await send(treasurer, 'Approve');

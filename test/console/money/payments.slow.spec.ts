@@ -1,9 +1,10 @@
 import { cheeseDelivered } from '../../scenes/cheese';
+import { caughtUp } from '../../harness/caught-up';
 import { eventually, moveClock } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found } from '../../scenes/village';
-import { paper, send, signIn, type Page } from '../driver';
+import { openTask, paper, send, signIn, type Page } from '../driver';
 
 test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
@@ -29,11 +30,8 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
   const lines = [{ kind: 'GOODS', amount: birr(100) }];
   await by.treasurer.does('recordInvoice', { purchaseId, supplierId, number: 'D-1', lines, evidence });
   await moveClock(server, '2026-06-10T08:00:00Z');
-  const [treasurer, coordinator, member] = await signIn(server, village, [
-    by.treasurer,
-    by.coordinator,
-    members[0]!.by,
-  ]);
+  const signInAll = () => signIn(server, village, [by.treasurer, by.coordinator, members[0]!.by]);
+  let [treasurer, coordinator, member] = await signInAll();
   await eventually(
     () => open(treasurer, 'money/receive').then(() => row(treasurer, 'Presser').count()),
     (count) => count === 2,
@@ -88,7 +86,7 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
 
   await step('writes off the rest, also for a member that left', async () => {
     const { enterpriseId } = village.members[1]!;
-    await village.by.coordinator.does('endMembership', { enterpriseId, reason: 'Moved away.' });
+    await village.by.coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Moved away.' });
     await openBill('receive', 'Presser 0');
     await send(treasurer, 'Write off 0.28 ETB', { Reason: 'Too small to collect' });
     await openBill('receive', 'Presser 1');
@@ -119,8 +117,83 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
     for (const [label, value] of Object.entries(typed)) await treasurer.getByLabel(label).fill(value);
     await treasurer.getByRole('button', { name: 'Record a transfer' }).click();
     await treasurer.getByRole('alert').waitFor();
+    await treasurer.getByLabel('Record it anyway').check();
     await send(treasurer, 'Record a transfer', { 'Date in the books': '2026-06-05' });
     expect(await words(treasurer, 'Slip 5521')).toMatch(/5 Jun 20\.00 Waiting for approval/);
+  });
+
+  const alertAfter = async (button: string) => {
+    await treasurer.getByRole('button', { name: button, exact: true }).click();
+    return treasurer.getByRole('alert').innerText();
+  };
+  const typeRent = async (amount: string) => {
+    await open(treasurer, 'money/expense');
+    await treasurer.getByLabel('Category').selectOption('expense:rent');
+    await treasurer.locator('[name=reason]').fill('Store');
+    await treasurer.locator('[name=reference]').fill('V-7');
+    await treasurer.getByLabel('Amount').fill(amount);
+  };
+
+  await step('is asked about an expense that repeats another, and the approver is warned of both faults', async () => {
+    await typeRent('1000');
+    await send(treasurer, 'Record an expense');
+    await typeRent('1000');
+    expect(await alertAfter('Record an expense')).toMatch(/may be recorded already: Expense, 1,000\.00 ETB.*V-7/);
+    await treasurer.getByLabel('Yes, this is other money').check();
+    await send(treasurer, 'Record an expense');
+    await open(coordinator, 'money/confirm');
+    expect(await words(coordinator, 'Slip 5521')).toContain('20.00 ETB below zero');
+    expect(await row(coordinator, 'May be recorded already').count()).toBe(1);
+    await send(coordinator, 'Approve selected');
+    expect([await row(coordinator, 'V-7').count(), await row(coordinator, 'Slip 5521').count()]).toEqual([1, 1]);
+  });
+
+  await step('corrects an expense in the next year with one approval, and it counts in its own year', async () => {
+    await moveClock(server, '2027-01-04T08:00:00Z');
+    [treasurer, coordinator, member] = await signInAll();
+    await open(treasurer, 'money/payments');
+    await row(treasurer, 'V-7')
+      .filter({ hasText: /00\s*$/ })
+      .getByRole('link')
+      .click();
+    await send(treasurer, 'Save the correction', { Amount: '100' });
+    await open(coordinator, 'money/confirm');
+    await row(coordinator, 'Takes back: Expense, 1,000.00').getByRole('checkbox').check();
+    await send(coordinator, 'Approve selected');
+    const query = '{ trialBalance(periodEndsAt: "2026-12-01T00:00:00Z") { account balance { amount } } }';
+    await caughtUp(server);
+    expect((await by.treasurer.ask(query)).trialBalance).toContainEqual({
+      account: 'expense:rent',
+      balance: { amount: '100.00' },
+    });
+  });
+
+  await step('finds what was typed on the bank’s list, and records cash that was taken out as a transfer', async () => {
+    const list =
+      'Date;Text;Amount\n2026-05-04;PRESSER 0;49.72\n2026-06-08;DEPOSIT;20.00\n2026-06-12;LANDLORD;-100.00\n2026-06-13;ATM;-30.00';
+    const read = async () => {
+      const { bankRows } = await by.treasurer.ask('query ($list: String) { bankRows(text: $list) { certainty } }', {
+        list,
+      });
+      return bankRows.map(({ certainty }: { certainty: string }) => certainty);
+    };
+    expect(await read()).toEqual(['ENTERED', 'ENTERED', 'ENTERED', 'UNKNOWN']);
+    const taken = { party: { kind: 'BOOK', id: 'association' }, direction: 'OUT', amount: birr(30), reference: 'ATM' };
+    const payments = [{ ...taken, paidAt: '2026-06-13T08:00:00Z', transferWith: 'CASH' }];
+    await by.treasurer.does('enterPayments', { payments, bankList: list });
+    await open(coordinator, 'money/confirm');
+    expect(await words(coordinator, 'ATM')).toContain('−30.00 in the bank, +30.00 in cash');
+    expect(await read()).toEqual(Array(4).fill('ENTERED'));
+  });
+
+  await step('has a task to close the year, which needs a note while entries wait', async () => {
+    await openTask(treasurer, 'The year has ended');
+    await treasurer.getByLabel('Cash counted').fill('0');
+    await treasurer.getByLabel('I compared the statements').check();
+    expect(await alertAfter('Close 2026')).toContain('still wait for approval');
+    await send(treasurer, 'Close 2026', { Note: 'We cannot find the slips.' });
+    await open(coordinator, 'money/close-year');
+    expect(await coordinator.locator('main').innerText()).toMatch(/Bank balance compared\s+yes/);
   });
 
   await step('has money pages that answer 403 to a member', async () => {

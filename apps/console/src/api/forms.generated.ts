@@ -199,6 +199,7 @@ const PartyInput: Fields = [
   { name: 'kind', type: 'PayingParty', isRequired: true, codes: PayingParty },
 ];
 const Till = ['BANK', 'CASH', 'MOBILE', 'TAX'];
+const OwnAccount = ['BANK', 'CASH', 'EQUITY', 'LOAN', 'LOSS', 'MOBILE', 'RESERVE', 'TAX'];
 const PaymentInput: Fields = [
   { name: 'account', type: 'String' },
   { name: 'advanceFor', type: 'JointActionReferenceInput', fields: JointActionReferenceInput },
@@ -219,9 +220,10 @@ const PaymentInput: Fields = [
   { name: 'party', type: 'PartyInput', isRequired: true, fields: PartyInput },
   { name: 'payer', type: 'PartyInput', fields: PartyInput },
   { name: 'reference', type: 'String', isRequired: true },
+  { name: 'replaces', type: 'ID' },
   { name: 'through', type: 'Till', codes: Till },
+  { name: 'transferWith', type: 'OwnAccount', codes: OwnAccount },
 ];
-const OwnAccount = ['BANK', 'CASH', 'EQUITY', 'LOAN', 'LOSS', 'MOBILE', 'RESERVE', 'TAX'];
 const ErasureReason = ['CONSENT_WITHDRAWN', 'LEGAL_OBLIGATION', 'NO_LONGER_NEEDED', 'OBJECTION', 'UNLAWFUL'];
 const HarvestLoss = ['DISEASE', 'ILLNESS', 'VIOLENCE', 'WEATHER'];
 const PersonInput: Fields = [
@@ -708,6 +710,7 @@ export const forms = {
     { name: 'cashCounted', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'countedAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'isBankCompared', type: 'Boolean' },
     { name: 'note', type: 'String' },
     { name: 'yearEndsAt', type: 'DateTime', isRequired: true },
   ] as Fields,
@@ -896,6 +899,7 @@ export const forms = {
     { name: 'paidAt', type: 'DateTime', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
     { name: 'reference', type: 'String' },
+    { name: 'replaces', type: 'ID' },
     { name: 'supplierId', type: 'ID' },
     { name: 'through', type: 'MoneyPlace', codes: MoneyPlace },
   ] as Fields,
@@ -909,8 +913,11 @@ export const forms = {
   enterTransfer: [
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'book', type: 'ID' },
+    { name: 'correctedFrom', type: 'String' },
     { name: 'datedAt', type: 'DateTime' },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'from', type: 'OwnAccount', isRequired: true, codes: OwnAccount },
+    { name: 'leftOutRows', type: 'String' },
     { name: 'reason', type: 'String', isRequired: true },
     { name: 'to', type: 'OwnAccount', isRequired: true, codes: OwnAccount },
   ] as Fields,

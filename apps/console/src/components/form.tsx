@@ -26,13 +26,15 @@ export interface MutationFormProps {
   /** `form` puts the fields below each other, and `inline` side by side. */
   readonly class?: string;
   readonly children?: ComponentChildren;
+  /** They come last, after the tick boxes of questions. */
+  readonly buttons?: ComponentChildren;
 }
 
 /**
  * A form that sends one mutation, which is in the field `do`. The fields of the mutation's input are named by their
  * paths, so that refusals can be shown beside them.
  */
-export function MutationForm({ mutation, values = {}, then, done, children, ...props }: MutationFormProps) {
+export function MutationForm({ mutation, values = {}, then, done, children, buttons, ...props }: MutationFormProps) {
   const visit = useVisit();
   // Fields show what was typed if the visit has a refused form. Those of the other forms on the page must not.
   const visitOfThisForm = isRefused(visit, { mutation, values }) ? visit : { ...visit, refused: undefined };
@@ -42,8 +44,10 @@ export function MutationForm({ mutation, values = {}, then, done, children, ...p
         values={{ do: mutation, idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, ...values }}
       />
       <VisitContext.Provider value={visitOfThisForm}>
-        <Answers />
+        {!buttons && <Answers />}
         <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
+        {buttons && <Answers />}
+        {buttons}
       </VisitContext.Provider>
     </form>
   );
@@ -91,18 +95,21 @@ interface FormProps extends MutationFormProps {
 }
 
 /** The usual form: its fields below each other, and its button. Without fields it is only a button. */
-export const Form = ({ submit, look = 'primary', cancel, children, ...form }: FormProps) => (
-  <MutationForm class="form" {...form}>
-    {children}
-    <Row>
-      <button class={look === 'plain' ? undefined : look}>{submit}</button>
-      {cancel && (
-        <LinkButton href={cancel} look="quiet">
-          {useVisit().t('common.cancel')}
-        </LinkButton>
-      )}
-    </Row>
-  </MutationForm>
+export const Form = ({ submit, look = 'primary', cancel, ...form }: FormProps) => (
+  <MutationForm
+    class="form"
+    {...form}
+    buttons={
+      <Row>
+        <button class={look === 'plain' ? undefined : look}>{submit}</button>
+        {cancel && (
+          <LinkButton href={cancel} look="quiet">
+            {useVisit().t('common.cancel')}
+          </LinkButton>
+        )}
+      </Row>
+    }
+  />
 );
 
 interface FollowUpProps extends Pick<MutationFormProps, 'values' | 'done' | 'children'> {

@@ -151,6 +151,10 @@ export const commonRefusals = {
     'This party’s credit is {credit}. Order a payment of that amount at most, or name the joint action that this is an advance for.',
     'amount',
   ],
+  ABOVE_OWED: [
+    'Only {owed} is still owed. Record interest as an expense. If the books lack the loan or the capital, record that first and have it approved.',
+    'amount',
+  ],
   COST_VOIDED: ['This cost is voided already.', 'costId', 'REFRESH'],
   ALREADY_DECIDED: ['This is {status} already.', 'itemId', 'REFRESH'],
   NOTHING_OPEN: ['This is fully settled, so there is nothing to write off.', 'itemId', 'REFRESH'],

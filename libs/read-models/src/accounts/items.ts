@@ -58,14 +58,16 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
 }
 
 export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTables): void {
-  const { itemId, reference, reason, meantFor, evidence, countsFrom } = event.data;
+  const { itemId, reference, reason, meantFor, evidence, countsFrom, replaces } = event.data;
   tables.items.put(itemId, {
     ...newItem(event, tables),
     status: 'ENTERED',
     enteredById: event.metadata.actor,
     settlesId: meantFor ?? null,
     furtherBillIds: event.data.alsoFor ?? [],
-    ...ifSet({ takesUp: event.data.takesUp, countedAt: countsFrom }),
+    ...ifSet({ takesUp: event.data.takesUp, countedAt: countsFrom, replacesId: replaces }),
+    // A correction keeps the paper of the wrong entry.
+    ...(replaces && ifSet({ evidence: tables.items.getOrThrow(replaces).evidence })),
     reference: reference ? sealedAt(reference, event) : null,
     reason: reason ? sealedAt(reason, event) : null,
     ...(evidence && { evidence: { ...evidence, uri: sealedAt(evidence.uri, event) } }),

@@ -7,6 +7,7 @@ import {
   EnterIncome,
   EnterIncomeOrExpense,
   EnterPayment,
+  EnterTransfer,
   evidenceSchema,
   expenseCategorySchema,
   idSchema,
@@ -16,7 +17,15 @@ import {
   RejectItem,
   type Evidence,
 } from '@jointly/domain';
-import { ifSet, named, described, inputRefusal, optional, type JsonObject } from '@jointly/kernel';
+import {
+  ifSet,
+  named,
+  described,
+  inputRefusal,
+  optional,
+  type AnyCommandDefinition,
+  type JsonObject,
+} from '@jointly/kernel';
 import { asSignedList } from '@jointly/papers';
 import { proposalOn } from '@jointly/read-models';
 import { decodeText, isWorkbook } from '@jointly/tables';
@@ -43,6 +52,10 @@ const payment = named(
       categoryAccountSchema,
       'Enters it in this category as `enterIncomeOrExpense` does, as a refund if it goes the other way. The party must be BOOK.',
     ),
+    transferWith: optional(
+      EnterTransfer.input.properties['to']!,
+      'Enters it as `enterTransfer` does, between `through` and this account, such as CASH for cash paid into the bank.',
+    ),
     incomeCategory: optional(
       incomeCategorySchema,
       'Enters money that came in as `enterIncome` does. The party must be BOOK.',
@@ -68,21 +81,22 @@ const enterPayment: MutationHandler = async (work, data) => {
   })(work, data);
 };
 
-/** A row with a category is the book's own income or expense. The bank's text says what it was for. */
-const enterRow: MutationHandler = (work, { incomeCategory, expenseCategory, ...data }) => {
-  if (!incomeCategory && !expenseCategory && !data['account']) return enterPayment(work, data);
+/** A row with a category is the book's own income or expense. The bank's text says what it was for, also in a transfer. */
+const enterRow: MutationHandler = (work, { incomeCategory, expenseCategory, transferWith, ...data }) => {
   const { party, direction, ...entry } = data;
-  const [command, category, other] =
-    direction === 'IN'
-      ? [EnterIncome, incomeCategory, expenseCategory]
-      : [EnterExpense, expenseCategory, incomeCategory];
-  if (other) throw new MalformedCommand([inputRefusal('direction', 'must be IN for income, and OUT for an expense')]);
+  const { account, reference: reason, paidAt: datedAt, through = 'BANK', ...rest } = entry;
+  const isIn = direction === 'IN';
+  if (!(incomeCategory ?? expenseCategory ?? account ?? transferWith)) return enterPayment(work, data);
+  if (isIn ? expenseCategory : incomeCategory)
+    throw new MalformedCommand([inputRefusal('direction', 'must be IN for income, and OUT for an expense')]);
   if ((party as JsonObject)['kind'] !== 'BOOK')
-    throw new MalformedCommand([inputRefusal('party', 'must be BOOK for income or an expense')]);
-  const reason = entry['reference']!;
-  if (category) return work.send(command, { ...entry, category, reason });
-  const isRefund = (entry['account'] as string).startsWith('expense') === (direction === 'IN');
-  return work.send(EnterIncomeOrExpense, { ...entry, isRefund, reason });
+    throw new MalformedCommand([inputRefusal('party', 'must be BOOK for income, an expense or a transfer')]);
+  const send = (command: AnyCommandDefinition, fields: object) => work.send(command, { ...fields, reason: reason! });
+  const [from, to] = isIn ? [transferWith, through] : [through, transferWith];
+  if (transferWith) return send(EnterTransfer, { ...rest, from, to, datedAt });
+  if (account)
+    return send(EnterIncomeOrExpense, { ...entry, isRefund: (account as string).startsWith('expense') === isIn });
+  return send(isIn ? EnterIncome : EnterExpense, { ...entry, category: incomeCategory ?? expenseCategory });
 };
 
 /** One payment of the input, as far as this mutation reads it. */

@@ -41,6 +41,8 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
   const name = nameSubject(task);
   const request = { title: name, go: enterprise ? t.optional(`request.${command}.action`) : undefined };
   const words = request.go ? request : { title: t.optional(`step.${command}.title`), as: enterprise?.name ?? name };
+  // Only a consortium's book has a subject.
+  if (command === 'closeYear') return { ...words, path: ['money', ...(name ? [subject!.id] : []), 'close-year'] };
   if (command === 'enterPayments') return { ...words, ...describePayments(visit, task) };
   if (!subject) return undefined;
   const { id } = subject;

@@ -6,6 +6,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { isJointAction } from '../chart';
+import { ItemEntered } from '../events';
 import { buildReversal } from '../rules/postings';
 import { currentDueDate, reversibleAmount, findItem, type AccountState } from '../state/account';
 import { dateField, dateRefusal } from '../state/dates';
@@ -63,13 +64,20 @@ export const WriteOff = accountCommand({
 });
 
 /** An item that a joint action posted can be corrected only through the joint action, so that both always agree. */
-const canBeReversed: AccountRule<OnItem> = ({ data }, state) => {
-  const item = findItem(state, data.itemId);
+function refusalToReverse(state: AccountState, id: string) {
+  const item = findItem(state, id);
   if (!item) return noSuch('item', 'itemId');
   if (paymentOfDifference(item.itemId)) return refusal('PART_OF_PAYMENT');
-  const isOfBatch = item.kind === 'TRANSFER' && item.action && !isJointAction(item.action);
-  return item.kind === 'OBLIGATION' || isOfBatch ? refusal('CORRECTED_ELSEWHERE') : reversalRefusal(state, data.itemId);
-};
+  // The book's own bills and claims have no `action`.
+  const isPostedElsewhere =
+    item.action && (item.kind === 'OBLIGATION' || (item.kind === 'TRANSFER' && !isJointAction(item.action)));
+  return isPostedElsewhere ? refusal('CORRECTED_ELSEWHERE') : reversalRefusal(state, id);
+}
+
+export const replacesField = { replaces: ItemEntered.schema.properties.replaces };
+
+export const canReplace = ({ data: { replaces } }: { data: { readonly replaces?: string } }, state: AccountState) =>
+  replaces === undefined ? undefined : refusalToReverse(state, replaces);
 
 export const reversalRefusal = (state: AccountState, id: string) =>
   reversibleAmount(requireExisting(state).items, id) === 0 ? refusal('ALREADY_REVERSED') : undefined;
@@ -87,7 +95,7 @@ export const ReverseItem = accountCommand({
     ),
     ...dateField,
   },
-  rules: [canBeReversed, isDatedAfterItem],
+  rules: [({ data }, state) => refusalToReverse(state, data.itemId), isDatedAfterItem],
   decide: ({ id, now, data: { itemId: undoes, ...rest } }, state) => {
     const dated = correctionDateField(state, undoes, now, rest.datedAt);
     const item = buildReversal(requireExisting(state), newItemId(id), undoes);

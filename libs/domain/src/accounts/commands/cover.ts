@@ -3,7 +3,7 @@ import { money, subtractMoney, type Money } from '@jointly/kernel';
 import { spendingRefusal } from '../../book-owner/spending';
 import { refusal } from '../../framework/refusals';
 import type { Party, Action } from '../events/schemas';
-import type { AccountState } from '../state/account';
+import { findItem, type AccountState } from '../state/account';
 import { totalAdvanced, freeCredit } from '../state/balances';
 import type { AccountRule, PartyLookups } from './account-command';
 import type { PaymentInput } from './entries';
@@ -20,6 +20,8 @@ interface PaidOut {
   readonly amount: Money;
   readonly party: Party;
   readonly payer?: Party | undefined;
+  /** The wrong entry that it corrects. */
+  readonly replaces?: string | undefined;
   /** The joint action of the advance. */
   readonly action?: Pick<Action, 'kind' | 'id'> | undefined;
 }
@@ -28,13 +30,23 @@ interface PaidOut {
  * The refusal for a payment to a party that is neither owed to it nor allowed as an advance or as a cost of the book
  * itself.
  */
-export function coverRefusal(state: AccountState, { amount, party, payer, action }: PaidOut, known: PartyLookups) {
+export function coverRefusal(
+  state: AccountState,
+  { amount, party, payer, action, replaces }: PaidOut,
+  known: PartyLookups,
+) {
   if (action) {
     const total = money(totalAdvanced(state, action) + advancedToOthers(known, party) + amount.minor, amount.currency);
     // Only consortia have a limit for this.
     return spendingRefusal(known, { on: action.id, total });
   }
-  const credit = money(state.status === 'OPEN' ? Math.max(0, freeCredit(state, payer)) : 0, amount.currency);
+  // What a wrong payment had settled is owed again.
+  const wrong = findItem(state, replaces);
+  const owedAgain = wrong && wrong.minor > 0 ? wrong.left - wrong.open : 0;
+  const credit = money(
+    state.status === 'OPEN' ? Math.max(0, freeCredit(state, payer) + owedAgain) : 0,
+    amount.currency,
+  );
   if (amount.minor <= credit.minor) return undefined;
   return party.kind === 'BOOK'
     ? spendingRefusal(known, { total: subtractMoney(amount, credit) })

@@ -38,8 +38,10 @@ interface Confirming extends OnItem {
 
 /** Something that was possible when it was entered may no longer be possible. */
 const isStillPossible: AccountRule<Confirming> = ({ data: { itemId, party, advanceFor } }, state, known) => {
-  const { kind, amount, action, undoes: reversedId, payer, meantFor: billId, settledAmount } = getEntry(state, itemId);
-  if (reversedId !== undefined) return reversalRefusal(state, reversedId);
+  const entry = getEntry(state, itemId);
+  const { kind, amount, action, undoes, replaces = undoes, meantFor: billId, settledAmount } = entry;
+  const isReversed = replaces === undefined ? undefined : reversalRefusal(state, replaces);
+  if (isReversed || undoes) return isReversed;
   if (kind === 'WRITE_OFF' && findItem(state, billId)?.disputed) return refusal('ITEM_DISPUTED');
   const isPaidOut = kind === 'PAYMENT' && amount.minor >= 0;
   if (!isPaidOut) return undefined;
@@ -50,7 +52,7 @@ const isStillPossible: AccountRule<Confirming> = ({ data: { itemId, party, advan
   // The entry itself reserves a part of the party's credit. Without it, this part can cover the payment.
   const account = requireExisting(state);
   const withoutEntry = { ...account, entered: account.entered.delete(itemId) };
-  return coverRefusal(withoutEntry, { amount, party, payer, action }, known);
+  return coverRefusal(withoutEntry, { ...entry, party }, known);
 };
 
 export const [ConfirmItem, RejectItem] = accountApproval({

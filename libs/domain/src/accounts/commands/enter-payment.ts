@@ -10,6 +10,7 @@ import { ItemEntered } from '../events';
 import { fieldsFromNotices } from '../notices/taking-up';
 import { findItem, type Item } from '../state/account';
 import { accountCommand, paidPartySchema, partyAndBook, type AccountRule } from './account-command';
+import { canReplace, replacesField } from './correcting';
 import { isCovered } from './cover';
 import { isValidAmount, isPaidAlready, newItemId, statementFields, type PaymentInput } from './entries';
 import { fitsForeignBill, foreignFields, settledForeignAmount } from './foreign-payment';
@@ -104,12 +105,14 @@ export const EnterPayment = accountCommand({
       'The joint action that this is a deposit or an advance for. It pays nothing else until the party’s part of that joint action is settled. A consortium, if it lends this amount to the party.',
     ),
     counterpart: ItemEntered.schema.properties.counterpart,
+    ...replacesField,
     ...loanFields,
     ...statementFields,
   },
   rules: [
     isValidAmount,
     isPaidAlready,
+    canReplace,
     isForActionInSameBook,
     namesPayableItems,
     hasTermsOfLoan,
@@ -133,7 +136,8 @@ export const EnterPayment = accountCommand({
       ...ifSet({ meantFor }),
       ...(alsoFor.length > 0 && { alsoFor }),
       ...ifSet({ settledAmount }),
-      ...fieldsFromNotices(data, state, now),
+      // A correction is not late if the wrong entry was in time.
+      ...fieldsFromNotices(data, state, findItem(state, data.replaces)?.postedAt ?? now),
       // A `bound` payment is reserved for its joint action.
       ...(action && { action, bound: true as const }),
     };

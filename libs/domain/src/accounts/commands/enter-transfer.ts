@@ -1,15 +1,27 @@
 // Officers move money within a book, such as from the bank to the cash box.
-import { accept, defineCommand, moneySchema, described, enumSchema, type Policy } from '@jointly/kernel';
+import {
+  accept,
+  defineCommand,
+  moneySchema,
+  described,
+  enumSchema,
+  money,
+  optional,
+  type Policy,
+} from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
 import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { spendingRefusal } from '../../book-owner/spending';
 import { bookField, withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { reasonSchema, objectSchema } from '../../framework/schemas';
 import { ownAccountStream, associationBook } from '../../framework/streams';
+import { evidenceSchema } from '../../parts/evidence';
 import type { AccountEvent } from '../events';
 import type { AccountState } from '../state/account';
 import { dateField, dateRefusal } from '../state/dates';
-import { isValidAmount, newItemId } from './entries';
+import { allItems } from '../state/items';
+import { isValidAmount, newItemId, statementFields } from './entries';
 
 const ownAccountSchema = enumSchema('OwnAccount', 'An account of the book itself.', {
   BANK: 'The money in the bank.',
@@ -33,6 +45,8 @@ const transfer = objectSchema({
   reason: described(reasonSchema, 'Why the money is moved. The person who confirms reads it.'),
   ...bookField,
   ...dateField,
+  ...statementFields,
+  evidence: optional(evidenceSchema, 'The bank statement or the slip.'),
 });
 type Transfer = (typeof transfer)['static'];
 type Rule = Policy<Transfer, AccountState, AssociationLookups>;
@@ -56,6 +70,19 @@ const keepsMoneyOfConsortium: Rule = ({ data: { from, to } }, _state, { owner })
 const mayRepay: Rule = ({ data }, _state, known) =>
   data.to === 'LOAN' ? spendingRefusal(known, { total: data.amount }) : undefined;
 
+/** Loans and capital are paid back up to what came in. Repayments that wait count too. */
+const repaysWhatIsOwed: Rule = ({ data: { to, amount } }, state) => {
+  if (to !== 'LOAN' && to !== 'EQUITY') return undefined;
+  const account = to.toLowerCase();
+  const owed =
+    state.status === 'OPEN'
+      ? sumBy(allItems(state.items), (one) =>
+          one.against === account ? one.minor : one.to === account ? -one.minor : 0,
+        ) - sumBy([...state.entered.values()], (one) => (one.to === account ? Math.max(0, one.amount.minor) : 0))
+      : 0;
+  return amount.minor > owed ? refusal('ABOVE_OWED', { owed: money(Math.max(0, owed), amount.currency) }) : undefined;
+};
+
 export const EnterTransfer = defineCommand<Transfer, AccountState, AssociationLookups, AccountEvent>({
   type: 'EnterTransfer',
   description:
@@ -63,7 +90,15 @@ export const EnterTransfer = defineCommand<Transfer, AccountState, AssociationLo
   stream: ({ association, data: { book = associationBook } }) => ownAccountStream(association, book),
   lookups: withAssociation,
   input: transfer,
-  policies: [...mayKeepBooks, isValidAmount, isNotInFuture, isToAnotherAccount, keepsMoneyOfConsortium, mayRepay],
+  policies: [
+    ...mayKeepBooks,
+    isValidAmount,
+    isNotInFuture,
+    isToAnotherAccount,
+    keepsMoneyOfConsortium,
+    mayRepay,
+    repaysWhatIsOwed,
+  ],
   decide: ({ id, data: { from, to, ...entered } }) => {
     const { book: partyId = associationBook } = entered;
     const moved = { against: from.toLowerCase(), to: to.toLowerCase() };

@@ -37,6 +37,7 @@ import type { AccountEvent } from '../events';
 import { ownAccount, supplierParty } from '../settlement/postings';
 import type { AccountState } from '../state/account';
 import { categoryExists, categoryNameField, withCategories, type CategoryLookups } from '../years/categories';
+import { canReplace, replacesField } from './correcting';
 import { newItemId, isValidAmount, isPaidAlready, statementFields } from './entries';
 
 const moneyPlaceSchema = enumSchema('MoneyPlace', 'Where a book keeps money.', {
@@ -61,6 +62,7 @@ const entryFields = {
 
 const anyCategoryFields = {
   account: described(categoryAccountSchema, 'Its category, as `categories` lists it.'),
+  ...replacesField,
   isRefund: optional(Type.Boolean(), 'True if the money goes the other way, and lowers the category’s total.'),
   isUnpaid: optional(
     Type.Boolean(),
@@ -76,8 +78,10 @@ type Entry = Static<TObject<typeof entryFields>> &
 type Lookups = CategoryLookups & { readonly supplier?: StreamState<SupplierState> };
 type Rule = Policy<Entry, AccountState, Lookups>;
 
-const hasPaper: Rule = ({ data: { evidence, reference, account, category = account! } }) =>
-  evidence || reference || /\b(shortfall|overage)$/i.test(category) ? undefined : refusal('RECEIPT_MISSING');
+const hasPaper: Rule = ({ data: { evidence, reference, replaces, account, category = account! } }) =>
+  evidence || reference || replaces || /\b(shortfall|overage)$/i.test(category)
+    ? undefined
+    : refusal('RECEIPT_MISSING');
 
 const fitsItsParty: Rule = ({ data }, _state, { supplier }) => {
   if (!data.isUnpaid && (supplier ?? data.dueAt))
@@ -119,7 +123,7 @@ export const EnterIncomeOrExpense = entryCommand({
   description:
     'A treasurer or coordinator enters income or an expense outside joint actions, in any category of the book: paid, not paid yet, or refunded. It takes two people. `reverseItem` takes it back.',
   fields: anyCategoryFields,
-  rules: [categoryExists],
+  rules: [categoryExists, canReplace],
   decide: (command, _state, known) => decideEntry(command, known, command.data.account),
 });
 

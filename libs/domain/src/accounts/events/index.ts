@@ -87,6 +87,10 @@ export const ItemEntered = defineEvent(
     categoryName: optional(nameSchema, 'What the book called the category then, if it had given it a name.'),
     meantFor: optional(idSchema, 'The item that it pays first.'),
     alsoFor: optional(Type.Array(idSchema, { maxItems: 50 }), 'The items that it pays next.'),
+    replaces: optional(
+      idSchema,
+      'A wrong entry of the same party that this one corrects. On approval, that one is reversed with its own date.',
+    ),
     takesUp: optional(Type.Array(idSchema, { maxItems: 51 }), 'The bills whose notices of payment it answers.'),
     settledAmount: optional(moneySchema, 'What `foreignAmount` settles of the bill, at the rate of the bill.'),
     instalments: optional(Type.Integer({ minimum: 1 }), 'The number of monthly parts in which a loan is paid back.'),

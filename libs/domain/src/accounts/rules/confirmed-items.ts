@@ -1,18 +1,30 @@
 // What is posted when an entry is confirmed: the entry itself, and the difference that belongs to it.
 import { omit } from 'es-toolkit';
 import type { Money } from '@jointly/kernel';
-import { reversalChain, type Entered, type NewItem } from '../state/account';
-import { differenceId } from '../state/item-ids';
+import { findItem, reversalChain, type Entered, type NewItem } from '../state/account';
+import { differenceId, numberedId } from '../state/item-ids';
 import { findExchangeDifference } from './exchange-difference';
 import { Postings, buildReversal } from './postings';
 import { findSmallDifference } from './small-difference';
 
 /** @param smallDifferenceLimit the largest difference that the association lets go */
 export function postEntry(postings: Postings, entry: Entered, smallDifferenceLimit: Money | undefined): void {
-  const item = omit(entry, ['enteredBy', 'instalments', 'settledAmount', 'hasEvidence', 'meantFor', 'alsoFor']);
+  const item = omit(entry, [
+    'enteredBy',
+    'instalments',
+    'settledAmount',
+    'hasEvidence',
+    'meantFor',
+    'alsoFor',
+    'replaces',
+  ]);
   if (item.undoes !== undefined) return postReversal(postings, item, item.undoes);
 
-  const { meantFor: firstBill, alsoFor: furtherBills = [] } = entry;
+  const { meantFor: firstBill, alsoFor: furtherBills = [], replaces } = entry;
+  if (replaces) {
+    const reversal = buildReversal(postings.account, numberedId(item.itemId, 0), replaces);
+    postReversal(postings, { ...reversal, datedAt: findItem(postings.account, replaces)!.datedAt! }, replaces);
+  }
   const bills = firstBill === undefined ? [] : [firstBill, ...furtherBills];
   const exchangeDifference = findExchangeDifference(entry);
   if (exchangeDifference) postWithExchangeDifference(postings, item, exchangeDifference, bills);

@@ -27,6 +27,8 @@ export type Entered = NewItem & {
   /** The item that it settles first. */
   readonly meantFor?: string;
   readonly alsoFor?: readonly string[];
+  /** The wrong entry that is reversed when this one is confirmed. */
+  readonly replaces?: string;
   /** What a payment in another currency settles of that item. */
   readonly settledAmount?: Money;
   readonly instalments?: number;

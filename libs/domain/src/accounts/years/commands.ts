@@ -23,7 +23,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { calendarLater } from '../../parts/time-zone';
 import { entryAmountRefusal } from '../commands/entries';
 import { findFinancialYear, momentBefore } from './calendar';
-import { accountNumberSchema, type YearEvent } from './events';
+import { accountNumberSchema, YearClosingProposed, type YearEvent } from './events';
 import { accountGroupSchema } from './groups';
 import { refusal } from './refusals';
 import type { YearsState } from './state';
@@ -88,6 +88,7 @@ export const CloseYear = yearCommand({
       instantSchema,
       'A moment of the day at whose end the cash was counted. Absent for the year’s last day.',
     ),
+    isBankCompared: YearClosingProposed.schema.properties.isBankCompared,
     note: optional(reasonSchema, 'What the second person should know, such as why the count differs from the books.'),
     evidence: optional(evidenceSchema, 'The signed sheet of the count.'),
   },

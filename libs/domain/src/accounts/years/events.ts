@@ -24,6 +24,7 @@ export const YearClosingProposed = defineEvent(
     ownerId,
     cashCounted: described(moneySchema, 'The money that was in the cash box.'),
     countedAt: described(instantSchema, 'A moment of the day at whose end the cash was counted.'),
+    isBankCompared: optional(Type.Boolean(), 'True if the bank’s statement has the same balance as the books.'),
     note: optional(personal(reasonSchema, 'ownerId')),
     evidence: optional(evidenceAbout('ownerId')),
   },

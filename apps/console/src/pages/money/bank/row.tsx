@@ -172,8 +172,8 @@ function partyAndItem(book: Book, match: Match, ...[item, ...further]: readonly 
   }).toString();
 }
 
-const ownEntry = (book: Book, account: string): string =>
-  new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, account }).toString();
+const ownEntry = (book: Book, account: string, field = 'account'): string =>
+  new URLSearchParams({ 'party.kind': 'BOOK', 'party.id': book.id, [field]: account }).toString();
 
 /** A row that is no party's payment, such as a fee of the bank, is the book's own expense or income, or a refund of one. */
 function categoriesFor(visit: MemberVisit, book: Book, { direction }: Match): [value: string, label: string][] {
@@ -187,6 +187,10 @@ function categoriesFor(visit: MemberVisit, book: Book, { direction }: Match): [v
   return [
     ['', t(direction === 'IN' ? 'money.bank.asIncome' : 'money.bank.asExpense')],
     ...list(usual),
+    ...['CASH', 'MOBILE', 'BANK', 'LOAN'].map((account): [string, string] => [
+      ownEntry(book, account, 'transferWith'),
+      t('money.bank.asTransfer', { account }),
+    ]),
     ...list(refunded),
   ];
 }

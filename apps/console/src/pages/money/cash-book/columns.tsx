@@ -6,7 +6,7 @@ import type { Book } from '../book';
 import type { Balances, Line, Till } from './cash-book.query';
 import { billFor } from '../../../parts/money/bill';
 import { hasReceipt, getItemWords } from '../items/item-words';
-import { getReference } from '../payments/payments';
+import { getTexts } from '../payments/payments';
 import type { TableColumns, Column } from '../../../components';
 import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
 
@@ -71,13 +71,7 @@ function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string 
   const bill = item.settles ? billFor(visit, item.settles) || item.settles.reason : details;
   const late = item.belongsAt && visit.t('year.belongsTo', { day: visit.format.dayAndYear(item.belongsAt) });
   const paysBill = bill && item.kind.startsWith('PAYMENT');
-  return joinWithCommas(
-    !paysBill && name !== kind && kind,
-    bill !== name && bill,
-    getReference(item),
-    item.reason,
-    late,
-  );
+  return joinWithCommas(!paysBill && name !== kind && kind, bill !== name && bill, ...getTexts(item), late);
 }
 
 /** The amount with its sign. A transfer between the accounts nets to zero, and shows what was moved without a sign. */

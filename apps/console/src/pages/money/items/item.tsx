@@ -1,4 +1,5 @@
 // One bill, payment or correction, with what can be done about it.
+import type { ComponentChildren } from 'preact';
 import { graphql } from '../../../api/graphql';
 import { Badge, Card, Facts, LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -7,6 +8,7 @@ import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { loadBook, withQuery } from '../book';
 import { CheckNotice } from './check-notice';
+import { correctedFields, CorrectForm } from './correct-form';
 import { differenceFields, factsOfDifference } from './difference';
 import { describeDays } from './entry-name';
 import { CurrencyOfPayment, ForeignPayForm } from './foreign-payment';
@@ -27,6 +29,7 @@ const document = graphql(
         __typename
         ... on AccountItem {
           ...ItemFields
+          ...CorrectedFields
           paymentReference
           countedAt
           notice: paymentNotice {
@@ -59,7 +62,7 @@ const document = graphql(
       }
     }
   `,
-  [itemFields, differenceFields, noticeFields],
+  [itemFields, correctedFields, differenceFields, noticeFields],
 );
 
 export async function itemPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -98,7 +101,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
             [t('common.date'), describeDays(visit, { ...item, at: item.recordedAt })],
             [t('money.evidence.countedAt'), node.countedAt && format.day(node.countedAt)],
             [t('money.reference'), item.reference ?? (isOpen && node.paymentReference)],
-            [t('money.reason'), item.reason],
+            [t('money.reason'), item.reason !== item.reference && item.reason],
             [t('money.item.enteredBy'), personOf(node.enteredBy)],
             [t(item.status === 'REJECTED' ? 'common.rejectedBy' : 'common.approvedBy'), personOf(node.decidedBy)],
             [t('common.amount'), format.money(item.amount)],
@@ -111,7 +114,13 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       {book.mayRecord && !flaw && node.countedAt && item.status === 'POSTED' && (
         <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />
       )}
-      {book.mayRecord && !flaw && <Forms {...props} waiting={waiting} foreignOpen={node.foreignOpen} />}
+      {book.mayRecord && !flaw && (
+        <Forms {...props} waiting={waiting} foreignOpen={node.foreignOpen}>
+          {node.through && !node.foreignAmount && /^(PAYMENT|INCOME|EXPENSE)/.test(item.kind) && (
+            <CorrectForm {...props} of={node} />
+          )}
+        </Forms>
+      )}
     </>,
   );
 }
@@ -142,13 +151,15 @@ function Papers({ book, item }: ItemProps) {
 }
 
 interface FormsProps extends ItemProps {
+  /** The form that corrects it. */
+  readonly children: ComponentChildren;
   readonly waiting: readonly Waiting[];
   /** What is open of a bill in another currency, in that currency. */
   readonly foreignOpen: Money | null;
 }
 
 /** Nothing is offered twice: a payment only for what no waiting entry covers, and a correction only if none waits. */
-function Forms({ waiting, foreignOpen, ...props }: FormsProps) {
+function Forms({ waiting, foreignOpen, children, ...props }: FormsProps) {
   const visit = useMemberVisit();
   const { item } = props;
   // A waiting payment in another currency is taken to cover all that is open.
@@ -161,7 +172,7 @@ function Forms({ waiting, foreignOpen, ...props }: FormsProps) {
   // (`_diff`) is reversed with the payment. A batch's entry without a party is changed only with its batch. A joint
   // action's transfer is corrected in that action.
   const canBeReversed =
-    Boolean(item.paidAt) ||
+    Boolean(item.paidAt ?? (!item.batch && !item.id.endsWith('_diff') && item.categoryAccount)) ||
     (['WRITE_OFF', 'REVERSAL'].includes(item.kind) && !item.id.endsWith('_diff') && !(item.batch && !item.party)) ||
     (item.kind === 'TRANSFER' && !item.action);
   const mayBeForeign = item.kind === 'INVOICE' && Number(uncovered) > 0;
@@ -181,6 +192,7 @@ function Forms({ waiting, foreignOpen, ...props }: FormsProps) {
       {waiting.length === 0 && (canBeWrittenOff || canBeReversed) && (
         <Card>
           {canBeWrittenOff && <WriteOffForm {...props} />}
+          {children}
           {canBeReversed && <ReverseForm {...props} />}
         </Card>
       )}

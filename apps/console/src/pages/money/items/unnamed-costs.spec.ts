@@ -10,7 +10,10 @@ const purposes = [
 
 const toPay = (waiting: readonly object[] = [], query = '') => {
   const costs = [cost('cost_1', '24.00'), cost('cost_2', '60.00'), cost('run_1', '5.00')];
-  return opened(treasurerWith(costs, { sharedAsset: { costs: page(purposes) }, waiting: page(waiting) }, query), 'pay');
+  return opened(
+    treasurerWith(costs, { node: { costs: page(purposes), fundings: [] }, waiting: page(waiting) }, query),
+    'pay',
+  );
 };
 
 it('A grant without an account is shown with its grantor', async () => {

@@ -1,24 +1,18 @@
+import { flatMapAsync, uniq } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 
 const document = graphql(`
-  query PurposesOfCosts($id: ID!) {
-    sharedAsset(id: $id) {
-      costs(first: 100) {
-        nodes {
-          id
-          category
-        }
-      }
-    }
-  }
-`);
-
-const grantsDocument = graphql(`
-  query GrantorsOf($id: ID!) {
+  query CostsAndGrants($id: ID!) {
     node(id: $id) {
       ... on SharedAsset {
+        costs(first: 100) {
+          nodes {
+            id
+            category
+          }
+        }
         fundings {
           grants {
             id
@@ -42,43 +36,30 @@ interface Item {
   readonly id: string;
   readonly kind: string;
   readonly party: object | null;
-  readonly action: { readonly __typename: string; readonly id: string } | null;
+  readonly action: { readonly id: string } | null;
 }
 
-const isUnnamedCost = ({ party, action, kind }: Item): boolean => !party && Boolean(action) && kind === 'ADVANCED';
-
-const isUnnamedGrant = ({ party, action, kind }: Item): boolean => !party && Boolean(action) && kind === 'CHARGE';
-
-/** The names of grantors that have no account, by the ids of their grants. A grant has the same id as its item. */
-async function loadGrantors(
-  { query }: MemberVisit,
-  items: readonly Item[],
-): Promise<ReadonlyMap<string, string | null>> {
-  const actionIds = new Set(items.filter(isUnnamedGrant).map(({ action }) => action!.id));
-  const actions = await Promise.all([...actionIds].map(async (id) => (await query(grantsDocument, { id })).node));
-  const fundings = actions.flatMap((action) => (action && 'fundings' in action ? action.fundings : []));
-  return new Map(fundings.flatMap(({ grants }) => grants.map(({ id, grantor }) => [id, grantor] as const)));
-}
+const isUnnamed = ({ party, action, kind }: Item) => !party && action && (kind === 'ADVANCED' || kind === 'CHARGE');
 
 /**
  * Adds a note to each item without a party. That of a grant names its grantor. That of a cost says that no payee was
- * named and, for the latest 100 running costs of a shared asset, what it is for. Such a cost has the same id as its item.
+ * named and, for the latest 100 running costs of a shared asset, what it is for. Both have the same id as their item.
  */
-export async function withCostNotes<One extends Item>(visit: MemberVisit, items: readonly One[]) {
-  const { query, t } = visit;
-  const assetIds = new Set(
-    items.filter(isUnnamedCost).flatMap(({ action }) => (action?.__typename === 'SharedAsset' ? action.id : [])),
-  );
-  const costs = await Promise.all(
-    [...assetIds].map(async (id) => (await query(document, { id })).sharedAsset?.costs?.nodes ?? []),
-  );
-  const purposes = new Map(costs.flat().map(({ id, category }) => [id, t(`money.costPurposes.${category}`)]));
-  const grantors = await loadGrantors(visit, items);
+export async function withCostNotes<One extends Item>({ query, t }: MemberVisit, items: readonly One[]) {
+  const actionIds = uniq(items.filter(isUnnamed).map(({ action }) => action!.id));
+  const words = await flatMapAsync(actionIds, async (id) => {
+    const { node } = await query(document, { id });
+    if (!node || !('fundings' in node)) return [];
+    const costs = ('costs' in node && node.costs?.nodes) || [];
+    return [
+      ...costs.map(({ id, category }) => ({ id, text: t(`money.costPurposes.${category}`) })),
+      ...node.fundings.flatMap(({ grants }) => grants).map(({ id, grantor: text }) => ({ id, text })),
+    ];
+  });
   return items.map((item) => {
-    if (isUnnamedCost(item)) return { ...item, note: joinWithCommas(purposes.get(item.id), t('money.noPayee')) };
-    const grantor = grantors.get(item.id);
-    return isUnnamedGrant(item)
-      ? { ...item, note: grantor ? t('money.grantFrom', { grantor }) : t('money.noPayer') }
-      : item;
+    if (!isUnnamed(item)) return item;
+    const text = words.find(({ id }) => id === item.id)?.text;
+    const ofGrant = text ? t('money.grantFrom', { grantor: text }) : t('money.noPayer');
+    return { ...item, note: item.kind === 'CHARGE' ? ofGrant : joinWithCommas(text, t('money.noPayee')) };
   });
 }

@@ -146,7 +146,11 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
   const note = (one: Payment) => (
     <>
       <div>{joinWithCommas(describeKind(visit, one), describeTransfer(visit, one))}</div>
-      <div>{t('money.confirm.enteredBy', { name: format.name(one.proposedBy) })}</div>
+      <div>
+        {one.proposedBy
+          ? t('money.confirm.enteredBy', { name: format.name(one.proposedBy) })
+          : t('money.confirm.fromOtherBook')}
+      </div>
       {one.evidence?.path && <a href={one.evidence.path}>{t('common.viewPaper')}</a>}
       <Owed one={one} />
       <Related as="replaces" to={one.doubts?.replaces} />
@@ -164,7 +168,12 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
     reference: isSheet && { label: t('money.reference'), value: ({ reference }) => reference },
     changes: {
       label: t('common.details'),
-      cell: (one) => <ChangesInBrief of={one} stated={['party', 'amount']} />,
+      cell: (one) => (
+        <ChangesInBrief
+          of={one}
+          stated={['party', 'amount', getCode(one, 'reason') === one.reference ? 'reason' : '']}
+        />
+      ),
       place: 'full',
     },
     amount: {

@@ -8,7 +8,7 @@ import { askBefore, question, type Question } from '../../../forms/questions';
 import { joinWithCommas } from '../../../texts/join';
 import { QueryFailed, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
 import { tills } from '../till';
-import { noReference } from './pay';
+import { getTexts } from './payments';
 
 export const entryFields = graphql(`
   fragment EntryFields on AccountItem {
@@ -80,13 +80,12 @@ export const unlessUnreadable = (error: unknown): undefined => {
 
 type Entry = ResultOf<typeof entryFields>;
 
-const nameEntry = ({ t, format }: Visit, { kind, amount, datedAt, belongsAt, reference, reason }: Entry) =>
+const nameEntry = ({ t, format }: Visit, { kind, amount, datedAt, belongsAt, ...entry }: Entry) =>
   joinWithCommas(
     t(`money.entryKinds.${kind}`),
     format.money(amount),
     format.day(belongsAt ?? datedAt),
-    reference !== noReference && reference,
-    reason,
+    ...getTexts(entry),
   );
 
 /** A link to an entry, in a sentence that says how it is related. */

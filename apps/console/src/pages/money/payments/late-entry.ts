@@ -27,26 +27,21 @@ const document = graphql(`
   }
 `);
 
-const readPaymentField = (form: FormData, name: string): string => readText(form, `payments.0.${name}`);
-
-function lacksEvidence(form: FormData): boolean {
-  const isFromMember =
-    readPaymentField(form, 'party.kind') === 'MEMBER' && readPaymentField(form, 'direction') === 'IN';
-  return isFromMember && !form.getAll('payments.0.evidence').some((file) => typeof file !== 'string' && file.size > 0);
-}
-
 /**
  * The question whether to save the payment without a receipt. It is asked only if a bill that the payment may settle
  * was due before the day from which the payment would count.
  */
 export async function askAboutDate(form: FormData, { format, query }: MemberVisit): Promise<Question[]> {
-  if (!lacksEvidence(form)) return [];
+  const read = (name: string) => readText(form, `payments.0.${name}`);
+  const hasFile = form.getAll('payments.0.evidence').some((file) => (file as File).size > 0);
+  // A correction counts from when the wrong entry did.
+  if (read('party.kind') !== 'MEMBER' || read('direction') !== 'IN' || hasFile || read('replaces')) return [];
   const countsFrom = shift(format.now, -timeToEnter);
-  const paidAt = format.moment(readPaymentField(form, 'paidAt.start'), 'start');
+  const paidAt = format.moment(read('paidAt.start'), 'start');
   // The API says what is wrong with an unclear day. The form has no time of day, so a part of a day is not worth a question.
   if (typeof paidAt !== 'string' || format.field(paidAt) >= format.field(countsFrom)) return [];
-  const [named, book] = [readPaymentField(form, 'obligationId'), readPaymentField(form, 'book') || 'association'];
-  const party = readPaymentField(form, 'party.id');
+  const [named, book] = [read('obligationId'), read('book') || 'association'];
+  const party = read('party.id');
   const { accountItems } = await query(document, { party, book });
   const bills = (accountItems?.nodes ?? []).filter(({ id }) => named === '' || id === named);
   if (!bills.some(({ dueAt }) => dueAt !== null && dueAt < countsFrom)) return [];

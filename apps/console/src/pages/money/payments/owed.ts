@@ -36,5 +36,5 @@ export function askAboutAmount(form: FormData, { format }: Pick<Visit, 'format'>
   // The API says what is wrong with an unclear amount.
   if (typeof amount !== 'string' || !(Number(amount) > Number(open))) return [];
   const more = format.money({ amount: less(amount, open), currency });
-  return [question('MORE_THAN_OWED', `${read('party.id')} ${amount}`, { more, who }, 'payments.0.amount')];
+  return [question('MORE_THAN_OWED', `${read('party.id')} ${amount}`, { more, who }, 'payments.0.amount.amount')];
 }

@@ -1,4 +1,5 @@
 // All payments and corrections of a book, also those that wait or were rejected.
+import { uniq } from 'es-toolkit';
 import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
@@ -77,13 +78,16 @@ export function WaitingEntries({ book, rows }: { book: Book; rows: readonly Item
 }
 
 const isAmong = (kinds: readonly string[], { kind }: Item): boolean => kinds.includes(kind);
-export const getReference = ({ reference }: Item) => (reference === noReference ? undefined : reference);
+const getReference = ({ reference }: Pick<Item, 'reference'>) => (reference === noReference ? undefined : reference);
+
+/** An expense from a bank's list has the bank's text as both. */
+export const getTexts = (item: Pick<Item, 'reference' | 'reason'>) => uniq([getReference(item), item.reason]);
 
 function buildColumns(visit: MemberVisit, book: Book, all: readonly Item[]): TableColumns<Item> {
   const { t, linkTo } = visit;
   const detailsOf = (item: Item) => {
     const { name, kind, details } = getItemWords(visit, book, item);
-    return joinWithCommas(name !== kind && kind, details, getReference(item), item.reason);
+    return joinWithCommas(name !== kind && kind, details, ...getTexts(item));
   };
   return {
     name: {

@@ -1,7 +1,11 @@
-// Closing a year: what is unfinished, the cash count, and the second person's approval.
+// Closing a year: what is unfinished, the bank's balance, the cash count, and the second person's approval.
+import { findKey } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import { Card, Form, Input, Notice, Task, TaskCard } from '../../../components';
+import { Card, Checkbox, Form, Hidden, Input, Notice, Task, TaskCard } from '../../../components';
+import { checkBefore } from '../../../forms/checks';
+import { readText } from '../../../forms/form-text';
+import { question } from '../../../forms/questions';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -51,9 +55,21 @@ const waitingDocument = graphql(
 
 type Figures = ResultOf<typeof document>;
 
+/** A year is closed without a note only if no entry waits, the bank was compared, and the cash agrees with the books. */
+checkBefore('closeYear', (form, { format }) => {
+  const counted = format.read(readText(form, 'cashCounted.amount'), {
+    currency: readText(form, 'cashCounted.currency'),
+  });
+  // The API says what is wrong with an unclear amount.
+  const differs = typeof counted === 'string' && Number(counted) !== Number(form.get('cashInBooks'));
+  const fault = findKey({ WAITING: form.has('waiting'), BANK: !form.has('isBankCompared'), CASH: differs }, Boolean);
+  return fault && !readText(form, 'note').trim() ? question('NOTE_NEEDED', '', { fault }, 'note') : form;
+});
+
 export async function closeYear(visit: MemberVisit, book: Book): Promise<PageContent | undefined> {
   const { t } = visit;
-  const { year } = await loadYears(visit, book);
+  const { all, year: named } = await loadYears(visit, book);
+  const year = (!visit.address.searchParams.has('year') && all.find(({ isNextToClose }) => isNextToClose)) || named;
   if (!year) return undefined;
   const figures = await visit.query(document, { book: book.id, endsAt: year.endsAt });
   const isReopening = year.proposal?.kind === 'YEAR_REOPENING';
@@ -109,7 +125,10 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { currency } = book;
-  const cash = figures.trialBalance?.find(({ account }) => account === 'cash')?.balance ?? { amount: '0', currency };
+  const balanceOf = (name: string) =>
+    figures.trialBalance?.find(({ account }) => account === name)?.balance ?? { amount: '0', currency };
+  const cash = balanceOf('cash');
+  const waiting = figures.unfinishedWork?.find(({ kind }) => kind === 'UNCONFIRMED_ENTRIES')?.count;
   const lastDay = lastMomentBefore(year.endsAt);
   const statement = linkToYear(visit, book, 'statement', year);
   return (
@@ -125,6 +144,14 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
         cancel={statement}
         done={t('year.close.proposed')}
       >
+        <Hidden values={{ cashInBooks: cash.amount, waiting }} />
+        <Checkbox name="isBankCompared">
+          {t('year.close.bankCompared', {
+            bank: format.money(balanceOf('bank')),
+            mobile: format.money(balanceOf('mobile')),
+          })}
+        </Checkbox>
+        <a href={book.linkTo('bank')}>{t('money.importStatement')}</a>
         <Input
           name="cashCounted"
           label={t('year.close.counted', { currency })}

@@ -8,7 +8,7 @@ import { isDownload, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { billFor } from '../../../parts/money/bill';
 import { entryName } from '../items/entry-name';
-import { noReference } from '../payments/pay';
+import { getTexts } from '../payments/payments';
 import { groupName } from '../../../parts/money/group-name';
 
 const accountFields = graphql(`
@@ -124,10 +124,9 @@ export function getEntryWords(visit: MemberVisit, { item, lines }: Entry) {
   if (!item) return { title: '', details: '' };
   const party = lines.find((line) => line.party)?.party;
   const action = lines.find((line) => line.action)?.action ?? null;
-  const reference = item.reference !== noReference && item.reference;
   return {
     title: joinWithCommas(entryName(visit.t, { kind: item.kind, item }), party && visit.format.name(party)),
-    details: joinWithCommas(billFor(visit, { ...item, action }), reference, item.reason),
+    details: joinWithCommas(billFor(visit, { ...item, action }), ...getTexts(item)),
   };
 }
 
