@@ -77,7 +77,7 @@ export function BalanceStat({
 }) {
   const visit = useVisit();
   const { t } = visit;
-  const notes = listApart(visit, of, name).map(([label, amount]) => t('money.apart.line', { label, amount }));
+  const notes = listApart(visit, of, name).map(([label, amount]) => t('money.apartLine', { label, amount }));
   return <Stat label={t(`home.balance.${name}`)} value={of[name]} href={href} note={joinWithDots(...notes)} />;
 }
 
