@@ -13,7 +13,9 @@ describe('The language of the console', () => {
   it('applies to refusals and their figures, and the API’s message is used where a translation is missing', () => {
     const values = [{ name: 'most', text: '50 kg' }];
     const texts = translatorFor('es').refusal;
-    expect(texts({ code: 'QUANTITY_TOO_LARGE', message: '', values })).toBe('Un miembro toma 50 kg como máximo.');
+    expect(texts({ code: 'QUANTITY_TOO_LARGE', message: '', values })).toBe(
+      'Cada miembro puede pedir 50 kg como máximo. Escriba una cantidad menor.',
+    );
     expect(texts({ code: 'UNHEARD_OF', message: 'Something new.' })).toBe('Something new.');
   });
 });
