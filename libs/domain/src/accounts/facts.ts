@@ -130,7 +130,7 @@ function observeCredit({ kind, payer, guaranteed, paidAt, countsFrom }: Item, { 
 }
 
 /** The items that settled an obligation, such as payments, each with the amount that it settled. */
-const settlingCredits = (account: OpenAccount, obligation: string) =>
+export const settlingCredits = (account: OpenAccount, obligation: string) =>
   getMatches(account, obligation)
     .filter(({ minor }) => minor > 0)
     .map(({ credit, minor }) => ({ credit: payingItem(account, credit), minor }));

@@ -233,7 +233,7 @@ describe('The books of an association', () => {
 
   it('list the items that were open on a past date, in the order of their due dates', async () => {
     const openAt = async (asOf: Instant) =>
-      (await read((accounts) => accounts.openItems(asOf, 10))).map((item) => [item.partyId, item.open]);
+      (await read((accounts) => accounts.yearsOfBook().openAt(asOf, 10))).map((item) => [item.partyId, item.open]);
     const dealer = ['supplier_dealer', etb(600_000)];
     expect(await openAt(tomorrow(20))).toEqual([dealer, [first, etb(2_000)]]);
     expect(await openAt(february)).toEqual([dealer, [first, etb(500)], [supplierId, etb(300)]]);
@@ -256,7 +256,7 @@ it('A write-off leaves no open item if the debt is cancelled afterwards', async 
   const corrected = { party, itemId: 'corrected', action: charge.action!, amount: etb(-9_500), undoes: charge.itemId };
   story.world.ask(PostObligation, corrected, systemActor);
   expect(await itemsOf(story, { party: first, open: true })).toEqual([]);
-  const openAt = await lookAt(story, ({ accounts }) => accounts.openItems(story.world.now, 10));
+  const openAt = await lookAt(story, ({ accounts }) => accounts.yearsOfBook().openAt(story.world.now, 10));
   expect(openAt.filter(({ partyId }) => partyId === first)).toEqual([]);
   expect((await statementOf(story)).entries.at(-1)!.balance).toEqual(etb(0));
 });

@@ -2,12 +2,11 @@
 // books.
 import { classOfAccount, idSchema } from '@jointly/domain';
 import {
-  addMoney,
+  groupBy,
   money,
   moneySchema,
   nullable,
   described,
-  subtractMoney,
   type Currency,
   type Money,
 } from '@jointly/kernel';
@@ -80,16 +79,14 @@ export type IncomeAndCosts = DocumentOf<typeof resultShape>;
 
 /** Returns income and costs for each joint action, from the changes of the accounts within a period. */
 export function sumResultsByAction(accounts: readonly LedgerDocument[]): IncomeAndCosts[] {
-  const results = new Map<string | null, IncomeAndCosts>();
-  for (const { account, balance } of accounts) {
-    // Such as `cost:<kind>:<id>`.
-    const [, , actionId = null] = account.split(':');
-    const accountClass = classOfAccount(account);
-    if (accountClass !== 'INCOME' && accountClass !== 'EXPENSE') continue;
-    const nothing = money(0, balance.currency);
-    const result = results.get(actionId) ?? { actionId, income: nothing, costs: nothing };
-    if (accountClass === 'INCOME') results.set(actionId, { ...result, income: subtractMoney(result.income, balance) });
-    else results.set(actionId, { ...result, costs: addMoney(result.costs, balance) });
-  }
-  return [...results.values()];
+  const results = accounts.filter(({ account }) => ['INCOME', 'EXPENSE'].includes(classOfAccount(account)));
+  // An account of a joint action is such as `cost:<kind>:<id>`.
+  return [...groupBy(results, ({ account }) => account.split(':')[2] ?? null)].map(([actionId, all]) => {
+    const sumOf = (wanted: string, sign: number) =>
+      money(
+        sumBy(all, ({ account, balance }) => (classOfAccount(account) === wanted ? sign * balance.minor : 0)),
+        all[0]!.balance.currency,
+      );
+    return { actionId, income: sumOf('INCOME', -1), costs: sumOf('EXPENSE', 1) };
+  });
 }

@@ -22,7 +22,7 @@ const balanceOf = async (accounts: AccountQueries, name: string, period: object)
   (await accounts.balances(period)).find(({ account }) => account === name)?.balance.minor ?? 0;
 
 const openOf = async (accounts: AccountQueries, datedUntil: Instant) =>
-  (await accounts.openItemsByDate(datedUntil, 100)).filter(({ partyId }) => partyId === member);
+  (await accounts.yearsOfBook().openBefore(datedUntil, 100)).filter(({ partyId }) => partyId === member);
 
 describe('Accounting dates', () => {
   it('count a payment on the day on which it was made, and keep the time at which it was recorded', async () => {

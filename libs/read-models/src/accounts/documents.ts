@@ -70,24 +70,18 @@ export interface EntryRow {
   readonly currency: string;
 }
 
-/** The open amount and the due date of an item from a point in time on. */
-export interface StandingRow {
-  /** Null for the association's own book. */
-  readonly book: string | null;
-  readonly item: string;
-  readonly at: Instant;
-  readonly open: number;
-  readonly dueAt: Instant | null;
-}
-
 /** A change of an item's open amount, with the accounting date from which it counts. */
 export interface OpenChangeRow {
   /** Null for the association's own book. */
   readonly book: string | null;
   readonly item: string;
+  /** When it was recorded. */
+  readonly at: Instant;
   readonly datedAt: Instant;
   readonly belongsAt: Instant | null;
+  /** Zero if only the due date may have changed. */
   readonly minor: number;
+  readonly dueAt: Instant | null;
 }
 
 const datedAt = described(

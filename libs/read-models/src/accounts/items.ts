@@ -119,7 +119,6 @@ export function updateOpenAmounts(
   const happenedAt = 'paidAt' in data && data.paidAt !== undefined ? data.paidAt : occurredAt;
   for (const { itemId, open: unmatched, dueAt } of data.standing) {
     const open = isWriteOff(tables.items.getOrThrow(itemId)) ? 0 : unmatched;
-    tables.standings.append({ book: data.book ?? null, item: itemId, at: occurredAt, open, dueAt: dueAt ?? null });
     tables.items.update(itemId, (known) => ({
       open: money(open, known.open.currency),
       dueAt: dueAt ?? null,

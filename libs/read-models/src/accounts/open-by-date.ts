@@ -16,11 +16,13 @@ type MatchingEvent = Recorded<Extract<AccountEvent, { data: { standing: unknown 
 export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): void {
   const { book = null, matches, standing } = event.data;
   const eventDate = event.type === 'ItemPosted' ? getAccountingDate(event) : event.occurredAt;
+  const dueDates = new Map(standing.map(({ itemId, dueAt }) => [itemId, dueAt]));
   const addToOpen = (id: string, minor: number, datedAt: Instant): void => {
     const item = tables.items.getOrThrow(id);
     // Nobody owes a write-off.
-    if (minor === 0 || isWriteOff(item)) return;
-    tables.openChanges.append({ book, item: id, minor, ...moveToOpenYear(datedAt, event, tables) });
+    if (isWriteOff(item)) return;
+    const dueAt = dueDates.get(id) ?? null;
+    tables.openChanges.append({ book, item: id, at: event.occurredAt, minor, dueAt, ...moveToOpenYear(datedAt, event, tables) });
     // A payment for next year's dues has been open all along if they are taken back before they count.
     const openedAt = earliest(datedAt, event.occurredAt);
     if (minor > 0 && openedAt > item.openedAt) tables.items.update(id, { openedAt });

@@ -3,7 +3,7 @@ import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import { readCashBook, type CashBookRequest } from './cash-book';
+import { readCashBook, sumCashBook, type CashBookRequest } from './cash-book';
 import type { ItemDocument, LedgerDocument, StatementLine } from './documents';
 import type { MovingItem } from './movements';
 import type { accounts } from './projection';
@@ -44,10 +44,13 @@ export class AccountQueries {
     return readCashBook(this.reader, page, request);
   }
 
+  cashBookTotals(request: CashBookRequest) {
+    return sumCashBook(this.reader, request);
+  }
+
   /** The balance of every account or, with a start time, its change since then. All of them add up to zero. */
   async balances(period: InBook = {}): Promise<LedgerDocument[]> {
-    const { balances } = await this.books(period);
-    return balances;
+    return (await this.books(period)).balances;
   }
 
   /** The same, with the number of the last event that changed these accounts. */
@@ -62,43 +65,6 @@ export class AccountQueries {
       .execute();
     const balances = found.map(({ account, minor, currency }) => ({ account, balance: money(minor, currency) }));
     return { balances, sequence: Math.max(0, ...found.map(({ last }) => last)) };
-  }
-
-  /** The items that are open by the entries with an accounting date before `datedUntil`, the earliest due first. */
-  async openItemsByDate(datedUntil: Instant, maxItems: number, book?: string) {
-    const openAmounts = this.reader
-      .from('openChanges', { book: book ?? null })
-      .where('datedAt', '<', datedUntil)
-      .groupBy('item')
-      .select(({ fn }) => ['item', fn.sum<number>('minor').as('open')]);
-    const found = await this.reader
-      .fromResult(openAmounts.as('past'))
-      .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || past.item`))
-      .where('past.open', '>', 0)
-      .select(['items.document', 'past.open'])
-      .orderBy(sql`items.document ->> 'dueAt'`)
-      .limit(maxItems)
-      .execute();
-    return found.map(withOpenAmount);
-  }
-
-  /** The items that were open at a time, in the order of their due dates. */
-  async openItems(asOf: Instant, maxItems: number, book?: string): Promise<ItemDocument[]> {
-    // With max(), SQLite takes the other columns from the row that has the maximum.
-    const latestStandings = this.reader
-      .from('standings', { book: book ?? null })
-      .where('at', '<=', asOf)
-      .groupBy('item')
-      .select(['item', 'open', 'dueAt', sql`max(rowid)`.as('last')]);
-    const found = await this.reader
-      .fromResult(latestStandings.as('past'))
-      .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || past.item`))
-      .where('past.open', '>', 0)
-      .select(['items.document', 'past.open', 'past.dueAt'])
-      .orderBy('past.dueAt')
-      .limit(maxItems)
-      .execute();
-    return found.map((row) => ({ ...withOpenAmount(row), dueAt: row.dueAt }));
   }
 
   /** Returns items in the order in which they arose. */
@@ -178,10 +144,4 @@ export class AccountQueries {
   private itemsWhere(only: ItemFilter) {
     return this.reader.from('items').where(matchesFilter(only));
   }
-}
-
-/** An item with the amount that was open at an earlier time. */
-function withOpenAmount(row: { readonly document: string; readonly open: number }): ItemDocument {
-  const item = parseDocument<ItemDocument>(row);
-  return { ...item, open: money(row.open, item.open.currency) };
 }

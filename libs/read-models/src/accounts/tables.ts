@@ -1,6 +1,6 @@
 // The database tables of the read model of accounts. Every table also has the columns `association` and `sequence`.
 import { documents, rows, type Writers } from '@jointly/projections';
-import type { EntryRow, ItemDocument, OpenChangeRow, StandingRow } from './documents';
+import type { EntryRow, ItemDocument, OpenChangeRow } from './documents';
 import type { BookYears } from './years/documents';
 
 export const tables = {
@@ -28,14 +28,9 @@ export const tables = {
       ['association', 'book', 'sequence'],
     ],
   }),
-  /** The open amount and the due date of each item, after each change. */
-  standings: rows<StandingRow>({
-    columns: ['book', 'item', 'at', 'open', 'dueAt'],
-    indexes: [['association', 'book', 'item', 'at']],
-  }),
-  /** The same changes by accounting date. The open amount of an item at a date is the sum of its rows until then. */
+  /** The open amount of an item at a time, or at an accounting date, is the sum of its rows until then. */
   openChanges: rows<OpenChangeRow>({
-    columns: ['book', 'item', 'datedAt', 'belongsAt', 'minor'],
+    columns: ['book', 'item', 'at', 'datedAt', 'belongsAt', 'minor', 'dueAt'],
     indexes: [['association', 'book', 'item']],
   }),
   /**

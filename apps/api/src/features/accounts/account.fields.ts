@@ -1,5 +1,5 @@
 // The accounts of a book: the statement of one party, and the balances of all.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ArgsType, ID, PickType } from '@nestjs/graphql';
 import type { Instant } from '@jointly/kernel';
 import {
   accounts,
@@ -16,32 +16,22 @@ import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { notFound } from '../../core/http/fault';
-import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { defineQuery } from '../../core/queries/query';
-import { BookArg, inBook, periodTexts, type BookPeriod } from './book.args';
+import { BookPageArgs, BookStateArgs, inBook, type BookPeriod } from './book.args';
 import { requireBookkeeper, seesAccount } from './book-rights';
 
 @ArgsType()
-class StatementArgs extends PageArgs {
+class StatementArgs extends BookPageArgs {
   @Arg(ID, 'The member enterprise or the supplier.')
   partyId!: string;
 
-  @BookArg()
-  book?: string | null;
-
-  @OptionalArg(DateTime, 'Only lines recorded from then on. The balance includes earlier ones.')
+  @OptionalArg(DateTime, 'Only entries recorded from then on.')
   start?: Instant | null;
 
-  @OptionalArg(DateTime, 'Only lines recorded before then.')
+  @OptionalArg(DateTime, 'Only entries recorded before then.')
   end?: Instant | null;
-
-  @OptionalArg(DateTime, `${periodTexts.startsAt} The balance includes earlier ones.`)
-  periodStartsAt?: Instant | null;
-
-  @OptionalArg(DateTime, periodTexts.endsAt)
-  periodEndsAt?: Instant | null;
 
   @OptionalArg(
     Boolean,
@@ -55,7 +45,7 @@ class StatementArgs extends PageArgs {
 
 /** An account line by line, for the member itself and for people who keep the accounts. @throws Fault NOT_FOUND */
 export const memberStatement = defineField('Query', 'memberStatement', {
-  description: 'An account line by line, each with the balance after it.',
+  description: 'An account line by line, each with the balance after it, which includes the lines before a period.',
   type: connectionType(statementLineShape),
   args: StatementArgs,
   waitsFor: [accounts],
@@ -76,22 +66,10 @@ const booksQuery = <Args extends BookPeriod, Answer>(answer: (accounts: LedgerDo
     },
   });
 
-@ArgsType()
-class BalanceArgs {
-  @BookArg()
-  book?: string | null;
-
-  @OptionalArg(DateTime, 'The state at that time, regardless of later entries. Absent for now.')
-  asOf?: Instant | null;
-
-  @OptionalArg(DateTime, periodTexts.endsAt)
-  periodEndsAt?: Instant | null;
-}
-
 export const trialBalance = defineField('Query', 'trialBalance', {
   description: 'The balance of every account of a book, at any date. Together they add up to zero.',
   type: [ledgerShape],
-  args: BalanceArgs,
+  args: BookStateArgs,
   ...booksQuery((accounts) => accounts),
 });
 
@@ -100,34 +78,19 @@ export const balanceSheet = defineField('Query', 'balanceSheet', {
   deprecationReason:
     'Use `bookSummary` or `annualStatement`. Unlike them, it has loans among the payables, next year’s dues among the receivables, and fees and a campaign’s grants outside the result.',
   type: balanceSheetShape,
-  args: BalanceArgs,
+  args: BookStateArgs,
   waitsFor: [accounts],
   async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
-    const { until, ...period } = inBook(args);
-    const { balances, sequence: upTo } = await models.accounts.books(inBook(args));
-    const debts = await models.accounts.yearsOfBook(period.book).totalDebts({ ...period, ...(until && { upTo }) });
+    const period = inBook(args);
+    const balances = await models.accounts.balances(period);
+    const debts = await models.accounts.yearsOfBook(period.book).totalDebts(period);
     return balances[0] ? buildBalanceSheet(balances, balances[0].balance.currency, debts) : null;
   },
 });
 
 @ArgsType()
-class BookPeriodArgs {
-  @BookArg()
-  book?: string | null;
-
-  @OptionalArg(DateTime, 'Only entries recorded from then on.')
-  start?: Instant | null;
-
-  @OptionalArg(DateTime, 'Only entries recorded before then.')
-  end?: Instant | null;
-
-  @OptionalArg(DateTime, periodTexts.startsAt)
-  periodStartsAt?: Instant | null;
-
-  @OptionalArg(DateTime, periodTexts.endsAt)
-  periodEndsAt?: Instant | null;
-}
+class BookPeriodArgs extends PickType(StatementArgs, ['book', 'start', 'end', 'periodStartsAt', 'periodEndsAt']) {}
 
 export const incomeAndCosts = defineField('Query', 'incomeAndCosts', {
   description: 'What each joint action, and the book itself, earned and cost in a period.',

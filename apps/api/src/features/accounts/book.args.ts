@@ -4,6 +4,8 @@ import { associationBook } from '@jointly/domain';
 import { ifSet, type Instant } from '@jointly/kernel';
 import type { InBook } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
+import { PageArgs } from '../../core/fields/general.args';
+import { DateTime } from '../../core/graphql/types/scalars';
 
 export const BookArg = (): PropertyDecorator =>
   OptionalArg(ID, 'The book, by the id of a registered consortium. Absent for the association’s own.');
@@ -18,22 +20,37 @@ export class BookArgs {
 export const toStoredBook = (book: string | null = null): string | null => (book === associationBook ? null : book);
 
 /** The book and the period. Arguments that are null or left out are not applied. */
-export interface BookPeriod {
-  readonly book?: string | null;
+export interface BookPeriod extends BookStateArgs, Pick<BookPageArgs, 'periodStartsAt'> {
+  /** The period of recording. Queries that show a state have `asOf` instead. */
   readonly start?: Instant | null;
   readonly end?: Instant | null;
-  /** The end of the period for queries that show a state, such as the balance sheet. They have no `start` and `end`. */
-  readonly asOf?: Instant | null;
-  /** The period of accounting dates. The fields above are about the time of recording. */
-  readonly periodStartsAt?: Instant | null;
-  readonly periodEndsAt?: Instant | null;
 }
 
 /** The arguments as the read model takes them. */
 export const inBook = ({ book, start, end, asOf = end, periodStartsAt, periodEndsAt }: BookPeriod): InBook =>
   ifSet({ book: toStoredBook(book), from: start, until: asOf, datedFrom: periodStartsAt, datedUntil: periodEndsAt });
 
-export const periodTexts = {
-  startsAt: 'Only entries with this accounting date or a later one, whenever they were recorded.',
-  endsAt: 'Only entries with an earlier accounting date, whenever they were recorded.',
-};
+const endText = 'Only entries with an earlier accounting date, whenever they were recorded.';
+
+/** The state of a book at some time. */
+@ArgsType()
+export class BookStateArgs extends BookArgs {
+  @OptionalArg(DateTime, 'The state at that time, regardless of later entries. Absent for now.')
+  asOf?: Instant | null;
+
+  @OptionalArg(DateTime, endText)
+  periodEndsAt?: Instant | null;
+}
+
+/** A page of the entries of a period. */
+@ArgsType()
+export class BookPageArgs extends PageArgs {
+  @BookArg()
+  book?: string | null;
+
+  @OptionalArg(DateTime, 'Only entries with this accounting date or a later one, whenever they were recorded.')
+  periodStartsAt?: Instant | null;
+
+  @OptionalArg(DateTime, endText)
+  periodEndsAt?: Instant | null;
+}

@@ -1,6 +1,6 @@
 // The API’s queries for the cash book.
 import { ArgsType, PickType } from '@nestjs/graphql';
-import { described, ifSet, money, moneySchema, type Instant } from '@jointly/kernel';
+import { described, ifSet, money, moneySchema } from '@jointly/kernel';
 import {
   accounts,
   defineDocument,
@@ -12,26 +12,15 @@ import {
 import { mapValues } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
-import { DateTime } from '../../core/graphql/types/scalars';
-import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
-import { BookArg, inBook, toStoredBook } from './book.args';
+import { BookPageArgs, inBook } from './book.args';
 import { requireBookkeeper } from './book-rights';
 
 @ArgsType()
-class CashBookArgs extends PageArgs {
-  @BookArg()
-  book?: string | null;
-
+class CashBookArgs extends BookPageArgs {
   @OptionalArg(moneyAccountSchema, 'Only this account. Absent for all three.')
   account?: MoneyAccount | null;
-
-  @OptionalArg(DateTime, 'Only lines with this accounting date or a later one. Balances include earlier ones.')
-  periodStartsAt?: Instant | null;
-
-  @OptionalArg(DateTime, 'Only lines with an earlier accounting date.')
-  periodEndsAt?: Instant | null;
 }
 
 @ArgsType()
@@ -41,7 +30,7 @@ const toRequest = (args: TotalsArgs) => ({ ...inBook(args), ...ifSet({ account: 
 
 export const cashBook = defineField('Query', 'cashBook', {
   description:
-    'Each movement of money in the bank, in cash and on a phone, the earliest first. `trialBalance` with `periodEndsAt` has the opening and closing balances.',
+    'Each movement of money in the bank, in cash and on a phone, the earliest first. Balances include the lines before a period. `trialBalance` with `periodEndsAt` has the opening and closing balances.',
   type: connectionType(cashBookLineShape),
   args: CashBookArgs,
   cost: 200,
@@ -66,7 +55,7 @@ export const cashBookTotals = defineField('Query', 'cashBookTotals', {
   async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
     const { currency } = (await models.directory.association())!;
-    const totals = await models.accounts.yearsOfBook(toStoredBook(args.book)).cashBookTotals(toRequest(args));
+    const totals = await models.accounts.cashBookTotals(toRequest(args));
     return mapValues(totals, (minor) => money(minor, currency));
   },
 });

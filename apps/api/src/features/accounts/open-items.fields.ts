@@ -1,42 +1,27 @@
 // What is still owed: in a whole book, or by single enterprises.
-import { ArgsType } from '@nestjs/graphql';
-import { described, money, moneySchema, type Instant } from '@jointly/kernel';
+import { described, money, moneySchema } from '@jointly/kernel';
 import { accounts, directory, itemShape, defineDocument, enterpriseShape } from '@jointly/read-models';
 import { mapAsync, sortBy } from 'es-toolkit';
-import { OptionalArg } from '../../core/fields/arg-decorators';
-import { DateTime } from '../../core/graphql/types/scalars';
 import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { BookArg, inBook, periodTexts } from './book.args';
+import { BookStateArgs, toStoredBook } from './book.args';
 import { requireBookkeeper } from './book-rights';
 import { itemAt, type Item } from './item.queries';
 
 const maxOpenItems = 500;
 
-@ArgsType()
-class OpenItemsArgs {
-  @BookArg()
-  book?: string | null;
-
-  @OptionalArg(DateTime, 'The state at that time. Absent for now.')
-  asOf?: Instant | null;
-
-  @OptionalArg(DateTime, `${periodTexts.endsAt} It can’t be combined with \`asOf\`.`)
-  periodEndsAt?: Instant | null;
-}
-
 /** The items that were open at a time, for people who keep the accounts. @throws Fault FORBIDDEN */
 export const openItems = defineField('Query', 'openItems', {
-  description: 'The open items at any date, the earliest due date first, 500 at most.',
+  description: 'The open items at any date, the earliest due date first, 500 at most. Give `asOf` or `periodEndsAt`, not both.',
   type: [itemShape],
-  args: OpenItemsArgs,
+  args: BookStateArgs,
   waitsFor: [accounts],
-  async answer(viewer, { asOf, periodEndsAt, ...args }, models): Promise<Item[]> {
-    await requireBookkeeper(viewer, args.book);
+  async answer(viewer, { asOf, periodEndsAt, book }, models): Promise<Item[]> {
+    await requireBookkeeper(viewer, book);
     if (asOf && periodEndsAt) throw badInput('Give either asOf or periodEndsAt, not both.');
     const at = periodEndsAt ?? asOf ?? models.clock.now();
-    const query = periodEndsAt ? 'openItemsByDate' : 'openItems';
-    return (await models.accounts[query](at, maxOpenItems, inBook(args).book)).map(itemAt(at));
+    const query = periodEndsAt ? 'openBefore' : 'openAt';
+    return (await models.accounts.yearsOfBook(toStoredBook(book))[query](at, maxOpenItems)).map(itemAt(at));
   },
 });
 

@@ -44,19 +44,17 @@ export const unfinishedWork = defineField('Query', 'unfinishedWork', {
   async answer(viewer, args, models): Promise<UnfinishedWork[]> {
     const book = await requireBook(viewer, args, models);
     const year = yearEndingAt(book, args.yearEndsAt);
-    const toWork = (kind: UnfinishedWork['kind'], count: number, minor: number): UnfinishedWork => ({
+    const summarize = (kind: UnfinishedWork['kind'], amounts: readonly number[], count = amounts.length) => ({
       kind,
       count,
-      amount: money(minor, book.currency),
+      amount: money(sum(amounts), book.currency),
     });
-    const summarize = (kind: UnfinishedWork['kind'], amounts: readonly number[]) =>
-      toWork(kind, amounts.length, sum(amounts));
     const balances = [...(await book.queries.posted(cutsOfYear(year, book.years).closing))];
     const unshared = balances.flatMap(([account, minor]) => (account.startsWith('action:') ? Math.abs(minor) : []));
     const overdrawn = balances.flatMap(([account, minor]) => (isMoneyAccount(account) && minor < 0 ? -minor : []));
     const items = await book.queries.unfinishedItems(year.endsAt);
     const all: UnfinishedWork[] = [
-      ...items.map(({ kind, count, minor }) => toWork(kind, count, minor)),
+      ...items.map(({ kind, count, minor }) => summarize(kind, [minor], count)),
       summarize('UNAPPROVED_INVOICES', await waitingInvoices(book, models)),
       summarize('UNSHARED_COSTS', unshared),
       summarize('NEGATIVE_MONEY', overdrawn),

@@ -24,11 +24,10 @@ import { uniq } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { requireBookkeeper } from '../accounts/book-rights';
-import { BookArg, BookArgs } from '../accounts/book.args';
+import { BookArgs, BookPageArgs } from '../accounts/book.args';
 import { requireBook, describeAccount, describeYear, accountNumber, waitsFor } from './book-years';
 
 /** A mistyped date must not make a list of centuries. */
@@ -53,23 +52,11 @@ export const financialYears = defineField('Query', 'financialYears', {
   },
 });
 
-@ArgsType()
-class JournalArgs extends PageArgs {
-  @BookArg()
-  book?: string | null;
-
-  @OptionalArg(DateTime, 'Only entries with this accounting date or a later one.')
-  periodStartsAt?: Instant | null;
-
-  @OptionalArg(DateTime, 'Only entries with an earlier accounting date.')
-  periodEndsAt?: Instant | null;
-}
-
 /** @throws Fault FORBIDDEN */
 export const journal = defineField('Query', 'journal', {
   description: 'The double entries of a period with their account numbers, in the order in which they were recorded.',
   type: connectionType(journalEntryShape),
-  args: JournalArgs,
+  args: BookPageArgs,
   cost: 200,
   waitsFor,
   async answer(viewer, { periodStartsAt = null, periodEndsAt = null, ...args }, models) {

@@ -1,11 +1,9 @@
 // Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
 import { sortBy, sumBy } from 'es-toolkit';
 import { days, Decimal, formatMoney, later, latest, money, type Instant } from '@jointly/kernel';
-import { getOrThrow } from '../../framework/get-or-throw';
+import { settlingCredits } from '../facts';
 import { isPrepayment } from '../rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
-import { getMatches } from '../state/balances';
-import { paymentOfDifference } from '../state/item-ids';
 import { allItems } from '../state/items';
 import type { PaymentFigures, RecordedBill } from './schema';
 
@@ -28,13 +26,10 @@ const unpaidAmount = ({ parts }: Bill): number => sumParts(parts.filter(({ settl
 const countDaysLate = (dueAt: Instant, at: Instant): number =>
   Math.max(0, Math.ceil((Date.parse(at) - Date.parse(dueAt)) / days(1)));
 
-/** A small difference that was let go counts as a part of its payment. */
 function splitBySettlement(account: OpenAccount, { itemId, open }: Item): Part[] {
-  const matches = getMatches(account, itemId).filter(({ minor }) => minor > 0);
-  const settled = matches.map(({ credit, minor }): Part => {
-    const by = getOrThrow(account.items, paymentOfDifference(credit) ?? credit);
-    return { minor, by, ...(by.kind !== 'WRITE_OFF' && { settledAt: by.paidAt ?? by.datedAt! }) };
-  });
+  const settled = settlingCredits(account, itemId).map(
+    ({ credit: by, minor }): Part => ({ minor, by, ...(by.kind !== 'WRITE_OFF' && { settledAt: by.paidAt ?? by.datedAt! }) }),
+  );
   return open > 0 ? [...settled, { minor: open }] : settled;
 }
 

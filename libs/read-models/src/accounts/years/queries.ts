@@ -7,7 +7,6 @@ import { mapPage, readPage, type Page, type PageRequest } from '../../paging';
 import type { AccountItemKind, ItemDocument } from '../documents';
 import type { accounts } from '../projection';
 import { allOf, type Reader, type Select } from '../../reader';
-import { sumCashBook, type CashBookRequest } from '../cash-book';
 import { isWithin, itemField, type InBook } from '../conditions';
 import { noYears } from './closings';
 import type { BookYears } from './documents';
@@ -66,10 +65,10 @@ const otherSide = { ASSOCIATION: 'PARTY', PARTY: 'ASSOCIATION' } as const;
  * An item with the amount that was open at an earlier time. That is below zero between a backdated write-off and the day
  * on which the item was open again, and the other side is then entitled to it.
  */
-export function withOpenAmount(row: { readonly document: string; readonly open: number }): ItemDocument {
+function withOpenAmount({ dueAt, ...row }: { document: string; open: number; dueAt: Instant | null }): ItemDocument {
   const item = parseDocument<ItemDocument>(row);
   const inFavourOf = row.open < 0 ? otherSide[item.inFavourOf] : item.inFavourOf;
-  return { ...item, inFavourOf, open: money(Math.abs(row.open), item.open.currency) };
+  return { ...item, dueAt, inFavourOf, open: money(Math.abs(row.open), item.open.currency) };
 }
 
 function sumDebts(open: readonly ItemDocument[]): Balances {
@@ -122,13 +121,18 @@ export class YearQueries {
   }
 
   /** What all parties owe by the entries of a period that has no start. */
-  async totalDebts(period: Pick<InBook, 'upTo' | 'datedUntil'>): Promise<number> {
+  async totalDebts(period: InBook): Promise<number> {
     return sum([...sumDebts(await this.openWhere(isWithin(period))).values()]);
   }
 
   /** The items that are open by the entries with an earlier accounting date, the earliest due first. */
   openBefore(datedUntil: Instant, maxItems: number): Promise<ItemDocument[]> {
     return this.openWhere(isWithin({ datedUntil }), maxItems);
+  }
+
+  /** The items that were open at a time, with their due dates of that time. */
+  openAt(asOf: Instant, maxItems: number): Promise<ItemDocument[]> {
+    return this.openWhere(sql`at <= ${asOf}`, maxItems, sql`past."dueAt"`);
   }
 
   /** The sums of what is open now, by the side that is entitled, and by whether it counts from `laterFrom` on. */
@@ -142,10 +146,6 @@ export class YearQueries {
       .select(sql<number>`sum(${itemField('$.open.minor')})`.as('minor'))
       .groupBy(sql`1, 2`)
       .execute();
-  }
-
-  cashBookTotals(request: CashBookRequest) {
-    return sumCashBook(this.reader, { ...request, ...ifSet({ book: this.book }) });
   }
 
   /** The joint actions that have postings in the book, or postings of this kind. */
@@ -201,25 +201,26 @@ export class YearQueries {
   }
 
   /** @param maxItems -1 for all */
-  private async openWhere(isCounted: Expression<SqlBool>, maxItems = -1): Promise<ItemDocument[]> {
+  private async openWhere(isCounted: Expression<SqlBool>, maxItems = -1, dueAt = itemField<Instant | null>('dueAt')) {
+    // With max(), SQLite takes `dueAt` from the latest row.
     const openAmounts = this.reader
       .from('openChanges', { book: this.book })
       .where(isCounted)
       .groupBy('item')
-      .select(({ fn }) => ['item', fn.sum<number>('minor').as('open')]);
+      .select(({ fn }) => ['item', 'dueAt', fn.sum<number>('minor').as('open'), fn.max('sequence').as('last')]);
     const found = await this.reader
       .fromResult(openAmounts.as('past'))
       .innerJoin('items', (join) => join.on('items.key', '=', sql`${this.reader.key('')} || past.item`))
       .where('past.open', '!=', 0)
-      .select(['items.document', 'past.open'])
-      .orderBy(itemField('dueAt'))
+      .select(['items.document', 'past.open', dueAt.as('dueAt')])
+      .orderBy(dueAt)
       .limit(maxItems)
       .execute();
     return found.map(withOpenAmount);
   }
 
-  private datedBetween(from: Instant | null, until: Instant | null): Entries {
-    return this.entries().where(allOf([from && sql`"datedAt" >= ${from}`, until && sql`"datedAt" < ${until}`]));
+  private datedBetween(datedFrom: Instant | null, datedUntil: Instant | null): Entries {
+    return this.entries().where(isWithin(ifSet({ datedFrom, datedUntil })));
   }
 
   private entriesBefore({ until, sequence }: Cut): Entries {

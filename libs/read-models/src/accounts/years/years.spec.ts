@@ -63,7 +63,7 @@ describe('A payment of December that is confirmed after the year was closed', ()
   const stateOf = (story: Books, itemId: string) =>
     read(story, async (accounts) => {
       const [item] = await accounts.itemsById([itemId]);
-      const open = await accounts.openItemsByDate(startOf(2027), 10);
+      const open = await accounts.yearsOfBook().openBefore(startOf(2027), 10);
       const [line] = (await accounts.statement(member, { first: 1 }, { latestFirst: true })).entries;
       expect(line).toMatchObject({ datedAt: item!.datedAt, belongsAt: item!.belongsAt });
       const owed = open.find(({ partyId }) => partyId === member)!.open.minor;
@@ -225,7 +225,7 @@ describe('Whatever is paid, reversed, closed and reopened, in whatever order', (
         for (const closing of standingClosings(book)) {
           const expected = atClosing[book.closings.indexOf(closing)]!;
           expect(await counted(accounts, closing.endsAt)).toEqual(expected);
-          const open = (await accounts.openItemsByDate(closing.endsAt, 100)).filter(
+          const open = (await accounts.yearsOfBook().openBefore(closing.endsAt, 100)).filter(
             ({ partyId }) => partyId === member,
           );
           const owed = open.reduce((sum, item) => sum + (item.inFavourOf === 'PARTY' ? -1 : 1) * item.open.minor, 0);
