@@ -1,6 +1,6 @@
 import { cheeseDelivered } from '../../scenes/cheese';
 import { caughtUp } from '../../harness/caught-up';
-import { eventually, moveClock } from '../../harness/client';
+import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found } from '../../scenes/village';
@@ -194,6 +194,53 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
     await send(treasurer, 'Close 2026', { Note: 'We cannot find the slips.' });
     await open(coordinator, 'money/close-year');
     expect(await coordinator.locator('main').innerText()).toMatch(/Bank balance compared\s+yes/);
+  });
+
+  await step('adds a supplier, is asked about its bill a second time or as an expense, and corrects it', async () => {
+    await open(treasurer, 'people/suppliers');
+    await treasurer.locator('form [name=name]').last().fill('Landlord');
+    await treasurer.locator('form:has([value=registerSupplier]) button').click();
+    const typeBill = async () => {
+      await typeRent('700');
+      await treasurer.locator('[name=isUnpaid]').check();
+      await treasurer.locator('[name=supplierId]').selectOption({ label: 'Landlord' });
+    };
+    await typeBill();
+    await send(treasurer, 'Record an expense');
+    await typeBill();
+    expect(await alertAfter('Record an expense')).toMatch(/may be recorded already: .*700\.00/);
+    const approveRow = async (words: string) => {
+      await open(coordinator, 'money/confirm');
+      for (const box of await coordinator.getByRole('checkbox').all()) await box.uncheck();
+      await row(coordinator, words).getByRole('checkbox').check();
+      await send(coordinator, 'Approve selected');
+    };
+    await approveRow('Landlord');
+    await typeRent('700');
+    await treasurer.locator('[name=reference]').fill('V-8');
+    await treasurer.locator('[name="paidAt.start"]').fill('2027-01-02');
+    expect(await alertAfter('Record an expense')).toMatch(/may be recorded already: .*700\.00/);
+    await openBill('pay', 'Landlord');
+    await treasurer.getByText('Correct this entry').click();
+    await treasurer.locator('[name="amount.amount"]').fill('70');
+    await send(treasurer, 'Save the correction');
+    await approveRow('Landlord');
+    await open(treasurer, 'money/pay');
+    expect(await words(treasurer, 'Landlord')).toMatch(/Due .* 70\.00 0\.00 70\.00/);
+  });
+
+  await step('warns the approver if a reversal takes the cash below zero', async () => {
+    const gift = { category: 'DONATIONS', amount: birr(900), through: 'CASH', paidAt: '2027-01-03T08:00:00Z' };
+    const entered = await by.treasurer.does(
+      'enterIncome',
+      { ...gift, reason: 'Gift', evidence },
+      `itemId ${proposals}`,
+    );
+    await by.coordinator.does('decide', verdict(entered));
+    await by.treasurer.does('enterExpense', { ...gift, category: 'TRAVEL', reason: 'Trip', evidence });
+    await by.treasurer.does('reverseItem', { itemId: entered.itemId, reason: 'Promised only' });
+    await open(coordinator, 'money/confirm');
+    expect(await words(coordinator, 'Promised only')).toContain('890.00 ETB below zero');
   });
 
   await step('has money pages that answer 403 to a member', async () => {

@@ -21,6 +21,8 @@ export interface Turn extends Books {
 interface Item {
   readonly id: string;
   readonly inFavourOf: string;
+  readonly kind: string;
+  readonly categoryAccount: string | null;
   readonly open: { readonly amount: string };
   readonly party: { readonly id: string } | null;
   readonly batch: { readonly id: string } | null;
@@ -56,7 +58,7 @@ export async function approved({ server, village: { by } }: Books, verb: string,
 
 /** A step on one of the items that pass a filter. */
 const onItem = (filter: string, act: (turn: Turn, item: Item) => Promise<boolean>) => async (turn: Turn) => {
-  const fields = 'id inFavourOf open { amount } party { id } batch { id }';
+  const fields = 'id inFavourOf kind categoryAccount open { amount } party { id } batch { id }';
   const query = `{ accountItems(last: 12, status: POSTED, ${filter}) { nodes { ${fields} } } }`;
   const items: Item[] = (await turn.village.by.treasurer.ask(query)).accountItems.nodes;
   return items.length > 0 && act(turn, oneOf(turn, items));
@@ -156,6 +158,14 @@ function entersOwn(turn: Turn): Promise<boolean> {
   });
 }
 
+/** Enters a payment, an expense or an unpaid bill again, with another amount and day. */
+function corrects(turn: Turn, item: Item): Promise<boolean> {
+  const { id: replaces, kind, categoryAccount: account } = item;
+  if (!account) return pays(turn, { party: partyOf(item), direction: kind === 'PAYMENT_OUT' ? 'OUT' : 'IN', replaces });
+  const entry = { account, amount: someMoney(turn), paidAt: someDay(turn), isUnpaid: kind === 'ADVANCED' };
+  return approved(turn, 'enterIncomeOrExpense', { ...entry, replaces, reason });
+}
+
 /** Each resolves to whether it took effect. */
 export const steps: Readonly<Record<string, (turn: Turn) => Promise<boolean>>> = {
   chargesDues,
@@ -177,6 +187,8 @@ export const steps: Readonly<Record<string, (turn: Turn) => Promise<boolean>>> =
     (turn, { id }) =>
       approved(turn, 'reverseItem', { itemId: id, reason, datedAt: oneOf(turn, [undefined, someDay(turn)]) }),
   ),
+  correctsPayment: onItem('kinds: [PAYMENT_IN, PAYMENT_OUT]', corrects),
+  correctsOwn: onItem('kinds: [INCOME, EXPENSE, ADVANCED]', corrects),
   writesOff: onItem('open: true', (turn, { id }) =>
     approved(turn, 'writeOff', { itemId: id, reason, beforeDue: true }),
   ),

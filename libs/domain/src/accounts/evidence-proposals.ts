@@ -1,6 +1,7 @@
-import { ifSet, type EnterpriseId } from '@jointly/kernel';
+import { ifSet } from '@jointly/kernel';
 import type { ProposalsOf } from '../framework/proposals';
 import type { AccountEvent } from './events';
+import { partyOfProposal } from './proposals';
 
 /** A second person decides on evidence that is added to a payment. */
 export const evidenceProposals: ProposalsOf<AccountEvent> = {
@@ -10,8 +11,7 @@ export const evidenceProposals: ProposalsOf<AccountEvent> = {
       kind: 'PAYMENT_EVIDENCE',
       amount,
       paidAt,
-      ...(party.kind === 'SUPPLIER' && { supplierId: party.id }),
-      ...(party.kind === 'MEMBER' && { enterpriseId: party.id as EnterpriseId }),
+      ...partyOfProposal(party),
       approve: 'ConfirmPaymentEvidence',
       reject: 'RejectPaymentEvidence',
       data: { party: { ...party }, ...ifSet({ book }), itemId, evidenceId },

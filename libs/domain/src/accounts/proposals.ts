@@ -1,7 +1,7 @@
 import { categoryOfAccount, classOfAccount } from './chart';
 import type { AccountEvent } from './events';
 import { categoryCodeField } from './years/categories';
-import { ifSet, subtractMoney, type EnterpriseId } from '@jointly/kernel';
+import { ifSet, subtractMoney } from '@jointly/kernel';
 import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../framework/proposals';
 
 type Entry = Extract<AccountEvent, { readonly type: 'ItemEntered' }>['data'];
@@ -46,6 +46,9 @@ function exchangeResult({ amount, settledAmount = amount }: Entry) {
   return gain.minor === 0 ? {} : { [gain.minor > 0 ? 'exchangeGain' : 'exchangeLoss']: absoluteAmount(gain) };
 }
 
+export const partyOfProposal = ({ kind, id }: Entry['party']) =>
+  kind !== 'BOOK' && { [kind === 'MEMBER' ? 'enterpriseId' : 'supplierId']: id };
+
 /** What a second person decides on in an account. */
 export const accountProposals: ProposalsOf<AccountEvent> = {
   opened: {
@@ -57,8 +60,7 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
         amount: absoluteAmount(amount),
         ...ifSet({ paidAt }),
         terms: termsOfEntry(entry),
-        ...(party.kind === 'SUPPLIER' && { supplierId: party.id }),
-        ...(party.kind === 'MEMBER' && { enterpriseId: party.id as EnterpriseId }),
+        ...partyOfProposal(party),
         approve: 'ConfirmItem',
         reject: 'RejectItem',
         data: {

@@ -1,15 +1,7 @@
 // Computes an association's balance sheet, and the income and costs of each joint action, from the accounts of its
 // books.
 import { classOfAccount, idSchema } from '@jointly/domain';
-import {
-  groupBy,
-  money,
-  moneySchema,
-  nullable,
-  described,
-  type Currency,
-  type Money,
-} from '@jointly/kernel';
+import { groupBy, money, moneySchema, nullable, described, type Currency, type Money } from '@jointly/kernel';
 import { sumBy } from 'es-toolkit';
 import { defineDocument, type DocumentOf } from '../document';
 import type { LedgerDocument } from './documents';
@@ -81,12 +73,12 @@ export type IncomeAndCosts = DocumentOf<typeof resultShape>;
 export function sumResultsByAction(accounts: readonly LedgerDocument[]): IncomeAndCosts[] {
   const results = accounts.filter(({ account }) => ['INCOME', 'EXPENSE'].includes(classOfAccount(account)));
   // An account of a joint action is such as `cost:<kind>:<id>`.
-  return [...groupBy(results, ({ account }) => account.split(':')[2] ?? null)].map(([actionId, all]) => {
+  return [...groupBy(results, ({ account }) => account.split(':')[2] ?? '')].map(([id, all]) => {
     const sumOf = (wanted: string, sign: number) =>
       money(
         sumBy(all, ({ account, balance }) => (classOfAccount(account) === wanted ? sign * balance.minor : 0)),
         all[0]!.balance.currency,
       );
-    return { actionId, income: sumOf('INCOME', -1), costs: sumOf('EXPENSE', 1) };
+    return { actionId: id || null, income: sumOf('INCOME', -1), costs: sumOf('EXPENSE', 1) };
   });
 }

@@ -8,7 +8,7 @@ import type { AccountTables } from './tables';
 export interface MovingItem extends ItemDocument {
   /** Its own day, even if that is in a closed year. */
   readonly day: string;
-  /** In minor units, by the name of the account. Above zero if money came in. */
+  /** In minor units, by the name of the account. Above zero if money came in. Empty for an unpaid bill or claim. */
   readonly moved: Readonly<Record<string, number>>;
   /** The entry that it corrects. */
   readonly replacesId?: string | undefined;
@@ -16,11 +16,14 @@ export interface MovingItem extends ItemDocument {
 
 type Event = Recorded<Extract<AccountEvent, { type: 'ItemEntered' | 'ItemPosted' }>>;
 
-/** Undefined if the item moves no money. */
+/** Undefined if the item moves no money, and is no bill or claim of the book itself. */
 export function describeMovement(event: Event, tables: AccountTables) {
-  const { kind, amount, against = kind === 'PAYMENT' ? 'bank' : '', to = '' } = event.data;
+  const { kind, amount, action, undoes, against = kind === 'PAYMENT' ? 'bank' : '', to = '' } = event.data;
   const sides = Object.entries({ [against]: -amount.minor, [to]: amount.minor }).filter(([name]) =>
     isMoneyAccount(name),
   );
-  return sides[0] && { day: localDay(getAccountingDate(event), tables), moved: Object.fromEntries(sides) };
+  const isOwnBill = kind === 'OBLIGATION' && !action && !undoes;
+  return (
+    (sides[0] ?? isOwnBill) && { day: localDay(getAccountingDate(event), tables), moved: Object.fromEntries(sides) }
+  );
 }

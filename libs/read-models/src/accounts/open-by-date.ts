@@ -22,7 +22,14 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
     // Nobody owes a write-off.
     if (isWriteOff(item)) return;
     const dueAt = dueDates.get(id) ?? null;
-    tables.openChanges.append({ book, item: id, at: event.occurredAt, minor, dueAt, ...moveToOpenYear(datedAt, event, tables) });
+    tables.openChanges.append({
+      book,
+      item: id,
+      at: event.occurredAt,
+      minor,
+      dueAt,
+      ...moveToOpenYear(datedAt, event, tables),
+    });
     // A payment for next year's dues has been open all along if they are taken back before they count.
     const openedAt = earliest(datedAt, event.occurredAt);
     if (minor > 0 && openedAt > item.openedAt) tables.items.update(id, { openedAt });

@@ -19,7 +19,11 @@ export interface Owed {
 }
 
 /** An entry that waits or, without `since`, one that is not made yet. */
-type Compared = Pick<MovingItem, 'partyId' | 'bookId' | 'moved'> & { readonly since?: number };
+interface Compared extends Pick<MovingItem, 'partyId' | 'bookId'> {
+  /** Above zero if the money comes in, now or when it is paid. */
+  readonly minor: number;
+  readonly since?: number;
+}
 
 const waitsBefore = ({ since = Infinity }: Compared) => sql<boolean>`(status = 'ENTERED' AND since < ${since})`;
 
@@ -98,7 +102,7 @@ export class AccountQueries {
     const found = await this.reader
       .from('items', { book: book ?? null, status: ['ENTERED', 'POSTED'] })
       .select('document')
-      .where(itemField('day'), 'is not', null)
+      .where(itemField('moved'), '!=', '{}')
       .where(sql<boolean>`(${itemField('datedAt')} >= ${since} OR ${itemField('kind')} = 'OPENING')`)
       .orderBy('since')
       .execute();
@@ -107,13 +111,25 @@ export class AccountQueries {
 
   /** The latest payments, income and expenses with the party, the amount and the direction of an entry. */
   async paymentsLike(entry: Compared): Promise<MovingItem[]> {
-    const minor = Object.values(entry.moved)[0]!;
+    const { minor } = entry;
     const found = await this.itemsWhere({ party: entry.partyId, inFavourOf: minor > 0 ? 'PARTY' : 'ASSOCIATION' })
       .select('document')
       .where('minor', '=', Math.abs(minor))
       .where(sql<boolean>`${itemField('paidAt')} IS NOT NULL AND (status = 'POSTED' OR ${waitsBefore(entry)})`)
       .where('book', 'is', entry.bookId)
       .orderBy('since', 'desc')
+      .limit(500)
+      .execute();
+    return found.map(parseDocument<MovingItem>);
+  }
+
+  /** The book's own unpaid bills and claims in a category that have the amount and the direction of an entry. */
+  async billsLike(entry: Compared, category: string): Promise<MovingItem[]> {
+    const found = await this.itemsWhere({ book: entry.bookId, inFavourOf: entry.minor < 0 ? 'PARTY' : 'ASSOCIATION' })
+      .select('document')
+      .where('minor', '=', Math.abs(entry.minor))
+      .where(itemField('categoryAccount'), '=', category)
+      .where(sql<boolean>`${itemField('moved')} = '{}' AND ("isOpen" = 1 OR ${waitsBefore(entry)})`)
       .limit(500)
       .execute();
     return found.map(parseDocument<MovingItem>);

@@ -19,7 +19,10 @@ import { keepsBook, requireBookkeeper } from './book-rights';
 import { findDoubts, parseAmount, toEntry, type MovingItem } from './doubts';
 
 const doubtsShape = defineDocument('EntryDoubts', 'What speaks against an entry. None of it prevents the entry.', {
-  repeatsId: nullable(idSchema, 'An entry with the same party and amount, and the same day, reference or paper.'),
+  repeatsId: nullable(
+    idSchema,
+    'An entry with the same party and amount, and the same day, reference or paper. Or an unpaid bill or claim with the same amount and category.',
+  ),
   missing: nullable(moneySchema, 'By how much the cash or the mobile money would be below zero. Null if it is not.'),
   replacesId: nullable(idSchema, 'The entry that it corrects or reverses.'),
 });
@@ -46,6 +49,12 @@ class EntryArgs extends BookArgs {
 
   @OptionalArg(String, 'The SHA-256 of its paper, in hexadecimal.')
   paper?: string | null;
+
+  @OptionalArg(String, 'For income or an expense: its category, as `categories` lists it.')
+  categoryAccount?: string | null;
+
+  @OptionalArg(Boolean, 'True for a bill or a claim that is not paid yet.')
+  isUnpaid?: boolean | null;
 }
 
 export const entryDoubts = defineField('Query', 'entryDoubts', {
@@ -56,15 +65,16 @@ export const entryDoubts = defineField('Query', 'entryDoubts', {
   waitsFor: [accounts],
   async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
-    const { minor, currency } = parseAmount(args.amount, await association.answer(viewer, {}, models), 'amount');
-    const moved = { [args.through?.toLowerCase() ?? 'bank']: args.direction === 'IN' ? minor : -minor };
-    return findDoubts({ ...args, bookId: toStoredBook(args.book), moved, currency }, models);
+    const amount = parseAmount(args.amount, await association.answer(viewer, {}, models), 'amount');
+    const minor = args.direction === 'IN' ? amount.minor : -amount.minor;
+    const moved = args.isUnpaid ? {} : { [args.through?.toLowerCase() ?? 'bank']: minor };
+    return findDoubts({ ...args, ...amount, bookId: toStoredBook(args.book), minor, moved }, models);
   },
 });
 
 export const proposalDoubts = defineField(proposalShape, 'doubts', {
   description:
-    'For an entry that moves money and waits: what speaks against it. Null if the viewer keeps no such book.',
+    'For an entry of money, a bill or a claim that waits: what speaks against it. Null if the viewer keeps no such book.',
   type: doubtsShape,
   nullable: true,
   cost: 5,

@@ -3,6 +3,7 @@ import type { ReadModels } from '@jointly/installation';
 import { InvalidMoney, money, parseMoney, type Currency } from '@jointly/kernel';
 import { listScheme } from '@jointly/papers';
 import { wordsOf } from '@jointly/tables';
+import { isEmptyObject } from 'es-toolkit';
 import { badInput } from '../../core/http/fault';
 
 export type MovingItem = Awaited<ReturnType<ReadModels['accounts']['movements']>>[number];
@@ -10,13 +11,17 @@ export type MovingItem = Awaited<ReturnType<ReadModels['accounts']['movements']>
 /** An entry that waits for a second person or, without `since`, one that somebody is about to make. */
 export interface Entry extends Pick<MovingItem, 'partyId' | 'bookId' | 'moved'> {
   readonly currency: Currency;
+  /** Above zero if the money comes in, now or when it is paid. */
+  readonly minor: number;
+  readonly categoryAccount?: string | null;
   readonly since?: number;
   /** Only payments, income and expenses have one. */
   readonly day?: string | null;
   readonly reference?: string | null;
   /** The hash of its paper. */
   readonly paper?: string | null | undefined;
-  readonly replacesId?: string | null;
+  readonly replacesId?: string | undefined;
+  readonly undoesId?: string | null;
   readonly isFromList?: boolean;
 }
 
@@ -29,13 +34,15 @@ export function parseAmount(text: string, { currency }: { readonly currency: str
   }
 }
 
+const isUnpaid = ({ moved }: Pick<Entry, 'moved'>): boolean => isEmptyObject(moved);
+
 export const toEntry = ({ evidence, ...item }: MovingItem, models: ReadModels) => ({
   ...item,
   currency: item.amount.currency,
-  day: item.paidAt && item.day,
+  minor: (item.inFavourOf === 'PARTY') === isUnpaid(item) ? -item.amount.minor : item.amount.minor,
+  day: item.paidAt || isUnpaid(item) ? item.day : null,
   reference: models.name(item.reference),
   paper: evidence?.sha256,
-  replacesId: item.replacesId ?? item.undoesId,
   isFromList: Boolean(evidence && models.name(evidence.uri)?.startsWith(listScheme)),
 });
 
@@ -52,11 +59,18 @@ export function isRepeat(one: Partial<Entry>, other: Partial<Entry>): boolean {
 
 /** It counts what is approved, and what was entered earlier and waits. So of two equal entries only one is doubted. */
 export async function findDoubts(entry: Entry, models: ReadModels) {
-  const { moved, day, replacesId = null } = entry;
-  const alike = day ? await models.accounts.paymentsLike(entry) : [];
-  const repeated = alike.find((item) => item.id !== replacesId && isRepeat(entry, toEntry(item, models)));
+  const { moved, day, categoryAccount, replacesId, undoesId = null } = entry;
+  const { accounts } = models;
+  const payments = day ? await accounts.paymentsLike(entry) : [];
+  const bills = day && categoryAccount ? await accounts.billsLike(entry, categoryAccount) : [];
+  // Money with the amount and the category of an unpaid bill may be its payment, whatever its day.
+  const isAlike = (item: MovingItem) => (isUnpaid(item) && !isUnpaid(entry)) || isRepeat(entry, toEntry(item, models));
+  const repeated = [...payments, ...bills].find((item) => item.id !== replacesId && isAlike(item));
   // A bank account can be overdrawn. A correction gives back what it replaces.
-  const till = !replacesId && ['cash', 'mobile'].find((name) => moved[name]! < 0);
-  const left = till ? (await models.accounts.heldBefore(entry, till)) + moved[till]! : 0;
-  return { repeatsId: repeated?.id ?? null, missing: left < 0 ? money(-left, entry.currency) : null, replacesId };
+  const [wrong] = (replacesId ? await accounts.itemsById([replacesId]) : []) as Partial<MovingItem>[];
+  const changeOf = (name: string) => (moved[name] ?? 0) - (wrong?.moved?.[name] ?? 0);
+  const till = ['cash', 'mobile'].find((name) => changeOf(name) < 0);
+  const left = till ? (await accounts.heldBefore(entry, till)) + changeOf(till) : 0;
+  const missing = left < 0 ? money(-left, entry.currency) : null;
+  return { repeatsId: repeated?.id ?? null, missing, replacesId: replacesId ?? undoesId };
 }

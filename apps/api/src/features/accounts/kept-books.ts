@@ -6,7 +6,7 @@ import { ifSet } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import { refusalNow } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
-import type { FindTasks, TaskSearch, ToDo } from '../joint-actions/tasks';
+import type { FindTasks, TaskSearch } from '../joint-actions/tasks';
 
 /** Whether the person may enter a payment on an account. Only a member's account has rules of its own for this. */
 export async function mayEnterOn(id: string, book: string | null, person: Viewer, models: ReadModels) {
@@ -16,7 +16,7 @@ export async function mayEnterOn(id: string, book: string | null, person: Viewer
 
 /** Looks for tasks in each book that the viewer keeps. Null stands for the association's own. */
 export const inKeptBooks =
-  (find: (book: string | null, search: TaskSearch) => Promise<ToDo[]>): FindTasks =>
+  (find: (book: string | null, search: TaskSearch) => ReturnType<FindTasks>): FindTasks =>
   async (search) => {
     const { viewer, models } = search;
     const { entries } = await models.consortia.consortia(wholeList);

@@ -12,7 +12,8 @@ const maxOpenItems = 500;
 
 /** The items that were open at a time, for people who keep the accounts. @throws Fault FORBIDDEN */
 export const openItems = defineField('Query', 'openItems', {
-  description: 'The open items at any date, the earliest due date first, 500 at most. Give `asOf` or `periodEndsAt`, not both.',
+  description:
+    'The open items at any date, the earliest due date first, 500 at most. Give `asOf` or `periodEndsAt`, not both.',
   type: [itemShape],
   args: BookStateArgs,
   waitsFor: [accounts],

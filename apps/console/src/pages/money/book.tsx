@@ -18,9 +18,6 @@ const document = graphql(`
         }
       }
     }
-    entered: accountItems(first: 1, status: ENTERED, book: $book) {
-      totalCount
-    }
     categories(book: $book) {
       account
       name
@@ -37,7 +34,7 @@ export type Book = Awaited<ReturnType<typeof loadBook>>;
 /** @throws Withheld if the viewer may not see the book */
 export async function loadBook(visit: MemberVisit, consortium: string | undefined) {
   const id = consortium ?? 'association';
-  const { owner, entered, proposals, categories } = await visit.query(document, {
+  const { owner, proposals, categories } = await visit.query(document, {
     book: id,
     isConsortium: Boolean(consortium),
   });
@@ -58,8 +55,6 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
       (keepsBooks(visit) && (keepers.length < 2 || phase === 'DISSOLVED')),
     /** Until a consortium has an officer, only the payments of its founders are recorded. */
     isFounding: Boolean(consortium) && keepers.length === 0,
-    /** No page shows it. Reading `entered` is the check that the viewer may see the book. */
-    waitingCount: entered?.totalCount ?? 0,
     toApproveCount: proposals?.filter(({ kind }) => kind === 'PAYMENT').length ?? 0,
     linkTo: (...path: string[]) => visit.linkTo('money', ...(consortium ? [consortium] : []), ...path),
     /** The printed account of one party, or those of all members. */

@@ -1,34 +1,40 @@
 // What all commands on batches have in common: they are for people who keep the book.
-import { ifSet, newId, partId, type Command, type CommandId, type Policy, type StreamState } from '@jointly/kernel';
+import { ifSet, newId, partId, type Command, type CommandId, type Policy } from '@jointly/kernel';
 import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
 import { objectSchema } from '../../framework/schemas';
 import { associationBook, enterpriseStream, ownedId } from '../../framework/streams';
-import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
+import { everMandated } from '../../parties/enterprise/state';
 import type { BatchEvent, BatchLine } from './events';
 import { refusal } from './refusals';
 import { batchStream, type Batches } from './state';
 
-type Lookups = AssociationLookups & { readonly member?: StreamState<EnterpriseState> };
-type InBook = { readonly book?: string };
-
-export type BatchRule<Data = unknown> = Policy<Data & InBook, Batches, Lookups>;
-
 /** A command that is about one member only names it as `partyId`. */
-export function withMember({ association, data }: Pick<Command<object>, 'association' | 'data'>) {
-  const { partyId } = data as { readonly partyId?: string };
-  const member = partyId?.startsWith('enterprise_') && { member: enterpriseStream(association, partyId) };
-  return { ...withAssociation({ association, data }), ...member };
-}
+type InBook = { readonly book?: string; readonly partyId?: string };
 
-/** Nobody decides on a batch that is about their own enterprise alone. One for several members is about all alike. */
-export const isNotOwnAccount: BatchRule = ({ actor }, _state, { member }) =>
-  member && everMandated(member.state, actor) ? refusal('OWN_PAYMENT') : undefined;
+export type BatchRule<Data = unknown> = Policy<Data & InBook, Batches, AssociationLookups>;
 
-export const { command: batchCommand, approval: batchApproval } = commandsIn<Batches, BatchEvent, Lookups, InBook>({
+/** Looks up the members that a command singles out. Other ids are left out. */
+export const withMembers = ({ association }: Pick<Command, 'association'>, ids: readonly (string | undefined)[]) =>
+  Object.fromEntries(
+    ids.flatMap((id) => (id?.startsWith('enterprise_') ? [[id, enterpriseStream(association, id)]] : [])),
+  );
+
+/** Nobody decides on a batch that singles out their own enterprise. */
+export const isNotOwnAccount: BatchRule = ({ actor }, _state, known: object) =>
+  Object.values(known).some(({ state }) => state.mandates && everMandated(state, actor))
+    ? refusal('OWN_PAYMENT')
+    : undefined;
+
+export const { command: batchCommand, approval: batchApproval } = commandsIn<
+  Batches,
+  BatchEvent,
+  AssociationLookups,
+  InBook
+>({
   stream: ({ association, data }) => batchStream(association, bookOfCommand(data)),
-  lookups: withMember,
+  lookups: (command) => ({ ...withAssociation(command), ...withMembers(command, [command.data.partyId]) }),
   input: (fields) => objectSchema({ ...fields, ...bookField }),
   allowed: mayKeepBooks,
 });

@@ -69,6 +69,15 @@ describe('A charge or credit for chosen members', () => {
     expect(story.tries(ApproveBatch, approval, secondTreasurer).refusal).toBeUndefined();
   });
 
+  it('is not proposed as a credit by a person who acts for any of its members', () => {
+    const { story, propose } = withDues();
+    story.grant(delegateOf(first), 'TREASURER');
+    const codes = [true, false].map(
+      (isCredit) => propose({ isCredit, isRepeated: true }, delegateOf(first)).refusal?.code,
+    );
+    expect(codes).toEqual(['OWN_PAYMENT', undefined]);
+  });
+
   it.each([
     ['an unknown category', { account: 'revenue:roof' }, 'NOT_FOUND'],
     ['no amount', { amount: etb(0) }, 'AMOUNT_NOT_POSITIVE'],

@@ -1,13 +1,12 @@
 // Charges or credits chosen members one amount, beside their dues.
 import { Type } from '@sinclair/typebox';
-import { accept, described, money, moneySchema, optional, refuse, type StreamState } from '@jointly/kernel';
+import { accept, described, money, moneySchema, optional, refuse } from '@jointly/kernel';
 import { spendingRefusal } from '../../book-owner/spending';
 import { enterpriseIdSchema } from '../../framework/schemas';
-import type { EnterpriseState } from '../../parties/enterprise/state';
 import { isValidAmount } from '../commands/entries';
 import { memberParty } from '../settlement/postings';
 import { categoryExists, categoryNameField, withCategories, type CategoryLookups } from '../years/categories';
-import { batchCommand, isNotOwnAccount, newBatch, withMember } from './batch-command';
+import { batchCommand, isNotOwnAccount, newBatch, withMembers } from './batch-command';
 import { dateInPeriod, hasValidPeriod } from './dues';
 import { chargesFields, mostBatchLines } from './events';
 import { refusal } from './refusals';
@@ -23,18 +22,16 @@ const fields = {
   isCredit: optional(Type.Boolean(), 'True if the book owes them the amount. It first settles what they owe.'),
 };
 
-export const ProposeCharges = batchCommand<
-  typeof fields,
-  CategoryLookups & { readonly member?: StreamState<EnterpriseState> }
->({
+export const ProposeCharges = batchCommand<typeof fields, CategoryLookups>({
   type: 'ProposeCharges',
   description:
     'A treasurer or coordinator charges chosen members an amount, such as a levy, or credits them one. It takes two people. If one of them was charged for the period before, or credited beside a credit, it needs `isRepeated`. `reverseBatch` takes it back.',
   fields,
-  lookups: ({ association, data }) => {
-    const partyId = data.memberIds.length === 1 ? data.memberIds[0] : undefined;
-    return { ...withMember({ association, data: { partyId } }), ...withCategories({ association, data }) };
-  },
+  // A charge for several members is about all alike. A credit gives each of them money.
+  lookups: ({ association, data }) => ({
+    ...withCategories({ association, data }),
+    ...withMembers({ association }, data.isCredit || data.memberIds.length === 1 ? data.memberIds : []),
+  }),
   rules: [isNotOwnAccount, categoryExists, isValidAmount, hasValidPeriod],
   decide: ({ id, now, data: { memberIds, amount, isCredit, ...terms } }, state, known) => {
     const kind = isCredit ? ('PAYABLE' as const) : ('RECEIVABLE' as const);

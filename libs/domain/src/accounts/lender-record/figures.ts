@@ -27,9 +27,11 @@ const countDaysLate = (dueAt: Instant, at: Instant): number =>
   Math.max(0, Math.ceil((Date.parse(at) - Date.parse(dueAt)) / days(1)));
 
 function splitBySettlement(account: OpenAccount, { itemId, open }: Item): Part[] {
-  const settled = settlingCredits(account, itemId).map(
-    ({ credit: by, minor }): Part => ({ minor, by, ...(by.kind !== 'WRITE_OFF' && { settledAt: by.paidAt ?? by.datedAt! }) }),
-  );
+  const settled = settlingCredits(account, itemId).map(({ credit: by, minor }): Part => ({
+    minor,
+    by,
+    ...(by.kind !== 'WRITE_OFF' && { settledAt: by.paidAt ?? by.datedAt! }),
+  }));
   return open > 0 ? [...settled, { minor: open }] : settled;
 }
 

@@ -13,7 +13,7 @@ import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { listCategories } from '../categories';
 import { Related } from '../payments/doubts';
-import { getPartyKind } from '../payments/pay';
+import { toPartyFields } from '../payments/pay';
 import type { Match } from './bank.query';
 
 type Row = TakenRow<Match>;
@@ -163,10 +163,8 @@ function optionsFor({ t, format }: MemberVisit, book: Book, match: Match) {
 
 /** The party of the payment, and the items that it pays. Without an item, it is an advance payment. */
 function partyAndItem(book: Book, match: Match, ...[item, ...further]: readonly Item[]): string {
-  const party = item ? item.party : match.party;
   return new URLSearchParams({
-    'party.kind': getPartyKind(party),
-    'party.id': party?.id ?? (match.direction === 'OUT' ? book.id : 'association'),
+    ...toPartyFields(book, item ? item.party : match.party, match.direction),
     ...ifSet({ obligationId: item?.id }),
     ...Object.fromEntries(further.map(({ id }, place) => [`furtherObligationIds.${place}`, id])),
   }).toString();

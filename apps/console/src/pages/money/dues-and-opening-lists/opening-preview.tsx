@@ -147,10 +147,10 @@ function BalanceSheet({ lines, currency }: { readonly lines: readonly Line[]; re
   const { t, format } = useVisit();
   const sumOf = (...kinds: readonly Line['kind'][]) =>
     lines.reduce((sum, { kind, amount }) => (kinds.includes(kind) ? plus(sum, amount) : sum), '0');
-  const reserve = less(sumOf(...money, 'RECEIVABLE'), sumOf(...funds, 'PAYABLE'));
   const kinds = ([...money, 'RECEIVABLE', 'PAYABLE', ...funds] as const).filter((kind) => Number(sumOf(kind)) > 0);
   // What is owed to others has a minus, so that the column adds up to the reserve.
   const signed = (kind: Line['kind']) => ([...funds, 'PAYABLE'].includes(kind) ? less('0', sumOf(kind)) : sumOf(kind));
+  const reserve = kinds.map(signed).reduce(plus, '0');
   return (
     <Facts
       of={kinds.map((kind) => [t(`code.kind.${kind}`), format.money({ amount: signed(kind), currency })])}

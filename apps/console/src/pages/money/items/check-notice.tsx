@@ -2,7 +2,7 @@
 import { Card, Facts, FoldedForm, Form, Input, PaperLink, Stack } from '../../../components';
 import type { ItemProps } from './item-forms';
 import type { PaymentNotice } from '../account/notice.query';
-import { noReference } from '../payments/pay';
+import { noReference, toPaymentValues } from '../payments/pay';
 import { useVisit } from '../../../visit';
 
 type NoticeProps = ItemProps & { readonly notice: PaymentNotice };
@@ -46,15 +46,18 @@ function RecordAsReported({ book, item, then, notice }: NoticeProps) {
   const { t, format } = useVisit();
   const { amount, paidAt, through, reference, evidence } = notice;
   const payment = {
-    ...{ 'party.kind': 'MEMBER', 'party.id': item.party?.id, book: book.consortium, obligationId: item.id },
-    ...{ direction: 'IN', paidAt, through, reference: reference ?? noReference },
-    ...{ 'amount.amount': format.typed(amount.amount), 'amount.currency': amount.currency },
+    obligationId: item.id,
+    paidAt,
+    through,
+    reference: reference ?? noReference,
+    'amount.amount': format.typed(amount.amount),
+    'amount.currency': amount.currency,
     ...(evidence?.uri && { 'evidence.uri': evidence.uri, 'evidence.sha256': evidence.sha256 }),
   };
   return (
     <Form
       mutation="enterPayments"
-      values={Object.fromEntries(Object.entries(payment).map(([name, value]) => [`payments.0.${name}`, value]))}
+      values={toPaymentValues(book, item.party, 'IN', payment)}
       submit={t('money.notice.check.record', { amount: format.exact(amount) })}
       then={then}
       done={t('money.paymentRecorded')}

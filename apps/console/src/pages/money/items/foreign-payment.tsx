@@ -1,49 +1,35 @@
 // Pays a supplier's bill in another currency, with both amounts from the bank's paper.
-import { Card, Form, Input } from '../../../components';
+import { Input } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import { withParameter, useVisit, useMemberVisit } from '../../../visit';
-import type { ItemProps } from './item-forms';
+import { BillForm, type ItemProps } from './item-forms';
 import { PaymentFields } from '../payments/pay';
 
 const name = 'payments.0.foreignAmount';
 
 /** @param open what is open in the bill's currency; null if the bill was recorded in that of the book */
-export function ForeignPayForm({ book, item, then, open }: ItemProps & { readonly open: Money | null }) {
+export function ForeignPayForm({ open, ...props }: ItemProps & { readonly open: Money | null }) {
   const { t } = useVisit();
-  const form = {
-    mutation: 'enterPayments',
-    submit: t('money.submitPayment'),
-    then,
-    done: t('money.paymentRecorded'),
-    values: {
-      'payments.0.party.kind': 'SUPPLIER',
-      'payments.0.party.id': item.party?.id,
-      'payments.0.book': book.consortium,
-      'payments.0.direction': 'OUT',
-      'payments.0.obligationId': item.id,
-    },
-  } as const;
+  const { currency } = props.book;
   return (
-    <Card title={t('money.cash.title')} note={t(open ? 'money.foreign.help' : 'money.foreign.wholeBill')}>
-      <Form {...form}>
-        {open ? (
-          <Input
-            name={name}
-            label={t('money.foreign.sent', { currency: open.currency })}
-            currency={open.currency}
-            value={open}
-            size={14}
-            required
-          />
-        ) : (
-          <>
-            <Input name={`${name}.currency`} value="USD" size={4} required />
-            <Input name={`${name}.amount`} label={t('change.field.foreignAmount')} size={14} required />
-          </>
-        )}
-        <PaymentFields currency={book.currency} label={t('money.foreign.cost', { currency: book.currency })} />
-      </Form>
-    </Card>
+    <BillForm {...props} note={t(open ? 'money.foreign.help' : 'money.foreign.wholeBill')}>
+      {open ? (
+        <Input
+          name={name}
+          label={t('money.foreign.sent', { currency: open.currency })}
+          currency={open.currency}
+          value={open}
+          size={14}
+          required
+        />
+      ) : (
+        <>
+          <Input name={`${name}.currency`} value="USD" size={4} required />
+          <Input name={`${name}.amount`} label={t('change.field.foreignAmount')} size={14} required />
+        </>
+      )}
+      <PaymentFields currency={currency} label={t('money.foreign.cost', { currency })} />
+    </BillForm>
   );
 }
 

@@ -1,11 +1,11 @@
 // The forms on the page of an item. What they enter counts once a second person approves it.
-import { Card, Field, FoldedForm, Form, Input } from '../../../components';
+import { Card, Field, FoldedForm, Form, Input, type WithChildren } from '../../../components';
 import { checkBefore } from '../../../forms/checks';
 import { readText } from '../../../forms/form-text';
 import type { Book } from '../book';
 import type { Item } from './items.query';
 import { isCredit, getItemWords } from './item-words';
-import { AccountingDate, getPartyKind, PaymentFields } from '../payments/pay';
+import { AccountingDate, PaymentFields, toPaymentValues } from '../payments/pay';
 import { useMemberVisit, useVisit } from '../../../visit';
 
 export interface ItemProps {
@@ -15,39 +15,38 @@ export interface ItemProps {
   readonly then: string;
 }
 
-export function PayForm({ book, item, then, amount }: ItemProps & { readonly amount: string }) {
-  const visit = useMemberVisit();
-  const { t } = visit;
-  const { id, inFavourOf, party, open, undoes } = item;
-  const isOut = inFavourOf === 'PARTY';
-  // Without a party, it is a cost of the book itself or, if the money comes in, it is on the association's account.
-  const partyId = party?.id ?? (isOut ? book.id : 'association');
-  const isPaidAhead = isCredit(item) && party?.__typename === 'Enterprise' && !book.consortium;
+interface BillFormProps extends ItemProps, WithChildren {
+  readonly note: string | false;
+}
+
+/** The card that records the payment of an open item. */
+export function BillForm({ book, item, then, note, children }: BillFormProps) {
+  const { t } = useVisit();
+  const obligationId = isCredit(item) || item.undoes ? undefined : item.id;
   return (
-    <Card
-      title={t(isCredit(item) ? 'money.item.refund' : 'money.cash.title')}
-      note={isPaidAhead && t('money.paidAheadHelp')}
-    >
+    <Card title={t(isCredit(item) ? 'money.item.refund' : 'money.cash.title')} note={note}>
       <Form
         mutation="enterPayments"
         submit={t('money.submitPayment')}
         then={then}
-        values={{
-          'payments.0.party.kind': getPartyKind(party),
-          'payments.0.party.id': partyId,
-          'payments.0.book': book.consortium,
-          'payments.0.direction': isOut ? 'OUT' : 'IN',
-          'payments.0.obligationId': isCredit(item) || undoes ? undefined : id,
-        }}
+        values={toPaymentValues(book, item.party, item.inFavourOf === 'PARTY' ? 'OUT' : 'IN', { obligationId })}
         done={t('money.paymentRecorded')}
       >
-        <PaymentFields
-          currency={open.currency}
-          amount={amount}
-          owed={isOut ? undefined : { [partyId]: [getItemWords(visit, book, item).name, amount] }}
-        />
+        {children}
       </Form>
     </Card>
+  );
+}
+
+export function PayForm({ amount, ...props }: ItemProps & { readonly amount: string }) {
+  const visit = useMemberVisit();
+  const { book, item } = props;
+  const isPaidAhead = isCredit(item) && item.party?.__typename === 'Enterprise' && !book.consortium;
+  const owed = { [item.party?.id ?? 'association']: [getItemWords(visit, book, item).name, amount] as const };
+  return (
+    <BillForm {...props} note={isPaidAhead && visit.t('money.paidAheadHelp')}>
+      <PaymentFields currency={book.currency} amount={amount} owed={item.inFavourOf === 'PARTY' ? undefined : owed} />
+    </BillForm>
   );
 }
 

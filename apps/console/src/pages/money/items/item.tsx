@@ -79,6 +79,8 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
     ? ([book.linkTo(list[0]), t(`money.tabs.${list[1]}`)] as const)
     : ([book.linkTo(), t('money.title')] as const);
   const personOf = (person: typeof node.enteredBy) => person && format.name(person);
+  const isOwnBill = item.categoryAccount && item.dueAt && !item.action;
+  const canBeCorrected = node.through ? !node.foreignAmount && /^(PAYMENT|INCOME|EXPENSE)/.test(item.kind) : isOwnBill;
   const props = { book, item, then: back[0] };
   return withHeader(
     {
@@ -116,9 +118,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       )}
       {book.mayRecord && !flaw && (
         <Forms {...props} waiting={waiting} foreignOpen={node.foreignOpen}>
-          {node.through && !node.foreignAmount && /^(PAYMENT|INCOME|EXPENSE)/.test(item.kind) && (
-            <CorrectForm {...props} of={node} />
-          )}
+          {canBeCorrected && <CorrectForm {...props} of={node} />}
         </Forms>
       )}
     </>,

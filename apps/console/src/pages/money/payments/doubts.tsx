@@ -54,6 +54,8 @@ const document = graphql(
       $day: String
       $reference: String
       $paper: String
+      $account: String
+      $isUnpaid: Boolean
     ) {
       entryDoubts(
         book: $book
@@ -64,6 +66,8 @@ const document = graphql(
         day: $day
         reference: $reference
         paper: $paper
+        categoryAccount: $account
+        isUnpaid: $isUnpaid
       ) {
         ...DoubtFields
       }
@@ -121,6 +125,8 @@ async function askAboutEntry(form: FormData, visit: MemberVisit, at: string, isI
     through: tills.find((till) => till === (read('through') ?? read('from'))) ?? null,
     day: read('paidAt.start') ?? (read('paidAt') && format.field(read('paidAt')!)),
     reference: read('reference'),
+    account: read('account'),
+    isUnpaid: form.has('isUnpaid'),
     paper:
       file instanceof File && file.size > 0
         ? createHash('sha256')

@@ -1,18 +1,34 @@
 // The fields that all forms for a payment have.
-import { mapValues } from 'es-toolkit';
+import { mapKeys, mapValues } from 'es-toolkit';
 import { Hidden, Input } from '../../../components';
 import { useVisit } from '../../../visit';
+import type { Book } from '../book';
+import type { Item } from '../items/items.query';
 import { askAboutDate } from './late-entry';
 import { askAboutAmount } from './owed';
 import { TillField, type tills } from '../till';
 import { askBefore } from '../../../forms/questions';
 
 /**
- * The kind of party in the input of a payment. An item without a party, such as a cost that is owed to nobody, concerns
- * the association or the consortium itself: `BOOK`.
+ * The party in the input of a payment. An item without one is a cost of the book itself or, if the money comes in, it is
+ * on the association's account.
  */
-export const getPartyKind = (party: { readonly __typename: string } | null): string =>
-  party ? (party.__typename === 'Supplier' ? 'SUPPLIER' : 'MEMBER') : 'BOOK';
+export const toPartyFields = (book: Book, party: Item['party'], direction: string) => ({
+  'party.kind': party ? (party.__typename === 'Supplier' ? 'SUPPLIER' : 'MEMBER') : 'BOOK',
+  'party.id': party?.id ?? (direction === 'OUT' ? book.id : 'association'),
+});
+
+/** The values of a form that enters one payment. */
+export const toPaymentValues = (
+  book: Book,
+  party: Item['party'],
+  direction: string,
+  more: Readonly<Record<string, string | undefined>>,
+) =>
+  mapKeys(
+    { ...toPartyFields(book, party, direction), book: book.consortium, direction, ...more },
+    (_, name) => `payments.0.${name}`,
+  );
 
 /** Cash has no reference, but the API requires one. */
 export const noReference = '–';
