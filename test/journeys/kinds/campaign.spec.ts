@@ -144,7 +144,7 @@ test('a campaign', async () => {
     const home = await (await fetch(`${server.url}/village`, { headers })).text();
     const text = home.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
     expect(text).toContain('You saved 300.00 ETB');
-    expect(text).toContain('from joint campaigns: 5,000.00 ETB');
+    expect(text).toContain('5,000.00 ETB · Sales that members reported after campaigns · not in the total');
   });
 
   await step('refuses invalid commands with their codes, and records nothing for them', async () => {

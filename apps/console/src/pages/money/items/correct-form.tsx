@@ -55,12 +55,12 @@ export function CorrectForm({ book, item, of }: ItemProps & { readonly of: Resul
       {account && (
         <>
           <Input
-            name="account"
+            name={`${at}account`}
             label={t('money.category')}
             options={{ [account]: book.nameCategory(account), ...listCategories(visit, book, account.slice(0, 7)) }}
             value={account}
           />
-          <Input name="reason" label={t('money.own.purpose')} value={item.reason} />
+          <Input name={`${at}reason`} label={t('money.own.purpose')} value={item.reason} />
         </>
       )}
     </FoldedForm>
