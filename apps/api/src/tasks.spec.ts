@@ -57,7 +57,7 @@ it('A booking from the waitlist that needs approval waits for a custodian, and n
   const files = {
     sharedAssets: { assets: () => listed() },
     bookings: { bookings: () => listed(held) },
-    proposals: { madeBy: () => Promise.resolve([proposal(events.at(-1)!.data)]) },
+    proposals: { madeBy: () => Promise.resolve([{ ...proposal(events.at(-1)!.data), status: 'OPEN' }]) },
   };
   const { viewer, models } = await viewing(story, delegateOf(other), files);
   expect(await collectTasks(assetKind.tasks, { viewer, own: [other], models })).toEqual([]);

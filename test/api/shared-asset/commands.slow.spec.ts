@@ -162,7 +162,13 @@ test('Members and officers use the other commands of a shared asset', async () =
     await inspector.does('recordMeterReading', { assetId, reading: '155.5' }, 'readingId');
     const wrong = { readingId, reading: '160', reason: 'Misread.' };
     expect(await inspector.isRefused('correctMeterReading', wrong)).toBe('READING_ABOVE_NEXT');
-    await inspector.does('correctMeterReading', { ...wrong, reading: '140' });
+    await inspector.doesApproved('correctMeterReading', { ...wrong, reading: '140' });
+    const { sharedAsset: metered } = await inspector.ask(
+      'query ($assetId: ID!) { sharedAsset(id: $assetId) { readings(first: 9) { nodes { corrections { reason } } } } }',
+      { assetId },
+      inspector.token,
+    );
+    expect(metered.readings.nodes).toContainEqual({ corrections: [{ reason: 'Misread.' }] });
     by.token = inspector.token;
     const { booking: billed } = await by.ask(
       `query ($id: ID!) {

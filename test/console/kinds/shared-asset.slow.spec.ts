@@ -153,7 +153,7 @@ test('The page of a shared asset', async () => {
     const { inspector, treasurer } = village.by;
     await inspector.does('recordHandOver', { bookingId, condition: 'GOOD' });
     await inspector.does('recordReturn', { bookingId, condition: 'GOOD' });
-    await village.by.coordinator.does('retireAsset', { assetId: other, reason: 'Worn out' });
+    await village.by.coordinator.doesApproved('retireAsset', { assetId: other, reason: 'Worn out' });
     await open(coordinator, other);
     await coordinator.getByText('Retired on 5 January.').waitFor();
     await coordinator.getByText('Correct the times of a use').click();
@@ -208,6 +208,12 @@ test('The page of a shared asset', async () => {
     await retires.locator('summary').click();
     await retires.getByLabel('Why').fill('Worn out');
     await retires.getByRole('button').click();
+    const { treasurer } = village.by;
+    const waiting = await eventually(
+      () => treasurer.ask('{ proposals(kinds: [CHANGE]) { id } }'),
+      ({ proposals }) => proposals.length > 0,
+    );
+    await treasurer.does('decide', { decisions: [{ proposalId: waiting.proposals[0].id, verdict: 'FOR' }] });
     const phase = coordinator.locator('tr', { has: coordinator.locator(`a[href*="${other}"]`) }).locator('.badge');
     await eventually(
       () => coordinator.goto(`${server.url}/village/equipment`).then(() => phase.innerText()),

@@ -5,7 +5,7 @@ import type { ByEnterprise } from '../framework/lookups';
 import { refusal } from '../framework/refusals';
 import { holdsRole, type Place, type Role } from '../parties/association/roles';
 import type { AssociationState } from '../parties/association/state';
-import { actsFor, type EnterpriseState } from '../parties/enterprise/state';
+import { actsFor, everMandated, isMember, type EnterpriseState } from '../parties/enterprise/state';
 import {
   hasThisLogin,
   type AssociationLookups,
@@ -33,6 +33,21 @@ export const offices: readonly Role[] = [
  */
 export const holdsOffice = (association: AssociationState, { actor, now }: ActorAndTime, place?: Place): boolean =>
   association.status === 'ACTIVE' && holdsRole(association.grants, actor, offices, now, place);
+
+/** Whether the actor is a delegate of this member, and the proposer never acted for it. */
+export const isDelegateOfAnother = (member: EnterpriseState, { actor, now }: ActorAndTime, proposer?: PersonId) =>
+  isMember(member) && actsFor(member, actor, now) && !(proposer && everMandated(member, proposer));
+
+/** The refusal for a person who has no role and is no such delegate. */
+export const officerOrDelegateRefusal = (
+  association: AssociationState,
+  member: EnterpriseState,
+  by: ActorAndTime,
+  proposer?: PersonId,
+) =>
+  holdsOffice(association, by) || isDelegateOfAnother(member, by, proposer)
+    ? undefined
+    : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or a delegate of another member' });
 
 /** The actor must have one of these roles. */
 export const requiresOffice: PolicyOn<AssociationLookups> = (command, state, { association }) =>

@@ -5,6 +5,7 @@ import {
   ExcuseBooking,
   IssueShare,
   ReportDowntime,
+  RetireAsset,
   ScheduleMaintenance,
   SetTariff,
   tariffAt,
@@ -12,7 +13,7 @@ import {
 import { ConfirmRole, GrantRole, RevokeRole } from '../parties/association/officers';
 import { holdsRole, type Role } from '../parties/association/roles';
 import type { ActiveAssociation } from '../parties/association/state';
-import { EndMembership } from '../parties/enterprise/commands';
+import { AdmitMember, EndMembership } from '../parties/enterprise/commands';
 import { AppointDelegate, ConfirmMandate } from '../parties/enterprise/mandates';
 import { CorrectEntry } from '../parties/entry/commands';
 import {
@@ -120,6 +121,17 @@ describe('One coordinator alone', () => {
       'CorrectionProposed',
     ]);
     expect(answers.map((one) => codeOf(story.decides(one, treasurer)))).toEqual(answers.map(() => undefined));
+  });
+
+  it('can’t retire a machine, or take an expelled firm back', () => {
+    const story = new SmallAssociation();
+    story.decides(story.tries(EndMembership, { enterpriseId: other, reason: 'Expelled.' }), treasurer);
+    const answers = [story.tries(AdmitMember, { enterpriseId: other }), story.tries(RetireAsset, { reason: 'Sold.' })];
+    expect(answers.flatMap(typesOf)).toEqual(['ChangeProposed', 'ChangeProposed']);
+    expect(answers.map((one) => typesOf(story.decides(one, treasurer)).at(-1))).toEqual([
+      'MemberAdmitted',
+      'AssetRetired',
+    ]);
   });
 
   it('can’t reprice a machine, and the approver can’t put another price in its place', () => {

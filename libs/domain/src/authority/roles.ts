@@ -4,6 +4,7 @@ import { doesWorkOf, holdsRole, type Place, type Role } from '../parties/associa
 import type { AssociationState } from '../parties/association/state';
 import type { PlatformState } from '../parties/platform/state';
 import { refusal, noSuch } from '../framework/refusals';
+import type { BookOwnerState } from '../book-owner/state';
 import type { Office } from '../book-owner/schemas';
 import type { AssociationLookups, PolicyOn } from './parties';
 
@@ -42,7 +43,10 @@ const officesByRole: Readonly<Partial<Record<Role, readonly Office[]>>> = {
 };
 
 /** The states of the association and, in the book of a consortium, of the consortium. */
-type Governance = { readonly [Name in keyof AssociationLookups]: Pick<NonNullable<AssociationLookups[Name]>, 'state'> };
+export interface Governance {
+  readonly association: { readonly state: AssociationState };
+  readonly owner?: { readonly state: BookOwnerState } | undefined;
+}
 
 /** The person's office in the consortium that owns the book. */
 export const officeIn = (owner: Governance['owner'], person: PersonId): Office | undefined =>
@@ -132,8 +136,10 @@ export const administersPeople =
       ? operatorRefusal(platform.state, command)
       : roleRefusal(association.state, command, ['COORDINATOR'], others);
 
+export const isBookkeeper = requiresRole('TREASURER', 'COORDINATOR');
+
 /** Treasurers and coordinators keep the books, unless they are cluster development agents. */
-export const mayKeepBooks = [requiresRole('TREASURER', 'COORDINATOR'), isNotClusterAgent];
+export const mayKeepBooks = [isBookkeeper, isNotClusterAgent];
 
 /** A treasurer voids an invoice. While it waits for approval, so can whoever may approve it: that rejects it. */
 export const mayVoidInvoice = <Action extends object>(
@@ -143,7 +149,7 @@ export const mayVoidInvoice = <Action extends object>(
     const { invoiceId = '' } = { ...(command.data as Located) };
     const { approval } = ('invoices' in (state as object) && findInvoice(state as Action, invoiceId)) || {};
     const waits = approval === 'AWAITED' || approval === 'ASKED';
-    return (waits ? requiresRole('TREASURER', 'COORDINATOR') : requiresRole('TREASURER'))(command, state, known);
+    return (waits ? isBookkeeper : requiresRole('TREASURER'))(command, state, known);
   },
   isNotClusterAgent,
 ];

@@ -1,27 +1,30 @@
 // Makes a command wait for a second person.
-import { isEqual } from 'es-toolkit';
+import { isEqual, omit } from 'es-toolkit';
 import {
   accept,
   firstRefusal,
   ifSet,
   newIdOf,
+  optional,
   type AnyCommandDefinition,
   type Command,
   type CommandDefinition,
   type DomainEvent,
   type EnterpriseId,
   type JsonObject,
+  type Policy,
   type StreamState,
 } from '@jointly/kernel';
 import { commandsIn } from '../framework/commands-in';
 import { withAssociation, withEnterprise } from '../framework/lookups';
 import { changeFields, type HasChanges } from '../framework/proposed-changes';
 import { noSuch, refusal } from '../framework/refusals';
+import { reasonSchema } from '../framework/schemas';
 import { everMandated } from '../parties/enterprise/state';
-import type { AssociationLookups, MemberLookups, PolicyOn } from './parties';
-import { requiresRole } from './roles';
+import type { AssociationLookups, MemberLookups } from './parties';
+import { isBookkeeper } from './roles';
 
-type Deciding = { readonly changeId: string; readonly said: JsonObject };
+type Deciding = { readonly changeId: string; readonly said: JsonObject; readonly reason?: string };
 type Lookups = AssociationLookups & Partial<MemberLookups>;
 
 /**
@@ -31,7 +34,7 @@ type Lookups = AssociationLookups & Partial<MemberLookups>;
 export const needsSecondPerson = <Data, State, Known extends Record<string, StreamState>, E extends DomainEvent>(
   definition: CommandDefinition<Data, State, Known, E>,
   isNeeded: (state: State, command: Command<Data>, known: Known) => unknown = () => true,
-  mayDecide = requiresRole('COORDINATOR', 'TREASURER'),
+  mayDecide: Policy<Data, State, Known & AssociationLookups> = isBookkeeper,
 ): CommandDefinition<Data, State, Known> => ({
   ...definition,
   steps: stepsOf(definition, mayDecide),
@@ -40,27 +43,31 @@ export const needsSecondPerson = <Data, State, Known extends Record<string, Stre
 });
 
 function propose({ id, type: command, data: { reason, ...said } }: Command) {
-  const about = ifSet({ subjectId: said['personId'] ?? said['enterpriseId'], reason });
+  const about = ifSet({ subjectId: said['personId'] ?? said['enterpriseId'] ?? said['assetId'], reason });
   return accept({ type: 'ChangeProposed', data: { changeId: newIdOf('change')(id), command, said, ...about } });
 }
 
-function stepsOf(definition: AnyCommandDefinition, mayDecide: PolicyOn<AssociationLookups>) {
-  const { type, input, policies } = definition;
-  // The reason is sealed into the proposal, and no decision can open it.
-  const reason = 'reason' in input.properties && { reason: 'The approved request gives the reason.' };
-  const asSent = (command: Command<Deciding>) => ({ ...command, data: { ...command.data.said, ...reason } });
+function stepsOf(definition: AnyCommandDefinition, mayDecide: AnyCommandDefinition['policies'][number]) {
+  const { type, input, policies, lookupsOf } = definition;
+  // The reason is sealed into the proposal, and no decision can open it. So the approval brings it along.
+  const noReason = input.required?.includes('reason') ? 'The reason was erased.' : undefined;
+  const asSent = ({ data: { said, reason = noReason }, ...command }: Command<Deciding>) => ({
+    ...command,
+    data: { ...said, ...ifSet({ reason }) },
+  });
   const { approval } = commandsIn<HasChanges, DomainEvent, Lookups, Deciding>({
     stream: (command) => definition.stream(asSent(command)),
     lookups(command) {
       const sent = asSent(command) as Command<{ enterpriseId: EnterpriseId }>;
       return { ...(sent.data.enterpriseId ? withEnterprise : withAssociation)(sent), ...definition.lookups?.(sent) };
     },
+    lookupsOf,
     allowed: [
       ({ actor, data }, _state, { enterprise }) =>
         actor === data.said['personId'] || (enterprise && everMandated(enterprise.state, actor))
           ? refusal('OWN_MATTER')
           : undefined,
-      mayDecide,
+      (command, state, known) => mayDecide(asSent(command), state, known),
     ],
   });
   return approval({
@@ -73,6 +80,7 @@ function stepsOf(definition: AnyCommandDefinition, mayDecide: PolicyOn<Associati
     approve: {
       type: `Approve${type}`,
       description: 'Another person approves a proposed change. It takes effect.',
+      fields: { reason: optional(reasonSchema, 'The reason that the proposer gave.') },
       rules: [
         // The change must still be possible. Time alone does not make it impossible.
         (command, state, known) => {
@@ -82,9 +90,9 @@ function stepsOf(definition: AnyCommandDefinition, mayDecide: PolicyOn<Associati
       ],
       decide(command, state, known) {
         // What it creates gets the id that its proposer was told.
-        const { id } = state.changes![command.data.changeId]!;
-        const { events } = definition.decide({ ...asSent(command), id }, state, known);
-        return accept({ type: 'ChangeApproved', data: command.data }, ...events);
+        const { id, by: actor } = state.changes![command.data.changeId]!;
+        const { events } = definition.decide({ ...asSent(command), id, actor }, state, known);
+        return accept({ type: 'ChangeApproved', data: omit(command.data, ['reason']) }, ...events);
       },
     },
     reject: {

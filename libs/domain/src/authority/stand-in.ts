@@ -1,5 +1,6 @@
 // In a small association every officer is a member. If an officer has an interest in a proposal, and no other officer
-// can decide on it, the delegate of another member is the second person. All rules but those on roles apply to them.
+// can decide on it, the delegate of another member is the second person. If nobody has an interest, and only the proposer has
+// the role that decides, another coordinator or treasurer is. All rules but those on roles apply to them.
 import { omit, uniq } from 'es-toolkit';
 import type { Set } from 'immutable';
 import {
@@ -15,8 +16,10 @@ import { requireExisting } from '../framework/existing';
 import { enterpriseIdSchema, objectSchema } from '../framework/schemas';
 import { associationStream, enterpriseStream } from '../framework/streams';
 import { isInForce } from '../parties/association/roles';
-import { actsFor, everMandated, isMember, type EnterpriseState } from '../parties/enterprise/state';
-import type { AssociationLookups } from './parties';
+import { everMandated, type EnterpriseState } from '../parties/enterprise/state';
+import { isDelegateOfAnother } from './confirming';
+import type { AssociationLookups, EnterpriseLookups } from './parties';
+import { isBookkeeper, type Governance } from './roles';
 
 export const memberIdField = {
   memberId: optional(
@@ -26,7 +29,7 @@ export const memberIdField = {
 };
 
 /** The people with a role in the association, or with an office in the consortium that owns the book. */
-export function listOfficers({ association, owner }: AssociationLookups, now: Instant): PersonId[] {
+export function listOfficers({ association, owner }: Governance, now: Instant): PersonId[] {
   const grants = requireExisting(association.state).grants.filter((grant) => isInForce(grant, now));
   const elected = owner && 'officers' in owner.state ? owner.state.officers.keys() : [];
   return uniq([...grants.map(({ personId }) => personId), ...elected]);
@@ -35,23 +38,27 @@ export function listOfficers({ association, owner }: AssociationLookups, now: In
 /** Marks the events of a decision that an officer with an interest took part in, since there is no third officer. */
 export const byInterestedOfficer = { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } };
 
-type Lookups = AssociationLookups & { readonly standIn?: StreamState<EnterpriseState> };
+type Lookups = AssociationLookups & Partial<EnterpriseLookups> & { readonly standIn?: StreamState<EnterpriseState> };
 type State = { readonly custodians?: Set<PersonId> };
 
 const refusalsForInterest = ['OWN_PAYMENT', 'OWN_MATTER', 'CONFLICT_OF_INTEREST', 'SAME_ENTERPRISE'];
 
-function standsIn({ policies }: AnyCommandDefinition, command: Command, state: State, known: Lookups): boolean {
+/** Who the actor stands in as, if no officer can take this step. */
+function findStandIn({ policies }: AnyCommandDefinition, command: Command, state: State, known: Lookups) {
+  const { actor, now } = command;
   const member = known.standIn?.state;
-  if (!member || !isMember(member) || !actsFor(member, command.actor, command.now)) return false;
-  const others = [...listOfficers(known, command.now), ...(state.custodians ?? [])].filter(
-    (one) => one !== command.actor,
+  const isDelegate = member && isDelegateOfAnother(member, command);
+  const keepsBooks = known.association && !known.owner && !isBookkeeper(command, state, known);
+  if (!isDelegate && !keepsBooks) return undefined;
+  const others = [...listOfficers(known, now), ...(state.custodians ?? [])].filter((one) => one !== actor);
+  const codes = others.map(
+    (one) => firstRefusal(policies, { ...command, actor: one, isSecond: true }, state, known)?.code,
   );
-  const refusals = others.map((actor) => firstRefusal(policies, { ...command, actor, isSecond: true }, state, known));
-  return (
-    refusals.every(Boolean) &&
-    refusals.some((one) => refusalsForInterest.includes(one!.code)) &&
-    !others.some((officer) => everMandated(member, officer))
-  );
+  if (!codes.every(Boolean)) return undefined;
+  const hasOfficer = (firm?: EnterpriseState) => firm && others.some((officer) => everMandated(firm, officer));
+  if (!codes.some((code) => refusalsForInterest.includes(code!)) && !hasOfficer(known.enterprise?.state))
+    return keepsBooks && codes.includes('SAME_PERSON') && 'OFFICER';
+  return isDelegate && !hasOfficer(member) && 'DELEGATE';
 }
 
 /** Opens a second person's step to a stand-in. Its events then say so, with the input by which it can be verified. */
@@ -71,12 +78,14 @@ export function withStandIn(step: AnyCommandDefinition): AnyCommandDefinition {
     },
     policies: step.policies.map((policy) => (...given) => {
       const refused = policy(...given);
-      return refused?.code === 'NOT_PERMITTED' && standsIn(step, ...given) ? undefined : refused;
+      return refused?.code === 'NOT_PERMITTED' && findStandIn(step, ...given) ? undefined : refused;
     }),
     decide(command, state, known) {
       const decision = step.decide({ ...command, data: omit(command.data, ['memberId']) }, state, known);
       const lookups = { withoutThirdOfficer: 'DELEGATE', input: omit(command.data, ['reason']) };
-      return firstRefusal(step.policies, command, state, known) ? { ...decision, lookups } : decision;
+      const isDelegate =
+        firstRefusal(step.policies, command, state, known) && findStandIn(step, command, state, known) === 'DELEGATE';
+      return isDelegate ? { ...decision, lookups } : decision;
     },
   };
 }

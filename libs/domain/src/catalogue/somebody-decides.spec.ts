@@ -104,9 +104,6 @@ const commandsOf = (all: typeof outcomes): string[] => uniq(all.map(({ proposal 
 /** These need a person in a role that the association may lack. `Proposal.noApprover` then says so. */
 const needingRole: Readonly<Record<string, string>> = {
   ApproveDisputeOutcome: 'a mediator or the commission',
-  ApproveMarkDecision: 'a second coordinator, or the commission',
-  ConfirmJoin: 'an officer who never acted for the duplicate',
-  ConfirmVotes: 'a second coordinator, or an officer of the consortium',
 };
 
 describe('With two or three officers who are members', () => {

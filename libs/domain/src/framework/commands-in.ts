@@ -24,7 +24,7 @@ export function commandsIn<
   allowed = [],
   input = objectSchema,
   ...common
-}: Pick<CommandDefinition<Common, State, Lookups, E>, 'stream' | 'lookups' | 'onBehalfOf'> & {
+}: Pick<CommandDefinition<Common, State, Lookups, E>, 'stream' | 'lookups' | 'lookupsOf' | 'onBehalfOf'> & {
   /** These are checked before a command's own rules. */
   readonly allowed?: readonly Policy<Common, State, Lookups>[];
   /** Adds the common fields to a command's own. */
@@ -34,7 +34,7 @@ export function commandsIn<
 
   interface Options<Fields, Input, Known extends Lookups = Lookups> extends Pick<
     CommandDefinition<Input, State, Known, E>,
-    'type' | 'decide'
+    'type' | 'decide' | 'isStep'
   > {
     readonly description: CommandDescription;
     readonly fields?: Fields;

@@ -28,7 +28,7 @@ export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
   BUDGET: 'A campaign’s budget.',
   CHARGES: 'A charge beside the dues, for chosen members.',
   CHANGE:
-    'A dismissal, the end of a membership, an excuse for an officer’s enterprise, or an asset’s price, rules or shares.',
+    'A dismissal, the end or the return of a membership, an excuse for an officer’s enterprise, or an asset’s price, rules, shares, meter or retirement.',
   CONTACT: 'A new telephone number or e-mail address of a person.',
   CORRECTION: 'Another name of a person or a firm, or another telephone number or e-mail address of a supplier.',
   CREDITS: 'A credit for chosen members.',

@@ -144,7 +144,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     ChangeProposed: ({ changeId, command, said }) => ({
       id: changeId,
       kind: 'CHANGE',
-      ...(pick(said, ['assetId', 'enterpriseId', 'personId']) as object),
+      ...(pick(said, ['assetId', 'enterpriseId', 'networkId', 'personId']) as object),
       approve: `Approve${command}`,
       reject: `Reject${command}`,
       data: { changeId, said },

@@ -145,10 +145,10 @@ export class World {
   approved(answer: Answer): Answer {
     const proposed = answer.events.find(({ type }) => type === 'ChangeProposed');
     if (!proposed) return answer;
-    const { command, changeId, said } = proposed.data;
+    const { command, changeId, said, reason } = proposed.data;
     const approval = allCommands.find(({ type }) => type === `Approve${command as string}`)!;
     for (const actor of ['person_treasurer', 'person_treasurer2'] as PersonId[]) {
-      const { refusal, events } = this.ask(approval, { changeId, said }, actor);
+      const { refusal, events } = this.ask(approval, { changeId, said, ...(reason && { reason }) }, actor);
       if (!refusal) return { refusal, events: events.filter(({ type }) => type !== 'ChangeApproved') };
     }
     throw new Error(`No treasurer can approve ${command as string}.`);

@@ -11,6 +11,7 @@ import {
   holdsRole,
   isInForce,
   isLimited,
+  listOfficers,
   associationBook,
   permitOf,
   placeOf,
@@ -161,11 +162,7 @@ export class Viewer {
 
   /** Everybody who has a role in the association now, or an office in this consortium. */
   get officers(): PersonId[] {
-    const consortiumOfficers = this.owner && 'officers' in this.owner.state ? this.owner.state.officers.keys() : [];
-    return [
-      ...this.state.grants.filter((grant) => isInForce(grant, this.now)).map(({ personId }) => personId),
-      ...consortiumOfficers,
-    ];
+    return listOfficers({ association: { state: this.state }, owner: this.owner }, this.now);
   }
 
   /** The association's coordinators and treasurers. */

@@ -1,7 +1,7 @@
 import { ArgsType } from '@nestjs/graphql';
 import { uniq } from 'es-toolkit';
 import { proposalKindSchema } from '@jointly/domain';
-import { indexBy, type CommandId } from '@jointly/kernel';
+import { indexBy, sealedAt, type CommandId } from '@jointly/kernel';
 import {
   associationShape,
   directory,
@@ -18,6 +18,7 @@ import { MutationPayload } from '../../core/graphql/types/mutation-payload';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { getEntityQuery } from '../../core/entities/entity-registry';
 import { defineField } from '../../core/fields/define-field';
+import { eventAt } from '../../core/queries/event-at';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
@@ -83,9 +84,18 @@ export const proposalsById = defineQuery({
   async answer(viewer, ids: readonly string[], models): Promise<ProposalDocument[]> {
     const found = await withOwnInvolvement(await models.proposals.byIds(ids), viewer, models);
     const byId = indexBy(found, 'id');
-    return ids.flatMap((id) => byId.get(id) ?? []);
+    return ids
+      .flatMap((id) => byId.get(id) ?? [])
+      .map((one) => (one.kind === 'CHANGE' ? withReason(one, models) : one));
   },
 });
+
+/** The events that carry a change out record its proposer's reason. Only the server can open it. */
+function withReason(change: ProposalDocument, models: ReadModels): ProposalDocument {
+  const { event } = eventAt(change.since, models);
+  const reason = event.data['reason'] && models.name(sealedAt(event.data['reason'], event));
+  return reason ? { ...change, data: { ...change.data, reason } } : change;
+}
 
 /** The open proposals about a joint action, or about anything else with this id. */
 export const actionProposals = defineField(JointAction, 'proposals', {
@@ -135,10 +145,7 @@ export const proposedPaymentAccount = defineField(associationShape, 'proposedPay
 export const proposalsByCommands = defineQuery({
   waitsFor,
   answer: async (viewer, commands: readonly CommandId[], models): Promise<ProposalDocument[]> =>
-    filterAsync(
-      await models.proposals.madeBy(commands),
-      async (one) => one.proposedById === viewer.person || (await maySee(viewer, one, models)),
-    ),
+    filterAsync(await models.proposals.madeBy(commands), (one) => maySee(viewer, one, models)),
 });
 
 export const payloadProposals = defineField(MutationPayload, 'proposals', {

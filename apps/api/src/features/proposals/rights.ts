@@ -101,7 +101,7 @@ export const fieldsAcceptedBy = (type: string, input: JsonObject): JsonObject =>
   Object.fromEntries(Object.entries(input).filter(([field]) => field in definitions.get(type)!.input.properties));
 
 /**
- * Whether the viewer is asked to decide on the proposal now. What a member ordered or promised is not put before an
+ * Whether the viewer is asked to decide now on the proposal, to which their involvement was added. What a member ordered or promised is not put before an
  * officer who acts for another member, as long as a coordinator or a treasurer can decide.
  */
 export async function mayDecide(viewer: Viewer, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
@@ -122,12 +122,11 @@ export async function mayDecide(viewer: Viewer, proposal: ProposalDocument, mode
  */
 export async function rulesLetDecide(
   who: Pick<Viewer, 'association' | 'person'>,
-  { approve, reject, data, kind, subjectId, proposedById }: ProposalDocument,
+  { approve, reject, data, kind, proposedById }: ProposalDocument,
   models: ReadModels,
 ): Promise<boolean> {
-  const input = { ...data, ...(kind === 'DISPUTE' && (await findInvolvement(subjectId, who, models))) };
   const may = async (type: string): Promise<boolean> =>
-    !(await refusalNow(definitions.get(type)!, fieldsAcceptedBy(type, input), who, models));
+    !(await refusalNow(definitions.get(type)!, fieldsAcceptedBy(type, data), who, models));
   const canOnlyReject =
     (kind === 'PAYMENT' || kind === 'CHANGE') && reject !== undefined && proposedById !== who.person;
   return (await may(approve)) || (canOnlyReject && may(reject));

@@ -159,10 +159,10 @@ const lastReading = `query LastReading($id: ID!) {
 
 /** Corrects the wrong reading, and with it the bill. */
 async function correct({ assetId, cast, step }: AssetInPlay, reading: string): Promise<void> {
-  const { inspector } = cast.by;
+  const { inspector, treasurer } = cast.by;
   const { readings } = await inspector.read<{ readings: Nodes<WithId> }>(lastReading, { id: assetId });
   const readingId = readings.nodes[0]!.id;
-  await inspector.do('correctMeterReading', { readingId, reading, reason: 'A 1 was read as an 8' });
+  await inspector.propose('correctMeterReading', { readingId, reading, reason: 'A 1 was read as an 8' }, treasurer);
   step();
 }
 

@@ -12,7 +12,7 @@ import {
   type StreamId,
   type PersonId,
 } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, type AssociationLookups, listOfficers } from '../../authority';
+import { isBookkeeper, isNotClusterAgent, type AssociationLookups, listOfficers } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { bookOfCommand, bookField, withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
@@ -125,8 +125,6 @@ const isNotOwnAccount: AccountRule<Partial<PaymentInput> & { readonly itemId?: s
   );
   return isProvedReceipt && others.length < 2 ? undefined : refusal('OWN_PAYMENT');
 };
-
-const isBookkeeper = requiresRole('TREASURER', 'COORDINATOR');
 
 /**
  * An entry takes two people. So the association's bookkeepers help in a consortium's book while it has no two officers

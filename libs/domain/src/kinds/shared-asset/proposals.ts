@@ -1,6 +1,7 @@
 import { ifSet } from '@jointly/kernel';
 import type { SharedAssetEvent } from './events';
 import type { Asset } from './state/asset';
+import { bookingWithReading } from './commands/use/meter';
 import { useToCorrect } from './commands/use/use-correction';
 import { priceOf } from './rules/depreciation';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
@@ -104,6 +105,15 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
   changesOfPapers: {
     SetTariff: { before: (_, asset, now) => ({ ...tariffAt(asset, now), tariffId: undefined, startsAt: undefined }) },
     ChangeAccessRules: { before: (_, { rules }) => ({ rules }) },
+    CorrectMeterReading: {
+      effects: ({ readingId }, asset) => ({
+        readingId: undefined,
+        enterpriseId: bookingWithReading(asset, readingId as string)?.enterpriseId,
+      }),
+      before: ({ readingId }, { readings }) => ({
+        reading: readings.find((one) => one.readingId === readingId)?.value,
+      }),
+    },
     ConfirmBooking: {
       effects: ({ bookingId }, { bookings }) => {
         const { start, end } = bookings.get(bookingId as string) ?? {};

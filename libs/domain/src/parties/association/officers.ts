@@ -7,7 +7,7 @@ import {
   roleRefusal,
   loginRefusal,
   loginHashField,
-  type ActorAndTime,
+  officerOrDelegateRefusal,
   type EnterpriseLookups,
   type PersonLookups,
   memberIdField,
@@ -21,7 +21,6 @@ import { refusal, noSuch } from '../../framework/refusals';
 import { instantSchema, personIdSchema, reasonSchema, objectSchema } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
-import { actsFor, everMandated, isMember, type EnterpriseState } from '../enterprise/state';
 import {
   auditScopeSchema,
   holdsRole,
@@ -138,10 +137,6 @@ export const lookUpMember = ({ association, data }: Pick<Command<{ memberId?: st
   enterprise: enterpriseStream(association, data.memberId ?? 'none'),
 });
 
-/** Whether the actor is a delegate of this member, and the proposer never acted for it. */
-export const isDelegateOfAnother = (member: EnterpriseState, { actor, now }: ActorAndTime, proposer?: PersonId) =>
-  isMember(member) && actsFor(member, actor, now) && !(proposer && everMandated(member, proposer));
-
 const confirmRoleInput = objectSchema({
   personId: personIdSchema,
   role: roleField,
@@ -158,8 +153,7 @@ type ConfirmRoleRule = Policy<ConfirmRoleInput, AssociationState, ConfirmRoleLoo
 const isSecondPerson: ConfirmRoleRule = (command, association, { enterprise: { state: member } }) => {
   if (association.status === 'ABSENT') return noSuch('association');
   const grantedBy = waitingGrant(association.grants, command.data)?.awaits;
-  if (holdsOffice(association, command) || isDelegateOfAnother(member, command, grantedBy)) return undefined;
-  return refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or a delegate of another member' });
+  return officerOrDelegateRefusal(association, member, command, grantedBy);
 };
 
 const isProposedByAnother: ConfirmRoleRule = ({ actor, data }, association) => {
@@ -203,15 +197,16 @@ const revokeRoleInput = objectSchema({
 type RevokeRoleInput = Static<typeof revokeRoleInput>;
 type RevokeRoleRule = Policy<RevokeRoleInput, AssociationState, PersonLookups>;
 
-/** Whether the command rejects a proposed role and takes no role in force from the person. */
-const isOnlyProposed = (association: AssociationState, { data, now }: Command<RevokeRoleInput>): boolean =>
-  association.status === 'ACTIVE' &&
-  waitingGrant(association.grants, data) !== undefined &&
-  (data.onlyProposed ?? !holdsRole(association.grants, data.personId, [data.role], now, 'ANYWHERE'));
+/** Whether the person would lose a role that is in force, and not only one that is proposed. */
+const endsRole = (association: AssociationState, { now, data }: Command<RevokeRoleInput>): boolean =>
+  !data.onlyProposed && holdsRole(requireExisting(association).grants, data.personId, [data.role], now, 'ANYWHERE');
 
 /** Everybody can resign. An unconfirmed role can be rejected by every officer. */
 const mayRevoke: RevokeRoleRule = (command, association, known) =>
-  command.actor === command.data.personId || (isOnlyProposed(association, command) && holdsOffice(association, command))
+  command.actor === command.data.personId ||
+  (holdsOffice(association, command) &&
+    waitingGrant(requireExisting(association).grants, command.data) &&
+    !endsRole(association, command))
     ? undefined
     : byCoordinator(command, association, known);
 
@@ -232,12 +227,6 @@ const anotherCoordinatorStays: RevokeRoleRule = ({ data: { personId, role, onlyP
 const reasonCanBeKept: RevokeRoleRule = ({ data: { reason } }, _association, { person }) =>
   reason !== undefined && person.state.status === 'ERASED' ? refusal('PERSON_ERASED') : undefined;
 
-/** Whether somebody else loses a role that is in force. */
-const isDismissal = (association: AssociationState, { actor, now, data }: Command<RevokeRoleInput>): boolean =>
-  actor !== data.personId &&
-  !data.onlyProposed &&
-  holdsRole(requireExisting(association).grants, data.personId, [data.role], now, 'ANYWHERE');
-
 export const RevokeRole = needsSecondPerson(
   associationCommand({
     type: 'RevokeRole',
@@ -247,6 +236,6 @@ export const RevokeRole = needsSecondPerson(
     rules: [mayRevoke, roleIsHeld, anotherCoordinatorStays, reasonCanBeKept],
     decide: recordAs('RoleRevoked'),
   }),
-  isDismissal,
+  (association, command) => command.actor !== command.data.personId && endsRole(association, command),
   requiresOffice,
 );

@@ -3,13 +3,13 @@
 import { pick } from 'es-toolkit';
 import type { Static } from '@sinclair/typebox';
 import { accept, canonicalJson, Decimal, defineCommand, ifSet, newIdOf, optional, type Policy } from '@jointly/kernel';
-import { holdsOffice, roleRefusal, type EnterpriseLookups, memberIdField } from '../../authority';
+import { officerOrDelegateRefusal, roleRefusal, type EnterpriseLookups, memberIdField } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
-import { byCoordinator, isDelegateOfAnother, lookUpMember } from './officers';
+import { byCoordinator, lookUpMember } from './officers';
 import { isInForce, isLimited, type Role } from './roles';
 import { foreignAmount, someRulesSchema, statedRulesOf, withRules, type SomeRules, type StatedRules } from './rules';
 import type { ActiveAssociation, AssociationState } from './state';
@@ -96,8 +96,9 @@ const mayDecide: DecisionRule = (command, association, { enterprise }) => {
     (grant) =>
       grant.personId !== by && decidingRoles.includes(grant.role) && isInForce(grant, command.now) && !isLimited(grant),
   );
-  const mayStandIn = holdsOffice(association, command) || isDelegateOfAnother(enterprise.state, command, by);
-  return isProposerOnlyDecider && mayStandIn ? undefined : refused;
+  return isProposerOnlyDecider && !officerOrDelegateRefusal(association, enterprise.state, command, by)
+    ? undefined
+    : refused;
 };
 
 /** The proposed rules with this id. Old proposals have no id, and are matched by a command without one. */

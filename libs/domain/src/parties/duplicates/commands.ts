@@ -144,6 +144,7 @@ function eventsThatEndDuplicate(duplicate: Entry): EnterpriseEvent[] {
 export const ConfirmJoin = joinCommand({
   type: 'ConfirmJoin',
   description: 'Another officer confirms that two entries are one enterprise or person.',
+  isStep: true,
   lookups,
   fields: { ...rejection.properties, originalId: joinFields.originalId },
   rules: [

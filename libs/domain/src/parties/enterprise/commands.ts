@@ -9,6 +9,7 @@ import {
   type ClusterLookups,
   needsSecondPerson,
 } from '../../authority';
+import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
 import {
   clusterIdSchema,
@@ -84,14 +85,17 @@ const mustBeMember: MembershipRule = (_command, enterprise) =>
   isMember(enterprise) ? undefined : refusal('NOT_A_MEMBER');
 
 /** A former member gets back its old record with its history. */
-export const AdmitMember = enterpriseCommand({
-  type: 'AdmitMember',
-  description:
-    'A coordinator admits an enterprise as a member, for the first time or again. One person is enough: an entry can’t act or be paid until another person confirms that.',
-  fields: { enterpriseId: enterpriseIdSchema },
-  rules: [requiresRole('COORDINATOR'), isRegistered, mustNotBeMember],
-  decide: recordAs('MemberAdmitted'),
-});
+export const AdmitMember = needsSecondPerson(
+  enterpriseCommand({
+    type: 'AdmitMember',
+    description:
+      'A coordinator admits an enterprise as a member, for the first time or again. It takes two people if its membership was ended before.',
+    fields: { enterpriseId: enterpriseIdSchema },
+    rules: [requiresRole('COORDINATOR'), isRegistered, mustNotBeMember],
+    decide: recordAs('MemberAdmitted'),
+  }),
+  (enterprise) => requireExisting(enterprise).membership === 'FORMER',
+);
 
 /** Mandates stay in force, since a former member still pays what it owes. */
 export const EndMembership = needsSecondPerson(

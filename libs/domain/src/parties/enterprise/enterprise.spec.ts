@@ -123,13 +123,6 @@ describe('a membership', () => {
     given(enterpriseRegistered()).known(known).when(EndMembership, leaving).refuses('NOT_A_MEMBER');
     given().known(known).when(EndMembership, leaving).refuses('NOT_FOUND');
   });
-
-  it('can begin again for the same enterprise after it has ended', () => {
-    given(...memberPress({ type: 'MembershipEnded', data: leaving }))
-      .known(known)
-      .when(AdmitMember, { enterpriseId: press })
-      .then(memberAdmitted());
-  });
 });
 
 describe('a mandate', () => {

@@ -2,12 +2,12 @@
 // member's delegate.
 import type { Static } from '@sinclair/typebox';
 import { accept, described, newIdOf, optional, type Command, type Policy } from '@jointly/kernel';
-import { holdsOffice, requiresRole, type MemberLookups } from '../../authority';
+import { officerOrDelegateRefusal, requiresRole, type MemberLookups } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
 import { noSuch, refusal } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, objectSchema, personIdSchema } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
-import { actsFor, everMandated, isMember } from '../enterprise/state';
+import { noEnterprise } from '../enterprise/state';
 import { signedOutEverywhere } from '../person/sessions';
 import type { PersonState } from '../person/state';
 import { mayApproveSheets } from '../sign-in/commands';
@@ -56,21 +56,11 @@ const lookups = (command: Command<Decision>) => ({
   ...lookUpMember(command),
 });
 
-const isDelegate = ({ actor, now }: Command<Decision>, { enterprise }: MemberLookups): boolean =>
-  isMember(enterprise.state) && actsFor(enterprise.state, actor, now);
-
-const notPermitted = refusal('NOT_PERMITTED', {
-  who: 'somebody with a role in the association, or a delegate of another member',
-});
 const noReport = noSuch('report', 'reportId');
 
 /** The delegate's member must be one for which the officer who made the report never acted. */
-const isSecondPerson: Rule = (command, { lostPhone }, known) => {
-  const reporterActedForMember = lostPhone && everMandated(known.enterprise.state, lostPhone.reportedBy);
-  return holdsOffice(known.association.state, command) || (isDelegate(command, known) && !reporterActedForMember)
-    ? undefined
-    : notPermitted;
-};
+const isSecondPerson: Rule = (command, { lostPhone }, { association, enterprise }) =>
+  officerOrDelegateRefusal(association.state, enterprise.state, command, lostPhone?.reportedBy);
 
 const isProposedByAnother: Rule = ({ actor, now, data }, { lostPhone }) => {
   const waits = lostPhone?.reportId === data.reportId && lostPhoneStatus(lostPhone, now) === 'REPORTED';
@@ -100,9 +90,7 @@ const mayCancel: Rule = (command, person, known) => {
   if (command.actor === command.data.personId)
     return lostPhone?.confirmed ? undefined : isNotThePhoneOwner(command, person, known);
   const isOver = lostPhone && lostPhoneStatus(lostPhone, command.now) === 'OVER';
-  return holdsOffice(known.association.state, command) || (isDelegate(command, known) && !isOver)
-    ? undefined
-    : notPermitted;
+  return officerOrDelegateRefusal(known.association.state, isOver ? noEnterprise : known.enterprise.state, command);
 };
 
 const isReported: Rule = ({ data }, { lostPhone }) => (lostPhone?.reportId === data.reportId ? undefined : noReport);

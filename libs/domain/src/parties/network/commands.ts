@@ -22,6 +22,7 @@ import {
   requiresRole,
   hasThisLogin,
   loginHashField,
+  needsSecondPerson,
   type AssociationLookups,
   type PersonLookups,
 } from '../../authority';
@@ -239,27 +240,38 @@ const byCoordinator = requiresRole('COORDINATOR');
 const mayDismiss: Policy<{ readonly electionId?: string }, unknown, AssociationLookups> = (command, state, known) =>
   command.data.electionId === undefined ? byCoordinator(command, state, known) : requiresOffice(command, state, known);
 
-export const DismissLeader = networkCommand({
-  type: 'DismissLeader',
-  description:
-    'A coordinator records that a network has no leader any more. Everybody who could confirm an election can also reject it here. One person is enough: the enterprises keep all their own rights.',
-  fields: {
-    electionId: optional(idSchema, 'The election to reject. The present leader then stays. Absent to have no leader.'),
-  },
-  allowed: [mayDismiss],
-  rules: [
-    ({ leadership }) => (leadership ? undefined : refusal('NO_LEADER')),
-    (network, { data: { electionId } }) =>
-      electionId === undefined || waitingElection(network)?.electionId === electionId ? undefined : nothingWaits,
-  ],
-  decide: ({ data: { electionId } }, network) => {
-    const rejected = dismissalEvents(network, waitingElection(network));
-    if (electionId !== undefined) return accept(...rejected);
-    // Without a leader, the mandates of enterprises in its smaller networks end too.
-    const dismissed = dismissalEvents(network, confirmedLeader(network));
-    return accept(...rejected, ...dismissed, ...branchFollowedEvents(network, undefined));
-  },
-});
+const leaderOf = (network: NetworkState) =>
+  network.status === 'ABSENT' ? undefined : confirmedLeader(network)?.personId;
+
+export const DismissLeader = needsSecondPerson(
+  networkCommand({
+    type: 'DismissLeader',
+    description:
+      'A coordinator records that a network has no leader any more. Everybody who could confirm an election can also reject it here. It takes two people if it dismisses somebody else whose election was confirmed.',
+    fields: {
+      electionId: optional(
+        idSchema,
+        'The election to reject. The present leader then stays. Absent to have no leader.',
+      ),
+    },
+    allowed: [mayDismiss],
+    rules: [
+      ({ leadership }) => (leadership ? undefined : refusal('NO_LEADER')),
+      (network, { data: { electionId } }) =>
+        electionId === undefined || waitingElection(network)?.electionId === electionId ? undefined : nothingWaits,
+    ],
+    decide: ({ data: { electionId } }, network) => {
+      const rejected = dismissalEvents(network, waitingElection(network));
+      if (electionId !== undefined) return accept(...rejected);
+      // Without a leader, the mandates of enterprises in its smaller networks end too.
+      const dismissed = dismissalEvents(network, confirmedLeader(network));
+      return accept(...rejected, ...dismissed, ...branchFollowedEvents(network, undefined));
+    },
+  }),
+  (network, { actor, data }) => !data.electionId && (leaderOf(network) ?? actor) !== actor,
+  (command, network, known) =>
+    leaderOf(network) === command.actor ? refusal('OWN_MATTER') : requiresOffice(command, network, known),
+);
 
 export const network: Aggregate<NetworkState, NetworkEvent> = {
   category: 'network',

@@ -79,7 +79,8 @@ describe.each(['networkId', 'region'] as const)('The leader of a network (%s)', 
   it('can be dismissed while an election waits, which also ends that election', () => {
     const { story, networkId, elects, leads } = led();
     elects();
-    story.does(DismissLeader, { networkId });
+    const { events } = story.does(DismissLeader, { networkId });
+    expect(events[0]!.metadata).toMatchObject({ command: 'ApproveDismissLeader', actor: treasurer });
     expect(leads()).toEqual([false, false]);
     expect(story.tries(DismissLeader, { networkId }).refusal?.code).toBe('NO_LEADER');
   });

@@ -1,6 +1,13 @@
 // How an asset is acquired, put into service and, in the end, retired.
 import { accept, ifSet, instant, optional, described, recordAs, type Instant, type Money } from '@jointly/kernel';
-import { bookOwnerCanAct, requiresRole, getRules, mayKeepBooks, type AssociationLookups } from '../../../../authority';
+import {
+  bookOwnerCanAct,
+  requiresRole,
+  getRules,
+  mayKeepBooks,
+  needsSecondPerson,
+  type AssociationLookups,
+} from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withAssociation } from '../../../../framework/lookups';
@@ -14,7 +21,7 @@ import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../
 import { evidenceSchema } from '../../../../parts/evidence';
 import { AssetAcquired, AssetCommissioned, type SharedAssetEvent, type RecordedSharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
-import type { AssetRule } from '../../rules/asset';
+import { isInService, type AssetRule } from '../../rules/asset';
 import { costRefusal } from '../../rules/costs';
 import { depreciationCorrectionEvents, priceOf, writeDownEvents } from '../../rules/depreciation';
 import { displaceBookings } from '../../rules/freeing';
@@ -159,22 +166,25 @@ const reason = described(reasonSchema, 'Why it is no longer shared.');
  * Later bookings are displaced, and the waiting list ends. Bills, payments, distributions and runs that have begun
  * continue.
  */
-export const RetireAsset = assetCommand<AssociationLookups & FundingLookups, { reason: typeof reason }>({
-  type: 'RetireAsset',
-  description:
-    'A coordinator retires the asset. Future bookings are displaced, and what is owed stays owed. One person is enough: nobody owes more because of it.',
-  fields: { reason },
-  lookups: ({ association, data }) => ({
-    ...withAssociation({ association, data }),
-    funding: fundingStream(association, data.assetId),
+export const RetireAsset = needsSecondPerson(
+  assetCommand<AssociationLookups & FundingLookups, { reason: typeof reason }>({
+    type: 'RetireAsset',
+    description:
+      'A coordinator retires the asset. Future bookings are displaced, and what is owed stays owed. It takes two people once the asset is in service.',
+    fields: { reason },
+    lookups: ({ association, data }) => ({
+      ...withAssociation({ association, data }),
+      funding: fundingStream(association, data.assetId),
+    }),
+    allowed: [requiresRole('COORDINATOR')],
+    rules: [canBeRetired, displacesNotTooMany],
+    decide: ({ now, data }, asset) =>
+      accept<SharedAssetEvent>(
+        ...writeDownEvents(asset, now),
+        { type: 'AssetRetired', data },
+        ...displaceBookings(asset, { start: now, end: endOfTime }, now, 'RETIREMENT'),
+        ...waitlistEndedEvents(asset),
+      ),
   }),
-  allowed: [requiresRole('COORDINATOR')],
-  rules: [canBeRetired, displacesNotTooMany],
-  decide: ({ now, data }, asset) =>
-    accept<SharedAssetEvent>(
-      ...writeDownEvents(asset, now),
-      { type: 'AssetRetired', data },
-      ...displaceBookings(asset, { start: now, end: endOfTime }, now, 'RETIREMENT'),
-      ...waitlistEndedEvents(asset),
-    ),
-});
+  isInService,
+);

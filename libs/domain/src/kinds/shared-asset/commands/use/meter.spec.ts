@@ -1,6 +1,19 @@
 import fc from 'fast-check';
 import { days, Decimal, later } from '@jointly/kernel';
-import { AssetStory, custodian, delegateOf, etb, memberId, monday, type AssetSetting } from '../../../../testing';
+import { enterpriseStream } from '../../../../framework/streams';
+import {
+  delegateAppointed,
+  secondTreasurer,
+  testAssociation,
+  treasurer,
+  AssetStory,
+  custodian,
+  delegateOf,
+  etb,
+  memberId,
+  monday,
+  type AssetSetting,
+} from '../../../../testing';
 import { CorrectMeterReading, RecordHandOver, RecordMeterReading, RecordReturn } from '..';
 
 const good = { condition: 'GOOD' } as const;
@@ -33,6 +46,19 @@ describe('the meter of an asset', () => {
       interval: { from: '100', to: '150.5' },
       quantity: { value: '50.5', unit: 'kg' },
       amount: { minor: 101_00, currency: 'ETB' },
+    });
+  });
+
+  it('changes a bill only with a second person, who does not act for the enterprise', () => {
+    const { story, closing } = pressed();
+    story.world.tell(
+      enterpriseStream(testAssociation, memberId(1)),
+      delegateAppointed(treasurer, { enterpriseId: memberId(1) }),
+    );
+    const { events } = corrects(story, closing, '101');
+    expect(events[0]).toMatchObject({
+      data: { correctedBy: custodian, reason: 'Misread.' },
+      metadata: { actor: secondTreasurer },
     });
   });
 

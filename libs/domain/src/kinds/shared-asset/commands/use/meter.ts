@@ -1,5 +1,6 @@
 // Meter readings between uses, and corrections of wrong readings.
 import { accept, described } from '@jointly/kernel';
+import { isBookkeeper, needsSecondPerson } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
 import { billEvents, useRefusal } from '../../rules/billing';
@@ -9,6 +10,7 @@ import { refusal } from '../../refusals';
 import {
   ownUseRefusal,
   isCommissioned,
+  isInService,
   isCustodianOrCoordinator,
   type AssetRule,
   lookUpUsers,
@@ -44,7 +46,7 @@ interface Correction {
 }
 
 /** The booking at whose hand-over or return the meter was read. Undefined for a reading between uses. */
-const bookingWithReading = ({ bookings, readings }: Asset, id: string): Booking | undefined =>
+export const bookingWithReading = ({ bookings, readings }: Asset, id: string): Booking | undefined =>
   bookings.get(readings.find(({ readingId }) => readingId === id)?.bookingId ?? '');
 
 /**
@@ -69,33 +71,38 @@ const staysPlausible: AssetRule<Correction> = (asset, { data }) => {
 };
 
 /** The wrong reading stays on record. */
-export const CorrectMeterReading = assetCommand({
-  type: 'CorrectMeterReading',
-  description:
-    'A custodian or coordinator corrects a wrong meter reading. A use that was billed by it is billed again. One person is enough: the tariff sets the price, and the member can dispute it.',
-  fields: {
-    readingId: described(idSchema, 'The meter reading whose value was wrong.'),
-    reading: described(readingSchema, 'The correct reading. It has to lie between the previous and the next one.'),
-    reason: described(reasonSchema, 'What was wrong.'),
-  },
-  lookupsOf: lookUpUsers,
-  rules: [
-    isCustodianOrCoordinator,
-    canBeCorrected,
-    isNotOwnUse,
-    (asset, { data }) => correctionRefusal(asset, data.readingId, data.reading),
-    staysPlausible,
-  ],
-  allowedWhenClosed: true,
-  decide: ({ now, actor, data }, asset) => {
-    const { value: was } = asset.readings.find(({ readingId }) => readingId === data.readingId)!;
-    const corrected = readingCorrected(asset, data.readingId, data.reading);
-    const use = bookingWithReading(corrected, data.readingId);
-    return accept<SharedAssetEvent>(
-      { type: 'MeterReadingCorrected', data: { ...data, was, correctedBy: actor } },
-      ...(use?.bill ? billEvents(corrected, use, now) : []),
-      // By the corrected reading, maintenance may be due now, or not due any more.
-      ...dueMaintenance(withoutFalseAlarm(corrected), now),
-    );
-  },
-});
+export const CorrectMeterReading = needsSecondPerson(
+  assetCommand({
+    type: 'CorrectMeterReading',
+    description:
+      'A custodian or coordinator corrects a wrong meter reading. A use that was billed by it is billed again. It takes two people if it changes a bill.',
+    fields: {
+      readingId: described(idSchema, 'The meter reading whose value was wrong.'),
+      reading: described(readingSchema, 'The correct reading. It has to lie between the previous and the next one.'),
+      reason: described(reasonSchema, 'What was wrong.'),
+    },
+    lookupsOf: lookUpUsers,
+    rules: [
+      isCustodianOrCoordinator,
+      canBeCorrected,
+      isNotOwnUse,
+      (asset, { data }) => correctionRefusal(asset, data.readingId, data.reading),
+      staysPlausible,
+    ],
+    allowedWhenClosed: true,
+    decide: ({ now, actor, data }, asset) => {
+      const { value: was } = asset.readings.find(({ readingId }) => readingId === data.readingId)!;
+      const corrected = readingCorrected(asset, data.readingId, data.reading);
+      const use = bookingWithReading(corrected, data.readingId);
+      return accept<SharedAssetEvent>(
+        { type: 'MeterReadingCorrected', data: { ...data, was, correctedBy: actor } },
+        ...(use?.bill ? billEvents(corrected, use, now) : []),
+        // By the corrected reading, maintenance may be due now, or not due any more.
+        ...dueMaintenance(withoutFalseAlarm(corrected), now),
+      );
+    },
+  }),
+  (asset, { data }) => isInService(asset) && bookingWithReading(asset, data.readingId)?.bill,
+  (command, asset, known) =>
+    (isInService(asset) ? isNotOwnUse(asset, command, known) : undefined) ?? isBookkeeper(command, asset, known),
+);
