@@ -27,7 +27,7 @@ leaves out the second person's own steps, and what the system does after a deadl
 function findAnswer(description: string): readonly [people: string, why: string] | undefined {
   if (/^(The system|Another) /.test(description)) return undefined;
   const [, why] = /One person is enough: (.*)\.$/.exec(description) ?? [];
-  return why ? ['one', why] : ['two', /It takes two people ?(.*)\.$/.exec(description)?.[1] || 'always'];
+  return why ? ['one', why] : ['two', /It takes two people ?([^.]*)\./.exec(description)?.[1] || 'always'];
 }
 
 /** A table as Prettier would write it. */

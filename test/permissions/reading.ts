@@ -7,8 +7,6 @@ import { argumentsOf, everyField, type Descend, type Given } from '../released/e
 import { givenFor, idsIn } from '../released/failures';
 import { schema } from './requests';
 
-export type Question = readonly [document: string, variables: object];
-
 /** Of people and enterprises there are many that differ in nothing. */
 const mostOfAType: Readonly<Record<string, number>> = { Person: 1, Enterprise: 1 };
 
@@ -34,26 +32,29 @@ export async function everyQuestion(server: SpawnedServer, knowing: Client, firs
     const asked = new Set([false, true].map((all) => `${field.name}${argumentsOf(field, given, all)}`));
     const type = getNamedType(field.type);
     const selections = type.name === 'Node' ? [] : everyField(schema, type, given, 1, intoLists);
-    return [...asked].flatMap((one) => selections.map((selection): Question => [`{ ${one} { ${selection} } }`, {}]));
+    return [...asked].flatMap((one) => selections.map((selection) => `{ ${one} { ${selection} } }`));
   });
-  const counts = new Map<string, number>();
+  const idsByType = new Map<string, string[]>();
   for (const id of new Set([...first, ...idsIn(server.directory, 'village')])) {
     const { body } = await knowing.inTurn('query ($id: ID!) { node(id: $id) { __typename } }', { id });
     const type = body.data.node?.__typename as string | undefined;
-    if (!type || (counts.get(type) ?? 0) >= (mostOfAType[type] ?? Infinity)) continue;
-    counts.set(type, (counts.get(type) ?? 0) + 1);
+    if (type) idsByType.set(type, [...(idsByType.get(type) ?? []), id].slice(0, mostOfAType[type]));
+  }
+  // One request asks all things of a type.
+  for (const [type, ids] of idsByType) {
+    const nodes = ids.map((id, at) => `${type}${at}: node(id: "${id}") { ...Fields }`).join(' ');
     for (const selection of everyField(schema, schema.getType(type)!, given, 1, intoLists))
-      questions.push([`query ($id: ID!) { node(id: $id) { ... on ${type} { ${selection} } } }`, { id }]);
+      questions.push(`{ ${nodes} } fragment Fields on ${type} { ${selection} }`);
   }
   return questions;
 }
 
 /** The answers, each by the beginning of its question. */
-export async function answersTo(questions: readonly Question[], reader: Client): Promise<[string, string][]> {
+export async function answersTo(questions: readonly string[], reader: Client): Promise<[string, string][]> {
   const answers: [string, string][] = [];
-  for (const [document, variables] of questions) {
-    const { body } = await reader.inTurn(document, variables);
-    const where = `${document.slice(0, 70)} ${JSON.stringify(variables)}`;
+  for (const document of questions) {
+    const { body } = await reader.inTurn(document);
+    const where = document.slice(0, 70);
     const failure = body.errors?.find((one: { extensions?: { code: string } }) => !refusals.has(one.extensions?.code));
     if (failure) throw new Error(`${where}: ${JSON.stringify(failure)}`);
     answers.push([where, JSON.stringify(body)]);

@@ -49,8 +49,11 @@ const patternOf = (marker: string): RegExp =>
 
 test('The secrets of an association', async () => {
   // Lists with all fields of their entries cost more than one request may.
-  const noLimit = jest.replaceProperty(limits, 'cost', Infinity);
-  afterTest(() => noLimit.restore());
+  jest.replaceProperty(limits, 'cost', Infinity);
+  jest.replaceProperty(limits, 'tokens', Infinity);
+  // Compiling these long documents takes longer than answering them.
+  jest.replaceProperty(limits, 'usesBeforeCompiling', 0);
+  afterTest(() => jest.restoreAllMocks());
   const server = await SpawnedServer.here(freshDirectory(), { JOINTLY_WORK_PER_PERSON: '1000000' });
   afterTest(() => server.discard());
   const { village, readers, statement, receipt, purchaseId, assetId, priceListId } = await villageWithSecrets(server);

@@ -173,7 +173,7 @@ async function goOnWithoutLastMember(server: SpawnedServer, village: Village) {
   const { by, clusterId, members } = village;
   const { coordinator } = by;
   await moveClock(server, '2026-01-05T12:00:00.000Z');
-  await coordinator.does('endMembership', { enterpriseId: members[3]!.enterpriseId, reason: 'Expelled.' });
+  await coordinator.doesApproved('endMembership', { enterpriseId: members[3]!.enterpriseId, reason: 'Expelled.' });
   await moveClock(server, '2026-01-05T13:00:00.000Z');
   const firm = { name: markers['a later member'], registrationNumber: 'ET-9', kind: 'FIRM', size: 'MICRO' };
   await coordinator.does('registerEnterprise', { ...firm, clusterId, sector: 'Oil', isMember: true });

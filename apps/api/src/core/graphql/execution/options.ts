@@ -21,7 +21,13 @@ import type { WorkBudget } from '../limits/work-budget';
 
 export const graphqlPath = '/graphql';
 
-export const limits = { depth: 16, cost: 20_000, tokens: 4_000 };
+export const limits = {
+  depth: 16,
+  cost: 20_000,
+  tokens: 4_000,
+  /** A document is interpreted until it was used this often. */
+  usesBeforeCompiling: 10,
+};
 
 /** Options for the query compiler, which are missing in Mercurius's types. */
 interface Compiler {
@@ -38,8 +44,7 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
     translatedRefusals(documentFields(recordedMutations(leanFields(queryInPayloads(schema))), reading)),
   path: graphqlPath,
   graphiql: false,
-  // Documents are compiled after ten uses, and interpreted until then.
-  jit: 10,
+  jit: limits.usesBeforeCompiling,
   // Resolvers already return values of the right types. Checking each value again would take a tenth of the time.
   compilerOptions: { disableLeafSerialization: true },
   allowBatchedQueries: false,
