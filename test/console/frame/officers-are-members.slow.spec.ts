@@ -41,11 +41,27 @@ test('Two officers who are members', async () => {
     await coordinator.does('decide', verdict(entered));
   });
 
+  await step('are told once that their own dues need a receipt', async () => {
+    await herPage.goto(`${server.url}/village/money/cash`);
+    await herPage.getByLabel('Member').selectOption(hers!.enterpriseId);
+    await herPage.getByLabel('Amount').fill('5');
+    await herPage.getByRole('button', { name: 'Record payment' }).click();
+    await herPage.getByRole('checkbox').check();
+    await herPage.getByRole('button', { name: 'Record payment' }).click();
+    // At the top of the page, and beside the first field.
+    expect(await herPage.getByText('attach the receipt or the bank statement').count()).toBe(2);
+  });
+
   await step('have another member’s contact person approve a refund', async () => {
     const entered = await enters({ direction: 'OUT', reference: 'Refund' });
     expect(entered['proposals']).toMatchObject([{ noApprover: null, waitsFor: [{ id: other!.personId }] }]);
+    const receipts = [await enters({ evidence, amount: birr(1) }), await enters({ evidence, amount: birr(2) })];
+    await herPage.goto(`${server.url}/village/tasks/others`);
+    for (const task of ['Who can approve this', 'Approve 2 payments']) await herPage.getByText(task).waitFor();
+    for (const receipt of receipts) await coordinator.does('decide', verdict(receipt));
     await delegatesPage.goto(`${server.url}/village/tasks`);
     await openTask(delegatesPage, 'Approve 1 ');
+    await delegatesPage.getByText('no other officer may approve').waitFor();
     await delegatesPage.getByRole('row').filter({ hasText: 'Presser 0' }).filter({ hasText: '70.00' }).waitFor();
     await send(delegatesPage, 'Approve selected');
     expect((await other!.by.ask('{ proposals { id } }')).proposals).toEqual([]);

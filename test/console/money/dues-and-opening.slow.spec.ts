@@ -132,6 +132,13 @@ test('A treasurer who starts to keep the books here', async () => {
     await treasurer.getByLabel('Category').selectOption('Rent and utilities');
     await treasurer.getByLabel('Receipt or invoice').setInputFiles(paper);
     await send(treasurer, 'Record an expense', { Amount: '1,200', 'What it was for': 'Store, January' });
+    await open(treasurer, 'money/entry');
+    await treasurer.getByLabel('Category').selectOption('Expense: Missing money');
+    await treasurer.getByLabel('Amount').fill('15');
+    await treasurer.getByLabel('What it was for').fill('Counted');
+    await treasurer.getByLabel('Voucher number').fill('C1');
+    await press(treasurer, 'Record income or an expense');
+    await treasurer.getByLabel('Yes, the difference is in the bank').waitFor();
     await open(treasurer, 'money/shortfall');
     await treasurer.getByLabel('Amount').fill('15');
     await treasurer.getByLabel('Reason').fill('Wrong change given');

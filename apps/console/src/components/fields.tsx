@@ -47,13 +47,19 @@ export interface FieldProps {
   readonly spellcheck?: false;
 }
 
+/** The name of the field beside which a refusal is shown. One about several fields stands only beside the first. */
+const shownAt = new WeakMap<object, string>();
+
 /** A field that is no part of a mutation's input, such as a search or a filter. All others are an `Input`. */
 export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
   const { refused, t, format } = useVisit();
   const id = useId();
   const typed = refused?.form.get(props.name);
   // A refusal about `quantity` is also shown beside its field `quantity.value`.
-  const reason = refused?.reasons.find(({ path }) => path && `${props.name}.`.startsWith(`${path}.`));
+  const reason = refused?.reasons.find(
+    (one) => one.path && `${props.name}.`.startsWith(`${one.path}.`) && (shownAt.get(one) ?? props.name) === props.name,
+  );
+  if (reason) shownAt.set(reason, props.name);
   const error = reason && format.withMoments(t.refusal(reason));
   const notes = (hint || error) && (
     <div id={`${id}-notes`}>

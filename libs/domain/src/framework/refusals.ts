@@ -144,7 +144,7 @@ export const commonRefusals = {
   HOLDS_SHARES:
     'The enterprise holds shares in a consortium. It has to leave the consortium or sell the shares before you erase it.',
   OWN_PAYMENT: [
-    'You act, or once acted, for this enterprise. Somebody else has to record and confirm its payments.',
+    'You act, or once acted, for this enterprise, so another officer has to do this. If there are only two officers, you can record money that it paid in: attach the receipt or the bank statement.',
     'ASK_SOMEBODY',
   ],
   ABOVE_CREDIT: [

@@ -53,8 +53,13 @@ const othersDocument = graphql(
       }
       allProposals(first: 50, statuses: [OPEN]) {
         nodes {
+          id
           kind
           noApprover
+          waitsFor {
+            id
+            name
+          }
           enterprise {
             name
           }
@@ -108,14 +113,22 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
 async function ofOthers(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
   const { stuck, allProposals } = await visit.query(othersDocument);
-  // These are nobody's task, so the list leaves them out.
-  const stuckRequests = (allProposals?.nodes ?? []).filter(({ noApprover }) => noApprover);
+  // The list has only officers' tasks. These requests wait for nobody, or for a member's contact person.
+  const listed = new Set([visit.who.me?.person?.id, ...(stuck ?? []).map(({ subject }) => subject?.id)]);
+  const stuckRequests = (allProposals?.nodes ?? []).filter(
+    (one) => one.noApprover ?? (one.waitsFor.length > 0 && ![one, ...one.waitsFor].some(({ id }) => listed.has(id))),
+  );
   const body = (
     <>
       <Header note={t('tasks.ofOthersHelp')} />
-      {stuckRequests.map(({ kind, enterprise }) => (
-        <Notice tone="bad" title={joinWithCommas(enterprise?.name, t(`approval.question.${kind}`))}>
-          {t('frame.noApprover')}
+      {stuckRequests.map(({ kind, enterprise, noApprover, waitsFor }) => (
+        <Notice
+          tone={noApprover ? 'bad' : 'wait'}
+          title={joinWithCommas(enterprise?.name, t(`approval.question.${kind}`))}
+        >
+          {noApprover
+            ? t('frame.noApprover')
+            : t('tasks.approvers', { names: joinWithCommas(...waitsFor.slice(0, 5).map(({ name }) => name)) })}
         </Notice>
       ))}
       <OthersTasks all={listOthersTasks(visit, stuck)} />

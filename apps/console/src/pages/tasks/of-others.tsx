@@ -1,6 +1,6 @@
 // What other officers have to do, since when, and whom to call.
 import type { ResultOf } from 'gql.tada';
-import { uniqBy } from 'es-toolkit';
+import { groupBy } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { EmptyState, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
@@ -24,16 +24,17 @@ export const othersTaskFields = graphql(
 );
 
 /**
- * The tasks of other officers as rows. Tasks with the same title and page, such as waiting payments, are shown as the
- * first one.
+ * The tasks of other officers as rows. Tasks with the same title, page and people, such as waiting payments, are one row
+ * with their number.
  */
 export function listOthersTasks(visit: MemberVisit, all: readonly ResultOf<typeof othersTaskFields>[] | null) {
   const rows = (all ?? []).flatMap((task) => listToDos(visit, [task]).map((toDo) => ({ ...task, ...toDo })));
-  return uniqBy(rows, ({ title, href }) => `${href} ${title}`).map((one) => ({
-    ...one,
+  const groups = groupBy(rows, ({ title, href, persons }) => JSON.stringify([title, href, persons]));
+  return [...groups.values()].map((group) => {
+    const one = { ...group[0]!, ...listToDos(visit, group)[0] };
     // Only people who keep the accounts can open the pages on which payments are entered.
-    href: one.command !== 'enterPayments' || keepsBooks(visit) ? one.href : undefined,
-  }));
+    return { ...one, href: one.command !== 'enterPayments' || keepsBooks(visit) ? one.href : undefined };
+  });
 }
 
 type Row = ReturnType<typeof listOthersTasks>[number] & { readonly association?: string | undefined };

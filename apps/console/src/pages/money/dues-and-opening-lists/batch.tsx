@@ -170,8 +170,9 @@ function Lines({ batch: { lines, status, dues } }: Props) {
         name: {
           label: t('common.details'),
           value: (line) => describeLine(visit, line),
+          // On a phone the type has no column. All lines of a charge or a credit have the same.
           note: ({ party, kind, document }) =>
-            joinWithCommas(party && kind !== 'DUES' && t(`code.kind.${kind}`), document),
+            joinWithCommas(party && (!dues || kind === 'JOINING_FEE') && t(`code.kind.${kind}`), document),
           href: ({ item }) => item && linkTo('money', 'items', item.id),
         },
         kind: { label: t('common.type'), value: ({ kind }) => t(`code.kind.${kind}`), place: 'wide-only' },

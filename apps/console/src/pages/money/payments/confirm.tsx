@@ -6,13 +6,14 @@ import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
-import { useVisit, useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit, isDownload, keepsBooks, type MemberVisit } from '../../../visit';
 import { getNewValue } from '../../../parts/approvals/proposal';
 import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { recordFields, RecordInBrief } from '../../../parts/members/record-in-brief';
 import { withHeader } from '../../../parts/page-content';
 import { doubtFields, Related } from './doubts';
+import { noReference } from './pay';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
 
 const document = graphql(
@@ -107,11 +108,17 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
   const { t, format, linkTo } = visit;
   const proposals = (await visit.query(document)).proposals ?? [];
   const payments = proposals.filter(({ kind }) => kind === 'PAYMENT');
-  // Only real payments are on the bank statement, so only their total can be compared with it.
-  const total = sumValues(payments.filter(movesMoney).map(signedAmount)) as Money | undefined;
+  // The total is compared with the bank statement, so it has only new payments. A correction moves no money.
+  const paid = payments.filter((one) => movesMoney(one) && !one.doubts?.replaces);
+  const total = sumValues(paid.map(signedAmount)) as Money | undefined;
+  const standsIn = !keepsBooks(visit) && !payments.some((one) => hasField(one, 'book'));
   const title = t('money.confirm.title');
   return withHeader(
-    { back: [linkTo('money'), t('money.title')], title, note: t('money.confirm.help') },
+    {
+      back: [linkTo('money'), t('money.title')],
+      title,
+      note: t(standsIn ? 'money.confirm.standInHelp' : 'money.confirm.help'),
+    },
     <>
       {proposals.length >= mostListed && <Notice>{t('money.confirm.more')}</Notice>}
       <Table
@@ -153,11 +160,6 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
       </div>
       {one.evidence?.path && <a href={one.evidence.path}>{t('common.viewPaper')}</a>}
       <Owed one={one} />
-      <Related as="replaces" to={one.doubts?.replaces} />
-      <Related as="repeats" to={one.doubts?.repeats} />
-      {one.doubts?.missing && (
-        <Notice tone="bad">{t('money.confirm.belowZero', { amount: format.money(one.doubts.missing) })}</Notice>
-      )}
       {givesCredit(one) && <RecordInBrief of={one.enterprise} />}
     </>
   );
@@ -168,12 +170,7 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
     reference: isSheet && { label: t('money.reference'), value: ({ reference }) => reference },
     changes: {
       label: t('common.details'),
-      cell: (one) => (
-        <ChangesInBrief
-          of={one}
-          stated={['party', 'amount', getCode(one, 'reason') === one.reference ? 'reason' : '']}
-        />
-      ),
+      cell: (one) => <Details one={one} />,
       place: 'full',
     },
     amount: {
@@ -183,6 +180,25 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
       place: 'key',
     },
   };
+}
+
+/** The warnings stand here, since this column has the whole width of a phone. */
+function Details({ one }: { readonly one: Payment }) {
+  const { t, format } = useVisit();
+  const { reference, doubts } = one;
+  const stated = ['party', 'amount', 'kind', ...(getKind(one) === 'TRANSFER' ? ['from', 'to'] : [])];
+  if (reference === noReference) stated.push('reference');
+  if (reference === getCode(one, 'reason')) stated.push('reason');
+  return (
+    <>
+      <Related as="replaces" to={doubts?.replaces} />
+      <Related as="repeats" to={doubts?.repeats} />
+      {doubts?.missing && (
+        <Notice tone="bad">{t('money.confirm.belowZero', { amount: format.money(doubts.missing) })}</Notice>
+      )}
+      <ChangesInBrief of={one} stated={stated} />
+    </>
+  );
 }
 
 /** What a member owes the association and how much more it paid, to notice an amount that was mistyped. */

@@ -87,7 +87,9 @@ function buildColumns(visit: MemberVisit, book: Book, all: readonly Item[]): Tab
   const { t, linkTo } = visit;
   const detailsOf = (item: Item) => {
     const { name, kind, details } = getItemWords(visit, book, item);
-    return joinWithCommas(name !== kind && kind, details, ...getTexts(item));
+    // The details of an unpaid bill end with its reason.
+    const texts = getTexts(item).filter((text) => !item.dueAt || text !== item.reason);
+    return joinWithCommas(name !== kind && kind, details, ...texts);
   };
   return {
     name: {
