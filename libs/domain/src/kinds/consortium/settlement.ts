@@ -66,12 +66,13 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       });
     },
     DividendShared: ({ data }) => {
-      const { enterpriseId, itemId, amount } = data;
+      const { enterpriseId, itemId, amount, dueAt } = data;
       return postCredit(memberParty(enterpriseId), {
         itemId,
         action: consortiumAction(data),
         against: 'surplus',
         amount,
+        ...ifSet({ dueAt }),
       });
     },
     LoanReceived: (event) => {

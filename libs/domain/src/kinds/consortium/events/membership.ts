@@ -148,7 +148,7 @@ export const NetAssetsNoted = defineEvent(
 export const DividendShared = defineEvent(
   'DividendShared',
   'A member’s part of a surplus that the members decided to pay out. The member is owed it.',
-  { ...ofMember, itemId: idSchema, amount: amountSchema },
+  { ...ofMember, itemId: idSchema, amount: amountSchema, dueAt: optional(instantSchema) },
 );
 
 export const LoanReceived = defineEvent(

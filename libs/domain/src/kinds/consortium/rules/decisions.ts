@@ -151,12 +151,13 @@ const accountsEvents: Effect = (consortium, { decisionId, motion }, now) => {
   return [approved, ...corrections, ...redemptions, { type: 'ConsortiumDissolved', data: { consortiumId } }];
 };
 
-/** Shared by the number of shares, exact to the minor unit. */
-const dividendEvents: Effect = (consortium, { decisionId, motion }) => {
+/** Shared by the number of shares, exact to the minor unit. The treasurer has a week to pay it. */
+const dividendEvents: Effect = (consortium, { decisionId, motion }, now) => {
+  const dueAt = later(now, days(7));
   const parts = divideByShares(consortium, motion.amount!, decisionId);
   return [...parts].flatMap(([id, amount]): ConsortiumEvent[] => {
     const itemId = partId('dividend', decisionId, id);
-    const data = { consortiumId: consortium.consortiumId, enterpriseId: id as EnterpriseId, itemId, amount };
+    const data = { consortiumId: consortium.consortiumId, enterpriseId: id as EnterpriseId, itemId, amount, dueAt };
     return amount.minor === 0 ? [] : [{ type: 'DividendShared', data }];
   });
 };
