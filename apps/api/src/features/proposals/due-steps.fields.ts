@@ -1,5 +1,6 @@
 // What a joint action waits for, and for whom.
 import { mapAsync, uniq } from 'es-toolkit';
+import { associationBook } from '@jointly/domain';
 import { ifSet } from '@jointly/kernel';
 import { accounts } from '@jointly/read-models';
 import { nodesShownTo } from '../../core/entities/node.fields';
@@ -39,7 +40,9 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
       const person = await Viewer.of(models.association, personId, models.load, models.clock);
       const own = await keepOwnSteps(steps, id, person, models);
       const mayEnter = await mapAsync(open, ({ partyId, bookId }) => mayEnterOn(partyId, bookId, person, models));
-      return { personId, own: mayEnter.includes(true) ? [...own, 'enterPayments'] : own };
+      // The association's officers may stand in for a consortium's, but only those who keep its book are asked.
+      const keepsBook = mayEnter.includes(true) && (await mayEnterOn(associationBook, open[0]!.bookId, person, models));
+      return { personId, own: keepsBook ? [...own, 'enterPayments'] : own };
     });
     const [proposal] = await actionProposals.answer(viewer, { id }, models);
     const deciders = proposal && (await whoMayDecide.answer(viewer, proposal, models)).map((one) => one.id);
