@@ -39,10 +39,11 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
   );
 }
 
-type Statutes = Readonly<Record<'rules' | 'law', readonly { readonly rule: string; readonly value: string }[]>>;
+type Rules = readonly { readonly rule: string; readonly value: string }[];
+type Statutes = { readonly title: string; readonly rules: Rules; readonly law: Rules };
 
 /** The fields of a meeting without its agenda. They propose the first day that the notice period allows. */
-export function MeetingTimes({ of: { rules, law } }: { readonly of: Statutes }) {
+export function MeetingTimes({ of: { title, rules, law } }: { readonly of: Statutes }) {
   const { t, format } = useVisit();
   // The law applies where the statutes have no rule.
   const days = Number([...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS')?.value) || 0;
@@ -53,7 +54,7 @@ export function MeetingTimes({ of: { rules, law } }: { readonly of: Statutes }) 
         name="title"
         label={t('meeting.call.name')}
         hint={t('meeting.call.notice', { days })}
-        value={t('meeting.call.usualName')}
+        value={t('meeting.call.usualName', { title })}
       />
       <Row>
         <Input name="startsAt" label={t('meeting.call.begins')} text={`${day}T10:00`} />

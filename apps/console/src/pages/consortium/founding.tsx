@@ -125,6 +125,8 @@ function Sign({ of, members }: FoundingProps) {
   const otherMembers = members.filter(({ id }) => !signerIds.has(id));
   const maySign = firm ? maySend(of, 'signStatutes') : otherMembers.length > 0;
   const hasSigned = firm && signerIds.has(firm.id);
+  const amount = of.rules.find(({ rule }) => rule === 'SHARE_PRICE')?.value ?? '0';
+  const price = format.money({ amount, currency: (of.exchange ?? of).currency });
   // Members see only their own signature, so its number would be wrong for them.
   const title = keepsBooks(visit)
     ? t('consortium.sign.signedCount', { count: signatures.length })
@@ -147,7 +149,12 @@ function Sign({ of, members }: FoundingProps) {
           look={hasSigned || maySend(of, 'foundConsortium') ? 'plain' : 'primary'}
         >
           {!firm && <Input name="enterpriseId" options={otherMembers} />}
-          <Input name="shares" hint={isSigning(of.phase) && t('consortium.sign.help')} inputMode="numeric" value="1" />
+          <Input
+            name="shares"
+            hint={isSigning(of.phase) && t('consortium.sign.help', { price })}
+            inputMode="numeric"
+            value="1"
+          />
           {!firm && <Input name="evidence" label={t('equipment.onBehalf.paper')} required />}
         </Form>
       )}

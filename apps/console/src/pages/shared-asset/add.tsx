@@ -1,5 +1,5 @@
 import { graphql } from '../../api/graphql';
-import { Form, Input, Stack } from '../../components';
+import { CheckboxList, Form, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
 import { clustersDocument } from '../../parts/pickers/clusters';
@@ -10,6 +10,7 @@ const document = graphql(`
   query Custodians {
     association {
       roles {
+        role
         person {
           id
           name
@@ -23,7 +24,12 @@ const document = graphql(`
 export async function addMachine(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, who, query } = visit;
   const [{ association }, { clusters }] = await Promise.all([query(document), query(clustersDocument)]);
-  const officers = (association?.roles ?? []).flatMap(({ person }) => person ?? []);
+  const roles = association?.roles ?? [];
+  const officers = roles.flatMap(({ person }) => person ?? []);
+  // Nobody hands an asset over to their own firm. So an officer who is a member needs a second custodian.
+  const custodians = roles.flatMap(({ role, person }) =>
+    person && (person.id === who.me?.person?.id || (role === 'TREASURER' && who.me?.enterprises.length)) ? person : [],
+  );
   const title = t('equipment.add');
   return formPage(
     { back: [linkTo('equipment'), t('equipment.title')], title, note: t('equipment.addHelp') },
@@ -42,7 +48,13 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
       />
       <Input name="meterUnit" label={t('equipment.meterUnit')} hint={t('equipment.meterUnitHelp')} />
       {clusters && clusters.nodes.length > 1 && <Input name="clusterId" options={clusters.nodes} />}
-      <Input name="custodians" label={t('equipment.custodian')} value={who.me?.person?.id} options={officers} />
+      <CheckboxList
+        name="custodians"
+        label={t('equipment.custodian')}
+        hint={t('equipment.custodianHelp')}
+        options={officers}
+        ticked={custodians}
+      />
       <details open={Boolean(visit.refused)}>
         <summary>{t('equipment.moreOnOwner')}</summary>
         <OwnerFields />

@@ -7,6 +7,7 @@ import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { ExchangeInputs } from './exchanges';
+import { isOverdue } from './downtime';
 import { decidesOn } from './missed';
 import { shift } from '../../texts/moments';
 
@@ -119,7 +120,8 @@ function Actions(props: BookingProps) {
   const terms =
     cutOffAt > format.now
       ? t('equipment.booking.freeCancellation', { day: format.shortDay(cutOffAt), time: format.time(cutOffAt) })
-      : status === 'CONFIRMED' && t('equipment.booking.lateCancellation');
+      : status === 'CONFIRMED' &&
+        t(isOverdue(asset, format.now) ? 'equipment.booking.notThere' : 'equipment.booking.lateCancellation');
   return (
     <Stack isTight>
       <small>{isWaiting ? t('equipment.booking.onWaitingList') : terms}</small>

@@ -14,6 +14,10 @@ interface OutOfServiceProps {
   readonly asset: Pick<Asset, 'downtime' | 'retiredAt' | 'dueBackAt'>;
 }
 
+/** Whether a member still has the asset after the end of its booking. */
+export const isOverdue = ({ dueBackAt }: Pick<Asset, 'dueBackAt'>, now: string): boolean =>
+  dueBackAt !== null && dueBackAt < now;
+
 /** Says to everybody that the asset can't be used, and until when or since when. */
 export function OutOfService({ asset }: OutOfServiceProps) {
   const visit = useAssetVisit();
@@ -22,10 +26,11 @@ export function OutOfService({ asset }: OutOfServiceProps) {
 }
 
 /** Why the asset can't be used. The expected end of a downtime is named only while it lies ahead. */
-function whyUnusable({ t, format }: MemberVisit, { downtime, retiredAt, dueBackAt }: OutOfServiceProps['asset']) {
+function whyUnusable({ t, format }: MemberVisit, asset: OutOfServiceProps['asset']) {
+  const { downtime, retiredAt, dueBackAt } = asset;
   if (retiredAt) return t('equipment.retiredSince', { day: format.day(retiredAt) });
   if (!downtime)
-    return dueBackAt && dueBackAt < format.now && t('equipment.stillOut', { time: format.dayAndTime(dueBackAt) });
+    return isOverdue(asset, format.now) && t('equipment.stillOut', { time: format.dayAndTime(dueBackAt!) });
   if (downtime.isUnconfirmed) return t('equipment.breakdownWaits');
   const { expectedEndAt: end } = downtime;
   return end > format.now
@@ -66,7 +71,7 @@ export function Downtime({ asset }: DowntimeProps) {
     <NextSteps
       steps={[next].filter((step) => maySend(asset, step))}
       also={[other].filter((step) => maySend(asset, step))}
-      textOf={(step, name) => (isReport ? t.optional(`stepAgain.${step}.${name}`) : undefined)}
+      textOf={(step, name) => (step === other ? t.optional(`stepAgain.${step}.${name}`) : undefined)}
       values={{ assetId: asset.id }}
       fieldsOf={(step) => fields[step]}
     />

@@ -1,7 +1,7 @@
 import { h, type ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { VisitContext } from '../../visit';
-import { visitBy } from '../../shown-pages.fixture';
+import { shown, visitBy } from '../../shown-pages.fixture';
 import { Displaced } from './booked';
 import { Downtime, OutOfService } from './downtime';
 import { HandOversAndReturns } from './exchanges';
@@ -22,6 +22,29 @@ it.each([
   const children = h(HandOversAndReturns, { asset: { id: 'asset_1', meterUnit: null, timeZone }, toDo });
   const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
   expect([page.includes('Record return'), page.includes('name="occurredAt.at"')]).toEqual([true, can]);
+});
+
+it.each([
+  [30, true],
+  [90, false],
+])('A hand-over %i minutes before the booking is the next step: %s', (minutes, isNext) => {
+  const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
+  const start = new Date(Date.parse(visit.format.now) + minutes * 60_000).toISOString();
+  const toDo = [{ command: 'recordHandOver', subject: { ...subject, start } }];
+  const children = h(HandOversAndReturns, { asset: { id: 'asset_1', meterUnit: null, timeZone: 'UTC' }, toDo });
+  const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
+  expect([page.includes('Record hand-over'), page.includes('Next step')]).toEqual([true, isNext]);
+});
+
+it.each([
+  [[], ['COORDINATOR']],
+  [[{ id: 'mill', name: 'Mill' }], ['COORDINATOR', 'TREASURER']],
+])('A coordinator who acts for %j is offered these custodians: %j', async (enterprises, ticked) => {
+  const roles = ['COORDINATOR', 'TREASURER', 'AUDITOR'].map((role) => ({ role, person: { id: role, name: role } }));
+  const me = { roles: ['COORDINATOR'], person: { id: 'COORDINATOR' }, enterprises };
+  const visit = visitBy(me.roles, () => ({ association: { roles } }), { who: { me } });
+  const page = await shown(visit, 'equipment', 'new');
+  expect([...page.matchAll(/name="custodians" value="(\w+)" checked/g)].map(([, id]) => id)).toEqual(ticked);
 });
 
 describe('The list of an asset’s unused bookings', () => {

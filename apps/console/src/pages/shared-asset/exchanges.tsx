@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Input } from '../../components';
+import { shift } from '../../texts/moments';
 import { useVisit, type MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { useAssetVisit } from './asset-visit';
@@ -84,7 +85,10 @@ interface ExchangesProps extends Omit<InputsProps, 'isLate'> {
   }[];
 }
 
-/** What the viewer hands over to members now, and what comes back from them. */
+/**
+ * What the viewer hands over to members now, and what comes back from them. A member pays from an early hand-over, so
+ * that form is folded until an hour before the booking.
+ */
 export function HandOversAndReturns({ asset, toDo }: ExchangesProps) {
   const { format } = useAssetVisit();
   return (
@@ -92,9 +96,10 @@ export function HandOversAndReturns({ asset, toDo }: ExchangesProps) {
       {toDo.map(({ command, subject }) => {
         if (command !== 'recordHandOver' && command !== 'recordReturn') return null;
         if (!subject || !('asset' in subject) || subject.asset?.id !== asset.id) return null;
+        const isEarly = command === 'recordHandOver' && subject.start > shift(format.now, 3_600_000);
         return (
           <NextSteps
-            steps={[command]}
+            {...(isEarly ? { also: [command] } : { steps: [command] })}
             values={{ bookingId: subject.id }}
             fieldsOf={() => (
               <>

@@ -63,14 +63,13 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
   );
   return (
     <>
-      {priceWaits(asset) && <Notice tone="wait">{visit.t('equipment.costAwaitingApproval')}</Notice>}
       <VisitContext.Provider value={visit}>
         <RejectedPapers of={asset} />
       </VisitContext.Provider>
       {visit.firm && !isMoneyFirst && steps.includes('recordAcquisition') && (
         <Notice tone="wait">{visit.t('equipment.awaitingPurchase')}</Notice>
       )}
-      {!isMoneyFirst && <Waiting of={asset} />}
+      <Waiting of={asset} />
       {!isMoneyFirst && ownSteps}
       {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await fundingSection(visit, asset)}
       {isMoneyFirst && ownSteps}

@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { Card, Figure, Form, Input } from '../../components';
+import { Card, Expected, Figure, Form, Input } from '../../components';
 import { useVisit, type Firm, type Visit } from '../../visit';
 import { counts, latestAmount, type Funded, type Pledge } from './query';
 
@@ -29,6 +29,15 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
             currency={currency}
             value={ownPledge?.amount}
           />
+          {!ownPledge && (
+            <Expected
+              name="amount.amount"
+              label={t('funding.yourPledge')}
+              unit={currency}
+              figure={funding.target}
+              usualUpTo={Number(funding.target.amount)}
+            />
+          )}
         </Form>
       )}
       {ownPledge && maySend(action, 'withdrawPledge') && (
