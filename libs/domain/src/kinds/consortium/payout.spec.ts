@@ -1,4 +1,7 @@
-import { ConsortiumStory, coordinator, etb, officer, paper } from '../../testing';
+import { days } from '@jointly/kernel';
+import type { OpenAccount } from '../../accounts/state/account';
+import { accountStream } from '../../framework/streams';
+import { ConsortiumStory, coordinator, etb, officer, paper, testAssociation } from '../../testing';
 import { ConfirmVotes, NoteNetAssets, ReportVotes } from './commands';
 import type { Motion } from './events';
 
@@ -12,6 +15,14 @@ function withBooks(birr: number, story = new ConsortiumStory()): ConsortiumStory
 }
 
 describe('A payout', () => {
+  it('is due a week after the meeting', () => {
+    const story = withBooks(84_000);
+    story.decides(accounts(84_000), pays(4_000));
+    const { items } = story.world.state<OpenAccount>(accountStream(testAssociation, story.members[0]!, story.id));
+    const dividend = [...items.values()].find(({ itemId }) => itemId.startsWith('dividend'))!;
+    expect(Date.parse(dividend.dueAt!) - Date.parse(story.world.now)).toBeGreaterThan(days(6));
+  });
+
   it('can follow the accounts at the same meeting, but not come before them', () => {
     const story = withBooks(84_000);
     expect(story.calls([pays(4_000), accounts(84_000)]).refusal?.code).toBe('ABOVE_SURPLUS');
