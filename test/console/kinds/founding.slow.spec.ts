@@ -22,7 +22,7 @@ test('A shared machine and a consortium, from nothing, in the pages of two offic
     await send(coordinator, 'Add equipment', { Name: 'Filter press' });
     await openTask(coordinator, 'Record the purchase or loan');
     await send(coordinator, 'Record purchase', { 'Purchase price': '85,000', 'Expected life': '10' });
-    await coordinator.getByText('The purchase price is waiting for a second officer').waitFor();
+    await coordinator.getByText('Waiting for treasurer to approve.').waitFor();
     await openTask(treasurer, 'Approve this cost?');
     await send(treasurer, 'Approve 85,000.00 ETB');
     await openTask(coordinator, 'Put it into service');

@@ -20,7 +20,7 @@ describe('A payout', () => {
     story.decides(accounts(84_000), pays(4_000));
     const { items } = story.world.state<OpenAccount>(accountStream(testAssociation, story.members[0]!, story.id));
     const dividend = [...items.values()].find(({ itemId }) => itemId.startsWith('dividend'))!;
-    expect(Date.parse(dividend.dueAt!) - Date.parse(story.world.now)).toBeGreaterThan(days(6));
+    expect(Date.parse(dividend.dues[0]!.dueAt) - Date.parse(story.world.now)).toBeGreaterThan(days(6));
   });
 
   it('can follow the accounts at the same meeting, but not come before them', () => {
