@@ -260,7 +260,7 @@ test('The page of a shared asset', async () => {
     await second.getByText('Report a breakdown').click();
     await send(second, 'Report breakdown', { 'What is broken?': 'The belt tore' });
     await custodian.goto(`${server.url}/village`);
-    await custodian.getByText('Report downtime').waitFor();
+    await custodian.getByText('Confirm the breakdown').waitFor();
     await open(custodian, other);
     await custodian.getByText('The belt tore').waitFor();
     await send(custodian, 'Confirm breakdown', { 'Expected back in service': '2026-01-09T08:00' });
