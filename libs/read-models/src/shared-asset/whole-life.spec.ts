@@ -1,4 +1,4 @@
-import { sharedAssetEvents, type Asset, type Block, type Booking } from '@jointly/domain';
+import { isAboutChange, sharedAssetEvents, type Asset, type Block, type Booking } from '@jointly/domain';
 import { january } from '@jointly/domain/testing';
 import type { Money } from '@jointly/kernel';
 import { assetLife, chapters, newPress } from '../testing/asset-life';
@@ -11,7 +11,7 @@ const selectBlocks = ({ calendar }: Asset): Block[] => [
 
 describe('A history of an asset with every event type', () => {
   it('has an event of each type', () => {
-    const eventTypes = assetLife().events.map(({ type }) => type);
+    const eventTypes = assetLife().events.flatMap((event) => (isAboutChange(event) ? [] : event.type));
     expect([...new Set(eventTypes)].sort()).toEqual(sharedAssetEvents.map(({ type }) => type).sort());
   });
 
