@@ -26,7 +26,9 @@ import {
 } from '../../rules/asset';
 import { type Slot, bookingIdField } from '../../events/schemas';
 import type { Asset } from '../../state/asset';
-import { allActForEnterprise } from '../../state/downtimes';
+import { bookingIds } from '../../state/bookings';
+import { feeWaivedEvents } from '../../rules/excuses';
+import { allActForEnterprise, minutesDown } from '../../state/downtimes';
 import { displacementRefusal } from '../../rules/upkeep';
 import { downtimeCauseSchema } from '../../events/enums';
 import { assetCommand, memberAssetCommand } from '../asset-command';
@@ -102,18 +104,25 @@ export const ReportDowntime = assetCommand({
       'DOWNTIME',
       downtimeId,
     ).filter((displacement) => !displacesOwnLateBooking(reported, displacement, reportedBy));
-    return accept(...withPromotions(asset, [event, ...displacements, ...correctedBills(asset, event, now)], now));
+    return accept(...withPromotions(asset, [event, ...displacements, ...corrections(asset, reported, now)], now));
   },
 });
 
-/** The uses that were billed in full while a member's report waited for this confirmation are billed again. */
-function correctedBills(asset: Asset, confirmation: SharedAssetEvent, now: Instant): SharedAssetEvent[] {
-  const { isUnconfirmed, start } = asset.downtime ?? {};
-  const after = stateAfter(asset, [confirmation], now);
-  return [...after.bookings.values()]
-    .filter((booking) => isUnconfirmed && booking.bill && isKept(booking, now) && booking.usage!.returnedAt! > start!)
-    .flatMap((booking) => billEvents(after, booking, now));
-}
+/**
+ * A report can come after the asset broke down. Uses since then are billed again, and whoever stayed away or cancelled
+ * since then is excused.
+ */
+const corrections = (before: Asset, after: Asset, now: Instant): SharedAssetEvent[] =>
+  [...after.bookings.values()].flatMap((booking) => {
+    const { bill, usage, blamedBy, excused, start, end, closedAt } = booking;
+    const time = bill ? { start: usage!.handedOverAt, end: usage!.returnedAt! } : { start, end };
+    if (excused || !isKept(booking, now) || minutesDown(after, booking, time) === minutesDown(before, booking, time))
+      return [];
+    if (bill) return billEvents(after, booking, now);
+    if (!blamedBy || closedAt! < after.downtime!.start) return [];
+    const data = { ...bookingIds(after, booking), reason: 'The asset was out of service.' };
+    return [{ type: 'BookingExcused', data }, ...feeWaivedEvents(after, booking, 'EXCUSED')];
+  });
 
 /** Only the enterprise whose time it is can report, so that nobody keeps competitors from booking. */
 const hasTheAsset = onBooking(({ status, start }, { downtime }, { now }) => {

@@ -41,6 +41,15 @@ it('Nobody misses a booking during which a repair ended', () => {
   expect(story.at(monday('13:00')).booking(bookingId)!.status).toBe('DISPLACED');
 });
 
+it('A breakdown that is recorded after the bill lowers it', () => {
+  const story = new AssetStory();
+  const bookingId = story.book(1, monday('10:00'), monday('14:00'));
+  story.handsOver(bookingId, monday('10:00')).takesBack(bookingId, monday('14:00'));
+  const report = { cause: 'BREAKDOWN', expectedEndAt: tomorrow(8) } as const;
+  story.does(ReportDowntime, report, custodian, monday('11:00'));
+  expect(story.booking(bookingId)!.bill!.amount).toEqual(etb(200));
+});
+
 describe('A breakdown that a member reports', () => {
   function reported() {
     const story = new AssetStory();
@@ -63,6 +72,19 @@ describe('A breakdown that a member reports', () => {
     story.at(monday('12:00')).does(EndDowntime, {}, custodian);
     story.takesBack(bookingId, monday('14:00'));
     expect(billed()).toEqual(etb(800));
+  });
+
+  it.each(['misses', 'cancels'])('excuses the member that %s its booking, once it is confirmed', (what) => {
+    const story = new AssetStory({ tariff: { noShowFee: etb(50), lateReleaseFee: etb(50) } });
+    const bookingId = story.book(1, monday('12:00'), monday('14:00'));
+    story.at(monday('12:05')).does(ReportBreakdown, { ...story.naming(bookingId), summary: 'No power' }, first);
+    if (what === 'cancels') story.does(ReleaseBooking, story.naming(bookingId), first);
+    expect(story.at(monday('15:00')).booking(bookingId)!.fee).toBeDefined();
+    story.does(ReportDowntime, { cause: 'BREAKDOWN', expectedEndAt: tomorrow(8) }, custodian);
+    expect(story.booking(bookingId)).toMatchObject({ excused: true });
+    expect(story.booking(bookingId)!.fee).toBeUndefined();
+    const { events } = story.does(ReportDowntime, { cause: 'BREAKDOWN', expectedEndAt: tomorrow(9) }, custodian);
+    expect(events).toMatchObject([{ type: 'DowntimeReported' }]);
   });
 
   it('is refused before the member’s booking has begun', () => {
