@@ -1,7 +1,7 @@
 import { eventually, moveClock } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
-import { found } from '../../scenes/village';
+import { birr, found } from '../../scenes/village';
 import { openTask, send, signIn, type Page } from '../driver';
 
 const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();
@@ -109,5 +109,24 @@ test('A consortium, from its founding to a dividend, by its tasks and next steps
     await member.goto(`${server.url}/village/money`);
     expect(await textOf(member)).toMatch(/Capital\s+Settled[^]*1,000.00[^]*Dividend\s+Settled[^]*300.00/);
     expect(await read(keeper)).toMatch(/^(?![^]*Next step)[^]*Bank\s+3,300.00 ETB/);
+  });
+
+  await step('pays no dividend that a loss after the last vote has used up', async () => {
+    const [book, by] = [address.split('/').at(-1), village.members[1]!.by];
+    const agenda = [{ subject: 'APPROVE_ACCOUNTS' }, { subject: 'PAY_OUT', amount: birr(300) }];
+    const times = { startsAt: '2026-02-02T08:00:00Z', endsAt: '2026-02-02T10:00:00Z' };
+    await by.does('callMeeting', { consortiumId: book, title: 'Second dividend', agenda, ...times });
+    await moveClock(server, times.startsAt);
+    for (const page of [chair, keeper, member]) await vote(page);
+    const expense = { book, category: 'OTHER', reason: 'Repair.', reference: 'Voucher 2', paidAt: times.startsAt };
+    await by.does('enterExpense', { ...expense, amount: birr(200) });
+    await approvePayments(chair);
+    await moveClock(server, times.endsAt);
+    const query = `{ consortium(id: "${book}") { meetings(first: 1) { nodes { items { result { outcome } } } } } }`;
+    const { consortium } = await eventually(
+      () => by.ask(query),
+      (data) => data.consortium.meetings.nodes[0].items[1].result,
+    );
+    expect(consortium.meetings.nodes[0].items).toEqual(['PASSED', 'MOOT'].map((outcome) => ({ result: { outcome } })));
   });
 });

@@ -1,8 +1,9 @@
 // What a consortium's books show, for its meetings.
-import { afterAccounts, consortiumStream, freeSurplus, type ConsortiumState } from '@jointly/domain';
+import { afterAccounts, consortiumStream, freeSurplus, NoteNetAssets, type Consortium, type ConsortiumState } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, moneySchema, subtractMoney } from '@jointly/kernel';
+import { described, moneySchema, subtractMoney, type JsonObject } from '@jointly/kernel';
 import { accounts, consortia, consortiumShape, defineDocument, directory, sectionShape } from '@jointly/read-models';
+import type { MutationContext } from '../../core/commands/handler';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
 import { presentSections } from '../financial-years/annual-statement.fields';
@@ -34,9 +35,25 @@ export const consortiumBooks = defineField(consortiumShape, 'books', {
     (await consortiumVisibility(viewer, id, models)).all ? readBooks(id, models) : null,
 });
 
-/** For mutations, whose commands check who may send them. */
-export const latestBooks = defineQuery({
+const latestBooks = defineQuery({
   waitsFor: [accounts],
   latest: true,
-  answer: (_viewer, { id }: { readonly id: string }, models) => readBooks(id, models),
+  answer: (_viewer, id: string, models) => readBooks(id, models),
+});
+
+/** Notes the net assets in a registered consortium's books, which limit a payout. Resolves to them. */
+export async function noteNetAssets({ send, ask }: MutationContext, consortiumId: string) {
+  const { netAssets } = (await ask(latestBooks, consortiumId)) ?? {};
+  // A repeated request may find other net assets, so each figure has a key of its own.
+  if (netAssets) await send(NoteNetAssets, { consortiumId, netAssets } as JsonObject, `${netAssets.minor}`);
+  return netAssets;
+}
+
+/** Whether a meeting of the consortium still has to decide something. */
+export const hasOpenVote = defineQuery({
+  waitsFor: [],
+  async answer(_viewer, id: string, { association, load }) {
+    const { state } = await load<Consortium>(consortiumStream(association, id));
+    return state.meetings.some(({ items }) => items.some(({ result }) => !result));
+  },
 });

@@ -7,7 +7,6 @@ import {
   newConsortiumId,
   newMeetingId,
   newRulePackId,
-  NoteNetAssets,
   ProposeConsortium,
   RecordGuaranteedDebt,
   RecordMinutes,
@@ -22,7 +21,7 @@ import { mutation } from '../../core/commands/mutation';
 import { mutationInCluster } from '../parties/first-cluster.mutations';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
-import { latestBooks } from './books.fields';
+import { noteNetAssets } from './books.fields';
 import { registerConsortium } from './register.mutations';
 
 export const returns = [changedEntity(consortiumShape)];
@@ -34,15 +33,13 @@ const agendaItemPart: Part = { field: 'itemId', follows: ['consortiumId'] };
 
 /** Notes the net assets in the books before the command. Accounts on an agenda that name no amount get these. */
 const byTheBooks = (command: Pick<AnyCommandDefinition, 'type'>) =>
-  allOrNothing(async ({ send, ask }, data) => {
+  allOrNothing(async (work, data) => {
     const { consortiumId, agenda } = data as { consortiumId: string; agenda?: Motion[] };
-    const { netAssets } = (await ask(latestBooks, { id: consortiumId })) ?? {};
-    if (!netAssets) return send(command, data);
-    // A repeated request may find other net assets, so each figure has a key of its own.
-    await send(NoteNetAssets, { consortiumId, netAssets } as JsonObject, `${netAssets.minor}`);
+    const netAssets = await noteNetAssets(work, consortiumId);
+    if (!netAssets) return work.send(command, data);
     const amount = money(Math.max(0, netAssets.minor), netAssets.currency);
     const motions = agenda?.map((one) => (one.subject === 'APPROVE_ACCOUNTS' ? { amount, ...one } : one));
-    return send(command, { ...data, ...(motions && { agenda: motions }) } as JsonObject);
+    return work.send(command, { ...data, ...(motions && { agenda: motions }) } as JsonObject);
   });
 
 export const consortiumMutations = [

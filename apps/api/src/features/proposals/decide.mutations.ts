@@ -11,6 +11,7 @@ import {
 } from '@jointly/domain';
 import { named, optional, described, enumSchema } from '@jointly/kernel';
 import { defineMutation } from '../../core/commands/define-mutation';
+import { hasOpenVote, noteNetAssets } from '../consortium/books.fields';
 import { seesContacts } from '../parties/association.fields';
 import { requireNoHistory } from '../parties/duplicates.mutations';
 import { hashLogin, login } from '../parties/people';
@@ -92,7 +93,11 @@ async function decideOnOne(
     await work.rehearsed().send({ type }, input);
     await requireNoHistory(work, proposal.subjectId);
   }
-  return work.send({ type }, input);
+  const outcome = await work.send({ type }, input);
+  // An entry that is approved after the last vote still limits a payout.
+  const book = proposal.data['book'] as string | undefined;
+  if (book?.startsWith('consortium_') && (await work.ask(hasOpenVote, book))) await noteNetAssets(work, book);
+  return outcome;
 }
 
 /**
