@@ -47,5 +47,7 @@ export async function choosingLanguage(request: Request, server: Server, languag
 export async function adoptLanguage({ headers }: Request, server: Server, { t, who }: MemberVisit): Promise<void> {
   // Pages are in English also for browsers that ask for a language without a file. So English has to be chosen.
   const isWanted = t.language !== 'en' || headers.get('cookie')?.includes('language=');
-  if (isWanted && who.myMessages?.language !== t.language) await recordLanguage(server, t.language);
+  const isKnown = who.myMessages?.language === languageOfMessages(t.language).language;
+  // The page is shown also while nothing can be recorded.
+  if (isWanted && !isKnown) await recordLanguage(server, t.language).catch(() => undefined);
 }
