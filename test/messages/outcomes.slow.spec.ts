@@ -28,7 +28,7 @@ test('Members who took part are told', async () => {
     await receivers.told(phone, '"Cocoa" has a buyer. Deliver what you promised by');
   });
 
-  await step('that a slot for which they waited is theirs', async () => {
+  await step('that a slot for which they waited is theirs, and that a breakdown has cancelled it', async () => {
     const assetId = await pressInService(village);
     const [waiting, first] = village.members;
     const book = ({ by, enterpriseId }: Village['members'][number], orWait: boolean) =>
@@ -41,6 +41,13 @@ test('Members who took part are told', async () => {
       phone,
       '"Filter press" is held for you. Confirm the booking to keep it. Please answer by 5 January',
     );
+    await village.by.inspector.does('reportDowntime', {
+      assetId,
+      cause: 'BREAKDOWN',
+      expectedEndAt: '2026-01-08T08:00:00Z',
+    });
+    await moveClock(server, '2026-01-05T13:00:00.000Z');
+    await receivers.told(phone, '"Filter press" on 7 January');
   });
 
   await step('that the money for equipment did not come together', async () => {
@@ -55,7 +62,7 @@ test('Members who took part are told', async () => {
     await receivers.told(phone, '"Second press" does not go ahead');
   });
 
-  await step('that a vote passed', async () => {
+  await step('that they are invited to a meeting, and that its vote passed', async () => {
     const company = { clusterId: village.clusterId, title: 'REOP plc', registrationDueAt: '2027-01-01T00:00:00Z' };
     const rules = { rulePackId: 'ethiopia_plc', rules: statutes() };
     const { consortiumId } = await village.by.coordinator.does(
@@ -68,6 +75,10 @@ test('Members who took part are told', async () => {
     await registerCompany(village, consortiumId);
     const agenda = [{ subject: 'ELECT', personId: village.members[0]!.personId, office: 'CHAIR' }];
     const when = { startsAt: '2026-02-02T08:00:00Z', endsAt: '2026-02-02T10:00:00Z' };
+    const called = { title: 'Spring meeting', startsAt: '2026-03-02T08:00:00Z', endsAt: '2026-03-02T10:00:00Z' };
+    await village.by.coordinator.does('callMeeting', { consortiumId, agenda, ...called });
+    await moveClock(server, '2026-01-07T06:00:00.000Z');
+    await receivers.told(phone, 'You are invited to "Spring meeting" on 2 March');
     await decide(server, village, { consortiumId, agenda, ...when });
     await receivers.told(phone, 'The vote at "General meeting" passed');
   });
