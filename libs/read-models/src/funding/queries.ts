@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import type { Instant } from '@jointly/kernel';
 import type { Reader } from '../reader';
 import type { FundingDocument } from './documents';
 import type { fundings } from './projection';
@@ -11,5 +12,15 @@ export class FundingQueries {
     return this.reader.cached(['ofAction', action], () =>
       this.reader.find('fundings', { action }, sql`ORDER BY since`),
     );
+  }
+
+  /** Those that take pledges. */
+  open(): Promise<FundingDocument[]> {
+    return this.reader.find('fundings', {}, sql`AND document ->> 'outcome' ISNULL ORDER BY since DESC`);
+  }
+
+  /** Those that were reached, failed or were cancelled after this time, unless their money is spent. */
+  endedSince(at: Instant): Promise<FundingDocument[]> {
+    return this.reader.find('fundings', {}, sql`AND document ->> 'closedAt' > ${at} AND document ->> 'outcome' != 'SPENT'`);
   }
 }

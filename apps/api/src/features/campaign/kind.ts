@@ -1,7 +1,6 @@
-// How campaigns appear in the list of joint actions, and what members are told of them.
-import { wholeList, type CampaignPhase } from '@jointly/read-models';
+// How campaigns appear in the list of joint actions and among people's tasks.
+import type { CampaignPhase } from '@jointly/read-models';
 import { fundingCommands, type ActionStage, type Kind } from '../joint-actions/kind';
-import { outcomesOfFunding } from '../joint-actions/outcomes';
 import { campaignList, campaignVisibility } from './campaign.fields';
 import { campaignCommands, findCampaignTasks, listCampaignSteps } from './tasks';
 
@@ -22,8 +21,4 @@ export const campaignKind: Kind = {
   stages: campaignStages,
   steps: listCampaignSteps,
   tasks: [findCampaignTasks],
-  outcomes: async (ownEnterprises, models) => {
-    const { entries } = await models.campaigns.campaigns(wholeList);
-    return outcomesOfFunding(entries, ownEnterprises, models);
-  },
 };

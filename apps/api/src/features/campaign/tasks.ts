@@ -2,10 +2,9 @@
 import { campaign } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type CampaignDocument } from '@jointly/read-models';
-import { partition } from 'es-toolkit';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
-import { findFundingTasks, type FindTasks } from '../joint-actions/tasks';
+import type { FindTasks } from '../joint-actions/tasks';
 
 export const campaignCommands: CommandTarget = { aggregate: campaign, id: 'campaignId' };
 
@@ -24,11 +23,8 @@ export async function listCampaignSteps(id: string, models: ReadModels, found: C
   return [isSpent ? 'endCampaign' : 'recordCampaignCost', payments];
 }
 
+/** Closing a funding is among the tasks of fundings. */
 export const findCampaignTasks: FindTasks = async (search) => {
   const { entries } = await search.models.campaigns.campaigns(wholeList);
-  const [raising, others] = partition(entries, ({ isFunding }) => isFunding);
-  return [
-    ...(await findFundingTasks(raising, search)),
-    ...(await findNextSteps(search.viewer.hasOfficeAnywhere ? others : [], search)),
-  ];
+  return findNextSteps(entries.filter(({ isFunding }) => search.viewer.hasOfficeAnywhere && !isFunding), search);
 };

@@ -6,14 +6,7 @@ import { days, later } from '@jointly/kernel';
 import { flatMapAsync } from 'es-toolkit';
 import type { CommandTarget, Listed, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
-import {
-  askToAnswer,
-  findFundingTasks,
-  searchLimit,
-  type FindTasks,
-  type FoundTask,
-  type PossibleTask,
-} from '../joint-actions/tasks';
+import { askToAnswer, searchLimit, type FindTasks, type FoundTask, type PossibleTask } from '../joint-actions/tasks';
 import { partsOfConsortium } from './consortium.fields';
 
 export const consortiumCommands: CommandTarget = {
@@ -83,7 +76,7 @@ export async function listConsortiumSteps(id: string, models: ReadModels, { phas
 
 const isSigning = (phase: string): boolean => phase === 'PROPOSED' || phase === 'SIGNING';
 
-/** Members sign statutes and answer calls for capital. Officers take the next step. */
+/** Members sign the statutes. Officers take the next step. */
 export const findConsortiumTasks: FindTasks = async (search) => {
   const { viewer, own, models } = search;
   const { entries } = await models.consortia.newest(wholeList);
@@ -99,5 +92,5 @@ export const findConsortiumTasks: FindTasks = async (search) => {
         : [];
     },
   );
-  return [...founding, ...(await findNextSteps(entries, search)), ...(await findFundingTasks(entries, search))];
+  return [...founding, ...(await findNextSteps(entries, search))];
 };

@@ -1,13 +1,12 @@
 // What the API has to know about each kind of joint action.
 import { funding, sharingOut } from '@jointly/domain';
-import { enumSchema, type AnyAggregate, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { enumSchema, type AnyAggregate, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/types/connection';
 import type { PageArgs } from '../../core/fields/general.args';
 import type { QueryDefinition } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
 import type { Visibility } from '../../core/rights/visibility';
-import type { Outcome } from './outcomes';
 import type { FindTasks } from './tasks';
 
 export const actionStageSchema = enumSchema(
@@ -74,8 +73,6 @@ export interface Kind {
   readonly steps?: (id: string, models: ReadModels, action: never) => Steps | Promise<Steps>;
   /** What people have to do in joint actions of this kind. */
   readonly tasks: readonly FindTasks[];
-  /** What recently became of joint actions of this kind, for those of the `own` enterprises that took part. */
-  readonly outcomes: (own: readonly EnterpriseId[], models: ReadModels) => Promise<readonly Outcome[]>;
 }
 
 /** Commands that several kinds have besides their own. */

@@ -2,7 +2,6 @@
 import { CloseFunding, Pledge } from '@jointly/domain';
 import type { AnyCommandDefinition, EnterpriseId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import { flatMapAsync } from 'es-toolkit';
 import type { Viewer } from '../../core/rights/viewer';
 
 /** Something that the viewer has to do. */
@@ -57,17 +56,8 @@ export const askToAnswer = (
  * The tasks in joint actions that ask for money: an enterprise that has not answered can pledge, and a coordinator can
  * close a funding that has reached its target.
  */
-export async function findFundingTasks(
-  actions: readonly { readonly id: string }[],
-  { viewer, own, models }: TaskSearch,
-): Promise<PossibleTask[]> {
-  if (own.length === 0 && !viewer.hasOfficeAnywhere) return [];
-  return flatMapAsync(actions, async ({ id }) => {
-    // The read model of fundings may be behind the one that the joint actions come from.
-    const funding = (await models.fundings.ofAction(id)).at(-1);
-    if (!funding || funding.outcome) return [];
-    const about = { subjectId: id, input: { actionId: id } };
-    const toPledge = askToAnswer(own, funding.pledges, { ...about, definition: Pledge, dueAt: funding.closesAt });
-    return viewer.hasOfficeAnywhere ? [...toPledge, { ...about, definition: CloseFunding }] : toPledge;
+export const findFundingTasks: FindTasks = async ({ own, models }) =>
+  (await models.fundings.open()).flatMap(({ action, pledges, closesAt: dueAt }) => {
+    const about = { subjectId: action.id, input: { actionId: action.id } };
+    return [...askToAnswer(own, pledges, { ...about, definition: Pledge, dueAt }), { ...about, definition: CloseFunding }];
   });
-}

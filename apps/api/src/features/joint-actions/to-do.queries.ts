@@ -7,7 +7,7 @@ import { fieldName } from '../../core/graphql/types/field-name';
 import { defineQuery, type WaitsFor } from '../../core/queries/query';
 import { refusalNow } from '../../core/queries/refusal';
 import { kinds, readModelsOfKinds } from './kinds';
-import { isNoObstacle, type FindTasks, type FoundTask, type TaskSearch, type ToDo } from './tasks';
+import { findFundingTasks, isNoObstacle, type FindTasks, type FoundTask, type TaskSearch, type ToDo } from './tasks';
 
 const shape = {
   command: nullable(Type.String(), 'The mutation that does it: "makeCommitment". Null for what has to be paid.'),
@@ -55,7 +55,7 @@ export const toDo = defineQuery({
   isAboutViewer: () => true,
   async answer(viewer, _args: object, models): Promise<ToDo[]> {
     const own = await viewer.ownEnterprises(models.directory);
-    const finders = [...registered.flatMap((one) => one.finders), ...kinds().flatMap(({ tasks }) => tasks)];
+    const finders = [...registered.flatMap((one) => one.finders), findFundingTasks, ...kinds().flatMap(({ tasks }) => tasks)];
     return sortBy(await collectTasks(finders, { viewer, own, models }), [({ dueAt }) => dueAt ?? afterEveryDate]);
   },
 });

@@ -1,12 +1,10 @@
 // What messages tell a person: their tasks, and what has happened to the members for which they act.
-import { mapAsync } from 'es-toolkit';
-import type { MessageInput } from '@jointly/console-contract';
+import { flatMapAsync } from 'es-toolkit';
+import type { MessageInput, News } from '@jointly/console-contract';
 import { mostInMessage, type Task } from '@jointly/domain';
 import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { Viewer } from '../../core/rights/viewer';
-import { creditWrittenOff } from '../accounts/credit-notices';
-import { kinds } from '../joint-actions/kinds';
 import { toDo } from '../joint-actions/to-do.queries';
 import type { ToDo } from '../joint-actions/tasks';
 import { officersWhoMayDecide } from '../proposals/who-may-decide.fields';
@@ -15,14 +13,17 @@ import { isReminderHeldBack } from './held-back';
 import { newsOfMarks } from './news/marks';
 import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfInvoices, newsOfPayments } from './news/money';
-import type { FoundNews } from './news/news';
+import type { FoundNews } from '../joint-actions/news';
+import { newsOfFundings } from './news/fundings';
+import { newsOfMeetings } from './news/meetings';
+import { newsOfSales } from './news/sales';
 import { newsOfPurchases } from './news/purchases';
-import { newsOfCollection, newsOfHandOuts, newsOfRounds } from './news/rounds';
+import { newsOfCollection, newsOfHandOuts, newsOfOrders, newsOfRounds } from './news/rounds';
 import { newsOfBookings } from './news/bookings';
 
 /** One thing that a message can tell. Its key begins with the id of what it is about. */
 export interface Topic extends Task {
-  readonly news?: FoundNews;
+  readonly news?: FoundNews & News;
   readonly task?: MessageInput['tasks'][number];
   readonly lostPhone?: string;
 }
@@ -37,37 +38,27 @@ export async function topicsFor(person: PersonId, models: ReadModels): Promise<T
   const lostPhones = reports.flatMap(({ reportId: key, status }) =>
     status === 'CONFIRMED' ? [{ key, dueAt: null, lostPhone: key }] : [],
   );
-  const news = (await newsFor(own, viewer, models)).map(({ version, ...one }) => ({
-    key: joinKey(one.subjectId, one.became, one.enterpriseId, version),
-    dueAt: null,
-    news: one,
-  }));
-  const tasks = await mapAsync(await toDo.answer(viewer, {}, models), (one) => toTopics(one, viewer, models));
-  return [...lostPhones, ...news, ...tasks.flat()].slice(0, mostInMessage);
+  const news = await newsTopics(own, viewer, models);
+  const tasks = await flatMapAsync(await toDo.answer(viewer, {}, models), (one) => toTopics(one, viewer, models));
+  return [...lostPhones, ...news, ...tasks].slice(0, mostInMessage);
 }
 
 const joinKey = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
 
-async function newsFor(own: readonly EnterpriseId[], viewer: Viewer, models: ReadModels): Promise<FoundNews[]> {
-  if (own.length === 0) return [];
-  const finders = [
-    newsOfBookings,
-    newsOfPurchases,
-    newsOfRounds,
-    newsOfHandOuts,
-    newsOfCollection,
-    newsOfPayments,
-    newsOfInvoices,
-  ];
-  const found = await Promise.all([
-    // These come first, since silence makes them binding and a short message names only the first things.
-    ...own.map((member) => newsOfPhoneOrders(member, models, viewer)),
-    ...kinds().map(({ outcomes }) => outcomes(own, models)),
-    ...own.flatMap((member) => [...finders, newsOfMarks].map((find) => find(member, models, viewer))),
-    creditWrittenOff(own, models),
-  ]);
-  return found.flat();
-}
+/** Orders by phone come first, since silence makes them binding and a short message names only the first things. */
+const newsFinders = [newsOfPhoneOrders, newsOfPurchases, newsOfOrders, newsOfSales, newsOfFundings, newsOfMeetings, newsOfBookings, newsOfRounds, newsOfHandOuts, newsOfCollection, newsOfPayments, newsOfInvoices, newsOfMarks];
+
+/** What has happened to these members. */
+const newsTopics = (own: readonly EnterpriseId[], viewer: Viewer, models: ReadModels): Promise<Topic[]> =>
+  flatMapAsync(newsFinders, (find) =>
+    flatMapAsync(own, async (enterpriseId) =>
+      (await find(enterpriseId, models, viewer)).map(({ version, ...news }) => ({
+        key: joinKey(news.subjectId, news.became, enterpriseId, version),
+        dueAt: null,
+        news: { ...news, enterpriseId },
+      })),
+    ),
+  );
 
 /** Empty for a task of which no message tells. */
 async function toTopics(waiting: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {

@@ -1,8 +1,6 @@
-// How shared assets appear in the list of joint actions, and what members are told of them.
+// How shared assets appear in the list of joint actions and among people's tasks.
 import type { AssetPhase } from '@jointly/domain';
-import { wholeList } from '@jointly/read-models';
 import { fundingCommands, sharingOutCommands, type ActionStage, type Kind } from '../joint-actions/kind';
-import { outcomesOfFunding } from '../joint-actions/outcomes';
 import { sharedAssetList, assetVisibility } from './asset.fields';
 import { assetCommands, findAssetTasks, findBookingsToConfirm, listAssetSteps } from './tasks';
 
@@ -23,8 +21,4 @@ export const assetKind: Kind = {
   stages: assetStages,
   steps: listAssetSteps,
   tasks: [findAssetTasks, findBookingsToConfirm],
-  outcomes: async (own, models) => {
-    const { entries } = await models.sharedAssets.assets(wholeList);
-    return outcomesOfFunding(entries, own, models);
-  },
 };

@@ -5,23 +5,15 @@ import { wholeList, type AssetDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
-import {
-  findFundingTasks,
-  searchLimit,
-  type FindTasks,
-  type PossibleTask,
-  type TaskSearch,
-} from '../joint-actions/tasks';
+import { searchLimit, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
 
 export const assetCommands: CommandTarget = { aggregate: sharedAsset, id: 'assetId' };
 
 export const findAssetTasks: FindTasks = async (search) => {
   const { viewer, models } = search;
   const { entries } = await models.sharedAssets.assets(wholeList);
-  const raising = entries.filter(({ phase }) => phase === 'FUNDING');
   const kept = entries.filter(({ custodianIds }) => viewer.hasOfficeAnywhere || custodianIds.includes(viewer.person));
   return [
-    ...(await findFundingTasks(raising, search)),
     ...(await findNextSteps(kept, search)),
     ...(await flatMapAsync(entries, (asset) => findHandOversAndReturns(asset, search))),
   ];

@@ -1,13 +1,10 @@
 import { graphql } from '../../api/graphql';
-import { loadAll } from '../../api/all';
-import type { PageContent } from '../../frame';
 import { jointActionList, toListRow } from '../../parts/joint-actions/list';
-import type { MemberVisit } from '../../visit';
 import { saleProgress } from './stage';
 
 const document = graphql(`
   query ListSales($after: String) {
-    jointSales(first: 100, after: $after) {
+    list: jointSales(first: 100, after: $after) {
       pageInfo {
         hasNextPage
         endCursor
@@ -23,8 +20,4 @@ const document = graphql(`
   }
 `);
 
-export async function saleList(visit: MemberVisit): Promise<PageContent> {
-  const all = await loadAll(async (after) => (await visit.query(document, { after })).jointSales);
-  const rows = all.map((one) => toListRow(visit, one, saleProgress(one, visit)));
-  return jointActionList(visit, 'sales', 'tag', rows);
-}
+export const saleList = jointActionList('sales', 'tag', document, (one, visit) => toListRow(visit, one, saleProgress(one, visit)));

@@ -1,4 +1,6 @@
 // The lists of purchases, sales, campaigns and consortia.
+import type { TadaDocumentNode } from 'gql.tada';
+import { loadAll, type Connection } from '../../api/all';
 import { EmptyState, LinkButton, Table, type IconName } from '../../components';
 import type { PageContent } from '../../frame';
 import type { StageProgress } from './progress';
@@ -17,26 +19,28 @@ interface Listed {
 }
 
 /** A joint action as a row of its list. `stage` names its present stage or, if it is over, how it ended. */
-export function toListRow(
-  { t }: MemberVisit,
-  { id, title, phase, openedAt }: { id: string; title: string; phase: string; openedAt: string },
-  progress: StageProgress,
-): Listed {
+export function toListRow<Row extends { readonly phase: string }>({ t }: MemberVisit, row: Row, progress: StageProgress) {
   const stage = progress.stages[progress.current];
-  return {
-    id,
-    title,
-    openedAt,
-    stage: stage ?? t(`purchase.ended.${phase as 'CLOSED'}`),
-    isOver: !stage,
-    timeLeft: progress.timeLeft,
-  };
+  return { ...row, ...progress, stage: stage ?? t(`purchase.ended.${row.phase as 'CLOSED'}`), isOver: !stage };
 }
 
 type Kind = 'purchases' | 'sales' | 'campaigns' | 'consortia';
 
-/** All joint actions of one kind. Those that are running come first. */
-export function jointActionList(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly Listed[]): PageContent {
+/** The page with all joint actions of one kind. */
+export const jointActionList =
+  <Row,>(
+    kind: Kind,
+    icon: IconName,
+    document: TadaDocumentNode<{ list: Connection<Row> | null }, { after?: string | null }>,
+    describe: (row: Row, visit: MemberVisit) => Listed,
+  ) =>
+  async (visit: MemberVisit) => {
+    const all = await loadAll(async (after) => (await visit.query(document, { after })).list);
+    return listPage(visit, kind, icon, all.map((one) => describe(one, visit)));
+  };
+
+/** Those that are running come first. */
+function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly Listed[]): PageContent {
   const { t, linkTo } = visit;
   const title = t(`navigation.to.${kind}`);
   const start = mayPropose(visit) && (

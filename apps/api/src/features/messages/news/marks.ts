@@ -1,8 +1,7 @@
 // Tells a member that it was given a quality mark, or that its licence was suspended or withdrawn.
 import { flatMapAsync } from 'es-toolkit';
 import { wholeList } from '@jointly/read-models';
-import { isRecent } from '../../joint-actions/outcomes';
-import type { FindNews } from './news';
+import { isRecent, type FindNews } from '../../joint-actions/news';
 
 export const newsOfMarks: FindNews = async (enterpriseId, models) =>
   flatMapAsync((await models.qualityMarks.marks(wholeList)).entries, async ({ id: subjectId, title }) => {
@@ -11,5 +10,5 @@ export const newsOfMarks: FindNews = async (enterpriseId, models) =>
     if (!licence || !isRecent(licence.decidedAt, models)) return [];
     const { standing, decidedAt: at, endsAt: dueAt } = licence;
     if (standing === 'GIVEN_UP' || standing === 'EXPIRED') return [];
-    return [{ subjectId, enterpriseId, title, became: `MARK_${standing}` as const, version: at, at, dueAt }];
+    return [{ subjectId, title, became: `MARK_${standing}` as const, version: at, at, dueAt }];
   });

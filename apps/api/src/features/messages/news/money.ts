@@ -1,13 +1,9 @@
-// Tells a member of money that was received from it, credited or paid out to it, and of new invoices.
+// Tells a member of money that was received from it, credited to it, paid out or written off, and of new invoices.
 import { sumBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { formatMoney, money, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { MemberInvoiceDocument } from '@jointly/read-models';
-import { nodesShownTo } from '../../../core/entities/node.fields';
-import type { Viewer } from '../../../core/rights/viewer';
-import type { Listed } from '../../joint-actions/kind';
-import { isRecent } from '../../joint-actions/outcomes';
-import type { FindNews, FoundNews } from './news';
+import { isRecent, titleOf, type FindNews, type FoundNews } from '../../joint-actions/news';
 
 /** The payments and invoices of a member that are looked at. */
 const pageSize = 20;
@@ -17,17 +13,13 @@ const formatAmount = ({ minor, currency }: Money) => ({
   currency,
 });
 
-async function titleOf(actionId: string | null, viewer: Viewer, models: ReadModels): Promise<string> {
-  const [action] = await nodesShownTo(viewer, actionId ? [actionId] : [], models);
-  return (action as Listed | undefined)?.title ?? '';
-}
-
 const newsOfKind = {
   PAYMENT_IN: 'PAYMENT_RECEIVED',
   DEPOSIT: 'PAYMENT_RECEIVED',
   CREDIT: 'CREDITED',
   PAYMENT_OUT: 'PAID_OUT',
   ADVANCE: 'PAID_OUT',
+  WRITE_OFF: 'CREDIT_WRITTEN_OFF',
 } as const;
 const kinds = Object.keys(newsOfKind) as (keyof typeof newsOfKind)[];
 
@@ -38,9 +30,10 @@ export const newsOfPayments: FindNews = async (enterpriseId, models, viewer) => 
     .filter(({ amount, recordedAt }) => amount.minor !== 0 && isRecent(recordedAt, models))
     // Purchases and rounds tell of a credit with its credit note.
     .filter(({ kind, actionId }) => kind !== 'CREDIT' || !/^(purchase|round)_/.test(actionId ?? ''))
+    // The write-off of a credit is itself in the association's favour.
+    .filter(({ kind, inFavourOf }) => kind !== 'WRITE_OFF' || inFavourOf === 'ASSOCIATION')
     .map(async ({ id: subjectId, kind, actionId, purpose, amount, paidAt, recordedAt }) => ({
       subjectId,
-      enterpriseId,
       title: purpose ?? (await titleOf(actionId, viewer, models)),
       became: newsOfKind[kind as keyof typeof newsOfKind],
       amount: formatAmount(amount),
@@ -57,7 +50,7 @@ export const newsOfInvoices: FindNews = async (enterpriseId, models, viewer) => 
       const ofSameAction = entries.filter((one) => one.actionId === actionId);
       const title = await titleOf(actionId, viewer, models);
       const isPaid = await arePaid(ofSameAction, enterpriseId, models);
-      return { subjectId, enterpriseId, title, became, number, amount: formatAmount(total), ...(!isPaid && { dueAt }) };
+      return { subjectId, title, became, number, amount: formatAmount(total), ...(!isPaid && { dueAt }) };
     });
   return Promise.all(found);
 };
@@ -69,7 +62,8 @@ async function arePaid(
   { accounts }: ReadModels,
 ): Promise<boolean> {
   const only = { party, actionId: invoices[0]!.actionId, kinds: ['CHARGE'] } as const;
-  const { entries } = await accounts.items({ first: pageSize }, only);
+  const { entries } = await accounts.items({ first: pageSize, backward: true }, only);
   const settled = sumBy(entries, ({ amount, open }) => amount.minor - open.minor);
-  return settled >= sumBy(invoices, ({ total }) => total.minor);
+  // Fees for a machine are charges too, and no invoice lists them.
+  return entries.every(({ open }) => open.minor === 0) && settled >= sumBy(invoices, ({ total }) => total.minor);
 }

@@ -4,7 +4,7 @@ import { isByPhone, limitWithTax, NotePhoneOrderTold, type BasketLine } from '@j
 import { formatMoney } from '@jointly/kernel';
 import { searchLimit } from '../../joint-actions/tasks';
 import { loadRound } from '../../order-round/reading';
-import type { FindNews, FoundNews } from './news';
+import type { FindNews, FoundNews } from '../../joint-actions/news';
 
 export const newsOfPhoneOrders: FindNews = async (enterpriseId, models) => {
   const { entries } = await models.orderRounds.rounds({ first: searchLimit }, { phase: ['OPEN', 'CLOSED'] });
@@ -20,7 +20,7 @@ export const newsOfPhoneOrders: FindNews = async (enterpriseId, models) => {
     const amount = { amount: formatMoney(limitWithTax(round, articles, lines)), currency: round.currency };
     const whenSent = { type: NotePhoneOrderTold.type, data: { roundId, enterpriseId, wordId } };
     return [
-      { subjectId: roundId, enterpriseId, title, became: 'PHONE_ORDER', version: wordId, goods, amount, whenSent },
+      { subjectId: roundId, title, became: 'PHONE_ORDER', version: wordId, goods, amount, whenSent },
     ];
   });
 };

@@ -1,31 +1,37 @@
-// Tells the buyers in a purchase that their goods have arrived, and that they get less than they ordered.
+// Tells members what became of a purchase, that their goods have arrived, and that they get less than they ordered.
+import { flatMapAsync } from 'es-toolkit';
 import { Decimal } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { ActionDocument, ParticipantDocument } from '@jointly/read-models';
-import { isRecent } from '../../joint-actions/outcomes';
 import { searchLimit } from '../../joint-actions/tasks';
-import type { FindNews, FoundNews } from './news';
+import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
 
-const delivered = { phases: ['DELIVERING', 'SETTLING', 'CLOSED'] } as const;
+const phases = ['ORDERED', 'FAILED', 'CANCELLED', 'DELIVERING', 'SETTLING', 'CLOSED'] as const;
 
 export const newsOfPurchases: FindNews = async (member, models) => {
-  const { entries } = await models.bulkPurchases.actions({ first: searchLimit }, delivered);
+  const { entries } = await models.bulkPurchases.actions({ first: 2 * searchLimit }, { phases });
   const recent = entries.filter(({ phase, phaseSince }) => phase === 'DELIVERING' || isRecent(phaseSince, models));
-  const found = recent.map(async (action) => {
-    const part = await models.bulkPurchases.participant(action.id, member);
-    return part?.commitment?.status === 'BINDING' ? newsFor(part, action, models) : [];
+  return flatMapAsync(recent, async (action): Promise<FoundNews[]> => {
+    const { id: subjectId, title, phase } = action;
+    const part = await models.bulkPurchases.participant(subjectId, member);
+    const status = part?.commitment?.status;
+    // If nothing is ordered, members that only registered a demand learn it too.
+    if (phase === 'FAILED' || phase === 'CANCELLED')
+      return status === 'BINDING' || part?.demand ? [{ subjectId, title, became: phase }] : [];
+    if (phase === 'ORDERED' && status === 'RELEASED') return [{ subjectId, title, became: 'LEFT_OUT' }];
+    if (status !== 'BINDING') return [];
+    return phase === 'ORDERED' ? [{ subjectId, title, became: 'GOES_AHEAD' }] : newsFor(part!, action, models);
   });
-  return (await Promise.all(found)).flat();
 };
 
 /** Goods are announced once they have passed the inspection, so that nobody comes for goods that are sent back. */
 async function newsFor(part: ParticipantDocument, action: ActionDocument, models: ReadModels): Promise<FoundNews[]> {
   const { id: subjectId, title, item, collection: place, phase, phaseSince } = action;
-  const { enterpriseId, acceptedQuantity: gets, commitment, isHandedOut } = part;
+  const { acceptedQuantity: gets, commitment, isHandedOut } = part;
   const deliveries = (await models.bulkPurchases.purchase(subjectId))?.deliveries ?? [];
   const lastAccepted = deliveries.findLast(({ inspection }) => inspection && Number(inspection.accepted.value) > 0);
   const isNew = lastAccepted !== undefined && isRecent(lastAccepted.recordedAt, models);
-  const about = { subjectId, enterpriseId, title };
+  const about = { subjectId, title };
   const ordered = commitment!.quantity;
   const found: FoundNews[] = [];
   if (isNew && gets?.value !== '0')

@@ -5,9 +5,9 @@ import { allottedTo, isWeighed, lightestFor, plannedFor } from '@jointly/domain'
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, ifSet, indexBy, type EnterpriseId } from '@jointly/kernel';
 import type { OrderRoundDocument } from '@jointly/read-models';
-import { isRecent } from '../../joint-actions/outcomes';
+import { searchLimit } from '../../joint-actions/tasks';
 import { loadRound } from '../../order-round/reading';
-import type { FindNews, FoundNews } from './news';
+import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
 
 /** The member's newest baskets that are looked at. */
 const newest = { first: 20 };
@@ -18,12 +18,25 @@ async function findRoundsOf(member: EnterpriseId, { orderRounds }: ReadModels): 
   return rounds.filter(({ calledOffAt }) => !calledOffAt);
 }
 
+/** What became of a round, or that the member's basket was left out of its order. */
+export const newsOfOrders: FindNews = async (member, models) => {
+  const only = { phase: ['ORDERED', 'FAILED', 'CANCELLED'] };
+  const { entries } = await models.orderRounds.rounds({ first: searchLimit }, only);
+  const recent = entries.filter(({ calledOffAt, orderedAt }) => isRecent(calledOffAt ?? orderedAt, models));
+  return flatMapAsync(recent, async ({ id: subjectId, title, phase }): Promise<FoundNews[]> => {
+    const [answer] = await models.orderRounds.roundAnswers(subjectId, [member]);
+    if (!answer || answer.status === 'EMPTY') return [];
+    const ordered = answer.status === 'FILLED' ? 'GOES_AHEAD' : 'LEFT_OUT';
+    return [{ subjectId, title, became: phase === 'FAILED' || phase === 'CANCELLED' ? phase : ordered }];
+  });
+};
+
 export const newsOfCollection: FindNews = async (enterpriseId, models) =>
   (await findRoundsOf(enterpriseId, models)).flatMap(
     ({ id: subjectId, title, collectionChangedAt: version, ...round }) => {
       if (!version || !isRecent(version, models)) return [];
       const collection = ifSet({ at: round.deliveryAt, place: round.pickUp });
-      return { subjectId, enterpriseId, title, became: 'COLLECTION_CHANGED', version, ...collection };
+      return { subjectId, title, became: 'COLLECTION_CHANGED', version, ...collection };
     },
   );
 
@@ -58,7 +71,7 @@ async function newsFor(
     0,
     ...cuts.map(({ ordered, gets }) => new Decimal(ordered.value).minus(gets.value)),
   ).toFixed();
-  const about = { subjectId, enterpriseId, title };
+  const about = { subjectId, title };
   const found: FoundNews[] = [];
   if (at && lines.some(({ gets }) => gets.value !== '0'))
     found.push({
@@ -85,6 +98,6 @@ export const newsOfHandOuts: FindNews = async (enterpriseId, models) => {
     });
     // A text message has room for the first line only, so what is more than was ordered comes first.
     const cuts = sortBy(lines, [({ ordered, gets }) => new Decimal(ordered.value).cmp(gets.value)]);
-    return { subjectId, enterpriseId, title: round.title, became: 'TOOK', version: String(since), cuts };
+    return { subjectId, title: round.title, became: 'TOOK', version: String(since), cuts };
   });
 };
