@@ -26,27 +26,18 @@ interface Staged {
   readonly commitmentsCloseAt: string;
 }
 
-/** Only the first and the third stage end at a fixed time. */
-const getDeadline = ({ phase, demandClosesAt, commitmentsCloseAt }: Staged) =>
-  [demandClosesAt, undefined, commitmentsCloseAt][stages[phase]];
-
-/** The stages of a purchase, its current one, and the days left in it. */
-export function purchaseProgress(purchase: Staged, { t, format }: Visit): StageProgress {
-  const current = stages[purchase.phase];
-  const end = getDeadline(purchase);
-  return {
-    stages: Object.values(t.labels('purchase.stages', ['demand', 'offers', 'order', 'delivery', 'payment'])),
-    current,
-    timeLeft: end && end > format.now ? t('common.daysLeft', { days: format.daysLeft(end) }) : undefined,
-  };
-}
+/** The stages of a purchase, and its current one. Only the first and the third end at a fixed time. */
+export const purchaseProgress = ({ phase, demandClosesAt, commitmentsCloseAt }: Staged, { t }: Visit): StageProgress => ({
+  stages: Object.values(t.labels('purchase.stages', ['demand', 'offers', 'order', 'delivery', 'payment'])),
+  current: stages[phase],
+  dueAt: [demandClosesAt, undefined, commitmentsCloseAt][stages[phase]],
+});
 
 /** The stages, with the deadline of the current one. */
 export function PurchaseStages({ of }: { readonly of: Staged }) {
   const visit = useVisit();
-  const { stages: steps, current } = purchaseProgress(of, visit);
-  const end = getDeadline(of);
-  const note = end && end > visit.format.now && visit.t('common.closes', { day: visit.format.lastDay(end) });
+  const { stages: steps, current, dueAt } = purchaseProgress(of, visit);
+  const note = dueAt && dueAt > visit.format.now && visit.t('common.closes', { day: visit.format.lastDay(dueAt) });
   return failedOrWasCancelled(of.phase) ? null : <Steps steps={steps} current={current} note={note} />;
 }
 

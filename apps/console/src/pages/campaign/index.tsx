@@ -36,8 +36,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   const found = data.campaign;
   const { t, linkTo } = visit;
   const phase = needsMoney(found) ? 'FUNDING' : found.phase;
-  const dueAt = isOpen(found) ? found.fundings.at(-1)?.closesAt : null;
-  const { stages, current, timeLeft } = campaignProgress({ phase, dueAt }, visit);
+  const { stages, current } = campaignProgress(phase, visit);
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
@@ -50,7 +49,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
       isNarrow: firm !== undefined,
     },
     <>
-      {phase !== 'CANCELLED' && <Steps steps={stages} current={current} note={timeLeft} />}
+      {phase !== 'CANCELLED' && <Steps steps={stages} current={current} />}
       <Saved campaign={found} />
       {!firm && <Figures campaign={found} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />

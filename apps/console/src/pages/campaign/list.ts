@@ -14,10 +14,9 @@ const document = graphql(`
         title
         phase
         openedAt
-        dueAt
       }
     }
   }
 `);
 
-export const campaignList = jointActionList('campaigns', 'campaign', document, (one, visit) => toListRow(visit, one, campaignProgress(one, visit)));
+export const campaignList = jointActionList('campaigns', 'campaign', document, (one, visit) => toListRow(visit, one, campaignProgress(one.phase, visit)));

@@ -2,38 +2,22 @@
 import { maySend } from '../../api/mutations';
 import { Card, Form, Input, Table } from '../../components';
 import { useVisit, type Firm } from '../../visit';
-import { PartLink } from '../../parts/funding/part-link';
+import { costColumns } from '../../parts/funding/cost-columns';
 import type { Campaign } from './query';
 
 export function Costs({ campaign }: { readonly campaign: Campaign }) {
   const { id, costs } = campaign;
-  const { t } = useVisit();
+  const visit = useVisit();
   if (costs.length === 0) return null;
-  const tones = { COUNTED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
   return (
     <Table
       id="costs"
-      title={t('campaign.costs')}
+      title={visit.t('campaign.costs')}
       rows={costs.toReversed()}
       hasSearch={costs.length > 10}
       columns={{
-        line: { label: t('campaign.line'), value: (cost) => cost.line, note: (cost) => cost.supplier?.name },
-        status: {
-          label: t('funding.status'),
-          cell: ({ status }) => t(`campaign.costStatuses.${status}`),
-          tone: ({ status }) => tones[status],
-        },
-        amount: { label: t('common.amount'), value: (cost) => cost.amount, place: 'key' },
-        actions: maySend(campaign, 'recordCampaignCost') && {
-          label: t('equipment.booking.actions'),
-          cell: (cost) =>
-            cost.status !== 'VOIDED' && (
-              <PartLink actionId={id} command="voidCampaignCost" part={{ costId: cost.id }}>
-                {t('funding.void')}
-              </PartLink>
-            ),
-          place: 'end',
-        },
+        line: { label: visit.t('campaign.line'), value: (cost) => cost.line, note: (cost) => cost.supplier?.name },
+        ...costColumns(visit, id, maySend(campaign, 'recordCampaignCost') && 'voidCampaignCost'),
       }}
     />
   );

@@ -17,7 +17,7 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
       isNarrow: true,
     },
     <>
-      <Steps steps={campaignProgress({ phase: 'PLANNED' }, visit).stages} current={0} />
+      <Steps steps={campaignProgress('PLANNED', visit).stages} current={0} />
       <Card>
         <Form
           mutation="openCampaign"

@@ -19,11 +19,10 @@ interface Staged {
   readonly dueAt: string | null;
 }
 
-/** The stages of a sale, its current one, and the days left in it. */
-export const saleProgress = ({ phase, dueAt }: Staged, { t, format }: Visit): StageProgress => ({
+/** The stages of a sale, and its current one. */
+export const saleProgress = ({ phase }: Staged, { t }: Visit): StageProgress => ({
   stages: Object.values(t.labels('sale.stages', ['promises', 'delivery', 'selling', 'payout'])),
   current: stages[phase],
-  timeLeft: dueAt ? t('common.daysLeft', { days: format.daysLeft(dueAt) }) : undefined,
 });
 
 /** The stages with the deadline of the current one, or that the sale was cancelled. */

@@ -19,7 +19,7 @@ import {
 import { shift } from '../../texts/moments';
 import { useVisit, type MemberVisit } from '../../visit';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
-import { PartLink } from '../../parts/funding/part-link';
+import { costColumns } from '../../parts/funding/cost-columns';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
 import type { AssetProps, Asset } from './asset.query';
 import { costsDocument, statementDocument, type Cost, type Statement } from './finances.query';
@@ -121,15 +121,14 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
 }
 
 function Costs({ asset, rows }: AssetProps & { readonly rows: readonly Cost[] }) {
-  const { t } = useVisit();
+  const visit = useVisit();
+  const { t } = visit;
   const statusOf = ({ voidedAt, awaitsApproval }: Cost) =>
     voidedAt ? 'VOIDED' : awaitsApproval ? 'WAITING' : 'COUNTED';
-  const tones = { COUNTED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
-
   return (
     <Table
       title={t('equipment.runningCosts')}
-      rows={rows}
+      rows={rows.map((one) => ({ ...one, status: statusOf(one) }) as const)}
       hasSearch={rows.length > 10}
       hasDownload
       empty={<EmptyState icon="money" title={t('equipment.noCosts')} />}
@@ -140,22 +139,7 @@ function Costs({ asset, rows }: AssetProps & { readonly rows: readonly Cost[] })
           note: (one) => one.supplier?.name,
         },
         day: { label: t('common.date'), value: (one) => ({ at: one.incurredAt }) },
-        status: {
-          label: t('funding.status'),
-          value: (one) => t(`campaign.costStatuses.${statusOf(one)}`),
-          tone: (one) => tones[statusOf(one)],
-        },
-        amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
-        actions: maySend(asset, 'recordAssetCost') && {
-          label: t('equipment.booking.actions'),
-          cell: (one) =>
-            !one.voidedAt && (
-              <PartLink actionId={asset.id} command="voidAssetCost" part={{ costId: one.id }}>
-                {t('funding.void')}
-              </PartLink>
-            ),
-          place: 'end',
-        },
+        ...costColumns(visit, asset.id, maySend(asset, 'recordAssetCost') && 'voidAssetCost'),
       }}
     />
   );

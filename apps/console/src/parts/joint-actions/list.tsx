@@ -15,7 +15,7 @@ interface Listed {
   readonly isOver: boolean;
   readonly openedAt?: string;
   readonly supplier?: string | null | undefined;
-  readonly timeLeft?: string | undefined;
+  readonly dueAt?: StageProgress['dueAt'];
 }
 
 /** A joint action as a row of its list. `stage` names its present stage or, if it is over, how it ended. */
@@ -41,7 +41,7 @@ export const jointActionList =
 
 /** Those that are running come first. */
 function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly Listed[]): PageContent {
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const title = t(`navigation.to.${kind}`);
   const start = mayPropose(visit) && (
     <LinkButton href={linkTo(kind, 'new')} look="primary" icon="add">
@@ -73,7 +73,7 @@ function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly 
             label: t('common.title'),
             value: (one) => one.title,
             href: (one) => linkTo(kind, one.id),
-            note: (one) => one.timeLeft,
+            note: ({ dueAt }) => dueAt && dueAt > format.now && t('common.daysLeft', { days: format.daysLeft(dueAt) }),
           },
           supplier: all.some(({ supplier }) => supplier) && {
             label: t('common.supplier'),
