@@ -1,4 +1,4 @@
-import { eventually, moveClock } from '../../harness/client';
+import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, found } from '../../scenes/village';
@@ -82,10 +82,11 @@ test('A consortium, from its founding to a dividend, by its tasks and next steps
     await openTask(secretary, 'File the signed minutes');
   });
 
+  let incomeId = '';
   await step('approves the accounts in its books and a dividend at one meeting', async () => {
     const income = { book: address.split('/').at(-1), category: 'OTHER', reason: 'Milling.', reference: 'Voucher 1' };
-    const amount = { amount: '1200', currency: 'ETB' };
-    await village.members[1]!.by.does('enterIncome', { ...income, amount, paidAt: '2026-01-14T07:00:00Z' });
+    const paid = { amount: birr(1200), paidAt: '2026-01-14T07:00:00Z' };
+    incomeId = (await village.members[1]!.by.does('enterIncome', { ...income, ...paid }, 'itemId')).itemId;
     await approvePayments(chair);
     await chair.goto(address);
     await chair.getByRole('link', { name: 'Call a meeting' }).click();
@@ -118,9 +119,8 @@ test('A consortium, from its founding to a dividend, by its tasks and next steps
     await by.does('callMeeting', { consortiumId: book, title: 'Second dividend', agenda, ...times });
     await moveClock(server, times.startsAt);
     for (const page of [chair, keeper, member]) await vote(page);
-    const expense = { book, category: 'OTHER', reason: 'Repair.', reference: 'Voucher 2', paidAt: times.startsAt };
-    await by.does('enterExpense', { ...expense, amount: birr(200) });
-    await approvePayments(chair);
+    const reversal = await by.does('reverseItem', { itemId: incomeId, reason: 'It never came.' }, proposals);
+    await village.members[0]!.by.does('decide', verdict(reversal));
     await moveClock(server, times.endsAt);
     const query = `{ consortium(id: "${book}") { meetings(first: 1) { nodes { items { result { outcome } } } } } }`;
     const { consortium } = await eventually(

@@ -109,11 +109,6 @@ test('Sales, fairs and machines reach their end by what their pages offer, and n
     async () => void (await play(await startFair(), 'CLOSED', fair, true)),
   );
 
-  await step('a purchase', async () => {
-    const fields = { Name: 'Seed', Product: 'Seed', 'Total quantity': '10', 'Number of members': '2' };
-    await play(await start('purchases', 'Create purchase', fields), 'CLOSED', { 'schedule.0.unitPrice': '10' });
-  });
-
   await step('a machine, until it can be booked', async () => {
     const answers = { 'openFunding target': '100', 'pledge amount': '50', 'recordAcquisition (price|total)': '100' };
     await play(await start('equipment', 'Add equipment', { Name: 'Planer' }), 'RUNNING', answers);

@@ -21,6 +21,10 @@ export class FundingQueries {
 
   /** Those that were reached, failed or were cancelled after this time, unless their money is spent. */
   endedSince(at: Instant): Promise<FundingDocument[]> {
-    return this.reader.find('fundings', {}, sql`AND document ->> 'closedAt' > ${at} AND document ->> 'outcome' != 'SPENT'`);
+    return this.reader.find(
+      'fundings',
+      {},
+      sql`AND document ->> 'closedAt' > ${at} AND document ->> 'outcome' != 'SPENT'`,
+    );
   }
 }

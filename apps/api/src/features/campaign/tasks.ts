@@ -26,5 +26,8 @@ export async function listCampaignSteps(id: string, models: ReadModels, found: C
 /** Closing a funding is among the tasks of fundings. */
 export const findCampaignTasks: FindTasks = async (search) => {
   const { entries } = await search.models.campaigns.campaigns(wholeList);
-  return findNextSteps(entries.filter(({ isFunding }) => search.viewer.hasOfficeAnywhere && !isFunding), search);
+  return findNextSteps(
+    entries.filter(({ isFunding }) => search.viewer.hasOfficeAnywhere && !isFunding),
+    search,
+  );
 };

@@ -1,5 +1,12 @@
 // What a consortium's books show, for its meetings.
-import { afterAccounts, consortiumStream, freeSurplus, NoteNetAssets, type Consortium, type ConsortiumState } from '@jointly/domain';
+import {
+  afterAccounts,
+  consortiumStream,
+  freeSurplus,
+  NoteNetAssets,
+  type Consortium,
+  type ConsortiumState,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { described, moneySchema, subtractMoney, type JsonObject } from '@jointly/kernel';
 import { accounts, consortia, consortiumShape, defineDocument, directory, sectionShape } from '@jointly/read-models';

@@ -59,5 +59,8 @@ export const askToAnswer = (
 export const findFundingTasks: FindTasks = async ({ own, models }) =>
   (await models.fundings.open()).flatMap(({ action, pledges, closesAt: dueAt }) => {
     const about = { subjectId: action.id, input: { actionId: action.id } };
-    return [...askToAnswer(own, pledges, { ...about, definition: Pledge, dueAt }), { ...about, definition: CloseFunding }];
+    return [
+      ...askToAnswer(own, pledges, { ...about, definition: Pledge, dueAt }),
+      { ...about, definition: CloseFunding },
+    ];
   });

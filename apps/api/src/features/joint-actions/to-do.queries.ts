@@ -55,7 +55,11 @@ export const toDo = defineQuery({
   isAboutViewer: () => true,
   async answer(viewer, _args: object, models): Promise<ToDo[]> {
     const own = await viewer.ownEnterprises(models.directory);
-    const finders = [...registered.flatMap((one) => one.finders), findFundingTasks, ...kinds().flatMap(({ tasks }) => tasks)];
+    const finders = [
+      ...registered.flatMap((one) => one.finders),
+      findFundingTasks,
+      ...kinds().flatMap(({ tasks }) => tasks),
+    ];
     return sortBy(await collectTasks(finders, { viewer, own, models }), [({ dueAt }) => dueAt ?? afterEveryDate]);
   },
 });

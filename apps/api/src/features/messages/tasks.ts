@@ -46,7 +46,21 @@ export async function topicsFor(person: PersonId, models: ReadModels): Promise<T
 const joinKey = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
 
 /** Orders by phone come first, since silence makes them binding and a short message names only the first things. */
-const newsFinders = [newsOfPhoneOrders, newsOfPurchases, newsOfOrders, newsOfSales, newsOfFundings, newsOfMeetings, newsOfBookings, newsOfRounds, newsOfHandOuts, newsOfCollection, newsOfPayments, newsOfInvoices, newsOfMarks];
+const newsFinders = [
+  newsOfPhoneOrders,
+  newsOfPurchases,
+  newsOfOrders,
+  newsOfSales,
+  newsOfFundings,
+  newsOfMeetings,
+  newsOfBookings,
+  newsOfRounds,
+  newsOfHandOuts,
+  newsOfCollection,
+  newsOfPayments,
+  newsOfInvoices,
+  newsOfMarks,
+];
 
 /** What has happened to these members. */
 const newsTopics = (own: readonly EnterpriseId[], viewer: Viewer, models: ReadModels): Promise<Topic[]> =>

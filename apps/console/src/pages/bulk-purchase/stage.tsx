@@ -27,7 +27,10 @@ interface Staged {
 }
 
 /** The stages of a purchase, and its current one. Only the first and the third end at a fixed time. */
-export const purchaseProgress = ({ phase, demandClosesAt, commitmentsCloseAt }: Staged, { t }: Visit): StageProgress => ({
+export const purchaseProgress = (
+  { phase, demandClosesAt, commitmentsCloseAt }: Staged,
+  { t }: Visit,
+): StageProgress => ({
   stages: Object.values(t.labels('purchase.stages', ['demand', 'offers', 'order', 'delivery', 'payment'])),
   current: stages[phase],
   dueAt: [demandClosesAt, undefined, commitmentsCloseAt][stages[phase]],

@@ -19,4 +19,6 @@ const document = graphql(`
   }
 `);
 
-export const campaignList = jointActionList('campaigns', 'campaign', document, (one, visit) => toListRow(visit, one, campaignProgress(one.phase, visit)));
+export const campaignList = jointActionList('campaigns', 'campaign', document, (one, visit) =>
+  toListRow(visit, one, campaignProgress(one.phase, visit)),
+);

@@ -20,4 +20,6 @@ const document = graphql(`
   }
 `);
 
-export const saleList = jointActionList('sales', 'tag', document, (one, visit) => toListRow(visit, one, saleProgress(one, visit)));
+export const saleList = jointActionList('sales', 'tag', document, (one, visit) =>
+  toListRow(visit, one, saleProgress(one, visit)),
+);

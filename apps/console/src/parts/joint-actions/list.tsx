@@ -19,7 +19,11 @@ interface Listed {
 }
 
 /** A joint action as a row of its list. `stage` names its present stage or, if it is over, how it ended. */
-export function toListRow<Row extends { readonly phase: string }>({ t }: MemberVisit, row: Row, progress: StageProgress) {
+export function toListRow<Row extends { readonly phase: string }>(
+  { t }: MemberVisit,
+  row: Row,
+  progress: StageProgress,
+) {
   const stage = progress.stages[progress.current];
   return { ...row, ...progress, stage: stage ?? t(`purchase.ended.${row.phase as 'CLOSED'}`), isOver: !stage };
 }
@@ -36,7 +40,12 @@ export const jointActionList =
   ) =>
   async (visit: MemberVisit) => {
     const all = await loadAll(async (after) => (await visit.query(document, { after })).list);
-    return listPage(visit, kind, icon, all.map((one) => describe(one, visit)));
+    return listPage(
+      visit,
+      kind,
+      icon,
+      all.map((one) => describe(one, visit)),
+    );
   };
 
 /** Those that are running come first. */

@@ -6,13 +6,18 @@ import { searchLimit } from '../../joint-actions/tasks';
 export const newsOfMeetings: FindNews = async (member, models) => {
   const meetings = await models.consortia.meetingsUntil(startOfNews(models), searchLimit);
   const isMember = ({ enterpriseId }: { readonly enterpriseId: string }) => enterpriseId === member;
-  return flatMapAsync(meetings, async ({ id: subjectId, consortiumId, title, endsAt, items, isCancelled }): Promise<FoundNews[]> => {
-    if (isCancelled && endsAt > models.clock.now())
-      return (await models.consortia.capTable(consortiumId)).some(isMember) ? [{ subjectId, title, became: 'CANCELLED' }] : [];
-    const couldVote = items.some(({ ballots }) => ballots.some(isMember));
-    if (!couldVote || !isRecent(endsAt, models) || items.some(({ result }) => !result)) return [];
-    const passed = items.filter(({ result }) => result!.outcome === 'PASSED').length;
-    // `COUNTED` means that some items passed and others did not.
-    return [{ subjectId, title, became: passed === items.length ? 'PASSED' : passed === 0 ? 'REJECTED' : 'COUNTED' }];
-  });
+  return flatMapAsync(
+    meetings,
+    async ({ id: subjectId, consortiumId, title, endsAt, items, isCancelled }): Promise<FoundNews[]> => {
+      if (isCancelled && endsAt > models.clock.now())
+        return (await models.consortia.capTable(consortiumId)).some(isMember)
+          ? [{ subjectId, title, became: 'CANCELLED' }]
+          : [];
+      const couldVote = items.some(({ ballots }) => ballots.some(isMember));
+      if (!couldVote || !isRecent(endsAt, models) || items.some(({ result }) => !result)) return [];
+      const passed = items.filter(({ result }) => result!.outcome === 'PASSED').length;
+      // `COUNTED` means that some items passed and others did not.
+      return [{ subjectId, title, became: passed === items.length ? 'PASSED' : passed === 0 ? 'REJECTED' : 'COUNTED' }];
+    },
+  );
 };

@@ -19,8 +19,6 @@ export const newsOfPhoneOrders: FindNews = async (enterpriseId, models) => {
     });
     const amount = { amount: formatMoney(limitWithTax(round, articles, lines)), currency: round.currency };
     const whenSent = { type: NotePhoneOrderTold.type, data: { roundId, enterpriseId, wordId } };
-    return [
-      { subjectId: roundId, title, became: 'PHONE_ORDER', version: wordId, goods, amount, whenSent },
-    ];
+    return [{ subjectId: roundId, title, became: 'PHONE_ORDER', version: wordId, goods, amount, whenSent }];
   });
 };
