@@ -5,10 +5,12 @@ import {
   requiresRole,
   supplierIsActive,
   getRules,
+  listOfficers,
   type AssociationLookups,
   type SupplierLookups,
   type PolicyOn,
 } from '../../../authority';
+import { isDelegate } from '../../../authority/delegates';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
@@ -55,6 +57,12 @@ export const RecordSaleOffer = saleCommand({
   },
 });
 
+/** If every officer sells, nobody is impartial, and the sale could never get a buyer. The gain then stays unverified. */
+const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, command, known) =>
+  listOfficers(known, command.now).every((officer) => isDelegate(sale, officer))
+    ? undefined
+    : isNoDelegate(sale, command, known);
+
 export const NoteGatePrices = saleCommand({
   type: 'NoteGatePrices',
   description:
@@ -62,7 +70,7 @@ export const NoteGatePrices = saleCommand({
   fields: { ...gatePriceFields, evidence: described(evidenceSchema, 'The traders whose prices they are.') },
   allowed: [requiresRole('VERIFIER')],
   // With `all`, every grade needs a price.
-  rules: [isNoDelegate, isPast('notedAt'), arePrices({ all: true })],
+  rules: [isImpartialIfAnyoneIs, isPast('notedAt'), arePrices({ all: true })],
   decide: recordAs('GatePricesNoted'),
 });
 
