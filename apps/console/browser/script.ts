@@ -200,6 +200,17 @@
     next.focus();
   });
 
+  // A figure that is filled in for one choice, such as a member, follows that choice until the person types another one.
+  document.addEventListener('change', (event) => {
+    const { form, name: changed, value: choice } = event.target as HTMLSelectElement;
+    for (const { value } of form?.querySelectorAll<HTMLInputElement>('[name=expected]') ?? []) {
+      const { name, by, figures } = JSON.parse(value) as { name: string; by?: string; figures: Record<string, string> };
+      const field = form!.elements.namedItem(name) as HTMLInputElement;
+      if (by === changed && field.defaultValue)
+        field.defaultValue = Number(figures[choice]) ? writeFigure(Number(figures[choice])) : '';
+    }
+  });
+
   // A changed field presses the button that its `data-now` names. If the person presses another button first, this does
   // not happen.
   document.addEventListener('input', () => ++latestNumber);

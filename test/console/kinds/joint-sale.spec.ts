@@ -66,6 +66,8 @@ test('A whole joint sale from the console alone', async () => {
       await send(page, 'Approve');
     }
     await at(coordinator);
+    await send(coordinator, 'Mark lot as sent', { 'Waybill number': '16' });
+    await send(coordinator, 'Take back');
     await send(coordinator, 'Mark lot as sent', { 'Waybill number': '17' });
     await at(treasurer);
     await send(treasurer, 'Save result', { 'Accepted (kg)': '800', ...rate('110') });
@@ -121,6 +123,7 @@ test('A whole joint sale from the console alone', async () => {
     await send(treasurer, 'Approve selected');
     await at(treasurer);
     await send(treasurer, 'Share proceeds');
+    expect(await treasurer.getByRole('main').innerText()).not.toContain('has to approve it');
     const payment = cashier.getByRole('link', { name: 'Record payment' });
     for (const _ of members) {
       await eventually(

@@ -16,11 +16,12 @@ const pages: Readonly<Record<string, string>> = {
 };
 
 /**
- * The page of a piece of news: the invoice if it has a number, the member's account for an item, or else its subject.
+ * The page of a piece of news: the invoice if it has a number, its joint action, or else the member's account.
  */
 function getPagePath({ subjectId: id, number }: News): string[] {
   if (number) return ['invoices', id];
-  return id.startsWith('item_') ? ['money'] : [pages[id.split('_')[0]!]!, id];
+  const page = pages[id.split('_')[0]!];
+  return page ? [page, id] : ['money'];
 }
 
 /** The news, and then the tasks. An invoice and its bill make one paragraph. */

@@ -17,7 +17,7 @@ import type { Cookies } from './cookies';
 import { readForm, type FormReader } from './form';
 
 interface Payload extends Pick<Sent, 'createdId' | 'secret' | 'listed'> {
-  readonly proposals: readonly { readonly status: string; readonly noApprover: string | null }[];
+  readonly proposals: readonly { readonly kind: string; readonly status: string; readonly noApprover: string | null }[];
   readonly consistencyToken: string | null;
   readonly userErrors: readonly Refusal[];
 }
@@ -50,9 +50,11 @@ export const sendingForms =
     if (consistencyToken) cookies.noteWrite(consistencyToken);
     // The list of proposals is also empty if it could not be read. It then has an error.
     const isUnknown = errors.some(({ path }) => path?.[1] === 'proposals');
-    const isWaiting = proposals.some(({ noApprover }) => noApprover)
+    // The check of a gain holds nothing up: what the form did has taken effect.
+    const needed = proposals.filter(({ kind }) => kind !== 'GAIN');
+    const isWaiting = needed.some(({ noApprover }) => noApprover)
       ? 'nobody'
-      : proposals.some(({ status }) => status === 'OPEN');
+      : needed.some(({ status }) => status === 'OPEN');
     return {
       refused: userErrors.map(read.placeInForm),
       awaitsApproval: isUnknown ? 'unknown' : isWaiting,
@@ -108,7 +110,7 @@ function writeDocument(schema: GraphQLSchema, mutation: string): string {
   const created = Object.values(fields).find(({ type }) => String(type) === 'ID');
   return `mutation($input: ${findInputType(schema, mutation).name}!) {
     done: ${mutation}(input: $input) {
-      consistencyToken proposals { status noApprover } userErrors { code message path values { name text } }
+      consistencyToken proposals { kind status noApprover } userErrors { code message path values { name text } }
       ${created ? `createdId: ${created.name}` : ''}
       ${fields['listed'] ? 'listed { entered updated }' : ''}
       ${fields['secret'] ? 'secret' : ''}

@@ -1,12 +1,13 @@
 // What was sent to the buyer, and what selling cost.
 import { maySend } from '../../api/mutations';
-import { FoldedForm, Input, Table } from '../../components';
+import { FoldedForm, Form, Input, Table } from '../../components';
 import { useVisit } from '../../visit';
 import { sumQuantities } from './members';
 import type { OfSale, StaffSale } from './staff.query';
 
-export function Lots({ sale: { lots, item } }: OfSale) {
+export function Lots({ sale }: OfSale) {
   const { t } = useVisit();
+  const { id: saleId, lots, item } = sale;
   return lots.length === 0 ? null : (
     <Table
       id="lots"
@@ -17,6 +18,21 @@ export function Lots({ sale: { lots, item } }: OfSale) {
         sent: { label: t('sale.sent'), value: ({ deliveries }) => sumQuantities(deliveries, item.unit), total: true },
         accepted: { label: t('purchase.figures.accepted'), value: ({ result }) => result?.accepted, total: true },
         amount: { label: t('sale.sold'), value: ({ result }) => result?.amount, total: true },
+        // A lot without deliveries is dissolved. Its deliveries can then be corrected and sent again.
+        undo: maySend(sale, 'sendSaleLot') && {
+          label: t('sale.undoLot'),
+          cell: ({ id: lotId, reference, result }) =>
+            !result && (
+              <Form
+                mutation="sendSaleLot"
+                values={{ saleId, lotId, reference }}
+                submit={t('sale.undoLot')}
+                done={t('sale.lotUndone')}
+                look="plain"
+              />
+            ),
+          place: 'end',
+        },
       }}
     />
   );

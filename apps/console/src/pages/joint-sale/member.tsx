@@ -122,9 +122,9 @@ function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }:
       pageSize={Infinity}
       columns={{
         grade: { label: t('sale.fields.grade'), value: (grade) => grade },
-        promised: Boolean(contract && part) && {
+        promised: part !== null && {
           label: t('sale.myPromise'),
-          value: (grade) => inGrade(part!.promised, grade)?.quantity,
+          value: (grade) => inGrade(part.promised, grade)?.quantity,
         },
         alone: { label: t('sale.alone'), ...priceIn(alone) },
         together: contract !== null && {

@@ -25,7 +25,12 @@ export async function openSale(visit: MemberVisit): Promise<PageContent> {
       </FieldGroup>
       <Input name="terms.target" unitFrom="item.unit" label={t('sale.open.target')} />
       <Input name="terms.advance" label={t('sale.open.advance')} hint={t('sale.open.advanceHint')} isShare />
-      <Input name="terms.priceAlone" label={t('sale.open.priceAlone')} hint={t('sale.open.priceAloneHint')} />
+      <Input
+        name="terms.priceAlone"
+        label={t('sale.open.priceAlone')}
+        hint={t('sale.open.priceAloneHint')}
+        value={t('sale.open.usualPriceAlone')}
+      />
     </Form>,
   );
 }

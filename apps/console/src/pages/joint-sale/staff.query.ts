@@ -162,6 +162,11 @@ const staffDocument = graphql(
             currency
           }
         }
+        proposals {
+          enterprise {
+            id
+          }
+        }
         ...RejectedPapers
         ...DueFields
         viewerActions {

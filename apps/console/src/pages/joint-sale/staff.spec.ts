@@ -5,7 +5,14 @@ const sale = {
   ...{ id: 'sale_1', title: 'Cocoa', phase: 'COLLECTING', dueAt: '2026-04-01T00:00:00Z', currency: 'ETB' },
   ...{ item: { name: 'Cocoa', unit: 'kg' }, terms: { grades: ['fermented'], target: kg('500') } },
   ...{ promised: kg('500'), handedOver: kg('480'), gatePrices: [], offers: [], contract: null, lots: [], costs: [] },
-  ...{ parts: { nodes: [], pageInfo: noMore }, rejectedPapers: [], viewerActions: [], dueSteps: [], shares: [] },
+  ...{
+    parts: { nodes: [], pageInfo: noMore },
+    proposals: [],
+    rejectedPapers: [],
+    viewerActions: [],
+    dueSteps: [],
+    shares: [],
+  },
 };
 const pageOf = (more: object, visit: object = {}) => {
   const answer = () => ({ jointSale: { ...sale, ...more }, enterprises: { nodes: [], pageInfo: noMore } });
@@ -22,6 +29,23 @@ it('The form for a sale’s delivery offers an earlier delivery to correct', asy
       { who: { me: { roles: ['COORDINATOR'], enterprises: [] } } },
     ),
   ).toMatch(/name="corrects"[^]*value="delivery_1">Mill, 480 kg, February 2</);
+});
+
+it('The form for a delivery begins with the rest of the first member whose delivery does not wait for approval', async () => {
+  const part = (id: string, delivered: string) => ({
+    ...{ enterprise: { id, name: id }, isExcused: false, promised: [{ grade: 'fermented', quantity: kg('400') }] },
+    deliveries: [{ id, grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg(delivered) }],
+  });
+  const page = await pageOf(
+    {
+      parts: { nodes: [part('waits', '10'), part('next', '150')], pageInfo: noMore },
+      proposals: [{ enterprise: { id: 'waits' } }],
+      contract: { prices: [{ grade: 'fermented', unitPrice: { amount: '3', currency: 'ETB' } }] },
+      viewerActions: [{ command: 'recordSaleDelivery', refusal: null }],
+    },
+    { who: { me: { roles: ['COORDINATOR'], enterprises: [] } } },
+  );
+  expect(page).toMatch(/<option [^>]*selected[^>]*>next<[^]*value="250"/);
 });
 
 it('The page of a sale lists rejected entries from paper, with the reason', async () => {

@@ -1,7 +1,7 @@
-import { sortBy, sumBy, uniqBy } from 'es-toolkit';
+import Decimal from 'decimal.js';
+import { sortBy, uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Checkbox, FieldGroup, Hidden, Input, ReasonField } from '../../components';
-import type { Quantity } from '../../texts/formatter';
 import { keepsBooks, useMemberVisit, useVisit, type Visit } from '../../visit';
 import { Exchange, Rate } from '../../parts/money/exchange';
 import { ownSteps } from '../../parts/tasks/due';
@@ -30,12 +30,6 @@ const nextLot = (sale: StaffSale): Delivery[] =>
 
 const deliveryInWords = ({ format }: Visit, { enterprise, quantity, weighedAt }: Delivery): string =>
   [format.name(enterprise), format.quantity(quantity), format.day(weighedAt)].join(', ');
-
-/** Expects the sum of the quantities that belong to the choice in the field `by`. */
-const expectTotal = (by: string, choices: readonly (readonly [id: string, readonly { quantity: Quantity }[]])[]) => ({
-  by,
-  of: Object.fromEntries(choices.map(([id, all]) => [id, sumBy(all, ({ quantity }) => Number(quantity.value))])),
-});
 
 /** A price for each grade. */
 function Prices({
@@ -102,31 +96,44 @@ const fields = {
     const { item, contract } = sale;
     const visit = useMemberVisit();
     const { t, format, who } = visit;
+    const isOwn = (id?: string) => who.me?.enterprises.some((own) => own.id === id);
+    const rows = listMembers(sale, format.now);
+    // A delivery that waits for approval is not asked for again.
+    const next = rows.find(
+      ({ enterprise, status }) =>
+        status === 'missing' &&
+        !isOwn(enterprise?.id) &&
+        !sale.proposals.some((one) => one.enterprise?.id === enterprise?.id),
+    );
+    const expected = Object.fromEntries(
+      rows.map(({ enterprise, owed, delivered, status }) => [
+        enterprise?.id,
+        status === 'missing' ? Decimal.sub(owed.value, delivered.value).toFixed() : owed,
+      ]),
+    );
     // A former member still hands over what it promised. Nobody records the goods of a member for which they act.
     const members = uniqBy(
-      [...listMembers(sale, format.now).flatMap(({ enterprise }) => enterprise ?? []), ...data.members],
+      [...rows.flatMap(({ enterprise }) => enterprise ?? []), ...data.members],
       ({ id }) => id,
-    ).filter(({ id }) => !who.me?.enterprises.some((own) => own.id === id));
+    ).filter(({ id }) => !isOwn(id));
     const earlier = unsentDeliveries(sale).map((one) => [one.id, deliveryInWords(visit, one)] as const);
     return (
       <>
-        <Input name="enterpriseId" options={members} />
+        <Input name="enterpriseId" options={members} value={next?.enterprise?.id} />
         <Input name="grade" options={contract!.prices.map(({ grade }) => ({ id: grade, name: grade }))} />
         <Input
           name="quantity"
           label={t('sale.fields.weight', { unit: item.unit })}
           unit={item.unit}
-          expected={expectTotal(
-            'enterpriseId',
-            sale.parts.map(({ enterprise, promised }) => [enterprise?.id ?? '', promised]),
-          )}
+          value={next?.enterprise && expected[next.enterprise.id]}
+          expected={{ by: 'enterpriseId', of: expected }}
         />
         <Input name="weighedAt" day="start" label={t('sale.fields.deliveredOn')} value={format.now} />
         <Input name="evidence" label={t('sale.fields.deliveryNote')} required />
         {earlier.length > 0 && (
           <Input
             name="corrects"
-            label={t('sale.fields.replacesDelivery', { unit: item.unit })}
+            label={t('sale.fields.replacesDelivery')}
             options={{ '': t('sale.fields.replacesNothing'), ...Object.fromEntries(earlier) }}
           />
         )}
@@ -162,6 +169,9 @@ const fields = {
     );
     // With a choice of lots, a figure that is filled in could be that of another one.
     const onlyLot = offeredLots.length === 1 && offeredLots[0]!.deliveries.length > 0 ? offeredLots[0] : undefined;
+    const sent = Object.fromEntries(
+      offeredLots.map(({ id, deliveries }) => [id, sumQuantities(deliveries, item.unit)]),
+    );
     return (
       <>
         <Input
@@ -173,11 +183,8 @@ const fields = {
           name="accepted"
           label={t('purchase.fields.accepted', { unit: item.unit })}
           unit={item.unit}
-          value={onlyLot && (onlyLot.result?.accepted ?? sumQuantities(onlyLot.deliveries, item.unit))}
-          expected={expectTotal(
-            'lotId',
-            offeredLots.map(({ id, deliveries }) => [id, deliveries]),
-          )}
+          value={onlyLot && (onlyLot.result?.accepted ?? sent[onlyLot.id])}
+          expected={{ by: 'lotId', of: sent }}
           required
         />
         <Input
@@ -214,7 +221,7 @@ const fields = {
 
 type Step = keyof typeof fields;
 
-const afterDelivery = ['recordSaleLotResult', 'recordSaleCost'] as const;
+const afterDelivery = ['sendSaleLot', 'recordSaleLotResult', 'recordSaleCost'] as const;
 const whileSelling = [
   ...(['recordSaleDelivery', 'noteGatePrices', 'recordSaleOffer', 'registerSupplier', 'proposeSaleContract'] as const),
   ...afterDelivery,
@@ -247,7 +254,7 @@ export function Steps({ sale, data }: StepProps) {
       }}
       textOf={(step, name) =>
         t.optional(
-          sale.contract && step !== 'registerSupplier' ? `stepAgain.${step}.${name}` : `sale.step.${step}.${name}`,
+          due.includes(step) || step === 'registerSupplier' ? `sale.step.${step}.${name}` : `stepAgain.${step}.${name}`,
         )
       }
     />

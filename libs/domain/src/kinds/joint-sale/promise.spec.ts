@@ -1,8 +1,10 @@
-import { days, later } from '@jointly/kernel';
+import { days, later, type PersonId } from '@jointly/kernel';
+import { enterpriseStream } from '../../framework/streams';
 import {
   cda,
   committee,
   coordinator,
+  delegateAppointed,
   delegateOf,
   exporter,
   idIn,
@@ -11,7 +13,9 @@ import {
   paper,
   price,
   SaleStory,
+  secondTreasurer,
   supplierId,
+  testAssociation,
   treasurer,
   verifier,
 } from '../../testing';
@@ -104,6 +108,20 @@ describe('A buyer’s contract', () => {
     expect(story.tries(NoteGatePrices, note, verifier).refusal?.code).toBe('WRONG_GRADES');
     story.grant(delegateOf(first), 'VERIFIER');
     expect(story.tries(NoteGatePrices, note, delegateOf(first)).refusal?.code).toBe('OWN_MATTER');
+  });
+
+  it('has its gate prices from an officer who sells, but only if all who could verify do', () => {
+    const story = new SaleStory();
+    const prices = ['ordinary', 'fermented'].map((grade) => ({ grade, unitPrice: price('2') }));
+    const note = () => story.tries(NoteGatePrices, { prices, notedAt: story.world.now, evidence: paper }, verifier);
+    const sells = (person: PersonId) => {
+      story.world.tell(enterpriseStream(testAssociation, first), delegateAppointed(person, { enterpriseId: first }));
+      story.does(PromiseToSell, { enterpriseId: first, promised: [{ grade: 'ordinary', quantity: kg(5) }] }, person);
+    };
+    sells(verifier);
+    expect(note().refusal?.code).toBe('OWN_MATTER');
+    for (const person of [coordinator, treasurer, secondTreasurer]) sells(person);
+    expect(note().refusal).toBeUndefined();
   });
 
   it('is refused without a valid offer, or at a price below every member’s minimum', () => {

@@ -24,6 +24,13 @@ describe('The due steps of a sale', () => {
     expect(due(story)).toEqual(['closeSaleDeliveries', 'sendSaleLot']);
   });
 
+  it('do not ask for a lot while a delivery waits for confirmation', () => {
+    const story = new SaleStory().contracts(500, 300);
+    story.delivers(1, 500);
+    story.weighs(2, 300);
+    expect(due(story)).toEqual([]);
+  });
+
   it('begin with sharing what the buyer has paid, although a member has still to deliver', () => {
     const story = new SaleStory().contracts(500, 300);
     story.judges(story.sends(story.delivers(1, 500)), 500);

@@ -34,7 +34,8 @@ function stepsUnderContract(sale: Sale) {
     hasSomethingToShare(sale) && 'shareSaleProceeds',
     // A delivery that waits for confirmation is not recorded again.
     short.some((id) => !words.some(({ enterpriseId }) => enterpriseId === id)) && 'recordSaleDelivery',
-    deliveries.some((_delivery, id) => !isSent(sale, id)) && 'sendSaleLot',
+    // A lot waits for those confirmations, so that it is complete.
+    words.isEmpty() && deliveries.some((_delivery, id) => !isSent(sale, id)) && 'sendSaleLot',
     sale.open.some((count) => count > 0) && 'enterPayments',
   ];
 }

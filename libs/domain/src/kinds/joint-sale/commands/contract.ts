@@ -57,11 +57,15 @@ export const RecordSaleOffer = saleCommand({
   },
 });
 
-/** If every officer sells, nobody is impartial, and the sale could never get a buyer. The gain then stays unverified. */
+const couldVerify = requiresRole('VERIFIER', 'COORDINATOR', 'TREASURER');
+
+/** If all who could verify also sell, the sale would never get a buyer. One of them does it, and the gain stays unverified. */
 const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, command, known) =>
-  listOfficers(known, command.now).every((officer) => isDelegate(sale, officer))
-    ? undefined
-    : isNoDelegate(sale, command, known);
+  listOfficers(known, command.now).some(
+    (actor) => !isDelegate(sale, actor) && !couldVerify({ ...command, actor }, sale, known),
+  )
+    ? isNoDelegate(sale, command, known)
+    : undefined;
 
 export const NoteGatePrices = saleCommand({
   type: 'NoteGatePrices',
