@@ -6,7 +6,7 @@ import { inKeptBooks } from './kept-books';
 import { refundable } from './refundable';
 
 /** The most open items that are looked at. */
-const firstPage = { first: 500 };
+export const firstPage = { first: 500 };
 
 /** A payment is listed from this long before it is due. */
 const leadTime = days(7);
@@ -38,7 +38,7 @@ export const findPaymentsToEnter = inKeptBooks(async (book, { own, models }) => 
 });
 
 /** Whether an unconfirmed entry pays or reverses the item. A payment that names no item is known by its party and amount. */
-function isEntryFor(
+export function isEntryFor(
   { partyId, amount, undoesId, settlesId, furtherBillIds }: ItemDocument,
   item: ItemDocument,
 ): boolean {

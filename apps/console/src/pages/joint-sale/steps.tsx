@@ -142,7 +142,6 @@ const fields = {
   },
   sendSaleLot: ({ sale }: StepProps) => {
     const visit = useVisit();
-    const { t } = visit;
     return (
       <>
         <fieldset>
@@ -153,7 +152,7 @@ const fields = {
             </Checkbox>
           ))}
         </fieldset>
-        <Input name="reference" label={t('sale.fields.waybill')} />
+        <Input name="reference" label={visit.t('sale.fields.waybill')} />
       </>
     );
   },
@@ -231,7 +230,6 @@ const whileSelling = [
 /** What is due to the viewer, and below it what can be added or corrected in this phase. */
 export function Steps({ sale, data }: StepProps) {
   const visit = useMemberVisit();
-  const { t } = visit;
   const isSelling = ['OPEN', 'CONTRACTED', 'COLLECTING'].includes(sale.phase);
   // An inspector does not see members' deliveries, and so can't choose those of a lot.
   const isBlind = (step: Step) => step === 'sendSaleLot' && nextLot(sale).length === 0;
@@ -253,7 +251,7 @@ export function Steps({ sale, data }: StepProps) {
         return <Fields sale={sale} data={data} />;
       }}
       textOf={(step, name) =>
-        t.optional(
+        visit.t.optional(
           due.includes(step) || step === 'registerSupplier' ? `sale.step.${step}.${name}` : `stepAgain.${step}.${name}`,
         )
       }
