@@ -17,7 +17,16 @@ const pageOf = (found: object, more: object = {}): Promise<string> => {
 
 const item = (outcome: string, motion: object) => {
   const rule = { clause: 'art. 7', value: '1/2', votes: 2 };
-  const result = { outcome, electorate: 4, present: 4, votesFor: 3, votesAgainst: 1, abstained: 0, quorum: rule, majority: rule };
+  const result = {
+    outcome,
+    electorate: 4,
+    present: 4,
+    votesFor: 3,
+    votesAgainst: 1,
+    abstained: 0,
+    quorum: rule,
+    majority: rule,
+  };
   return { id: `item_${outcome}`, motion, ballots: [], standing: null, result };
 };
 

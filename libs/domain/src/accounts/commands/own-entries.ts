@@ -34,7 +34,6 @@ import {
   incomeCategorySchema,
 } from '../chart';
 import type { AccountEvent } from '../events';
-import { ownAccount, supplierParty } from '../settlement/postings';
 import type { AccountState } from '../state/account';
 import { categoryExists, categoryNameField, withCategories, type CategoryLookups } from '../years/categories';
 import { canReplace, replacesField } from './correcting';
@@ -110,7 +109,7 @@ function decideEntry({ id, data }: Command<Entry>, known: Lookups, account: stri
   const booked = isUnpaid
     ? { kind: 'OBLIGATION' as const, against: account, datedAt: paidAt, dueAt }
     : { kind: 'TRANSFER' as const, against: through.toLowerCase(), to: account, paidAt };
-  const party = supplierId ? supplierParty(supplierId) : ownAccount(bookOfCommand(data));
+  const party = { kind: supplierId ? 'SUPPLIER' : 'BOOK', id: supplierId ?? bookOfCommand(data) } as const;
   // An amount is below zero if it is in the party's favour: money that came in, or a bill that the book has to pay.
   const signed = money(goesOut === isUnpaid ? -amount.minor : amount.minor, amount.currency);
   const item = { party, partyId: party.id, itemId: newItemId(id), amount: signed, ...booked };

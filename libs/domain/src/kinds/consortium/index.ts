@@ -7,7 +7,7 @@ export * from './packs/packs';
 export * from './packs/schema';
 export { laws } from './packs/laws';
 export { leverageRefusal } from './rules/guarantees';
-export { afterAccounts, freeSurplus } from './rules/share-value';
+export { afterAccounts, freeSurplus } from './state/share-value';
 export { ballotsOn, isCounted, turnoutOf } from './rules/votes';
 export { compareWithRule } from './state/statutes';
 export { consortiumPhase, type Consortium, type ConsortiumState } from './state/consortium';

@@ -17,7 +17,7 @@ import {
 } from '../../testing';
 import { AgreeToShareTransfer, FoundConsortium, LeaveConsortium, type Motion } from '.';
 import { coverLoss } from './rules/guarantees';
-import { drawUpAnnualAccounts, shareCapital } from './rules/share-value';
+import { drawUpAnnualAccounts, shareCapital } from './state/share-value';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
 const accounts = (birr: number): Motion => ({ subject: 'APPROVE_ACCOUNTS', amount: etb(birr) });

@@ -12,7 +12,7 @@ import { calendarLater } from '../../../parts/time-zone';
 import { calledFields, motionSchema, NetAssetsNoted, type Motion } from '../events';
 import { refusal } from '../refusals';
 import { motionRefusal } from '../rules/motions';
-import { afterAccounts, shareCapital } from '../rules/share-value';
+import { afterAccounts, shareCapital } from '../state/share-value';
 import { freeSeats } from '../rules/votes';
 import { amendedRules, neededRule, ruleValue } from '../state/statutes';
 import type { Consortium } from '../state/consortium';

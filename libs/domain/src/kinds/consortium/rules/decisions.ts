@@ -17,7 +17,7 @@ import type { ConsortiumEvent, RecordedConsortiumEvent } from '../events';
 import { sharesWithValue, unpaidFounderCharges, type Consortium } from '../state/consortium';
 import { amendedRules, neededRule, ruleValue, sharePrice, multiplyMoney } from '../state/statutes';
 import { divideByShares } from './members';
-import { redemptionValue, drawUpAnnualAccounts } from './share-value';
+import { redemptionValue, drawUpAnnualAccounts } from '../state/share-value';
 
 type Decision = Omit<RecordedConsortiumEvent<'DecisionTaken'>['data'], 'consortiumId'>;
 type Effect = (consortium: Consortium, decision: Decision, now: Instant) => ConsortiumEvent[];

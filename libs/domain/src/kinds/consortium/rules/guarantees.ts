@@ -7,7 +7,7 @@ import { refusal } from '../refusals';
 import { sharesWithValue, type Consortium, type Guarantee } from '../state/consortium';
 import { fractionOfAmount } from '../state/statutes';
 import { paidShares } from './members';
-import { redemptionValue, freeSurplus, amountPerShare } from './share-value';
+import { redemptionValue, freeSurplus, amountPerShare } from '../state/share-value';
 
 export const guaranteedAmount = ({ debt, part }: Pick<Guarantee, 'debt' | 'part'>): Money =>
   fractionOfAmount(debt, { value: part });

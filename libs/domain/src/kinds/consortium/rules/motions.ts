@@ -9,7 +9,7 @@ import type { Consortium } from '../state/consortium';
 import { amendedRules, incompleteRefusal, lawRefusal, neededRule } from '../state/statutes';
 import { guaranteedAmount, leverageRefusal } from './guarantees';
 import { memberLimitRefusal, hasPaid, holdingRefusal } from './members';
-import { largestPayout, shareCapital } from './share-value';
+import { largestPayout, shareCapital } from '../state/share-value';
 
 type Field = Exclude<keyof Motion, 'subject'>;
 /**

@@ -5,7 +5,7 @@ import { withUnconfirmedCommands } from '../../../authority';
 import { evolveByType, unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent, Motion } from '../events';
-import { shareCapital, withApprovedAccounts } from '../rules/share-value';
+import { shareCapital, withApprovedAccounts } from './share-value';
 import {
   sharesWithValue,
   type AnnualAccounts,

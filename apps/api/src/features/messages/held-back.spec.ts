@@ -1,6 +1,6 @@
 import type { ReadModels } from '@jointly/installation';
 import type { ItemDocument } from '@jointly/read-models';
-import { isReminderHeldBack } from '../messages/held-back';
+import { isReminderHeldBack } from './held-back';
 
 const bill = { id: 'entry_1', batchId: 'batch_1', partyId: 'enterprise_1' } as ItemDocument;
 const dues = { periodStartsAt: '2027-01-01T00:00:00Z', periodEndsAt: '2028-01-01T00:00:00Z' };

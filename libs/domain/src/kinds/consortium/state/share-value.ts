@@ -2,8 +2,8 @@
 import { sumBy } from 'es-toolkit';
 import { Decimal, money, type Money } from '@jointly/kernel';
 import { ruleOn } from '../../../book-owner/statutes';
-import { sharesWithValue, type Consortium, type AnnualAccounts } from '../state/consortium';
-import { multiplyMoney, sharePrice, fractionOfAmount } from '../state/statutes';
+import { sharesWithValue, type Consortium, type AnnualAccounts } from './consortium';
+import { multiplyMoney, sharePrice, fractionOfAmount } from './statutes';
 
 /** The price of all shares that count: founders' shares only as far as they are paid, and other members' in full. */
 export const shareCapital = (consortium: Consortium): Money =>
