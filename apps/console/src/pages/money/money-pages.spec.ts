@@ -114,6 +114,14 @@ describe('The page for a member’s money', () => {
     expect([html.includes('55.00'), html.includes('77.00')]).toEqual([true, false]);
   });
 
+  it('keeps what is owed to a consortium out of the sum above the association’s account', async () => {
+    const bill = (amount: string, book: object | null) => ({ id: amount, party: firm, open: etb(amount), book });
+    const answer = () => ({ myObligations: [bill('500.00', { id: 'consortium_1' }), bill('55.00', null)] });
+    const [ofAssociation, rest] = (await shown(visitBy([], answer, { firm }), 'money')).split('Where to pay');
+    expect(new Set(ofAssociation!.match(/\d+\.00/g))).toEqual(new Set(['55.00']));
+    expect(rest).toMatch(/You owe your consortium[^]*500\.00/);
+  });
+
   it('shows the present balance and the lines, the latest first', async () => {
     const line = (at: string, amount: string, balance: string) => ({
       ...{

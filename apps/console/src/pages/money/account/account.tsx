@@ -1,4 +1,5 @@
 // A member's own page: what it has to pay, where, and what happened on its account.
+import { partition } from 'es-toolkit';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { Card, EmptyState, Figure, LinkButton, Notice, Table, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
@@ -136,7 +137,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   // The API answers with the bills of all firms for which the person acts.
   const bills = myObligations?.filter(({ party }) => party?.id === firm.id) ?? [];
   // A bill with a book is from a consortium, which has a bank account of its own.
-  const billsOfAssociation = bills.filter(({ book }) => !book);
+  const [billsOfAssociation, billsOfConsortia] = partition(bills, ({ book }) => !book);
   // The API lists the latest entry first, and `withJoinedSteps` needs the earliest first.
   const nodes = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
   const papers = (
@@ -155,8 +156,10 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
             {t('money.creditWrittenOff', { amount: visit.format.money(amount), day: visit.format.day(at) })}
           </Notice>
         ))}
-      {bills.length > 0 ? <Bills firm={firm} bills={bills} /> : <NothingToPay balance={latest?.nodes[0]?.balance} />}
+      {bills.length === 0 && <NothingToPay balance={latest?.nodes[0]?.balance} />}
+      <Bills firm={firm} bills={billsOfAssociation} />
       {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
+      <Bills firm={firm} bills={billsOfConsortia} />
       {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: billName(visit, bill) }))} />}
       {await Promise.all((consortia?.nodes ?? []).map((one) => ownCapital(visit, firm, one)))}
       {memberStatement && nodes.length > 0 && (
@@ -180,10 +183,13 @@ const billName = (visit: MemberVisit, { kind, ...bill }: Bill): string =>
     billFor(visit, bill),
   ) || visit.t('money.entryKinds.CHARGE');
 
-/** The sum, and below it the bills with the earliest due date first. */
+/** The sum, and below it the bills with the earliest due date first. All are owed to the association, or all to consortia. */
 function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
   const visit = useMemberVisit();
   const { t, linkAs } = visit;
+  if (bills.length === 0) return null;
+  const { book } = bills[0]!;
+  const title = t(book ? 'money.youOweConsortium' : 'money.youOwe');
   const total = sumValues(bills.map(({ open }) => open)) as Money;
   const report = ({ id, dispute }: Bill) => (
     <LinkButton href={linkAs(firm.id, 'disputes', id)} look="quiet">
@@ -191,10 +197,10 @@ function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
     </LinkButton>
   );
   return (
-    <Card title={t('money.youOwe')} action={<Figure value={total} />} isFlush>
+    <Card title={title} note={book ? t('money.payConsortium') : undefined} action={<Figure value={total} />} isFlush>
       <Table
-        id="bills"
-        name={t('money.youOwe')}
+        id={book ? 'consortium-bills' : 'bills'}
+        name={title}
         rows={bills}
         isBare
         columns={{
