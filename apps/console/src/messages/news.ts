@@ -46,7 +46,9 @@ export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: rea
 function newsInWords({ t, format, linkAs }: MemberVisit, news: News): Paragraph {
   const { subjectId, enterpriseId, title, at, dueAt, number = '' } = news;
   const became = news.became === 'GOES_AHEAD' && /^(purchase|round)_/.test(subjectId) ? 'ORDERED' : news.became;
-  const values = { title, number, day: at ? format.day(at) : '', lastDay: dueAt ? format.lastDay(dueAt) : '' };
+  // The id of a credit says whether it is a dividend or a refund.
+  const kind = subjectId.split('_')[0]!;
+  const values = { kind, title, number, day: at ? format.day(at) : '', lastDay: dueAt ? format.lastDay(dueAt) : '' };
   return {
     headline: t(`message.news.${became}.subject`, values),
     sentences: [t(`message.news.${became}.text`, values)],

@@ -17,6 +17,7 @@ const newsOfKind = {
   PAYMENT_IN: 'PAYMENT_RECEIVED',
   DEPOSIT: 'PAYMENT_RECEIVED',
   CREDIT: 'CREDITED',
+  CORRECTION: 'CREDITED',
   PAYMENT_OUT: 'PAID_OUT',
   ADVANCE: 'PAID_OUT',
   WRITE_OFF: 'CREDIT_WRITTEN_OFF',
@@ -30,6 +31,8 @@ export const newsOfPayments: FindNews = async (enterpriseId, models, viewer) => 
     .filter(({ amount, recordedAt }) => amount.minor !== 0 && isRecent(recordedAt, models))
     // Purchases and rounds tell of a credit with its credit note.
     .filter(({ kind, actionId }) => kind !== 'CREDIT' || !/^(purchase|round)_/.test(actionId ?? ''))
+    // Of corrections, only what a funding gives back is told here.
+    .filter(({ kind, id, inFavourOf }) => kind !== 'CORRECTION' || (id.startsWith('return_') && inFavourOf === 'PARTY'))
     // The write-off of a credit is itself in the association's favour.
     .filter(({ kind, inFavourOf }) => kind !== 'WRITE_OFF' || inFavourOf === 'ASSOCIATION')
     .map(async ({ id: subjectId, kind, actionId, purpose, amount, paidAt, recordedAt }) => ({
