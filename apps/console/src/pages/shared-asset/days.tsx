@@ -3,6 +3,7 @@ import { Card, Facts, Form, Input, LinkButton, Stack } from '../../components';
 import { shift } from '../../texts/moments';
 import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
+import { isOverdue } from './downtime';
 import { buildChoice, joined, type Choice, type Slot } from './hours';
 import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
@@ -16,7 +17,7 @@ interface ShownDay {
   readonly choices: readonly Choice[];
   /** Nothing is free, and the choices are for the waiting list. */
   readonly isFull: boolean;
-  readonly isOutOfOrder?: boolean;
+  readonly whyFull?: 'outOfOrder' | 'notReturned' | 'taken';
 }
 
 /** The days from `from` on that have free times, or whose times are taken. The notices above say why others are missing. */
@@ -26,7 +27,7 @@ function listDays({ format }: MemberVisit, asset: Asset, from: string): ShownDay
   const freeTimes = joined(ahead.flatMap((day) => day.free));
   // Nobody can book later than this.
   const horizon = shift(format.now, days(asset.rules.horizonDays));
-  return ahead.slice(0, daysShown).flatMap((day) => {
+  return ahead.slice(0, daysShown).flatMap((day): ShownDay | [] => {
     const choices = listChoices(day.free, freeTimes, asset);
     if (choices.length > 0) return { day, choices, isFull: false };
     const openChoices = listChoices(openAfter(format.now, day), day.open, asset);
@@ -37,7 +38,8 @@ function listDays({ format }: MemberVisit, asset: Asset, from: string): ShownDay
       taken.includes('MAINTENANCE') ||
       (asset.downtime !== null && asset.downtime.expectedEndAt <= format.now);
     const canWait = (isOutOfOrder || taken.length > 0) && openChoices.length > 0 && day.span.start < horizon;
-    return canWait ? { day, choices: openChoices, isFull: true, isOutOfOrder } : [];
+    const whyTaken = isOverdue(asset, format.now) && day.span.start <= format.now ? 'notReturned' : 'taken';
+    return canWait ? { day, choices: openChoices, isFull: true, whyFull: isOutOfOrder ? 'outOfOrder' : whyTaken } : [];
   });
 }
 
@@ -95,11 +97,11 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
   );
 }
 
-function describeTime({ t, format }: MemberVisit, { day, isFull, isOutOfOrder }: ShownDay, choice: Slot): string {
+function describeTime({ t, format }: MemberVisit, { day, whyFull }: ShownDay, choice: Slot): string {
   const time = isAllDay(choice, day)
     ? t('equipment.booking.allDay')
     : `${format.time(choice.start)} – ${format.time(choice.end)}`;
-  return isFull ? t(isOutOfOrder ? 'equipment.booking.outOfOrder' : 'equipment.booking.taken', { time }) : time;
+  return whyFull ? t(`equipment.booking.${whyFull}`, { time }) : time;
 }
 
 const isAllDay = ({ start, end }: Slot, { span }: Day): boolean => start === span.start && end === span.end;
