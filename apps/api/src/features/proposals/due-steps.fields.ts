@@ -46,7 +46,9 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
     });
     const [proposal] = await actionProposals.answer(viewer, { id }, models);
     const deciders = proposal && (await whoMayDecide.answer(viewer, proposal, models)).map((one) => one.id);
-    return uniq(proposal ? ['decide', ...steps] : steps).map((command) => ({
+    // The check of a gain holds nothing up, so it is due only if somebody can make it.
+    const awaitsApproval = proposal?.kind === 'GAIN' ? deciders?.length : proposal;
+    return uniq(awaitsApproval ? ['decide', ...steps] : steps).map((command) => ({
       command,
       subjectId: id,
       isPayout: command === 'enterPayments' && toReceive.length === 0,
