@@ -104,6 +104,11 @@ describe('a pledge', () => {
 });
 
 describe('a grant', () => {
+  it('is due after the funding closes, also if its grantor has no account', () => {
+    const [recorded] = opened().grants(5).events;
+    expect((recorded!.data as { dueAt: string }).dueAt > closesAt).toBe(true);
+  });
+
   it('needs an amount above zero, and an open funding', () => {
     const story = opened();
     const grant = { grantor: 'Ministry of Industry', goesBack: 'FIRST', evidence: paper } as const;

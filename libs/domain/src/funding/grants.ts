@@ -73,10 +73,10 @@ export const RecordGrant = fundingCommand({
     const { grantorId, ...grant } = omit(data, ['actionId']);
     const funding = currentFunding(fund);
     const dueAt = later(funding.closesAt, days(funding.paymentDueDays));
-    const debt = grantorId !== undefined && { party: supplierParty(grantorId), dueAt };
+    const debt = grantorId !== undefined && { party: supplierParty(grantorId) };
     return accept({
       type: 'GrantRecorded',
-      data: { ...grant, ...fundingIds(fund, funding), grantId: newGrantId(id), ...debt },
+      data: { ...grant, ...fundingIds(fund, funding), grantId: newGrantId(id), ...debt, dueAt },
     });
   },
 });
