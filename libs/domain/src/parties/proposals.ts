@@ -145,6 +145,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       id: changeId,
       kind: 'CHANGE',
       ...(pick(said, ['assetId', 'enterpriseId', 'networkId', 'personId']) as object),
+      terms: toTerms({ command }),
       approve: `Approve${command}`,
       reject: `Reject${command}`,
       data: { changeId, said },

@@ -17,6 +17,7 @@ export interface TaskWords {
 
 type Description = TaskWords & { readonly path: readonly string[] };
 type Item = Extract<Waiting['subject'], { __typename: 'AccountItem' }>;
+type Proposal = Extract<Waiting['subject'], { __typename: 'Proposal' }>;
 
 /** The title of the joint action, meeting, mark or cluster that a task is about. */
 export function nameSubject({ subject }: Waiting): string | undefined {
@@ -49,7 +50,7 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
   switch (subject.__typename) {
     case 'Proposal':
       return {
-        title: t(`approval.question.${getQuestion(subject)}`),
+        title: askApproval(visit, subject),
         as: titleAbout(subject),
         path: getDecisionPath(subject),
       };
@@ -66,6 +67,12 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
       return folder && { ...words, path: [folder, id] };
     }
   }
+}
+
+/** The question of a proposal. A change is named after its command, which is its only term. */
+function askApproval({ t }: MemberVisit, proposal: Proposal): string {
+  const command = proposal.kind === 'CHANGE' && t.optional(`code.${proposal.terms[0]?.value}`);
+  return command ? t('approval.ask.change', { command }) : t(`approval.question.${getQuestion(proposal)}`);
 }
 
 /** Money that comes in and money that goes out have a list each. */

@@ -19,6 +19,11 @@ describe('listToDos', () => {
     ]);
   });
 
+  it('names the change that waits for approval', () => {
+    const subject = { __typename: 'Proposal', kind: 'CHANGE', terms: [{ field: 'command', value: 'RetireAsset' }] };
+    expect(list({ command: 'decide', subject })).toMatchObject([{ title: 'Retire this equipment?' }]);
+  });
+
   it('shows payments to approve as one entry', () => {
     const payment = { command: 'decide', subject: { __typename: 'Proposal', kind: 'PAYMENT', terms: [] } };
     expect(list(payment, payment)).toMatchObject([{ title: 'Approve 2 payments', href: 'money/confirm' }]);
