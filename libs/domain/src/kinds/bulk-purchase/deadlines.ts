@@ -23,15 +23,12 @@ export function purchaseDeadlines(state: BulkPurchaseState): readonly Deadline[]
   if (state.status !== 'UNDERWAY' || state.confirmation) return [];
   // `thresholdMet` is set when commitments close. Until then, the members' view of how full the pool is gets updated.
   return [
-    ...demandDeadlines(state),
+    ...(state.demandClosed ? [] : [{ name: demandDeadline, due: state.terms.demandClosesAt }]),
     ...(state.thresholdMet === undefined ? progressDeadlines(state) : []),
     ...commitmentDeadlines(state),
     ...offerDeadlines(state),
   ];
 }
-
-const demandDeadlines = ({ demandClosed: closed, terms }: Purchase): Deadline[] =>
-  closed ? [] : [{ name: demandDeadline, due: terms.demandClosesAt }];
 
 /** First commitments close. If the purchase can go ahead, some days follow in which it must be confirmed. */
 const commitmentDeadlines = ({ thresholdMet, terms }: Purchase): Deadline[] =>

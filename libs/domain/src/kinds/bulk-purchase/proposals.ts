@@ -2,13 +2,13 @@ import { omit } from 'es-toolkit';
 import { money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import { presentContacts, type Values } from '../../framework/changes';
 import { toTerms, type Proposal, type ProposalsOf } from '../../framework/proposals';
-import type { BulkPurchaseEvent } from './events';
+import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { handOutEffects, quantitiesBefore } from './hand-out/rules';
 import { agreedAndInvoiced } from './rules/contract';
 import type { Purchase, Offer } from './state/purchase';
 
 type InvoiceData = Pick<
-  Extract<BulkPurchaseEvent, { type: 'InvoiceApproved' }>['data'],
+  RecordedBulkPurchaseEvent<'InvoiceApproved'>['data'],
   'purchaseId' | 'invoiceId' | 'supplierId' | 'total'
 >;
 const invoiceProposal = ({ purchaseId, invoiceId, supplierId, total: amount }: InvoiceData): Proposal => ({

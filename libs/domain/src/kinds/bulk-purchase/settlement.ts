@@ -151,9 +151,7 @@ function postInternalTransfers(
   return [...(supplierId === associationBook ? postTransfer(fee) : []), ...(refund ? postTransfer(refund) : [])];
 }
 
-type Invoiced =
-  | RecordedBulkPurchaseEvent<'InvoiceApproved'>['data']
-  | RecordedBulkPurchaseEvent<'InvoiceRecorded'>['data'];
+type Invoiced = RecordedBulkPurchaseEvent<'InvoiceApproved' | 'InvoiceRecorded'>['data'];
 
 /**
  * The members' events of a decision are recorded in `parts`, the first one with the decision itself. Each command

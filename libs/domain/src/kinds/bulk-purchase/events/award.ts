@@ -92,18 +92,19 @@ export const PaperBidEntered = defineEvent(
   recordedOffer,
 );
 
-const paperBid = { purchaseId: idSchema, offerId: idSchema, supplierId: idSchema };
+const ofOffer = { purchaseId: idSchema, offerId: idSchema, supplierId: idSchema };
+const offerWithReason = { ...ofOffer, reason: personal(reasonSchema, 'supplierId') };
 
 export const PaperBidConfirmed = defineEvent(
   'PaperBidConfirmed',
   'Another person confirmed what a bid on paper says.',
-  paperBid,
+  ofOffer,
 );
 
 export const PaperBidRejected = defineEvent(
   'PaperBidRejected',
   'Another person found that the paper says something else. The bid can be entered again.',
-  { ...paperBid, reason: personal(reasonSchema, 'supplierId') },
+  offerWithReason,
 );
 
 export const OfferExpired = defineEvent('OfferExpired', 'An offer expired before it was awarded.', {
@@ -115,10 +116,7 @@ export const AwardProposed = defineEvent(
   'AwardProposed',
   'A coordinator proposed which offer to award, with a reason. The award takes effect once it is approved.',
   {
-    purchaseId: idSchema,
-    offerId: idSchema,
-    supplierId: idSchema,
-    reason: personal(reasonSchema, 'supplierId'),
+    ...offerWithReason,
     /** The price with all costs, for the quantity that members demanded. */
     estimatedValue: moneySchema,
     /** If one approval is enough: the largest amount that may be bought under this award. */
@@ -136,33 +134,25 @@ export const AwardApproved = defineEvent(
 export const AwardRejected = defineEvent(
   'AwardRejected',
   'A person other than the proposer rejected the award. Another one can be proposed.',
-  {
-    purchaseId: idSchema,
-    offerId: idSchema,
-    supplierId: idSchema,
-    reason: personal(reasonSchema, 'supplierId'),
-  },
+  offerWithReason,
 );
 
 export const AwardWithdrawn = defineEvent(
   'AwardWithdrawn',
   'The supplier with the approved award will not deliver as offered. Its offer is no longer valid, and the next best one is proposed if there is one. Members’ commitments stay.',
-  {
-    purchaseId: idSchema,
-    offerId: idSchema,
-    supplierId: idSchema,
-    reason: personal(reasonSchema, 'supplierId'),
-  },
+  offerWithReason,
 );
+
+const conflict = { purchaseId: idSchema, personId: personIdSchema, reason: personal(reasonSchema, 'personId') };
 
 export const ConflictOfInterestStated = defineEvent(
   'ConflictOfInterestStated',
   'An officer stated a personal interest in a supplier. From then on, this person has no part in the choice of the offer.',
-  { purchaseId: idSchema, personId: personIdSchema, reason: personal(reasonSchema, 'personId') },
+  conflict,
 );
 
 export const ConflictOfInterestEnded = defineEvent(
   'ConflictOfInterestEnded',
   'Another officer found that a stated interest does not exist, or not any more.',
-  { purchaseId: idSchema, personId: personIdSchema, reason: personal(reasonSchema, 'personId') },
+  conflict,
 );

@@ -1,18 +1,11 @@
 import { Type } from '@sinclair/typebox';
-import { defineEvent, moneySchema, optional, personal, quantitySchema, described } from '@jointly/kernel';
+import { defineEvent, moneySchema, optional, quantitySchema, described } from '@jointly/kernel';
 import { waiverField } from '../../../accounts/rules/waiver';
 import { consentSchema } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
-import {
-  enterpriseIdSchema,
-  idSchema,
-  instantSchema,
-  nameSchema,
-  oneOfSchema,
-  reasonSchema,
-} from '../../../framework/schemas';
+import { idSchema, instantSchema, nameSchema, oneOfSchema } from '../../../framework/schemas';
 import { partsSchema } from '../../../parts/appends';
-import { frozenBaselineSchema, termsVersionSchema } from './schemas';
+import { frozenBaselineSchema, termsVersionSchema, withdrawalFromPurchase, memberInPurchase } from './schemas';
 
 /** The fields of a commitment, in the command, the event and the member's part of the purchase. */
 export const commitmentFields = {
@@ -28,8 +21,7 @@ export const CommitmentMade = defineEvent(
   'CommitmentMade',
   'A member committed to a quantity, up to a maximum landed price per unit.',
   {
-    purchaseId: idSchema,
-    enterpriseId: enterpriseIdSchema,
+    ...memberInPurchase,
     ...commitmentFields,
     consent: consentSchema,
     /** What the member would pay alone for this quantity, by each verified baseline. */
@@ -43,18 +35,13 @@ export const CommitmentMade = defineEvent(
 export const CommitmentWithdrawn = defineEvent(
   'CommitmentWithdrawn',
   'A member withdrew its commitment before the deadline. This has no effect on its reliability.',
-  {
-    purchaseId: idSchema,
-    enterpriseId: enterpriseIdSchema,
-    reason: personal(reasonSchema, 'enterpriseId'),
-    consent: consentSchema,
-  },
+  withdrawalFromPurchase,
 );
 
 export const PurchasePartLapsed = defineEvent(
   'PurchasePartLapsed',
   'A member left the association before commitments closed. Its demand and its commitment no longer count.',
-  { purchaseId: idSchema, enterpriseId: enterpriseIdSchema },
+  memberInPurchase,
 );
 
 export const CommitmentsClosed = defineEvent(
@@ -67,8 +54,7 @@ export const CommitmentReleased = defineEvent(
   'CommitmentReleased',
   'A member was released from its commitment: the landed price exceeded its maximum, or it had not paid what was asked before the order.',
   {
-    purchaseId: idSchema,
-    enterpriseId: enterpriseIdSchema,
+    ...memberInPurchase,
     maximumLandedUnitPrice: unitPriceSchema,
     reason: oneOfSchema(['ABOVE_MAXIMUM_PRICE', 'NOT_PREPAID']),
   },
@@ -78,8 +64,7 @@ export const PrepaymentChanged = defineEvent(
   'PrepaymentChanged',
   'What a member has to pay before the goods are ordered was changed. If less is asked than the member paid, it is owed the difference.',
   {
-    purchaseId: idSchema,
-    enterpriseId: enterpriseIdSchema,
+    ...memberInPurchase,
     itemId: idSchema,
     /** The change: above zero if the member has to pay more, below zero if less. */
     amount: moneySchema,
@@ -114,8 +99,7 @@ export const MemberShareConfirmed = defineEvent(
   'MemberShareConfirmed',
   'A member’s part of the confirmed purchase, with its landed cost. The costs of all members add up to that of the purchase.',
   {
-    purchaseId: idSchema,
-    enterpriseId: enterpriseIdSchema,
+    ...memberInPurchase,
     quantity: quantitySchema,
     cost: moneySchema,
   },

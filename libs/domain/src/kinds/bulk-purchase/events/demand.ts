@@ -1,20 +1,19 @@
 import { Type } from '@sinclair/typebox';
-import { defineEvent, optional, personal, quantitySchema, described } from '@jointly/kernel';
+import { defineEvent, optional, quantitySchema, described } from '@jointly/kernel';
 import { consentSchema } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
-import { enterpriseIdSchema, idSchema, oneOfSchema, reasonSchema } from '../../../framework/schemas';
+import { idSchema, oneOfSchema } from '../../../framework/schemas';
 import { declineReasonSchema } from '../../../parts/decline-reason';
-import { termsVersionSchema } from './schemas';
+import { termsVersionSchema, withdrawalFromPurchase, memberInPurchase } from './schemas';
 
 export const EnterpriseInvited = defineEvent(
   'EnterpriseInvited',
   'A member was invited to take part in the purchase.',
-  { purchaseId: idSchema, enterpriseId: enterpriseIdSchema },
+  memberInPurchase,
 );
 
 export const InvitationDeclined = defineEvent('InvitationDeclined', 'An invited member declined, with a reason.', {
-  purchaseId: idSchema,
-  enterpriseId: enterpriseIdSchema,
+  ...memberInPurchase,
   reason: declineReasonSchema,
   consent: consentSchema,
 });
@@ -30,7 +29,7 @@ export const demandFields = {
   termsVersion: described(termsVersionSchema, 'The version of the terms it consents to.'),
 };
 
-const demand = { purchaseId: idSchema, enterpriseId: enterpriseIdSchema, ...demandFields, consent: consentSchema };
+const demand = { ...memberInPurchase, ...demandFields, consent: consentSchema };
 
 export const DemandRegistered = defineEvent(
   'DemandRegistered',
@@ -44,12 +43,7 @@ export const DemandRevised = defineEvent(
   demand,
 );
 
-export const DemandWithdrawn = defineEvent('DemandWithdrawn', 'A member withdrew its demand.', {
-  purchaseId: idSchema,
-  enterpriseId: enterpriseIdSchema,
-  reason: personal(reasonSchema, 'enterpriseId'),
-  consent: consentSchema,
-});
+export const DemandWithdrawn = defineEvent('DemandWithdrawn', 'A member withdrew its demand.', withdrawalFromPurchase);
 
 export const DemandClosed = defineEvent('DemandClosed', 'A coordinator closed the demand, or its deadline passed.', {
   purchaseId: idSchema,

@@ -9,9 +9,18 @@ import {
   quantityValueSchema,
   described,
   enumSchema,
+  personal,
 } from '@jointly/kernel';
 import { unitPriceSchema } from '../../../framework/price';
-import { enterpriseIdSchema, idSchema, instantSchema, nameSchema, objectSchema } from '../../../framework/schemas';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  objectSchema,
+  reasonSchema,
+} from '../../../framework/schemas';
+import { consentSchema } from '../../../parts/evidence';
 
 /** Every invoice line has one. */
 export const costKindSchema = enumSchema('CostKind', 'What a cost is for.', {
@@ -211,3 +220,13 @@ export const allocatedLineSchema = named(
   }),
 );
 export type AllocatedLine = Static<typeof allocatedLineSchema>;
+
+/** The first fields of most events about one member. */
+export const memberInPurchase = { purchaseId: idSchema, enterpriseId: enterpriseIdSchema };
+
+/** The fields of a withdrawn demand or commitment. */
+export const withdrawalFromPurchase = {
+  ...memberInPurchase,
+  reason: personal(reasonSchema, 'enterpriseId'),
+  consent: consentSchema,
+};

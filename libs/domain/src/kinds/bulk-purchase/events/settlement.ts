@@ -13,7 +13,7 @@ import {
   reasonSchema,
 } from '../../../framework/schemas';
 import { partsSchema } from '../../../parts/appends';
-import { allocatedLineSchema, invoiceLineSchema, rejectionReasonSchema } from './schemas';
+import { allocatedLineSchema, invoiceLineSchema, rejectionReasonSchema, memberInPurchase } from './schemas';
 
 /** The part of an invoice's total that is tax which the association gets back. Nobody bears it. */
 const recovered = optional(moneySchema);
@@ -87,7 +87,7 @@ export const DeliveryCompleted = defineEvent(
 export const MemberDeliveryShared = defineEvent(
   'MemberDeliveryShared',
   'What a member receives of the accepted goods: its part by the shortage rule, or what a hand-out states.',
-  { purchaseId: idSchema, enterpriseId: enterpriseIdSchema, quantity: quantitySchema },
+  { ...memberInPurchase, quantity: quantitySchema },
 );
 
 export const InvoiceRecorded = defineEvent(

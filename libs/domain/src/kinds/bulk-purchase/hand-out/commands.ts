@@ -14,7 +14,8 @@ import { sumQuantities } from '../rules/pricing';
 import { everyMemberIsRecorded, isNotCalledOff, type PurchaseRule } from '../rules/purchase';
 import { totalAccepted, deliveryEvents } from '../rules/sharing';
 import { takenSchema } from './events';
-import { afterHandOut, byMember, membersChangedBy, mostToHandOut, type Taken } from './rules';
+import { afterHandOut, membersChangedBy, mostToHandOut } from './rules';
+import { byMember, type Taken } from '../state/evolve/hand-out';
 
 export const newHandOutId = newIdOf('handOut');
 

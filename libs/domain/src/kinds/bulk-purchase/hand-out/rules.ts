@@ -9,12 +9,8 @@ import type { BulkPurchaseEvent } from '../events';
 import { allocateInvoices, invoicesToShareAgain } from '../rules/allocation';
 import { costAllocationEvents, mostLines } from '../rules/share-costs';
 import { totalAccepted, countLines, memberQuantities, surplusGoods } from '../rules/sharing';
-import { withCostsToShareAgain } from '../state/evolve/hand-out';
+import { withCostsToShareAgain, byMember, type Taken } from '../state/evolve/hand-out';
 import type { Purchase } from '../state/purchase';
-
-export type Taken = readonly { readonly enterpriseId: EnterpriseId; readonly quantity: Quantity }[];
-
-export const byMember = (members: Taken) => Map(members.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
 
 /** The purchase as it would be with this hand-out, before its costs are shared again. */
 export function afterHandOut(purchase: Purchase, taken: Map<EnterpriseId, Quantity>) {

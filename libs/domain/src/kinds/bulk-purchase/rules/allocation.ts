@@ -18,10 +18,11 @@ import { amountRoundedDown } from '../../../framework/price';
 import { toMoney } from './bounds';
 import { sortedById } from './pricing';
 import { taxOn } from '../../../parts/tax';
-import { sharedCost } from './tax';
+import { sharedCost, netOfAll } from './tax';
 import { associationBook } from '../../../framework/streams';
-import type { AllocatedLine, AllocationMethod } from '../events/schemas';
+import type { AllocatedLine } from '../events/schemas';
 import type { Accepted, Invoice, Purchase } from '../state/purchase';
+import { memberCostOf } from '../state/evolve/settlement';
 
 export interface MemberAllocation {
   readonly enterpriseId: EnterpriseId;
@@ -64,9 +65,8 @@ export const invoicesToShareAgain = ({ invoices }: Purchase): string[] => [
 export const isSharedAgain = ({ voided, sharedBefore }: Invoice): boolean => !voided && sharedBefore !== undefined;
 
 /** The change of the tax on a member's total charge. The total is rounded once, however often costs were shared. */
-function taxAdded({ memberCosts }: Purchase, { enterpriseId, amount }: MemberAllocation, rate: string): Money {
-  const before = memberCosts.get(enterpriseId);
-  if (!before) return taxOn(amount, rate);
+function taxAdded(purchase: Purchase, { enterpriseId, amount }: MemberAllocation, rate: string): Money {
+  const before = memberCostOf(purchase, enterpriseId);
   return subtractMoney(taxOn(addMoney(before.charged, amount), rate), before.tax);
 }
 
@@ -152,7 +152,9 @@ function* invoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId,
   const { invoiceId, takers, surplus, lines } = pass;
   for (const { lineId, kind, lineAmount } of takers.length > 0 ? lines : []) {
     const method = terms.allocation[kind];
-    const weights = new Map<string, Decimal>(takers.map(([id, quantity]) => [id, memberWeight(method, quantity)]));
+    const weights = new Map<string, Decimal>(
+      takers.map(([id, quantity]) => [id, new Decimal(method === 'EQUAL' ? 1 : quantity.value)]),
+    );
     // The surplus is what was accepted beyond the commitments. The association takes it, and bears its part of the
     // costs that go by quantity. It does not count as a member.
     if (surplus && method !== 'EQUAL') weights.set(associationBook, quantityToDecimal(surplus));
@@ -170,10 +172,6 @@ function* invoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId,
   }
 }
 
-/** The weight of a member in this method. */
-const memberWeight = (method: AllocationMethod, quantity: Quantity): Decimal =>
-  method === 'EQUAL' ? new Decimal(1) : quantityToDecimal(quantity);
-
 /** The number alone, so the unit is left empty. */
 const weightAsText = (weight: Decimal): string => quantityOf(weight, '').value;
 
@@ -182,17 +180,14 @@ const weightAsText = (weight: Decimal): string => quantityOf(weight, '').value;
  * calculated again each time, and what was charged before is deducted.
  */
 function memberAllocation(purchase: Purchase, enterpriseId: EnterpriseId, lines: AllocatedLine[]): MemberAllocation {
-  const { currency, commitments, memberCosts, accepted, item } = purchase;
+  const { currency, commitments, accepted, item } = purchase;
   const acceptedQuantity = accepted?.get(enterpriseId) ?? { value: '0', unit: item.unit };
-  const cost = sumMoney(
-    lines.map(({ amount }) => amount),
-    currency,
-  );
+  const cost = netOfAll(lines, currency);
   const maximum = amountRoundedDown(getOrThrow(commitments, enterpriseId).maximumLandedUnitPrice, acceptedQuantity);
-  const before = memberCosts.get(enterpriseId);
-  const totalCost = addMoney(before?.cost ?? money(0, currency), cost);
+  const before = memberCostOf(purchase, enterpriseId);
+  const totalCost = addMoney(before.cost, cost);
   // The smaller amount is taken before it becomes a number, since a maximum price may be extremely high.
-  const charged = toMoney(Decimal.min(maximum.floor(), totalCost.minor), purchase);
-  const amount = subtractMoney(charged, before?.charged ?? money(0, currency));
+  const charged = toMoney(Decimal.min(maximum, totalCost.minor), purchase);
+  const amount = subtractMoney(charged, before.charged);
   return { enterpriseId, acceptedQuantity, lines, relief: subtractMoney(cost, amount), amount };
 }

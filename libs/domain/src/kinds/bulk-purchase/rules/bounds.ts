@@ -4,7 +4,8 @@ import { Decimal, money, type Money, type Refusal } from '@jointly/kernel';
 import { inMinor } from '../../../parts/amounts';
 import { highestPrice } from './pricing';
 import { refusal } from '../refusals';
-import type { Baseline, Offer, Purchase } from '../state/purchase';
+import type { Baseline, Purchase } from '../state/purchase';
+import type { Priced } from '../state/exchange';
 
 /** The most members of a purchase, since some decisions are about all of them at once. */
 export const mostMembers = 2_000;
@@ -20,11 +21,7 @@ export const amountRefusal = (amount: Decimal, field: string): Refusal | undefin
   amount.lte(largestAmount) ? undefined : refusal('AMOUNT_TOO_LARGE', { field });
 
 /** The highest total for this quantity, at the highest price of all tiers. */
-export function highestTotal(
-  { tiers, charges }: Pick<Offer, 'tiers' | 'charges'>,
-  { currency }: Purchase,
-  quantity: Decimal,
-) {
+export function highestTotal({ tiers, charges }: Priced, { currency }: Purchase, quantity: Decimal) {
   const goods = inMinor(highestPrice(tiers).times(quantity), currency);
   return goods.plus(Decimal.sum(0, ...charges.map(({ amount }) => amount.minor)));
 }

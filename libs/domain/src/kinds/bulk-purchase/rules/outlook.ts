@@ -1,7 +1,7 @@
 // Calculates which members would stay committed at the price that the commitments reach.
 import { ifSet, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
 import { amountRoundedDown } from '../../../framework/price';
-import { canBeOrdered, highestShare, landedTotal, poolCost, sumQuantities, type Pool } from './pricing';
+import { canBeOrdered, highestShare, landedTotal, poolCost, type Pool, toPool } from './pricing';
 import { awardedOffer } from './pool';
 import type { Commitment, Offer, Purchase } from '../state/purchase';
 
@@ -56,11 +56,6 @@ export function aboveMaximum(
     highestShare(cost, pool, quantityToDecimal(quantity)).gt(amountRoundedDown(maximumLandedUnitPrice, quantity)),
   );
 }
-
-const toPool = (bound: ReadonlyMap<EnterpriseId, Commitment>): Pool => ({
-  quantity: sumQuantities([...bound.values()].map(({ quantity }) => quantity)),
-  members: bound.size,
-});
 
 function findFailure(purchase: Purchase, offer: Offer | undefined, pool: Pool): FailureReason | undefined {
   const { terms, award } = purchase;

@@ -1,20 +1,17 @@
 // The quantity that members buy together, and how much of it each member may know.
 import { Decimal, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
-import { sumQuantities, type Pool } from './pricing';
-import type { Demand, Offer, Purchase } from '../state/purchase';
+import { type Pool, toPool } from './pricing';
+import type { Offer, Purchase } from '../state/purchase';
 
 /**
  * Demands under the current terms. After a change of the terms, older demands do not count until the member agrees
  * again.
  */
 export const currentDemands = ({ demands, termsVersion }: Purchase) =>
-  demands.filter((demand: Demand) => demand.termsVersion === termsVersion);
+  demands.filter((demand) => demand.termsVersion === termsVersion);
 
 /** The quantity that members intend to buy under the current terms. */
-export function demandPool(purchase: Purchase): Pool {
-  const demands = currentDemands(purchase);
-  return { quantity: sumQuantities([...demands.values()].map(({ quantity }) => quantity)), members: demands.size };
-}
+export const demandPool = (purchase: Purchase): Pool => toPool(currentDemands(purchase));
 
 /** The quantity that members are committed to. */
 export const committedPool = ({ committedQuantity, commitments }: Purchase): Pool => ({
@@ -27,14 +24,12 @@ export const committedPool = ({ committedQuantity, commitments }: Purchase): Poo
  * `except` leaves one member out, to calculate its price for a new quantity.
  */
 export function expectedPool(purchase: Purchase, except?: EnterpriseId): Pool {
-  const openDemands = currentDemands(purchase).filter((_, id) => id !== except && !purchase.commitments.has(id));
-  const excludedCommitment = except === undefined ? undefined : purchase.commitments.get(except);
+  const demanded = toPool(currentDemands(purchase).filter((_, id) => id !== except && !purchase.commitments.has(id)));
+  const excluded = except && purchase.commitments.get(except);
   const committed = committedPool(purchase);
   return {
-    quantity: committed.quantity
-      .minus(excludedCommitment ? quantityToDecimal(excludedCommitment.quantity) : 0)
-      .plus(sumQuantities([...openDemands.values()].map(({ quantity }) => quantity))),
-    members: committed.members - (excludedCommitment ? 1 : 0) + openDemands.size,
+    quantity: committed.quantity.minus(excluded?.quantity.value ?? 0).plus(demanded.quantity),
+    members: committed.members - (excluded ? 1 : 0) + demanded.members,
   };
 }
 
@@ -51,8 +46,10 @@ export const smallestPool = ({ terms }: Purchase, taken: Decimal): Pool => ({
  */
 export function quotedPool(purchase: Purchase, enterprise: EnterpriseId, taken: Decimal, banded: boolean): QuotedPool {
   // Once members that had not paid were left out, the price can rise. The others decide on what they would really pay.
-  if (!banded || purchase.leftOutAt !== undefined)
-    return { ...plusMember(expectedPool(purchase, enterprise), taken), basis: 'EXPECTED' };
+  if (!banded || purchase.leftOutAt !== undefined) {
+    const others = expectedPool(purchase, enterprise);
+    return { quantity: others.quantity.plus(taken), members: others.members + 1, basis: 'EXPECTED' };
+  }
   // `told` is the published step, in percent of the minimum quantity.
   const { progress, terms } = purchase;
   const published = quantityToDecimal(terms.minimumQuantity).times(Math.max(100, progress.told) / 100);
@@ -67,11 +64,6 @@ export function quotedPool(purchase: Purchase, enterprise: EnterpriseId, taken: 
 export const isBanded = ({ disclosure }: Purchase): boolean => disclosure === 'BANDED';
 
 export type QuotedPool = Pool & { readonly basis: 'EXPECTED' | 'BAND' | 'THRESHOLD' };
-
-const plusMember = (pool: Pool, quantity: Decimal): Pool => ({
-  quantity: pool.quantity.plus(quantity),
-  members: pool.members + 1,
-});
 
 /** The offer with an approved award, under which members commit. */
 export function awardedOffer({ award, offers }: Purchase): Offer | undefined {

@@ -1,10 +1,11 @@
 import { sortBy } from 'es-toolkit';
-import { Decimal, moneyToDecimal, quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
+import { Decimal, quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
 import { inMinor } from '../../../parts/amounts';
 import { roundedPart } from '../../../parts/tax';
 import { pricePerUnit, priceTimes, type UnitPrice } from '../../../framework/price';
 import { unitPriceAt, type Tier } from '../../../parts/tiers';
-import type { Offer, Purchase } from '../state/purchase';
+import type { Offer, Purchase, Commitment } from '../state/purchase';
+import type { Priced } from '../state/exchange';
 
 /** A joint quantity and the number of members that buy it. */
 export interface Pool {
@@ -39,8 +40,6 @@ const estimatedUnitPrice = (tiers: readonly Tier[], quantity: Decimal): UnitPric
 /** In whole minor units, and at least one, since nobody can be paid less than the smallest coin. */
 const payable = (minor: Decimal): Decimal => (minor.lt(1) ? minor.ceil() : minor.round());
 
-type Priced = Pick<Offer, 'tiers' | 'charges'>;
-
 /**
  * The cost of goods at the pool's tier, rounded once, with all charges of the offer and the association's fee, shared
  * by the methods in the terms.
@@ -48,8 +47,7 @@ type Priced = Pick<Offer, 'tiers' | 'charges'>;
 export function poolCost(offer: Priced, { terms, currency, fee: rate }: Purchase, quantity: Decimal): PoolCost {
   const goods = payable(inMinor(priceTimes(estimatedUnitPrice(offer.tiers, quantity), quantity), currency));
   const isByHead = ({ kind }: Offer['charges'][number]): boolean => terms.allocation[kind] === 'EQUAL';
-  const sum = (charges: Offer['charges']): Decimal =>
-    Decimal.sum(0, ...charges.map(({ amount }) => inMinor(moneyToDecimal(amount), currency)));
+  const sum = (charges: Offer['charges']): Decimal => Decimal.sum(0, ...charges.map(({ amount }) => amount.minor));
   const byQuantity = goods.plus(sum(offer.charges.filter((charge) => !isByHead(charge))));
   const byHead = sum(offer.charges.filter(isByHead));
   const fee = roundedPart(byQuantity.plus(byHead), rate);
@@ -75,11 +73,14 @@ export const landedPrice = (offer: Priced, purchase: Purchase, quantity: Decimal
 export const highestShare = ({ byQuantity, byHead }: PoolCost, pool: Pool, taken: Decimal): Decimal =>
   byQuantity.times(taken).div(pool.quantity).ceil().plus(byHead.div(pool.members).ceil());
 
-export const sumQuantities = (quantities: Iterable<Quantity>): Decimal => {
-  let sum = new Decimal(0);
-  for (const quantity of quantities) sum = sum.plus(quantityToDecimal(quantity));
-  return sum;
-};
+export const sumQuantities = (quantities: Iterable<Quantity>): Decimal =>
+  Decimal.sum(0, ...Array.from(quantities, quantityToDecimal));
+
+/** The pool of these demands or commitments. */
+export const toPool = (parts: ReadonlyMap<EnterpriseId, Commitment> | Purchase['demands']): Pool => ({
+  quantity: sumQuantities([...parts.values()].map(({ quantity }) => quantity)),
+  members: parts.size,
+});
 
 /**
  * Sorted by id. The events about members may need several appends, and each one continues where the last one ended. So

@@ -47,10 +47,9 @@ export const isNotCalledOff: PurchaseRule = (purchase, command, known) =>
  * commit again.
  */
 export const commitmentsAreOpen: PurchaseRule<ByEnterprise> = (purchase, command) => {
-  const { award, thresholdMet, leftOutAt } = purchase;
+  const { award, thresholdMet } = purchase;
   if (award?.approvalsOutstanding !== 0) return refusal('NOT_AWARDED');
-  if (thresholdMet === undefined) return undefined;
-  return leftOutAt !== undefined && isAskedAgain(purchase, command.data.enterpriseId)
+  return thresholdMet === undefined || isAskedAgain(purchase, command.data.enterpriseId)
     ? undefined
     : refusal('COMMITMENTS_CLOSED');
 };

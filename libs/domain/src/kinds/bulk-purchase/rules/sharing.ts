@@ -20,8 +20,9 @@ import { findFormerNumbers, findReplacingNumbers } from './corrected-invoices';
 import { outlookOf, type Outlook } from './outlook';
 import { sharedByWeight } from './packs';
 import { awardedOffer } from './pool';
-import { sortedById, poolCost, sumQuantities } from './pricing';
+import { sortedById, poolCost, sumQuantities, toPool } from './pricing';
 import type { CostAllocation, Purchase, Sharing } from '../state/purchase';
+import { toMoney } from './bounds';
 
 /**
  * The events of a decision about members. There is one event for each member, so that a member can be shown its own
@@ -34,62 +35,47 @@ export type MemberEvents = readonly BulkPurchaseEvent[];
  * whenever they are computed.
  */
 export function nextMemberEvents(purchase: Purchase, { of, told: recorded }: Sharing): MemberEvents {
-  const { events, size } = allMemberEvents(purchase, of);
-  return events.slice(recorded, recorded + size);
-}
-
-/** All events of a decision about members, and how many of them fit in one append. */
-function allMemberEvents(purchase: Purchase, of: Sharing['of']): { events: MemberEvents; size: number } {
-  if (of === 'CONTRACT') return { events: contractEvents(purchase, outlookOf(purchase)), size: maxMembersPerAppend() };
-  if (of === 'DELIVERY')
-    return { events: deliveryEvents(purchase, totalAccepted(purchase)), size: maxMembersPerAppend() };
+  const next = (events: MemberEvents, lines = 0) => events.slice(recorded, recorded + maxMembersPerAppend(lines));
+  if (of === 'CONTRACT') return next(contractEvents(purchase, outlookOf(purchase)));
+  if (of === 'DELIVERY') return next(deliveryEvents(purchase, totalAccepted(purchase)));
   const allocation = getOrThrow(purchase.allocations, of.allocationId);
-  return {
-    events: allocationEvents(purchase, of.allocationId, allocation),
-    size: maxMembersPerAppend(countLines(purchase, allocation.invoiceIds)),
-  };
+  return next(allocationEvents(purchase, of.allocationId, allocation), countLines(purchase, allocation.invoiceIds));
 }
 
 /** The events of the confirmation: each committed member with its quantity and cost, and each released member. */
 export function contractEvents(purchase: Purchase, { bound, released }: Outlook): MemberEvents {
   const { purchaseId } = purchase;
-  const costs = contractedCosts(purchase, new Map([...bound].map(([id, { quantity }]) => [id, quantity])));
-  const confirmedShares = [...bound].map(([enterpriseId, { quantity }]) => {
-    const data = { purchaseId, enterpriseId, quantity, cost: costs.get(enterpriseId)! };
-    return [enterpriseId, { type: 'MemberShareConfirmed' as const, data }] as const;
-  });
-  const releases = [...released].map(([enterpriseId, { maximumLandedUnitPrice }]) => {
-    const data = { purchaseId, enterpriseId, maximumLandedUnitPrice, reason: 'ABOVE_MAXIMUM_PRICE' as const };
-    return [enterpriseId, { type: 'CommitmentReleased' as const, data }] as const;
-  });
-  return sortedById<BulkPurchaseEvent>([...confirmedShares, ...releases]).map(([, event]) => event);
+  const costOf = contractedCosts(purchase, bound);
+  return sortedById([...bound, ...released]).map(([enterpriseId, { quantity, maximumLandedUnitPrice }]) =>
+    bound.has(enterpriseId)
+      ? { type: 'MemberShareConfirmed', data: { purchaseId, enterpriseId, quantity, cost: costOf(enterpriseId) } }
+      : {
+          type: 'CommitmentReleased',
+          data: { purchaseId, enterpriseId, maximumLandedUnitPrice, reason: 'ABOVE_MAXIMUM_PRICE' },
+        },
+  );
 }
 
 /**
  * The pool's cost, shared exactly. The purchase and the `line` determine who gets the odd cents. No member's part
  * exceeds `highestShare`, which was compared with the member's maximum price.
  */
-function contractedCosts(purchase: Purchase, parts: ReadonlyMap<EnterpriseId, Quantity>) {
-  const { purchaseId: action, currency } = purchase;
-  const cost = poolCost(awardedOffer(purchase)!, purchase, sumQuantities(parts.values()));
+function contractedCosts(purchase: Purchase, parts: Outlook['bound']) {
+  const cost = poolCost(awardedOffer(purchase)!, purchase, toPool(parts).quantity);
   const share = (minor: Decimal, line: string, weight: (quantity: Quantity) => Decimal) =>
     allocate(
-      money(minor.toNumber(), currency),
-      [...parts].map(([id, quantity]) => ({ id, weight: weight(quantity) })),
-      { action, line: `contract/${line}` },
+      toMoney(minor, purchase),
+      [...parts].map(([id, { quantity }]) => ({ id, weight: weight(quantity) })),
+      { action: purchase.purchaseId, line: `contract/${line}` },
     );
   const byQuantity = share(cost.byQuantity, 'quantity', quantityToDecimal);
   const byHead = share(cost.byHead, 'head', () => new Decimal(1));
-  return new Map([...parts.keys()].map((id) => [id, addMoney(byQuantity.get(id)!, byHead.get(id)!)]));
+  return (id: EnterpriseId) => addMoney(byQuantity.get(id)!, byHead.get(id)!);
 }
 
 /** The quantity that inspections have accepted so far. */
 export const totalAccepted = ({ deliveries }: Purchase): Decimal =>
   sumQuantities([...deliveries.values()].flatMap(({ inspection }) => (inspection ? [inspection.accepted] : [])));
-
-/** The part of the accepted quantity for members: at most what they are committed to, which is the ordered quantity. */
-const quantityForMembers = ({ confirmation }: Purchase, accepted: Decimal): Decimal =>
-  Decimal.min(accepted, confirmation?.quantity.value ?? 0);
 
 /**
  * What each member gets. The shortage rule PRO_RATA shares the accepted quantity in proportion to the commitments. A
@@ -102,7 +88,8 @@ export function memberQuantities(purchase: Purchase, accepted: Decimal): [Enterp
     id,
     weight: quantityToDecimal(quantity),
   }));
-  const shares = sharedByWeight(purchase, quantityForMembers(purchase, accepted), weights);
+  // Members get at most what they are committed to, which is the ordered quantity.
+  const shares = sharedByWeight(purchase, Decimal.min(accepted, confirmation?.quantity.value ?? 0), weights);
   return ([...shares] as [EnterpriseId, Decimal][]).map(([id, value]) => [
     id,
     taken?.get(id) ?? quantityOf(value, item.unit),

@@ -1,17 +1,12 @@
 // Converts offers in another currency into the purchase's currency.
 import { Decimal, money, moneyToDecimal, type Currency, type Money } from '@jointly/kernel';
 import { inMinor } from '../../../parts/amounts';
-import type { Tier } from '../../../parts/tiers';
-import type { OfferCharge } from '../events/schemas';
+import type { Offer, Purchase } from './purchase';
 
-interface Priced {
-  readonly tiers: readonly Tier[];
-  readonly charges: readonly OfferCharge[];
-  readonly exchange?: { readonly rate: string };
-}
+export type Priced = Pick<Offer, 'tiers' | 'charges' | 'exchange'>;
 
 /** The currency in which the supplier named its prices. */
-export const offerCurrency = ({ tiers, exchange }: Priced, { currency }: { readonly currency: Currency }): Currency =>
+export const offerCurrency = ({ tiers, exchange }: Priced, { currency }: Purchase): Currency =>
   exchange ? tiers[0]!.unitPrice.currency : currency;
 
 /** Amounts too large to be exact become the largest exact one, which the limits of a purchase refuse. */
@@ -23,10 +18,7 @@ export function atRate(amount: Money, rate: string, currency: Currency): Money {
 /**
  * The offer in the purchase's currency, at its recorded rate. Prices are rounded up to 6 decimals.
  */
-export function inPurchaseCurrency<Offer extends Priced>(
-  offer: Offer,
-  purchase: { readonly currency: Currency },
-): Offer {
+export function inPurchaseCurrency<Stated extends Priced>(offer: Stated, purchase: Purchase): Stated {
   const { currency } = purchase;
   const { tiers, charges, exchange } = offer;
   if (!exchange || offerCurrency(offer, purchase) === currency) return offer;

@@ -1,26 +1,22 @@
+import type { Static, TObject } from '@sinclair/typebox';
 import type { Map } from 'immutable';
 import type { Waivers } from '../../../accounts/rules/waiver';
-import type { Currency, EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '@jointly/kernel';
+import type { EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '@jointly/kernel';
 import type { Delegates } from '../../../authority/delegates';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
-import type { Disclosure } from '../../../parties/association/rules';
-import type { Item } from '../../../parts/item';
 import type { Progress } from '../../../parts/progress';
 import type { UnitPrice } from '../../../framework/price';
 import type { Tender } from '../tender/tender';
 import type { BaselineBasis } from '../../../parts/baseline';
-import type { PaymentTime, Tier } from '../../../parts/tiers';
-import type { FrozenBaseline, InvoiceLine, MemberPrice, OfferCharge, Terms } from '../events/schemas';
+import type { Tier } from '../../../parts/tiers';
+import type { FrozenBaseline, InvoiceLine, MemberPrice } from '../events/schemas';
+import type { demandFields, offerFields, RecordedBulkPurchaseEvent } from '../events';
 
 export interface Invitation {
   readonly response: 'NONE' | 'JOINED' | 'DECLINED';
 }
 
-export interface Demand {
-  readonly quantity: Quantity;
-  readonly flexibleMaximum?: Quantity;
-  readonly maximumUnitPrice?: UnitPrice;
-  readonly termsVersion: number;
+export interface Demand extends Readonly<Static<TObject<typeof demandFields>>> {
   /** The last event with this demand. */
   readonly statedBy: EventId;
 }
@@ -34,20 +30,10 @@ export interface Baseline {
 }
 
 /** All prices are in the purchase's currency, also if the supplier named them in another one. */
-export interface Offer {
+export interface Offer extends Readonly<Static<TObject<typeof offerFields>>> {
   readonly offerId: string;
-  readonly supplierId: string;
-  readonly tiers: readonly Tier[];
-  readonly charges: readonly OfferCharge[];
-  /** The currency and the rate of an offer in another currency. Prices and charges are converted already. */
+  /** The currency of an offer with an `exchange` rate. Prices and charges are converted already. */
   readonly quotedCurrency?: string;
-  readonly exchange?: { readonly rate: string };
-  readonly minimumOrder?: Quantity;
-  readonly deliveryDays?: number;
-  /** The quantity in one package of the supplier. */
-  readonly pack?: Quantity;
-  readonly payment?: PaymentTime;
-  readonly expiresAt: Instant;
   readonly termsVersion: number;
   /** When a sealed bid was received. */
   readonly receivedAt?: Instant;
@@ -188,8 +174,10 @@ export interface CostAllocation {
   readonly invoiced?: true;
 }
 
+type Opened = Readonly<RecordedBulkPurchaseEvent<'BulkPurchaseOpened'>['data']>;
+
 /** The state of a purchase. Its phase is derived by `phaseOf`. */
-export interface Purchase extends Accepted {
+export interface Purchase extends Opened, Accepted {
   readonly status: 'UNDERWAY' | 'FAILED' | 'CANCELLED' | 'CLOSED';
   /** Set once it was closed, even if reopened. The association then bears costs above maximum prices automatically. */
   readonly wasClosed?: true;
@@ -202,19 +190,9 @@ export interface Purchase extends Accepted {
   readonly movedAt: Instant;
   /** The invoices that were recorded since that event. They await approval, and `ContinuePurchase` ignores them. */
   readonly newerInvoices: readonly string[];
-  readonly purchaseId: string;
-  readonly clusterId: string;
   readonly openedAt: Instant;
   /** The event that opened the purchase. Its id is secret and shifts `progress`, to hide the exact quantity. */
   readonly openedIn: EventId;
-  readonly title: string;
-  readonly item: Item;
-  readonly currency: Currency;
-  readonly terms: Terms;
-  readonly termsVersion: number;
-  readonly disclosure: Disclosure;
-  /** The association's fee, as a fraction of the price. */
-  readonly fee?: string;
   readonly invitations: Map<EnterpriseId, Invitation>;
   readonly demands: Map<EnterpriseId, Demand>;
   /** The people who acted for each member. */

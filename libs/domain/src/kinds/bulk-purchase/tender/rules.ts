@@ -4,8 +4,7 @@ import { refusal } from '../refusals';
 import { demandPool, openOffers } from '../rules/pool';
 import { landedTotal } from '../rules/pricing';
 import type { PurchaseRule } from '../rules/purchase';
-import { inPurchaseCurrency } from '../state/exchange';
-import type { Offer } from '../state/purchase';
+import { inPurchaseCurrency, type Priced } from '../state/exchange';
 import type { Tender } from './tender';
 
 /** Whether two people have agreed to open the bids. */
@@ -47,11 +46,7 @@ export const undercutsNoKnownBid: PurchaseRule<{ readonly supplierId: string }> 
 /**
  * An offer above the association's limit must be a sealed bid. Once suppliers were invited to bid, this is not checked.
  */
-export const needsNoSealedBid: PurchaseRule<Pick<Offer, 'tiers' | 'charges'>, AssociationLookups> = (
-  purchase,
-  { data },
-  { association },
-) => {
+export const needsNoSealedBid: PurchaseRule<Priced, AssociationLookups> = (purchase, { data }, { association }) => {
   const { sealedBidsAbove: limit } = getRules(association);
   if (!limit?.minor || purchase.tender) return undefined;
   const total = landedTotal(inPurchaseCurrency(data, purchase), purchase, demandPool(purchase).quantity);

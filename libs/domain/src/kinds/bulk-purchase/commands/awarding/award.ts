@@ -1,5 +1,6 @@
 // Suppliers' offers, and the award of one of them, which other people approve.
-import { accept, newIdOf, optional, described, type Money, type Quantity, type Refusal } from '@jointly/kernel';
+import type { Static, TObject } from '@sinclair/typebox';
+import { accept, newIdOf, optional, described, type Money, type Refusal } from '@jointly/kernel';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -18,7 +19,6 @@ import { idSchema, reasonSchema } from '../../../../framework/schemas';
 import { hasNoConflict } from '../../../../parts/conflict';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { quantityRefusal } from '../../../../parts/item';
-import type { Tier } from '../../../../parts/tiers';
 import { offerFields } from '../../events';
 import type { OfferCharge } from '../../events/schemas';
 import { refusal } from '../../refusals';
@@ -32,14 +32,7 @@ import type { Purchase } from '../../state/purchase';
 import { areBidsSealed, needsNoSealedBid, bidsAreNotSealed, undercutsNoKnownBid } from '../../tender/rules';
 import { purchaseCommand, purchaseApproval } from '../purchase-command';
 
-interface OfferInput {
-  readonly tiers: readonly Tier[];
-  readonly charges: readonly OfferCharge[];
-  readonly minimumOrder?: Quantity;
-  readonly pack?: Quantity;
-  readonly expiresAt: string;
-  readonly exchange?: { readonly rate: string };
-}
+type OfferInput = Omit<Static<TObject<typeof offerFields>>, 'supplierId'>;
 
 /** The id of the offer that this command records. */
 export const newOfferId = newIdOf('offer');

@@ -1,36 +1,19 @@
 // Baselines say what members would pay alone. Savings are measured against them.
-import { Type } from '@sinclair/typebox';
-import {
-  accept,
-  days,
-  later,
-  optional,
-  described,
-  type EnterpriseId,
-  type Instant,
-  type Refusal,
-  recordAs,
-} from '@jointly/kernel';
+import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { accept, days, later, optional, described, type EnterpriseId, type Refusal, recordAs } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
-import type { Tier } from '../../../../parts/tiers';
 import { isMemberBasis } from '../../rules/baseline';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { baselineFields } from '../../events';
 import { refusal } from '../../refusals';
 import { currencyRefusal, scheduleRefusal, type PurchaseRule } from '../../rules/purchase';
-import { memberPriceSchema, type MemberPrice } from '../../events/schemas';
+import { memberPriceSchema } from '../../events/schemas';
 import type { Baseline, Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
-import {
-  isDeclaredByAnother,
-  isQuotedAlready,
-  newBaselineId,
-  oldestDays,
-  type BaselineBasis,
-} from '../../../../parts/baseline';
+import { isDeclaredByAnother, isQuotedAlready, newBaselineId, oldestDays } from '../../../../parts/baseline';
 
 const declaration = {
   ...baselineFields,
@@ -40,20 +23,13 @@ const declaration = {
   ),
   evidence: described(evidenceSchema, 'The quote or list.'),
 };
-interface Declaration {
-  readonly basis: BaselineBasis;
-  readonly schedule?: readonly Tier[];
-  readonly memberPrices?: readonly MemberPrice[];
-}
+type Declaration = Static<TObject<typeof declaration>>;
 
 /** A person who has seen an offer could choose a baseline that makes it look good. */
 const noOfferYet: PurchaseRule = ({ offers }) => (offers.isEmpty() ? undefined : refusal('BASELINES_ARE_FIXED'));
 
 /** Prices change, so a reliable comparison needs a price from the time of the purchase. */
-const isRecentEnough: PurchaseRule<{ readonly basis: BaselineBasis; readonly quotedAt: Instant }> = (
-  { openedAt },
-  { data: { basis, quotedAt } },
-) => {
+const isRecentEnough: PurchaseRule<Declaration> = ({ openedAt }, { data: { basis, quotedAt } }) => {
   const oldest = oldestDays[basis];
   return oldest === undefined || quotedAt >= later(openedAt, -days(oldest))
     ? undefined

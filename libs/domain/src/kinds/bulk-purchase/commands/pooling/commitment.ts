@@ -1,11 +1,12 @@
 // Members commit to a quantity after the award.
+import type { Static, TObject } from '@sinclair/typebox';
 import { accept, quantityToDecimal, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
 import { requiresMembership } from '../../../../authority';
-import { amountRoundedDown, exactAmount, type UnitPrice } from '../../../../framework/price';
+import { amountRoundedDown, exactAmount } from '../../../../framework/price';
 import { frozenBaselines } from '../../rules/baseline';
 import { amountRefusal, highestCostAlone, highestTotal, toMoney } from '../../rules/bounds';
-import { commitmentFields, type BulkPurchaseEvent, type RecordedBulkPurchaseEvent } from '../../events';
+import { commitmentFields, type BulkPurchaseEvent } from '../../events';
 import { memberQuantityRefusal } from '../../rules/packs';
 import { prepaymentRequestEvents } from '../../rules/prepayment';
 import { awardedOffer, isBanded, quotedPool } from '../../rules/pool';
@@ -20,11 +21,11 @@ import {
 } from '../../rules/purchase';
 import type { Purchase } from '../../state/purchase';
 import { memberPurchaseCommand } from '../purchase-command';
+import type { ByEnterprise } from '../../../../framework/lookups';
 
-const hasRightUnits: PurchaseRule<{ readonly quantity: Quantity; readonly maximumLandedUnitPrice: UnitPrice }> = (
-  purchase,
-  { data },
-) =>
+type CommitmentInput = ByEnterprise & Static<TObject<typeof commitmentFields>>;
+
+const hasRightUnits: PurchaseRule<CommitmentInput> = (purchase, { data }) =>
   memberQuantityRefusal(purchase, data.quantity, 'quantity') ??
   currencyRefusal(purchase, data.maximumLandedUnitPrice, 'maximumLandedUnitPrice');
 
@@ -36,14 +37,6 @@ const keepsItsQuantity: PurchaseRule<CommitmentInput> = ({ thresholdMet, commitm
   thresholdMet === undefined || commitments.get(data.enterpriseId)?.quantity.value === data.quantity.value
     ? undefined
     : refusal('COMMITMENTS_CLOSED');
-
-type Withdrawal = RecordedBulkPurchaseEvent<'CommitmentWithdrawn'>['data'];
-
-interface CommitmentInput {
-  readonly enterpriseId: EnterpriseId;
-  readonly quantity: Quantity;
-  readonly maximumLandedUnitPrice: UnitPrice;
-}
 
 /**
  * All later amounts and indicators of this commitment must stay exact, even if every invited member committed to the
@@ -103,7 +96,8 @@ export const MakeCommitment = memberPurchaseCommand({
     isWithinAwardLimit,
   ],
   decide: ({ id, now, data }, purchase, known) => {
-    const { purchaseId, enterpriseId, quantity } = data;
+    const { purchaseId, enterpriseId, quantity, consent } = data;
+    const replaced = { purchaseId, enterpriseId, consent, reason: 'Replaced by another commitment.' };
     const cost = estimatedCost(purchase, enterpriseId, quantity);
     const commitment = {
       ...data,
@@ -112,18 +106,13 @@ export const MakeCommitment = memberPurchaseCommand({
       ...(isWaivedByRecord(purchase) && waiverFields(cost, purchaseId, now, known)),
     };
     return accept<BulkPurchaseEvent>(
-      ...(purchase.commitments.has(enterpriseId) ? [replacedEvent(data)] : []),
+      ...(purchase.commitments.has(enterpriseId) ? [{ type: 'CommitmentWithdrawn' as const, data: replaced }] : []),
       { type: 'CommitmentMade', data: commitment },
       // Later, a member that agrees to a higher price pays the difference with its bill.
       ...(purchase.thresholdMet === undefined ? prepaymentRequestEvents(purchase, id, enterpriseId, commitment) : []),
     );
   },
 });
-
-const replacedEvent = ({ purchaseId, enterpriseId, consent }: Omit<Withdrawal, 'reason'>): BulkPurchaseEvent => {
-  const reason = 'Replaced by another commitment.';
-  return { type: 'CommitmentWithdrawn', data: { purchaseId, enterpriseId, consent, reason } };
-};
 
 /**
  * The most that the member would pay for this quantity. If members may not see each other's quantities, it is

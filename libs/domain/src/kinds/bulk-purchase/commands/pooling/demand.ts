@@ -1,8 +1,8 @@
 // Members state what they intend to buy, until demand closes.
-import { accept, quantityOf, quantityToDecimal, type Quantity } from '@jointly/kernel';
+import type { Static, TObject } from '@sinclair/typebox';
+import { accept, quantityOf, quantityToDecimal } from '@jointly/kernel';
 import { requiresMembership, requiresRole } from '../../../../authority';
 import type { ByEnterprise } from '../../../../framework/lookups';
-import type { UnitPrice } from '../../../../framework/price';
 import { demandFields } from '../../events';
 import { refusal } from '../../refusals';
 import { memberQuantityRefusal } from '../../rules/packs';
@@ -18,13 +18,7 @@ import {
 import type { Purchase } from '../../state/purchase';
 import { memberPurchaseCommand, purchaseCommand } from '../purchase-command';
 
-interface DemandInput {
-  readonly quantity: Quantity;
-  readonly flexibleMaximum?: Quantity;
-  readonly maximumUnitPrice?: UnitPrice;
-}
-
-const hasRightUnits: PurchaseRule<DemandInput> = (purchase, { data }) =>
+const hasRightUnits: PurchaseRule<Static<TObject<typeof demandFields>>> = (purchase, { data }) =>
   memberQuantityRefusal(purchase, data.quantity, 'quantity') ??
   memberQuantityRefusal(purchase, data.flexibleMaximum, 'flexibleMaximum') ??
   currencyRefusal(purchase, data.maximumUnitPrice, 'maximumUnitPrice') ??

@@ -19,12 +19,16 @@ const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.'
 
 type OnInvoice = Static<TObject<typeof anInvoice>>;
 
-const isProposedByAnother: PurchaseRule<OnInvoice> = ({ invoices }, { actor, data }) => {
+/** The invoice must exist and not be voided. */
+const invoiceStands: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {
   const invoice = invoices.get(data.invoiceId);
   if (!invoice) return noSuch('invoice', 'invoiceId');
-  if (invoice.voided) return refusal('INVOICE_VOIDED');
-  if (invoice.approval === 'GIVEN') return refusal('ALREADY_APPROVED');
-  return secondPersonRefusal(actor, { by: invoice.recordedBy });
+  return invoice.voided ? refusal('INVOICE_VOIDED') : undefined;
+};
+
+const isProposedByAnother: PurchaseRule<OnInvoice> = ({ invoices }, { actor, data }) => {
+  const { approval, recordedBy: by } = getOrThrow(invoices, data.invoiceId);
+  return approval === 'GIVEN' ? refusal('ALREADY_APPROVED') : secondPersonRefusal(actor, { by });
 };
 
 /**
@@ -52,7 +56,7 @@ export const ApproveInvoice = purchaseCommand({
   isStep: true,
   fields: { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.') },
   allowed: mayKeepBooks,
-  rules: [isProposedByAnother, isApprovedByOwner],
+  rules: [invoiceStands, isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ data }, { invoices }) => {
     const invoice = getOrThrow(invoices, data.invoiceId);
@@ -61,12 +65,8 @@ export const ApproveInvoice = purchaseCommand({
   },
 });
 
-const canBeVoided: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {
-  const recorded = invoices.get(data.invoiceId);
-  if (!recorded) return noSuch('invoice', 'invoiceId');
-  if (recorded.voided) return refusal('INVOICE_VOIDED');
-  return findCreditNotes(invoices, data.invoiceId).length > 0 ? refusal('CREDITED') : undefined;
-};
+const isNotCredited: PurchaseRule<OnInvoice> = ({ invoices }, { data }) =>
+  findCreditNotes(invoices, data.invoiceId).length > 0 ? refusal('CREDITED') : undefined;
 
 export const VoidInvoice = purchaseCommand({
   type: 'VoidInvoice',
@@ -74,7 +74,7 @@ export const VoidInvoice = purchaseCommand({
     'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one. One person is enough: no money leaves, and the paper stays on record.',
   fields: { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') },
   allowed: mayVoidInvoice(({ invoices }: Purchase, id) => invoices.get(id)),
-  rules: [canBeVoided, everyMemberIsRecorded],
+  rules: [invoiceStands, isNotCredited, everyMemberIsRecorded],
   allowedWhenClosed: true,
   decide: ({ data }, { invoices }) => {
     const invoice = getOrThrow(invoices, data.invoiceId);

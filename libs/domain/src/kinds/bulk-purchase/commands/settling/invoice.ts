@@ -1,5 +1,5 @@
 // Records invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static, type TObject } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import {
   accept,
@@ -11,7 +11,6 @@ import {
   optional,
   described,
   subtractMoney,
-  type Instant,
   type Money,
 } from '@jointly/kernel';
 import {
@@ -31,7 +30,7 @@ import { accountStream, associationBook } from '../../../../framework/streams';
 import { moneyRefusal } from '../../../../parts/amounts';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { usedNumberRefusal } from '../../../../parts/supplier-invoice';
-import { newInvoiceLineSchema, type InvoiceLine } from '../../events/schemas';
+import { newInvoiceLineSchema } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { amountRefusal } from '../../rules/bounds';
 import { isAboveContract } from '../../rules/contract';
@@ -66,14 +65,7 @@ const invoice = {
   ),
   evidence: described(evidenceSchema, 'A photo or PDF of the supplier’s invoice.'),
 };
-interface InvoiceInput {
-  readonly supplierId: string;
-  readonly number: string;
-  readonly credits?: string;
-  readonly lines: readonly Pick<InvoiceLine, 'kind' | 'amount' | 'taxRate'>[];
-  readonly total?: Money;
-  readonly invoicedAt?: Instant;
-}
+type InvoiceInput = Static<TObject<typeof invoice>>;
 
 export const newInvoiceId = newIdOf('invoice');
 

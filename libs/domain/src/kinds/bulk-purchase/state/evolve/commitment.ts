@@ -70,8 +70,6 @@ function withoutCommitment(purchase: Purchase, enterprise: EnterpriseId): Purcha
   };
 }
 
-const plus = (a: Quantity, b: Quantity): Quantity =>
-  quantityOf(quantityToDecimal(a).plus(quantityToDecimal(b)), a.unit);
+const plus = (a: Quantity, b: Quantity): Quantity => quantityOf(quantityToDecimal(a).plus(b.value), a.unit);
 
-const minus = (a: Quantity, b: Quantity): Quantity =>
-  quantityOf(quantityToDecimal(a).minus(quantityToDecimal(b)), a.unit);
+const minus = (a: Quantity, b: Quantity): Quantity => quantityOf(quantityToDecimal(a).minus(b.value), a.unit);

@@ -1,4 +1,5 @@
 // How hand-outs change a purchase.
+import type { Static } from '@sinclair/typebox';
 import { Map } from 'immutable';
 import type { EventOf, Quantity } from '@jointly/kernel';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -6,11 +7,15 @@ import type { BulkPurchaseState, Purchase } from '../purchase';
 import type * as handOutEvents from '../../hand-out/events';
 import { withPendingEvents } from './sharing';
 
+export type Taken = Static<typeof handOutEvents.takenSchema>;
+
+export const byMember = (members: Taken) => Map(members.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
+
 export const handOutFolds: FoldTable<BulkPurchaseState, EventOf<typeof handOutEvents>> = {
-  HandOutRecorded: (purchase, { data: { handOutId, members }, metadata }) => {
-    const taken = Map(members.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
-    return { ...purchase, recordedHandOut: { handOutId, taken, by: metadata.actor } };
-  },
+  HandOutRecorded: (purchase, { data: { handOutId, members }, metadata }) => ({
+    ...purchase,
+    recordedHandOut: { handOutId, taken: byMember(members), by: metadata.actor },
+  }),
   HandOutApproved: ({ recordedHandOut, ...purchase }, { data: { accepted, surplus, members } }) => {
     const handOut = { of: accepted, taken: recordedHandOut!.taken };
     return withPendingEvents(

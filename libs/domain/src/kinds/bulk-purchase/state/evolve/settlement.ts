@@ -1,7 +1,7 @@
 // How a purchase changes from the delivery to the last payment. `withPendingEvents` notes how many events about single
 // members will follow, and `withoutOnePending` that one of them was recorded.
 import { Map } from 'immutable';
-import { addMoney, Decimal, ifSet, money, type EventOf } from '@jointly/kernel';
+import { addMoney, Decimal, ifSet, money, type EventOf, type EnterpriseId } from '@jointly/kernel';
 import { associationBook } from '../../../../framework/streams';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -120,7 +120,7 @@ export function memberCostWith(
   purchase: Purchase,
   { enterpriseId, amount, tax, relief, lines, memberInvoice }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
 ): MemberCost {
-  const before = purchase.memberCosts.get(enterpriseId) ?? noMemberCost(purchase);
+  const before = memberCostOf(purchase, enterpriseId);
   const quantities = memberInvoice?.lines.flatMap(({ quantity }) => quantity ?? []) ?? [];
   return {
     cost: addMoney(before.cost, addMoney(amount, relief)),
@@ -132,11 +132,13 @@ export function memberCostWith(
   };
 }
 
-const noMemberCost = ({ currency }: Purchase): MemberCost => ({
-  cost: money(0, currency),
-  charged: money(0, currency),
-  tax: money(0, currency),
-  includesGoods: false,
-  billings: [],
-  invoicedQuantity: '0',
-});
+/** The member's total over all allocations so far. */
+export const memberCostOf = ({ memberCosts, currency }: Purchase, member: EnterpriseId): MemberCost =>
+  memberCosts.get(member) ?? {
+    cost: money(0, currency),
+    charged: money(0, currency),
+    tax: money(0, currency),
+    includesGoods: false,
+    billings: [],
+    invoicedQuantity: '0',
+  };
