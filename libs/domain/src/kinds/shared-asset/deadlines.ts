@@ -2,7 +2,7 @@
 import { type Deadline, type Instant, days, later } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
-import { feeFor, passReview } from './rules/billing';
+import { feeFor, billEvents } from './rules/billing';
 import { depreciationEvents, depreciationDue } from './rules/depreciation';
 import type { SharedAssetEvent } from './events';
 import { bookingDisplacedEvent, withPromotions } from './rules/freeing';
@@ -11,7 +11,7 @@ import { isUnderway } from './state/phase';
 import { joiningEnded } from './rules/runs';
 import { nextFreeSlots } from './rules/slots';
 import type { Asset, Booking, SharedAssetState } from './state/asset';
-import { maintenanceDueByDateEvents, upkeepDeadlines } from './rules/upkeep';
+import { upkeepDeadlines, maintenanceDueEvents } from './rules/upkeep';
 import { bookingIds, currentUse, firstDay, minutesOf } from './state/bookings';
 import { otherUse } from './rules/excuses';
 import { invoiceDue, invoiceEvent } from './rules/monthly-invoice';
@@ -83,33 +83,33 @@ export function passAssetDeadline(
 
 function deadlineEvents(asset: Asset, { name }: Deadline, now: Instant): SharedAssetEvent[] {
   const [kind, id = ''] = name.split(':');
-  switch (kind as Kind | 'joining' | 'maintenance' | 'depreciation' | 'invoice') {
-    case 'decision':
-      return [{ type: 'BookingLapsed', data: { ...idsOf(asset, id), cause: 'NOT_DECIDED' } }];
-    case 'hold':
-      return [{ type: 'BookingLapsed', data: { ...idsOf(asset, id), cause: 'HOLD_EXPIRED' } }];
-    case 'cutoff':
-      return [{ type: 'ReleaseCutOffPassed', data: idsOf(asset, id) }];
-    case 'noshow':
-      return notHandedOver(asset, getOrThrow(asset.bookings, id), now);
-    case 'overdue':
-      return [notReturned(asset, getOrThrow(asset.bookings, id))];
-    case 'waitlist':
-      return [{ type: 'WaitlistLeft', data: { ...idsOf(asset, id), cause: 'TIME_CAME' } }];
-    case 'review':
-      return passReview(asset, id, now);
-    case 'joining':
-      return [joiningEnded(asset, getOrThrow(asset.runs, id))];
-    case 'maintenance':
-      return maintenanceDueByDateEvents(asset);
-    case 'depreciation':
-      return depreciationEvents(asset, now);
-    case 'invoice':
-      return [invoiceEvent(asset)];
-  }
+  if (kind === 'joining') return [joiningEnded(asset, getOrThrow(asset.runs, id))];
+  if (kind === 'maintenance') return maintenanceDueEvents(asset, 'DATE');
+  if (kind === 'depreciation') return depreciationEvents(asset, now);
+  if (kind === 'invoice') return [invoiceEvent(asset)];
+  return bookingDeadlineEvents(asset, getOrThrow(asset.bookings, id), kind as Kind, now);
 }
 
-const idsOf = (asset: Asset, bookingId: string) => bookingIds(asset, getOrThrow(asset.bookings, bookingId));
+function bookingDeadlineEvents(asset: Asset, booking: Booking, kind: Kind, now: Instant): SharedAssetEvent[] {
+  const ids = bookingIds(asset, booking);
+  switch (kind) {
+    case 'decision':
+      return [{ type: 'BookingLapsed', data: { ...ids, cause: 'NOT_DECIDED' } }];
+    case 'hold':
+      return [{ type: 'BookingLapsed', data: { ...ids, cause: 'HOLD_EXPIRED' } }];
+    case 'cutoff':
+      return [{ type: 'ReleaseCutOffPassed', data: ids }];
+    case 'noshow':
+      return notHandedOver(asset, booking, now);
+    case 'overdue':
+      return [notReturned(asset, booking)];
+    case 'waitlist':
+      return [{ type: 'WaitlistLeft', data: { ...ids, cause: 'TIME_CAME' } }];
+    case 'review':
+      // The time to pay begins when the bill is recorded.
+      return billEvents(asset, booking, now, booking.usage!.reviewEndsAt);
+  }
+}
 
 const asBooked = { condition: 'GOOD', isAsBooked: true } as const;
 

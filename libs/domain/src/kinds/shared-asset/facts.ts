@@ -3,13 +3,14 @@ import type { SharedAssetEvent } from './events';
 import { requested, confirmed, displaced, excused, missed, released } from './facts/bookings';
 import { attendanceCounted, joiningClosed, runCancelled, runCompleted, runJoined, runLeft } from './facts/runs';
 import { handedOver, factsOfLockedBaseline, overdue, returned, saved } from './facts/usage';
-import type { SharedAssetState } from './state/asset';
+import type { Asset } from './state/asset';
 
 /**
  * The facts of a shared asset, from which the indicators are computed. Those about charges and payments follow from the
- * events of the accounts. Damage is a claim and has no facts before a decision.
+ * events of the accounts. Damage is a claim and has no facts before a decision. The registration has none either, so
+ * the asset exists before every event that has some.
  */
-export const sharedAssetFacts: FactTable<SharedAssetState, SharedAssetEvent> = {
+export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   AssetRegistered: noFacts,
   TitleCorrected: noFacts,
   AccessRulesChanged: noFacts,

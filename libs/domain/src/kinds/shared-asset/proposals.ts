@@ -1,5 +1,5 @@
 import { ifSet } from '@jointly/kernel';
-import type { SharedAssetEvent } from './events';
+import type { SharedAssetEvent, RecordedSharedAssetEvent } from './events';
 import type { Asset } from './state/asset';
 import { bookingWithReading } from './commands/use/meter';
 import { useToCorrect } from './commands/use/use-correction';
@@ -9,10 +9,7 @@ import { tariffAt } from './state/tariffs';
 
 const priceProposalId = (assetId: string): string => `${assetId}_price`;
 
-type BookingIds = Pick<
-  Extract<SharedAssetEvent, { type: 'BookingRequested' }>['data'],
-  'assetId' | 'bookingId' | 'enterpriseId'
->;
+type BookingIds = Pick<RecordedSharedAssetEvent<'BookingRequested'>['data'], 'assetId' | 'bookingId' | 'enterpriseId'>;
 const bookingProposal = ({ assetId, bookingId, enterpriseId }: BookingIds): Proposal => ({
   id: bookingId,
   kind: 'BOOKING',

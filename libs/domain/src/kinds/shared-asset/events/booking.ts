@@ -38,6 +38,8 @@ export const bookingFields = {
   ...billingChoices,
 };
 
+const reason = personal(reasonSchema, 'enterpriseId');
+
 const quotaPeriod = Type.String({ pattern: '^\\d{4}-(\\d\\d-\\d\\d|W\\d\\d|\\d\\d)$' });
 
 /**
@@ -100,7 +102,7 @@ export const BookingConfirmed = defineEvent(
 
 export const BookingDeclined = defineEvent('BookingDeclined', 'A booking was declined. Its slot is free again.', {
   ...bookingIdFields,
-  reason: personal(reasonSchema, 'enterpriseId'),
+  reason,
 });
 
 export const BookingLapsed = defineEvent(
@@ -125,7 +127,7 @@ export const BookingReleased = defineEvent(
     kept: optional(slotSchema),
     /** The series with which it was released. `SeriesReleased` has the reason and the consent. */
     seriesId: optional(idSchema),
-    reason: optional(personal(reasonSchema, 'enterpriseId')),
+    reason: optional(reason),
     consent: optional(consentSchema),
   },
 );
@@ -138,7 +140,7 @@ export const SeriesReleased = defineEvent(
     seriesId: idSchema,
     enterpriseId: enterpriseIdSchema,
     released: Type.Integer({ minimum: 1, maximum: occurrenceLimit }),
-    reason: optional(personal(reasonSchema, 'enterpriseId')),
+    reason: optional(reason),
     consent: consentSchema,
   },
 );
@@ -152,7 +154,7 @@ export const BookingMissed = defineEvent(
 export const BookingExcused = defineEvent(
   'BookingExcused',
   'A no-show or a late release was excused. It stays on record but has no effect on reliability.',
-  { ...bookingIdFields, reason: personal(reasonSchema, 'enterpriseId') },
+  { ...bookingIdFields, reason },
 );
 
 export const displacementFields = {
@@ -214,7 +216,7 @@ export const WaitlistLeft = defineEvent('WaitlistLeft', 'An enterprise left the 
   cause: oneOfSchema(['LEFT', 'TIME_CAME', 'RETIREMENT']),
   /** Present if the enterprise itself left the waiting list. */
   consent: optional(consentSchema),
-  reason: optional(personal(reasonSchema, 'enterpriseId')),
+  reason: optional(reason),
 });
 
 export const BookingPromoted = defineEvent(

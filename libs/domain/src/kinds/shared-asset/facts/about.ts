@@ -10,6 +10,7 @@ import {
 } from '@jointly/kernel';
 import type { FactWithoutAction } from '../../../framework/fact-table';
 import type { Asset } from '../state/asset';
+import { factIds } from '../../../parts/fact-ids';
 
 interface OfAsset {
   readonly assetId: string;
@@ -40,8 +41,6 @@ export interface Commitment {
   readonly value: Money | null;
 }
 
-const commitmentFactId = (event: EventId): string => `${event}/committed`;
-
 /**
  * States a commitment, and the most that the enterprise may come to owe by it.
  * @param event the event that made the commitment
@@ -54,11 +53,11 @@ export function commitmentFacts(
   earlier?: EventId,
   part?: string,
 ): NewFact[] {
-  const factIds = {
-    id: commitmentFactId(event),
-    ...(earlier !== undefined && { supersedes: commitmentFactId(earlier) }),
-  };
-  const fact = assetFact(asset, { fact: 'committed', ...commitment, binding: true, ...factIds }, part);
+  const fact = assetFact(
+    asset,
+    { fact: 'committed', ...commitment, binding: true, ...factIds('committed', event, earlier) },
+    part,
+  );
   return [fact, ...exposureFacts(asset, commitment, commitment.value, part)];
 }
 
@@ -76,15 +75,8 @@ export function commitmentEndedFacts(
 ): NewFact[] {
   const zeroValue = commitment.value && money(0, commitment.value.currency);
   // One event may end the commitments of many enterprises, so the id of the fact contains the enterprise.
-  const factIds = {
-    id: `${commitmentFactId(event)}/${commitment.enterprise}`,
-    supersedes: commitmentFactId(committedIn),
-  };
-  const fact = assetFact(
-    asset,
-    { fact: 'committed', ...commitment, value: zeroValue, binding: false, ...factIds },
-    part,
-  );
+  const ids = { ...factIds('committed', event, committedIn), id: `${event}/committed/${commitment.enterprise}` };
+  const fact = assetFact(asset, { fact: 'committed', ...commitment, value: zeroValue, binding: false, ...ids }, part);
   return [fact, ...exposureFacts(asset, commitment, zeroValue, part)];
 }
 

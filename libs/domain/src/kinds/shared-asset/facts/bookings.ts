@@ -3,41 +3,36 @@ import {
   Decimal,
   neutral,
   observedWithin,
-  quantityOf,
   type AssociationId,
   type EnterpriseId,
-  type EventId,
   type Instant,
   type NewFact,
-  type Quantity,
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { requireExisting } from '../../../framework/existing';
 import type { RecordedSharedAssetEvent } from '../events';
-import type { Slot } from '../events/schemas';
-import type { Asset, Booking, SharedAssetState } from '../state/asset';
-import { partReleased } from '../state/bookings';
+import type { Asset, Booking } from '../state/asset';
+import { partReleased, minutesOf } from '../state/bookings';
 import { assetFact, commitmentFacts, joinedFacts, commitmentEndedFacts, type Commitment } from './about';
+import { factIds } from '../../../parts/fact-ids';
+import { hours } from '../rules/tariffs';
 
 /**
  * A request, or a place on the waiting list, is only an intention. The enterprise is committed once the booking is
  * confirmed.
  */
 export function requested(
-  before: SharedAssetState,
+  asset: Asset,
   { data }: RecordedSharedAssetEvent<'BookingRequested' | 'WaitlistJoined'>,
 ): NewFact[] {
-  const asset = requireExisting(before);
   const { enterpriseId: enterprise, bookingId } = data;
-  const intended = assetFact(asset, { fact: 'intended', enterprise, quantity: hoursOf(data) }, bookingId);
+  const intended = assetFact(asset, { fact: 'intended', enterprise, quantity: hours(minutesOf(data)) }, bookingId);
   return [...joinedFacts(asset, enterprise), intended];
 }
 
 export function confirmed(
-  before: SharedAssetState,
+  asset: Asset,
   event: RecordedSharedAssetEvent<'BookingConfirmed' | 'AssetHandedOver'>,
 ): NewFact[] {
-  const asset = requireExisting(before);
   const booking = bookingIn(asset, event);
   return [
     // `undefined`, since this commitment replaces no earlier one.
@@ -51,8 +46,7 @@ export function confirmed(
  * booking and releasing all day. A later release counts as partly missed, by the rules at the time of the booking. Only
  * the missed part is stated, so that an excuse removes nothing else.
  */
-export function released(before: SharedAssetState, event: RecordedSharedAssetEvent<'BookingReleased'>): NewFact[] {
-  const asset = requireExisting(before);
+export function released(asset: Asset, event: RecordedSharedAssetEvent<'BookingReleased'>): NewFact[] {
   const booking = bookingIn(asset, event);
   const missed = new Decimal(1).minus(booking.lateReleaseOutcome).times(partReleased(booking, event.data.kept));
   return event.data.late && !missed.isZero()
@@ -62,22 +56,21 @@ export function released(before: SharedAssetState, event: RecordedSharedAssetEve
 
 /** A booking that is displaced, or lapses with the membership, never counts against the enterprise. */
 export const displaced = (
-  before: SharedAssetState,
+  asset: Asset,
   event: RecordedSharedAssetEvent<'BookingDisplaced' | 'BookingLapsed'>,
-): NewFact[] =>
-  unusedBookingFacts(requireExisting(before), bookingIn(requireExisting(before), event), event, { outcome: neutral });
+): NewFact[] => unusedBookingFacts(asset, bookingIn(asset, event), event, { outcome: neutral });
 
-export function missed(before: SharedAssetState, event: RecordedSharedAssetEvent<'BookingMissed'>): NewFact[] {
-  const booking = bookingIn(requireExisting(before), event);
-  return bookingResult(requireExisting(before), booking, event, { outcome: '0', at: booking.noShowAt });
+export function missed(asset: Asset, event: RecordedSharedAssetEvent<'BookingMissed'>): NewFact[] {
+  const booking = bookingIn(asset, event);
+  return bookingResult(asset, booking, event, { outcome: '0', at: booking.noShowAt });
 }
 
 /** The no-show or late release no longer counts. */
-export function excused(before: SharedAssetState, event: RecordedSharedAssetEvent<'BookingExcused'>): NewFact[] {
-  const booking = bookingIn(requireExisting(before), event);
+export function excused(asset: Asset, event: RecordedSharedAssetEvent<'BookingExcused'>): NewFact[] {
+  const booking = bookingIn(asset, event);
   const { status, noShowAt, closedAt } = booking;
   const at = status === 'RELEASED' ? closedAt! : noShowAt;
-  return bookingResult(requireExisting(before), booking, event, { outcome: neutral, at });
+  return bookingResult(asset, booking, event, { outcome: neutral, at });
 }
 
 /** The result of a booking. It replaces the one that the event `blamedBy` led to, such as a no-show. */
@@ -86,16 +79,8 @@ export const bookingResult = (
   booking: Booking,
   { eventId }: Pick<RecordedSharedAssetEvent, 'eventId'>,
   observation: Observation,
-): NewFact[] => {
-  const factIds = {
-    id: resultFactId(eventId),
-    ...(booking.blamedBy !== undefined && { supersedes: resultFactId(booking.blamedBy) }),
-  };
-  return discharged(asset, booking, 'BOOKING', { ...observation, ...factIds });
-};
-
-/** The id of the fact by which an event counts for or against the enterprise. */
-const resultFactId = (event: EventId): string => `${event}/booking`;
+): NewFact[] =>
+  discharged(asset, booking, 'BOOKING', { ...observation, ...factIds('booking', eventId, booking.blamedBy) });
 
 /** Ends the commitment and states its result. There are no facts for a booking that was never confirmed. */
 const unusedBookingFacts = (
@@ -116,12 +101,9 @@ export const bookingIn = ({ bookings }: Asset, { data }: { readonly data: { read
 
 const commitmentOf = (booking: Booking): Commitment => ({
   enterprise: booking.enterpriseId,
-  quantity: hoursOf(booking),
+  quantity: hours(minutesOf(booking)),
   value: booking.expectedCharge,
 });
-
-const hoursOf = ({ start, end }: Slot): Quantity =>
-  quantityOf(new Decimal(Date.parse(end) - Date.parse(start)).div(3_600_000).toDecimalPlaces(6), 'h');
 
 /** The two obligations of a booking: to use it, and to return the asset when it ends. */
 type Duty = 'BOOKING' | 'RETURN';

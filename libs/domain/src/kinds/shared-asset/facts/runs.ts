@@ -1,13 +1,11 @@
 import type { EnterpriseId, NewFact } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { requireExisting } from '../../../framework/existing';
 import type { RecordedSharedAssetEvent } from '../events';
-import type { Asset, Run, SharedAssetState } from '../state/asset';
-import { assetFact, commitmentFacts, joinedFacts, commitmentEndedFacts, type Commitment } from './about';
+import type { Asset, Run } from '../state/asset';
+import { assetFact, commitmentFacts, joinedFacts, commitmentEndedFacts } from './about';
 
 /** The enterprise is committed to bring this quantity. The cost is known only after the run. */
-export function runJoined(before: SharedAssetState, event: RecordedSharedAssetEvent<'RunJoined'>): NewFact[] {
-  const asset = requireExisting(before);
+export function runJoined(asset: Asset, event: RecordedSharedAssetEvent<'RunJoined'>): NewFact[] {
   const { runId, enterpriseId: enterprise, quantity } = event.data;
   // Joining again replaces the commitment that the earlier event made.
   const earlierEventId = getRun(asset, runId).participants.get(enterprise)?.joinedBy;
@@ -17,29 +15,22 @@ export function runJoined(before: SharedAssetState, event: RecordedSharedAssetEv
   ];
 }
 
-export const runLeft = (
-  before: SharedAssetState,
-  event: RecordedSharedAssetEvent<'RunLeft' | 'RunPlaceLapsed'>,
-): NewFact[] => exitFacts(requireExisting(before), event, event.data.enterpriseId);
+export const runLeft = (asset: Asset, event: RecordedSharedAssetEvent<'RunLeft' | 'RunPlaceLapsed'>): NewFact[] =>
+  exitFacts(asset, event, event.data.enterpriseId);
 
-export const joiningClosed = (
-  before: SharedAssetState,
-  event: RecordedSharedAssetEvent<'RunJoiningClosed'>,
-): NewFact[] => event.data.leftOut.flatMap((enterprise) => exitFacts(requireExisting(before), event, enterprise));
+export const joiningClosed = (asset: Asset, event: RecordedSharedAssetEvent<'RunJoiningClosed'>): NewFact[] =>
+  event.data.leftOut.flatMap((enterprise) => exitFacts(asset, event, enterprise));
 
-export function runCancelled(before: SharedAssetState, event: RecordedSharedAssetEvent<'RunCancelled'>): NewFact[] {
-  const asset = requireExisting(before);
+export function runCancelled(asset: Asset, event: RecordedSharedAssetEvent<'RunCancelled'>): NewFact[] {
   return [...getRun(asset, event.data.runId).participants.keys()].flatMap((enterprise) =>
     exitFacts(asset, event, enterprise),
   );
 }
 
 /** The enterprises that were present acted together. */
-export function runCompleted(before: SharedAssetState, { data }: RecordedSharedAssetEvent<'RunCompleted'>): NewFact[] {
+export function runCompleted(asset: Asset, { data }: RecordedSharedAssetEvent<'RunCompleted'>): NewFact[] {
   const { runId, absent } = data;
-  const parties = [...getRun(requireExisting(before), runId).participants.keys()].filter(
-    (one) => !absent.includes(one),
-  );
+  const parties = [...getRun(asset, runId).participants.keys()].filter((one) => !absent.includes(one));
   return parties.length < 2 ? [] : [assetFact(data, { fact: 'tie', parties }, runId)];
 }
 
@@ -47,10 +38,7 @@ export function runCompleted(before: SharedAssetState, { data }: RecordedSharedA
  * The obligation to be present with the announced quantity. Its weight is the enterprise's part of the cost when it was
  * first shared.
  */
-export function attendanceCounted(
-  _before: SharedAssetState,
-  event: RecordedSharedAssetEvent<'RunCostShared'>,
-): NewFact[] {
+export function attendanceCounted(_asset: Asset, event: RecordedSharedAssetEvent<'RunCostShared'>): NewFact[] {
   const { runId, enterpriseId: enterprise, at, amount, attended: wasThere, replaces } = event.data;
   // Attendance was counted with the first cost, so a corrected cost adds nothing.
   if (replaces) return [];
@@ -77,6 +65,5 @@ function exitFacts(
   enterprise: EnterpriseId,
 ): NewFact[] {
   const { quantity, joinedBy } = getOrThrow(getRun(asset, runId).participants, enterprise);
-  const commitment: Commitment = { enterprise, quantity, value: null };
-  return commitmentEndedFacts(asset, commitment, eventId, joinedBy, runId);
+  return commitmentEndedFacts(asset, { enterprise, quantity, value: null }, eventId, joinedBy, runId);
 }

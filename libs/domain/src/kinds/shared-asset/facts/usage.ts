@@ -1,15 +1,15 @@
 // Facts about uses: whether the asset was returned in time, and what the use saved. An outcome is from "0" (missed) to
 // "1" (kept), or `neutral` if it does not count.
-import { lateOutcome, neutral, type EventId, type Instant, type NewFact } from '@jointly/kernel';
-import { requireExisting } from '../../../framework/existing';
+import { lateOutcome, neutral, type Instant, type NewFact } from '@jointly/kernel';
 import type { Slot } from '../events/schemas';
 import { graceEnd } from '../state/bookings';
 import { minutesDown } from '../state/downtimes';
 import type { RecordedSharedAssetEvent } from '../events';
-import type { Asset, Booking, SharedAssetState } from '../state/asset';
+import type { Asset, Booking } from '../state/asset';
 import { assetFact } from './about';
 import { bookingIn, discharged, bookingResult, obligationDueFacts, confirmed } from './bookings';
 import type { HireBasis } from '../events/enums';
+import { factIds } from '../../../parts/fact-ids';
 
 /** A hire rate is supported by evidence of a real price. The cost of owning an asset is computed from estimates. */
 const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
@@ -18,20 +18,18 @@ const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
 };
 
 /** The booking was kept. From now on the enterprise has to return the asset. What nobody saw earns no trust. */
-export function handedOver(before: SharedAssetState, event: RecordedSharedAssetEvent<'AssetHandedOver'>): NewFact[] {
-  const asset = requireExisting(before);
+export function handedOver(asset: Asset, event: RecordedSharedAssetEvent<'AssetHandedOver'>): NewFact[] {
   const booking = bookingIn(asset, event);
   return [
     // The commitment of a displaced booking had ended.
-    ...(booking.status === 'DISPLACED' ? confirmed(before, event) : []),
+    ...(booking.status === 'DISPLACED' ? confirmed(asset, event) : []),
     ...bookingResult(asset, booking, event, { outcome: event.data.isAsBooked ? neutral : '1', at: event.data.at }),
     ...obligationDueFacts(asset, booking, 'RETURN', event.association),
   ];
 }
 
 /** The return counts as missed once its grace period has ended, unless the asset broke down during the use. */
-export function overdue(before: SharedAssetState, event: RecordedSharedAssetEvent<'ReturnOverdue'>): NewFact[] {
-  const asset = requireExisting(before);
+export function overdue(asset: Asset, event: RecordedSharedAssetEvent<'ReturnOverdue'>): NewFact[] {
   const booking = bookingIn(asset, event);
   const at = graceEnd(booking);
   const use = { start: booking.usage!.handedOverAt, end: at };
@@ -42,11 +40,7 @@ export function overdue(before: SharedAssetState, event: RecordedSharedAssetEven
  * Only the time of the return counts, since damage is a claim until somebody decides on it. The return may have been
  * overdue, or recorded with another time. This result then replaces the earlier one.
  */
-export function returned(
-  before: SharedAssetState,
-  event: RecordedSharedAssetEvent<'AssetReturned' | 'UseCorrected'>,
-): NewFact[] {
-  const asset = requireExisting(before);
+export function returned(asset: Asset, event: RecordedSharedAssetEvent<'AssetReturned' | 'UseCorrected'>): NewFact[] {
   const booking = bookingIn(asset, event);
   // A return has only its own time. A correction has the start and the end of the use.
   const use = 'at' in event.data ? { start: booking.usage!.handedOverAt, end: event.data.at } : event.data;
@@ -60,16 +54,8 @@ const returnResult = (
   booking: Booking,
   { eventId }: Pick<RecordedSharedAssetEvent, 'eventId'>,
   observation: { readonly outcome: string; readonly at: Instant },
-): NewFact[] => {
-  const { returnJudgedBy: earlierEventId } = booking;
-  const factIds = {
-    id: returnFactId(eventId),
-    ...(earlierEventId !== undefined && { supersedes: returnFactId(earlierEventId) }),
-  };
-  return discharged(asset, booking, 'RETURN', { ...observation, ...factIds });
-};
-
-const returnFactId = (event: EventId): string => `${event}/return`;
+): NewFact[] =>
+  discharged(asset, booking, 'RETURN', { ...observation, ...factIds('return', eventId, booking.returnJudgedBy) });
 
 /** The return is not late if the asset broke down during the use, before it was due back. */
 function returnOutcome(asset: Asset, booking: Booking, use: Slot): string {
@@ -79,28 +65,19 @@ function returnOutcome(asset: Asset, booking: Booking, use: Slot): string {
 }
 
 /** The saving of the use against each baseline. A corrected bill states all of it again. */
-export function saved(before: SharedAssetState, { data, eventId }: RecordedSharedAssetEvent<'UsageBilled'>): NewFact[] {
+export function saved(asset: Asset, { data, eventId }: RecordedSharedAssetEvent<'UsageBilled'>): NewFact[] {
   const { enterpriseId: enterprise, bookingId, amount: jointCost } = data;
-  const earlierEventId = requireExisting(before).bookings.get(bookingId)?.bill?.billedBy;
+  const earlierEventId = asset.bookings.get(bookingId)?.bill?.billedBy;
   return data.baselines.map(({ baselineId: baseline, basis, quantity, cost: baselineCost }) => {
     const against = { baseline, basis, class: hireBaselineClass[basis], quantity, baselineCost };
-    const factIds = {
-      id: savingFactId(eventId, basis),
-      ...(earlierEventId !== undefined && { supersedes: savingFactId(earlierEventId, basis) }),
-    };
-    return assetFact(
-      data,
-      { fact: 'saving', stage: 'REALISED', enterprise, ...against, jointCost, ...factIds },
-      bookingId,
-    );
+    const ids = factIds(`saving/${basis}`, eventId, earlierEventId);
+    return assetFact(data, { fact: 'saving', stage: 'REALISED', enterprise, ...against, jointCost, ...ids }, bookingId);
   });
 }
 
-const savingFactId = (event: EventId, basis: HireBasis): string => `${event}/saving/${basis}`;
-
 /** A verified baseline is fixed, and uses can be compared with it. */
 export const factsOfLockedBaseline = (
-  _before: SharedAssetState,
+  _asset: Asset,
   { data }: RecordedSharedAssetEvent<'HireBaselineVerified'>,
 ): NewFact[] => {
   const { baselineId: baseline, basis } = data;

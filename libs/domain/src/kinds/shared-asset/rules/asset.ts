@@ -10,6 +10,7 @@ import type { Asset, Booking, SharedAssetState } from '../state/asset';
 import { isKept } from '../state/old-bookings';
 import { enterpriseStream } from '../../../framework/streams';
 import { everMandated } from '../../../parties/enterprise/state';
+import type { ByEnterprise } from '../../../framework/lookups';
 
 /** A rule about the asset itself. */
 export type AssetRule<Data = unknown, Lookups = unknown> = ActionRule<Asset, Data, Lookups>;
@@ -49,7 +50,7 @@ export const ownUseRefusal = ({ delegates }: Asset, use: Booking | undefined, ac
     ? refusal('OWN_MATTER')
     : undefined;
 
-interface OfBooking {
+export interface OfBooking {
   readonly bookingId: string;
 }
 
@@ -72,10 +73,7 @@ export const bookingIsKnown: AssetRule<OfBooking> = ({ bookings }, { data, now }
  * The booking must belong to the enterprise that the command names. The refusal is the same as for a booking that does
  * not exist, so it reveals nothing about others.
  */
-export const isOwnBooking: AssetRule<OfBooking & { readonly enterpriseId: EnterpriseId }> = (
-  { bookings },
-  { data, now },
-) => {
+export const isOwnBooking: AssetRule<OfBooking & ByEnterprise> = ({ bookings }, { data, now }) => {
   const booking = bookings.get(data.bookingId);
   return isKept(booking, now) && booking.enterpriseId === data.enterpriseId ? undefined : noSuchBooking;
 };

@@ -14,7 +14,6 @@ import {
   type Refusal,
   latest,
 } from '@jointly/kernel';
-import { getOrThrow } from '../../../framework/get-or-throw';
 import { amountAt, exactAmount } from '../../../framework/price';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
 
@@ -124,14 +123,9 @@ function bill(asset: Asset, booking: Booking): Bill {
 }
 
 function billedQuantity(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booking: Booking): Quantity {
-  switch (basis) {
-    case 'HOUR':
-      return hours(billedMinutes(asset, booking));
-    case 'METER':
-      return unitsUsed(asset, booking) ?? { value: '0', unit: asset.meterUnit! };
-    case 'BOOKING':
-      return oneBooking;
-  }
+  if (basis === 'HOUR') return hours(billedMinutes(asset, booking));
+  if (basis === 'BOOKING') return oneBooking;
+  return unitsUsed(asset, booking) ?? { value: '0', unit: asset.meterUnit! };
 }
 
 /**
@@ -192,12 +186,4 @@ export function useRefusal(asset: Asset, booking: Booking): Refusal | undefined 
   const units = tariff?.basis === 'METER' ? unitsUsed(asset, booking) : undefined;
   if (!tariff || !units) return undefined;
   return amountRefusal(exactAmount(booking.member ? tariff.member : tariff.nonMember, units), 'reading');
-}
-
-/**
- * A use is billed when the time to correct its readings has ended. The time to pay begins when the bill is recorded.
- */
-export function passReview(asset: Asset, bookingId: string, now: Instant): SharedAssetEvent[] {
-  const booking = getOrThrow(asset.bookings, bookingId);
-  return billEvents(asset, booking, now, booking.usage!.reviewEndsAt);
 }

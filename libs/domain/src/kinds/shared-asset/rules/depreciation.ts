@@ -17,7 +17,6 @@ import type { Acquisition, Asset } from '../state/asset';
 export const priceOf = ({ price, granted }: { readonly price: Money; readonly granted?: Money }): Money =>
   granted ? addMoney(price, granted) : price;
 
-const dayLength = days(1);
 const daysPerYear = 365;
 
 /**
@@ -29,7 +28,7 @@ export function depreciation(acquisition: Acquisition, from: Instant, until: Ins
 }
 
 function lossUntil({ acquiredAt, price, salvage, lifeYears }: Acquisition, at: Instant): Money {
-  const life = lifeYears * daysPerYear * dayLength;
+  const life = days(lifeYears * daysPerYear);
   const age = Math.min(life, Math.max(0, Date.parse(at) - Date.parse(acquiredAt)));
   const lost = new Decimal(price.minor - salvage.minor).times(age).div(life);
   return money(lost.toDecimalPlaces(0).toNumber(), price.currency);

@@ -100,14 +100,20 @@ interface StatedCost {
 
 /** Records the cost of a run and, if nobody has to approve it, each participant's part. */
 export function costStated(asset: Asset, run: Run, { bill, known, now }: StatedCost): SharedAssetEvent[] {
-  const data = { assetId: asset.assetId, runId: run.runId, ...bill, ...replacedCost(run) };
+  const data = runCostData(asset, run, bill);
   const { invoiceTolerance: tolerance } = getRules(known.association);
   return isAsEstimated(run, bill.cost, tolerance) && !costRefusal(asset, bill.cost, known)
     ? [{ type: 'RunCostStated', data }, ...costSharedEvents(asset, run, bill, now)]
     : [{ type: 'RunCostStated', data: { ...data, awaitsApproval: true } }];
 }
 
-export const replacedCost = ({ bill }: Run) => bill && { replaces: { costId: bill.costId, cost: bill.cost } };
+/** A run's cost as events have it, with the earlier cost that it replaces. */
+export const runCostData = ({ assetId }: Asset, { runId, bill: earlier }: Run, bill: RunBill) => ({
+  assetId,
+  runId,
+  ...bill,
+  ...(earlier && { replaces: { costId: earlier.costId, cost: earlier.cost } }),
+});
 
 /** Each participant's part of a run's cost. The parts add up exactly. */
 export function costSharedEvents(

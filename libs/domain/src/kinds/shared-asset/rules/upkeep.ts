@@ -10,8 +10,6 @@ import type { Slot } from '../events/schemas';
 import type { Asset } from '../state/asset';
 import { isIntervalUsedUp } from '../state/wear';
 
-const maintenanceDeadline = 'maintenance';
-
 /**
  * When maintenance is due by date. Planned maintenance postpones this until its planned end. If it was not recorded as
  * done by then, maintenance is due.
@@ -26,20 +24,20 @@ function dueByDate({ status, plan, maintenance }: Asset): Instant | undefined {
 
 export function upkeepDeadlines(asset: Asset): Deadline[] {
   const due = dueByDate(asset);
-  return due === undefined ? [] : [{ name: maintenanceDeadline, due }];
+  return due === undefined ? [] : [{ name: 'maintenance', due }];
 }
 
-export const maintenanceDueByDateEvents = ({ assetId }: Asset): SharedAssetEvent[] => [
-  { type: 'MaintenanceFellDue', data: { assetId, cause: 'DATE' } },
+export const maintenanceDueEvents = ({ assetId }: Asset, cause: 'DATE' | 'METER'): SharedAssetEvent[] => [
+  { type: 'MaintenanceFellDue', data: { assetId, cause } },
 ];
 
 /** Records that maintenance is due by the meter or by date, unless this is recorded already. */
 export function dueMaintenance(asset: Asset, now: Instant): SharedAssetEvent[] {
   const date = dueByDate(asset);
-  if (date !== undefined && date <= now) return maintenanceDueByDateEvents(asset);
+  if (date !== undefined && date <= now) return maintenanceDueEvents(asset, 'DATE');
   // Planned maintenance postpones this until its planned end.
   if (!isDueByMeter(asset) || asset.maintenance.some(({ end }) => end > now)) return [];
-  return [{ type: 'MaintenanceFellDue', data: { assetId: asset.assetId, cause: 'METER' } }];
+  return maintenanceDueEvents(asset, 'METER');
 }
 
 /** The events and, if maintenance is due after them, the event that says so. */

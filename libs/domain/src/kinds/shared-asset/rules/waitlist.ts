@@ -7,6 +7,7 @@ import type { Asset } from '../state/asset';
 import { isUpcoming } from '../state/bookings';
 import { overlap } from '../state/calendar';
 import { boundsRefusal, isOutOfService, unavailableRefusal } from './slots';
+import type { ByEnterprise } from '../../../framework/lookups';
 
 /** The most places on an asset's waiting list, since all of them may be promoted or removed in one append. */
 const maxPlaces = 100;
@@ -14,7 +15,7 @@ const maxPlaces = 100;
 /** The most places of one enterprise, so that none fills the list. */
 const maxPlacesPerEnterprise = 20;
 
-type WaitlistRequest = Pick<Command<Slot & { readonly enterpriseId: EnterpriseId }>, 'data' | 'now'>;
+type WaitlistRequest = Pick<Command<Slot & ByEnterprise>, 'data' | 'now'>;
 
 /** The refusal if an enterprise can't wait for this time. */
 export const waitingRefusal = (asset: Asset, { data, now }: WaitlistRequest): Refusal | undefined =>

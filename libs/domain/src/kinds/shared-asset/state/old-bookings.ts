@@ -1,6 +1,6 @@
 // Keeps the state of an asset small.
 import type { List } from 'immutable';
-import { days, earliest, instant, later, latest, type RecordedEvent, type Instant } from '@jointly/kernel';
+import { days, earliest, later, latest, type RecordedEvent, type Instant } from '@jointly/kernel';
 import { countsToQuota, firstHandOver, withoutBooking } from './bookings';
 import { dayOf } from './calendar';
 import type { Asset, Booking } from './asset';
@@ -38,7 +38,7 @@ function withoutOldBookingsAndRuns(asset: Asset, keepFrom: Instant): Asset {
   };
 }
 
-const keptSince = (now: Instant): Instant => instant(Date.parse(now) - days(keptDays));
+const keptSince = (now: Instant): Instant => later(now, -days(keptDays));
 
 /**
  * Whether a decision about the booking is still possible. This depends on the time and not on what was removed already.

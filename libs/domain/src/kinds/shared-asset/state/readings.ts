@@ -1,10 +1,5 @@
-// Adds and corrects meter readings in the state of an asset.
-import type { Asset, MeterReading } from './asset';
-
-export const withReading = (asset: Asset, reading: MeterReading): Asset => ({
-  ...asset,
-  readings: asset.readings.push(reading),
-});
+// Corrects meter readings in the state of an asset.
+import type { Asset } from './asset';
 
 export const readingCorrected = (asset: Asset, readingId: string, value: string): Asset => ({
   ...asset,

@@ -14,7 +14,7 @@ import {
 } from '../../rules/booking-terms';
 import type { SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
-import { isCommissioned, isOwnBooking, type AssetRule } from '../../rules/asset';
+import { isCommissioned, isOwnBooking, type AssetRule, type OfBooking } from '../../rules/asset';
 import { slotSchema, bookingIdField, type Slot } from '../../events/schemas';
 import { isOutOfService, isTaken, slotRefusal } from '../../rules/slots';
 import { waitingRefusal } from '../../rules/waitlist';
@@ -126,7 +126,7 @@ export const RequestBooking = memberAssetCommand({
   },
 });
 
-const isHeld: AssetRule<{ readonly bookingId: string }> = ({ bookings }, { data }) =>
+const isHeld: AssetRule<OfBooking> = ({ bookings }, { data }) =>
   bookings.get(data.bookingId)?.status === 'HELD' ? undefined : refusal('NOT_HELD');
 
 /** Also confirms a time that was offered from the waiting list, if the enterprise may still book. */

@@ -5,7 +5,7 @@ import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { SharedAssetEvent } from '../../events';
 import { bookingIdField, type Slot } from '../../events/schemas';
 import { refusal } from '../../refusals';
-import { isOwnBooking, onBooking, type AssetRule } from '../../rules/asset';
+import { isOwnBooking, onBooking, type AssetRule, type OfBooking } from '../../rules/asset';
 import { bookingTerms, mayBook, type BookingRequest } from '../../rules/booking-terms';
 import { withPromotions } from '../../rules/freeing';
 import { partRefusal } from '../../rules/slots';
@@ -20,7 +20,7 @@ const isBooked = onBooking((booking) => {
   return isUpcoming(booking) ? undefined : refusal('NOT_RELEASABLE');
 });
 
-const isShorterPart: AssetRule<Slot & { readonly bookingId: string }> = (asset, { data, now }) =>
+const isShorterPart: AssetRule<Slot & OfBooking> = (asset, { data, now }) =>
   partRefusal(asset, getOrThrow(asset.bookings, data.bookingId), data, now);
 
 /**

@@ -1,6 +1,6 @@
 // An enterprise books the same time every day, week or month.
 import type { Static, TObject } from '@sinclair/typebox';
-import { accept, ifSet, newIdOf, type Command } from '@jointly/kernel';
+import { accept, ifSet, newIdOf, type Command, refuse } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
 import { mayBook, quotaRefusal, type BookingRequest } from '../../rules/booking-terms';
 import type { SharedAssetEvent } from '../../events';
@@ -51,12 +51,14 @@ export const RequestRecurringBooking = memberAssetCommand({
     const { lastAt = horizonOf(asset, command.now), onConflict } = command.data;
     const slots = occurrences({ ...command.data, lastAt }, asset.timeZone, maxBookingsPerAppend(command.data));
     // `occurrences` returns a refusal, which has a `code`, if the series has too many bookings.
-    if ('code' in slots) return { events: [], refusal: slots };
+    if ('code' in slots) return refuse(slots);
     const planned = planSeries(command, asset, slots, known);
-    if (onConflict === 'REFUSE' && planned.skipped.length > 0)
-      return { events: [], refusal: conflictsRefusal(planned, slots.length, asset.timeZone) };
-    if (planned.booked.length === 0) return { events: [], refusal: nothingFreeRefusal(planned, asset.timeZone) };
-    return accept(seriesRequestedEvent(command, asset, planned), ...planned.booked.flat());
+    const { skipped, booked } = planned;
+    const which = describeSkipped(planned, asset.timeZone);
+    if (onConflict === 'REFUSE' && skipped.length > 0)
+      return refuse(refusal('SERIES_CONFLICTS', { skipped: skipped.length, all: slots.length, which }));
+    if (booked.length === 0) return refuse(refusal('NO_OCCURRENCE_FREE', { which }));
+    return accept(seriesRequestedEvent(command, asset, planned), ...booked.flat());
   },
 });
 
@@ -124,13 +126,3 @@ function describeSkipped({ skipped }: Series, timeZone: string): string {
   const more = skipped.length - firstTen.length;
   return `${firstTen.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
-
-const conflictsRefusal = (series: Series, slotCount: number, timeZone: string) =>
-  refusal('SERIES_CONFLICTS', {
-    skipped: series.skipped.length,
-    all: slotCount,
-    which: describeSkipped(series, timeZone),
-  });
-
-const nothingFreeRefusal = (series: Series, timeZone: string) =>
-  refusal('NO_OCCURRENCE_FREE', { which: describeSkipped(series, timeZone) });

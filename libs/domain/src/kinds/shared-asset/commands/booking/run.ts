@@ -1,4 +1,5 @@
 // Joint runs: several members use an asset together and share the cost.
+import { omit } from 'es-toolkit';
 import { Type, type Static, type TObject } from '@sinclair/typebox';
 import {
   accept,
@@ -30,13 +31,14 @@ import {
   joiningRefusal,
   mostParticipants,
   onRun,
-  replacedCost,
   runExists,
   runIsUnderway,
+  runCostData,
 } from '../../rules/runs';
 import { runRefusal } from '../../rules/slots';
 import type { Run, RunBill } from '../../state/asset';
 import { memberAssetCommand, assetCommand } from '../asset-command';
+import { newCostId } from '../upkeep/cost';
 
 const runIdField = { runId: described(idSchema, 'The joint run, by the id that it got when it was scheduled.') };
 
@@ -136,8 +138,6 @@ const absenteesHadJoined = onRun<Completion>(({ participants }, { data: { absent
   absent.every((enterprise) => participants.has(enterprise)) ? undefined : refusal('NOT_IN_RUN', { field: 'absent' }),
 );
 
-const newCostId = newIdOf('cost');
-
 export const CompleteRun = assetCommand({
   type: 'CompleteRun',
   mayBeRecordedLater: true,
@@ -183,10 +183,7 @@ export const CorrectRunCost = assetCommand({
 });
 
 /** The cost that another person still has to approve. */
-const billAwaitingApproval = ({ stated }: Run): RunBill => {
-  const { by: _, ...bill } = stated!;
-  return bill;
-};
+const billAwaitingApproval = ({ stated }: Run): RunBill => omit(stated!, ['by']);
 
 const isProposedByAnother = onRun(({ stated }, { actor }) =>
   secondPersonRefusal(actor, stated ?? refusal('NO_COST_TO_APPROVE')),
@@ -207,9 +204,8 @@ export const ApproveRunCost = assetCommand({
   decide: ({ now, data }, asset) => {
     const run = getOrThrow(asset.runs, data.runId);
     const bill = billAwaitingApproval(run);
-    const cost = { assetId: asset.assetId, runId: run.runId, ...bill, ...replacedCost(run) };
     return accept<SharedAssetEvent>(
-      { type: 'RunCostApproved', data: cost },
+      { type: 'RunCostApproved', data: runCostData(asset, run, bill) },
       ...costSharedEvents(asset, run, bill, now),
     );
   },

@@ -7,7 +7,7 @@ import {
   type MemberLookups,
   needsSecondPerson,
 } from '../../../../authority';
-import { withEnterprise } from '../../../../framework/lookups';
+import { withEnterprise, type ByEnterprise } from '../../../../framework/lookups';
 import { enterpriseStream, fundingStream } from '../../../../framework/streams';
 import { contributionRefusal, unpaidRefusal } from '../../../../funding/holds';
 import type { FundingLookups } from '../../../../funding/state';
@@ -28,7 +28,7 @@ const enoughSharesAreLeft: AssetRule<Issue> = (asset, { data }) => {
   return data.shares <= left ? undefined : refusal('NOT_ENOUGH_SHARES', { left });
 };
 
-export const withFunding = (command: Command<Pick<Issue, 'enterpriseId'> & { readonly assetId: string }>) => ({
+export const withFunding = (command: Command<ByEnterprise & { readonly assetId: string }>) => ({
   ...withEnterprise(command),
   funding: fundingStream(command.association, command.data.assetId),
 });

@@ -22,8 +22,8 @@ import type { Asset } from '../../state/asset';
 import { displacementRefusal, withDueMaintenance } from '../../rules/upkeep';
 import { assetCommand } from '../asset-command';
 import { spanRefusal } from './downtime';
-import { newReadingId } from '../use/hand-over';
 import { currentUse, isUpcoming } from '../../state/bookings';
+import { meterReadEvent } from '../use/meter';
 
 export const newMaintenanceId = newIdOf('maintenance');
 
@@ -161,18 +161,12 @@ export const CompleteMaintenance = assetCommand({
     // Unlike at a return, the reading is optional. `fitsTheMeter` uses no lookups.
     (asset, command) => (command.data.reading === undefined ? undefined : fitsTheMeter(asset, command, {})),
   ],
-  decide: ({ id, now, actor, occurredAt: at, data }, asset) => {
-    const { assetId } = asset;
+  decide: (command, asset) => {
+    const { now, actor, occurredAt: at, data } = command;
     const reading = data.reading ?? readingAt(asset, at);
-    const meterReading = data.reading !== undefined && {
-      assetId,
-      readingId: newReadingId(id),
-      at,
-      reading: data.reading,
-    };
     const done = { ...data, at, doneBy: actor, ...ifSet({ reading }) };
     const events: SharedAssetEvent[] = [
-      ...(meterReading ? [{ type: 'MeterRead', data: meterReading } as const] : []),
+      ...(data.reading === undefined ? [] : [meterReadEvent(asset, command, data.reading)]),
       { type: 'MaintenanceCompleted', data: done },
     ];
     return accept(...withPromotions(asset, withDueMaintenance(asset, events, now), now));

@@ -1,5 +1,5 @@
 // Meter readings between uses, and corrections of wrong readings.
-import { accept, described } from '@jointly/kernel';
+import { accept, described, type Command } from '@jointly/kernel';
 import { isBookkeeper, needsSecondPerson } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
@@ -24,6 +24,12 @@ import { newReadingId } from './hand-over';
 import { readingCorrected } from '../../state/readings';
 import { isKept } from '../../state/old-bookings';
 
+export const meterReadEvent = (
+  { assetId }: Asset,
+  { id, occurredAt: at }: Command<unknown>,
+  reading: string,
+): SharedAssetEvent => ({ type: 'MeterRead', data: { assetId, readingId: newReadingId(id), at, reading } });
+
 export const RecordMeterReading = assetCommand({
   type: 'RecordMeterReading',
   mayBeRecordedLater: true,
@@ -31,13 +37,8 @@ export const RecordMeterReading = assetCommand({
     'A custodian or coordinator reads the meter at `occurredAt`, outside a hand-over or a return. One person is enough: the tariff sets the price, and the member can dispute it.',
   fields: { reading: described(readingSchema, 'The meter reading. It can’t be lower than the previous one.') },
   rules: [isCustodianOrCoordinator, isCommissioned, fitsTheMeter],
-  decide: ({ id, now, occurredAt, data }, asset) => {
-    const read: SharedAssetEvent = {
-      type: 'MeterRead',
-      data: { ...data, readingId: newReadingId(id), at: occurredAt },
-    };
-    return accept(...withDueMaintenance(asset, [read], now));
-  },
+  decide: (command, asset) =>
+    accept(...withDueMaintenance(asset, [meterReadEvent(asset, command, command.data.reading)], command.now)),
 });
 
 interface Correction {

@@ -6,7 +6,7 @@ import { isPast } from '../../../../parts/baseline';
 import { timesOfUse, type RecordedSharedAssetEvent, type SharedAssetEvent } from '../../events';
 import { bookingIdField, type Slot } from '../../events/schemas';
 import { refusal } from '../../refusals';
-import { isOwnBooking, onBooking, type AssetRule } from '../../rules/asset';
+import { isOwnBooking, onBooking, type AssetRule, type OfBooking } from '../../rules/asset';
 import { billEvents } from '../../rules/billing';
 import { otherUse } from '../../rules/excuses';
 import { stateAfter } from '../../rules/freeing';
@@ -31,7 +31,7 @@ const correctedUse = ({ usage }: Booking, { start, end }: Slot): Slot => ({
 });
 
 /** Nobody else may have had the asset in this time. It may have broken down during the use. */
-const timesArePossible: AssetRule<Slot & { readonly bookingId: string }> = (asset, { data }) => {
+const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const use = correctedUse(booking, data);
   if (use.start === booking.usage!.handedOverAt && use.end === booking.usage!.returnedAt)

@@ -1,5 +1,5 @@
 // How requests, holds, releases and the waiting list change the bookings of an asset.
-import type { EventOf, RecordedEvent } from '@jointly/kernel';
+import { type EventOf, type RecordedEvent, ifSet } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { unchanged, type FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking, withoutBooking } from '../bookings';
@@ -10,18 +10,14 @@ import { feesByCause, tariffAt } from '../tariffs';
 import type * as bookingEvents from '../../events/booking';
 
 export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEvents>> = {
-  BookingRequested: (asset, event) => {
-    const { decideBy } = event.data;
-    const expiry = decideBy === undefined ? {} : { expiresAt: decideBy };
-    const feeLimit = remainingFees(asset, event.data);
-    return withBooking(asset, {
-      ...storedTerms(event),
+  BookingRequested: (asset, { data }) =>
+    withBooking(asset, {
+      ...storedTerms(data),
       status: 'REQUESTED',
       cutOffPassed: false,
-      ...expiry,
-      ...feeLimit,
-    });
-  },
+      ...ifSet({ expiresAt: data.decideBy }),
+      ...remainingFees(asset, data),
+    }),
   BookingHeld: withHeldBooking,
   BookingPromoted: (asset, event) => withHeldBooking(withoutWaiting(asset, event), event),
   BookingConfirmed: (asset, { data, eventId }) => {
@@ -45,16 +41,23 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
   WaitlistJoined: (asset, event) => {
     const withWaitlist = { ...asset, waitlist: asset.waitlist.push(event.data.bookingId) };
     const requestedBy = event.metadata.actor;
-    return withBooking(withWaitlist, { ...storedTerms(event), status: 'WAITLISTED', cutOffPassed: false, requestedBy });
+    return withBooking(withWaitlist, {
+      ...storedTerms(event.data),
+      status: 'WAITLISTED',
+      cutOffPassed: false,
+      requestedBy,
+    });
   },
   WaitlistLeft: (asset, event) => withoutWaiting(withoutBooking(asset, event.data.bookingId), event),
 };
+
+type Requested = RecordedSharedAssetEvent<'BookingRequested'>['data'];
 
 /**
  * The limit on the fees of a booking that replaces a released one, as after shortening it. Both together can't cost
  * more than the release of the whole time.
  */
-function remainingFees({ bookings }: Asset, { insteadOf = '' }: RecordedSharedAssetEvent<'BookingRequested'>['data']) {
+function remainingFees({ bookings }: Asset, { insteadOf = '' }: Requested) {
   // No booking has the id '', so nothing is found if this one replaces none.
   const { status, feesAtMost, fee } = bookings.get(insteadOf) ?? {};
   if (status !== 'RELEASED' || !feesAtMost) return {};
@@ -64,12 +67,15 @@ function remainingFees({ bookings }: Asset, { insteadOf = '' }: RecordedSharedAs
 type OfBooking = Pick<RecordedEvent, 'recordedAt' | 'eventId'> & { readonly data: { readonly bookingId: string } };
 
 /** Leaves out sealed fields, and fields that only the request needs. */
-function storedTerms({ data }: RecordedSharedAssetEvent<'BookingRequested' | 'WaitlistJoined'>): BookingTerms {
-  const { assetId: _, rulesVersion: _version, purpose: _purpose, consent: _consent, ...terms } = data;
-  if (!('decideBy' in terms || 'insteadOf' in terms)) return terms;
-  const { decideBy: _decideBy, insteadOf: _insteadOf, ...rest } = terms;
-  return rest;
-}
+const storedTerms = ({
+  assetId: _,
+  rulesVersion: _version,
+  purpose: _purpose,
+  consent: _consent,
+  decideBy: _decideBy,
+  insteadOf: _insteadOf,
+  ...terms
+}: Requested): BookingTerms => terms;
 
 function withHeldBooking(asset: Asset, { data }: RecordedSharedAssetEvent<'BookingHeld' | 'BookingPromoted'>): Asset {
   return amendedBooking(asset, data, { status: 'HELD', expiresAt: data.expiresAt });

@@ -7,7 +7,7 @@ import { unchanged, type FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking } from '../bookings';
 import type { Asset, SharedAssetState } from '../asset';
 import { withoutFalseAlarm } from '../wear';
-import { readingCorrected, withReading } from '../readings';
+import { readingCorrected } from '../readings';
 import type * as usageEvents from '../../events/usage';
 import { usesOfNextInvoice } from '../uninvoiced';
 
@@ -25,13 +25,12 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
   ReturnOverdue: (asset, { data, eventId }) => amendedBooking(asset, data, { returnJudgedBy: eventId }),
   AssetReturned: (asset, { data, eventId }) => {
     const { bookingId, at, readingId, usedMinutes, reviewEndsAt } = data;
-    const returnReading = readingId !== undefined && { inReadingId: readingId };
     const usage = {
       ...getOrThrow(asset.bookings, bookingId).usage!,
       returnedAt: at,
       usedMinutes,
       reviewEndsAt,
-      ...returnReading,
+      ...ifSet({ inReadingId: readingId }),
     };
     return amendedBooking(withReadingIn(asset, data), data, { status: 'RETURNED', usage, returnJudgedBy: eventId });
   },
@@ -78,5 +77,5 @@ interface ReadingInEvent {
 
 function withReadingIn(asset: Asset, { at, readingId, reading: value, bookingId }: ReadingInEvent): Asset {
   if (readingId === undefined || value === undefined) return asset;
-  return withReading(asset, { readingId, at, value, ...ifSet({ bookingId }) });
+  return { ...asset, readings: asset.readings.push({ readingId, at, value, ...ifSet({ bookingId }) }) };
 }
