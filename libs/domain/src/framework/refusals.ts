@@ -152,7 +152,7 @@ export const commonRefusals = {
     'amount',
   ],
   ABOVE_OWED: [
-    'Only {owed} is still owed. Record interest as an expense. If the books lack the loan or the capital, record that first and have it approved.',
+    'Only {owed} is still owed. Record interest as an expense. If the books lack the loan, record it first and have it approved.',
     'amount',
   ],
   COST_VOIDED: ['This cost is voided already.', 'costId', 'REFRESH'],

@@ -67,12 +67,12 @@ it('An unpaid bill of the book itself is taken back by a reversal', () => {
   expect(story.balance('expense:rent')).toBe(0);
 });
 
-it.each(['LOAN', 'EQUITY'] as const)('%s is paid back only up to what is owed, less what waits', (account) => {
+it('A loan is paid back only up to what is owed, less what waits, and capital without such a limit', () => {
   const story = new Story();
-  const repay = (amount: number) =>
-    story.tries(EnterTransfer, { amount: etb(amount), from: 'BANK', to: account, reason: 'Back' }, treasurer);
-  expect(repay(1).refusal?.code).toBe('ABOVE_OWED');
-  story.confirm(story.does(EnterTransfer, { amount: etb(300), from: account, to: 'BANK', reason: 'In' }, treasurer));
+  const repay = (amount: number, to: 'LOAN' | 'EQUITY' = 'LOAN') =>
+    story.tries(EnterTransfer, { amount: etb(amount), from: 'BANK', to, reason: 'Back' }, treasurer);
+  expect([repay(1).refusal?.code, repay(1, 'EQUITY').refusal]).toEqual(['ABOVE_OWED', undefined]);
+  story.confirm(story.does(EnterTransfer, { amount: etb(300), from: 'LOAN', to: 'BANK', reason: 'In' }, treasurer));
   story.confirm(repay(100));
   expect([150, 51, 50].map((amount) => repay(amount).refusal?.code)).toEqual([undefined, 'ABOVE_OWED', undefined]);
 });

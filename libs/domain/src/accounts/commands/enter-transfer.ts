@@ -70,15 +70,14 @@ const keepsMoneyOfConsortium: Rule = ({ data: { from, to } }, _state, { owner })
 const mayRepay: Rule = ({ data }, _state, known) =>
   data.to === 'LOAN' ? spendingRefusal(known, { total: data.amount }) : undefined;
 
-/** Loans and capital are paid back up to what came in. Repayments that wait count too. */
+/** Loans are paid back up to what came in. Repayments that wait count too. */
 const repaysWhatIsOwed: Rule = ({ data: { to, amount } }, state) => {
-  if (to !== 'LOAN' && to !== 'EQUITY') return undefined;
-  const account = to.toLowerCase();
+  if (to !== 'LOAN') return undefined;
   const owed =
     state.status === 'OPEN'
       ? sumBy(allItems(state.items), (one) =>
-          one.against === account ? one.minor : one.to === account ? -one.minor : 0,
-        ) - sumBy([...state.entered.values()], (one) => (one.to === account ? Math.max(0, one.amount.minor) : 0))
+          one.against === 'loan' ? one.minor : one.to === 'loan' ? -one.minor : 0,
+        ) - sumBy([...state.entered.values()], (one) => (one.to === 'loan' ? Math.max(0, one.amount.minor) : 0))
       : 0;
   return amount.minor > owed ? refusal('ABOVE_OWED', { owed: money(Math.max(0, owed), amount.currency) }) : undefined;
 };
