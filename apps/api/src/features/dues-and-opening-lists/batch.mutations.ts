@@ -64,11 +64,15 @@ export const batchMutations = [
     handle: async ({ send, ask }, data) => send(ProposeDues, { ...data, payers: await ask(payersOfDues, data) }),
   }),
   mutation(ProposeCharges, {
+    omit: ['isForAll'],
     creates,
     handle: async ({ send, ask }, data) => {
-      const lines = (data['memberIds'] as string[]).map((id) => ({ party: { kind: 'MEMBER', id } }));
+      const chosen = new Set(data['memberIds'] as string[]);
+      const lines = [...chosen].map((id) => ({ party: { kind: 'MEMBER', id } }));
       await requireKnownParties(ask, { ...data, lines }, (place) => `memberIds.${place}`);
-      return send(ProposeCharges, data);
+      const members = await ask(payersOfDues, data);
+      const isForAll = members.length > 0 && members.every(({ id }) => chosen.has(id));
+      return send(ProposeCharges, { ...data, isForAll });
     },
   }),
   mutation(ProposeOpeningList, {

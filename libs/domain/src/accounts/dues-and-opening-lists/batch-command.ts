@@ -10,8 +10,8 @@ import type { BatchEvent, BatchLine } from './events';
 import { refusal } from './refusals';
 import { batchStream, type Batches } from './state';
 
-/** A command that is about one member only names it as `partyId`. */
-type InBook = { readonly book?: string; readonly partyId?: string };
+/** A command that is about one member only names it as `partyId`. The approval of a credit for some names `favouredIds`. */
+type InBook = { readonly book?: string; readonly partyId?: string; readonly favouredIds?: readonly string[] };
 
 export type BatchRule<Data = unknown> = Policy<Data & InBook, Batches, AssociationLookups>;
 
@@ -21,9 +21,9 @@ export const withMembers = ({ association }: Pick<Command, 'association'>, ids: 
     ids.flatMap((id) => (id?.startsWith('enterprise_') ? [[id, enterpriseStream(association, id)]] : [])),
   );
 
-/** Nobody decides on a batch that singles out their own enterprise. */
+/** Nobody decides on a batch that singles out their own enterprise. A stand-in's own member is not singled out. */
 export const isNotOwnAccount: BatchRule = ({ actor }, _state, known: object) =>
-  Object.values(known).some(({ state }) => state.mandates && everMandated(state, actor))
+  Object.entries(known).some(([name, { state }]) => name !== 'standIn' && state.mandates && everMandated(state, actor))
     ? refusal('OWN_PAYMENT')
     : undefined;
 
@@ -34,7 +34,10 @@ export const { command: batchCommand, approval: batchApproval } = commandsIn<
   InBook
 >({
   stream: ({ association, data }) => batchStream(association, bookOfCommand(data)),
-  lookups: (command) => ({ ...withAssociation(command), ...withMembers(command, [command.data.partyId]) }),
+  lookups: (command) => ({
+    ...withAssociation(command),
+    ...withMembers(command, command.data.favouredIds ?? [command.data.partyId]),
+  }),
   input: (fields) => objectSchema({ ...fields, ...bookField }),
   allowed: mayKeepBooks,
 });

@@ -1,15 +1,22 @@
 import { days, instant, later } from '@jointly/kernel';
 import {
   Bookkeepers,
+  decidingCommand,
+  delegateAppointed,
   delegateOf,
   etb,
   memberId,
   morning,
+  officers,
   secondTreasurer,
   Story,
+  testAssociation,
   treasurer,
   year2026,
 } from '../../testing';
+import { allProposals } from '../../catalogue/catalogue';
+import { lookUp } from '../../framework/proposals';
+import { enterpriseStream } from '../../framework/streams';
 import { ApproveBatch, ProposeCharges } from '.';
 
 const [first, second] = [memberId(1), memberId(2)];
@@ -76,6 +83,40 @@ describe('A charge or credit for chosen members', () => {
       (isCredit) => propose({ isCredit, isRepeated: true }, delegateOf(first)).refusal?.code,
     );
     expect(codes).toEqual(['OWN_PAYMENT', undefined]);
+  });
+
+  describe('as a credit for several members', () => {
+    function proposeCredit(given: object) {
+      const { story, propose } = withDues();
+      const proposal = lookUp(allProposals.opened, propose({ isCredit: true, ...given }).events[0]!)!;
+      const { definition, input } = decidingCommand(proposal.approve, proposal);
+      const approve = (by: typeof treasurer, member = {}) =>
+        story.world.ask(definition, { ...input, ...member }, by).refusal?.code;
+      return { story, propose, approve };
+    }
+
+    it('is not approved by an officer who acts for one of them', () => {
+      const { story, approve } = proposeCredit({});
+      story.grant(delegateOf(second), 'TREASURER');
+      expect([approve(delegateOf(second)), approve(secondTreasurer)]).toEqual(['OWN_PAYMENT', undefined]);
+    });
+
+    it('is approved by the delegate of a member without it, if all other officers have an interest', () => {
+      const { story, approve } = proposeCredit({});
+      const others = officers.map(([person]) => person).filter((person) => person !== treasurer);
+      for (const person of new Set(others))
+        story.world.tell(enterpriseStream(testAssociation, first), delegateAppointed(person, { enterpriseId: first }));
+      const codes = [second, memberId(3)].map((id) => approve(delegateOf(id), { memberId: id }));
+      expect(codes).toEqual(['OWN_PAYMENT', undefined]);
+    });
+
+    it('is proposed and approved by officers who are members, if all members get it', () => {
+      const forAll = { memberIds: [first, second, memberId(3)], isForAll: true };
+      const { story, propose, approve } = proposeCredit(forAll);
+      story.grant(delegateOf(first), 'TREASURER');
+      expect(approve(delegateOf(first))).toBeUndefined();
+      expect(propose({ ...forAll, isCredit: true, isRepeated: true }, delegateOf(first)).refusal).toBeUndefined();
+    });
   });
 
   it.each([

@@ -27,10 +27,13 @@ export const ProposeCharges = batchCommand<typeof fields, CategoryLookups>({
   description:
     'A treasurer or coordinator charges chosen members an amount, such as a levy, or credits them one. It takes two people. If one of them was charged for the period before, or credited beside a credit, it needs `isRepeated`. `reverseBatch` takes it back.',
   fields,
-  // A charge for several members is about all alike. A credit gives each of them money.
+  // A charge for several members is about all alike. A credit favours each of them, unless all members get it.
   lookups: ({ association, data }) => ({
     ...withCategories({ association, data }),
-    ...withMembers({ association }, data.isCredit || data.memberIds.length === 1 ? data.memberIds : []),
+    ...withMembers(
+      { association },
+      (data.isCredit && !data.isForAll) || data.memberIds.length === 1 ? data.memberIds : [],
+    ),
   }),
   rules: [isNotOwnAccount, categoryExists, isValidAmount, hasValidPeriod],
   decide: ({ id, now, data: { memberIds, amount, isCredit, ...terms } }, state, known) => {

@@ -1,4 +1,5 @@
 // A second person approves or rejects a batch. Taking one back needs two people too.
+import { Type } from '@sinclair/typebox';
 import { accept, described, newId, optional, type Refusal } from '@jointly/kernel';
 import type { Proposed } from '../../framework/approval';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -46,7 +47,7 @@ export const [ApproveBatch, RejectBatch] = batchApproval({
     type: 'ApproveBatch',
     description:
       'Another person approves a run of dues, an opening list, or the reversal of one. From then on it counts.',
-    fields: { partyId },
+    fields: { partyId, favouredIds: optional(Type.Array(idSchema), 'The members of a credit that not all get.') },
     rules: [namesItsParty, isNotOwnAccount],
     decide: ({ data }, state) => {
       const { postings, reversal } = getBatch(state, data);

@@ -87,6 +87,7 @@ export const chargesFields = {
     Type.Boolean(),
     'True to go ahead although some were charged or credited for the period before.',
   ),
+  isForAll: optional(Type.Boolean(), 'True if every present member is among them. The server finds this out.'),
 };
 
 export const duesTermsSchema = objectSchema(duesFields);

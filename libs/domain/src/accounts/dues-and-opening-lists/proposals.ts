@@ -49,7 +49,9 @@ export const batchProposals: ProposalsOf<BatchEvent, Batches> = {
     DuesProposed: (run) => batchProposal('DUES', run),
     ChargesProposed: (run) => {
       const [{ kind, party }, another] = run.lines as [BatchLine, BatchLine?];
-      return batchProposal(kind === 'PAYABLE' ? 'CREDITS' : 'CHARGES', run, another ? {} : { partyId: party!.id });
+      const isCredit = kind === 'PAYABLE';
+      const several = isCredit && !run.isForAll ? { favouredIds: run.lines.map((line) => line.party!.id) } : {};
+      return batchProposal(isCredit ? 'CREDITS' : 'CHARGES', run, another ? several : { partyId: party!.id });
     },
     OpeningListProposed: (list) => batchProposal('OPENING_LIST', list),
     BatchReversalProposed: ({ reversalId, partyId, ...batch }) => {
@@ -61,7 +63,7 @@ export const batchProposals: ProposalsOf<BatchEvent, Batches> = {
     DuesProposed: changesOfRun,
     ChargesProposed: {
       ...changesOfRun,
-      leftOut: [...changesOfRun.leftOut, 'account', 'isRepeated'],
+      leftOut: [...changesOfRun.leftOut, 'account', 'isRepeated', 'isForAll'],
       adds: (run) => ({ ...(!run.categoryName && categoryCodeField(run.account)), ...changesOfRun.adds(run) }),
     },
     OpeningListProposed: {
