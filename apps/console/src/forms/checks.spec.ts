@@ -1,6 +1,7 @@
 import '../pages';
-import { visitBy } from '../shown-pages.fixture';
+import { noMore, visitBy } from '../shown-pages.fixture';
 import { runChecks } from './checks';
+import { findOpenQuestions } from './questions';
 import { splitIntoRequests, toForm } from './requests';
 import type { Mutation } from '../api/mutations';
 
@@ -21,6 +22,16 @@ it('typedParties books a bank row to the party whose name was typed, and to nobo
   });
   expect(Object.fromEntries(sent!)).toMatchObject({ 'payments.0.party.id': 'gera', 'payments.1.party.id': 'unknown' });
   expect([...sent!.keys()].filter((name) => /obligationId|payments.2/.test(name))).toEqual([]);
+});
+
+it.each([
+  [' café  union. ', ['REPEATED_NAME']],
+  ['Cafe Union 2', []],
+])('A supplier or buyer is asked about if its name is there already: %s', async (name, codes) => {
+  const nodes = [null, 'Cafe Union'].map((known) => ({ id: 'supplier_1', name: known, status: 'ACTIVE' }));
+  const visit = visitBy(['TREASURER'], () => ({ suppliers: { nodes, pageInfo: noMore } }));
+  const asked = await findOpenQuestions('registerSupplier', toForm([['name', name]]), visit);
+  expect(asked.map(({ code }) => code)).toEqual(codes);
 });
 
 it('An agenda with 60 filled rows is one request, so that it never calls two meetings', async () => {

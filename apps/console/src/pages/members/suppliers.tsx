@@ -1,9 +1,12 @@
 // The association's suppliers or its buyers, each with a link to its account. Suppliers also have a record.
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Badge, Card, EmptyState, FieldGroup, Form, Input, loadPage, Table, type Column } from '../../components';
+import { readText } from '../../forms/form-text';
+import { askBefore, question } from '../../forms/questions';
 import type { PageContent } from '../../frame';
 import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
 import { getStakeholderOptions } from '../../parts/members/stakeholders';
+import { loadActiveSuppliers } from '../../parts/pickers/parties';
 import { membersPage } from './header';
 
 const document = graphql(`
@@ -30,6 +33,15 @@ const document = graphql(`
 `);
 
 type Supplier = ResultRow<typeof document, 'suppliers'>;
+
+const names = new Intl.Collator('en', { sensitivity: 'base', ignorePunctuation: true });
+
+// Two entries would split one party's bills and payments between two accounts.
+askBefore('registerSupplier', async (form, visit) => {
+  const typed = readText(form, 'name');
+  const same = (await loadActiveSuppliers(visit)).find(({ name }) => name && names.compare(name, typed) === 0);
+  return same ? [question('REPEATED_NAME', same.id, { name: same.name! }, 'name')] : [];
+});
 
 export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'): Promise<PageContent> {
   const { t, format, linkTo } = visit;
