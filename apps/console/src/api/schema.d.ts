@@ -54,6 +54,7 @@ export type introspection_types = {
       'expenseCategory': { name: 'expenseCategory'; type: { kind: 'ENUM'; name: 'ExpenseCategory'; ofType: null; } };
       'foreignAmount': { name: 'foreignAmount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'foreignOpen': { name: 'foreignOpen'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'fromAccount': { name: 'fromAccount'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'furtherBills': { name: 'furtherBills'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'inFavourOf': { name: 'inFavourOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountSide'; ofType: null; }; } };
@@ -79,6 +80,7 @@ export type introspection_types = {
       'standing': { name: 'standing'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemStanding'; ofType: null; }; } };
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemStatus'; ofType: null; }; } };
       'through': { name: 'through'; type: { kind: 'ENUM'; name: 'MoneyAccount'; ofType: null; } };
+      'toAccount': { name: 'toAccount'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'undoes': { name: 'undoes'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } }; }; };
     'AccountItemConnection': { kind: 'OBJECT'; name: 'AccountItemConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItemEdge'; ofType: null; }; }; }; } };
       'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; }; } };
@@ -1608,7 +1610,8 @@ export type introspection_types = {
       'isNextToClose': { name: 'isNextToClose'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'proposal': { name: 'proposal'; type: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; } };
       'startsAt': { name: 'startsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
-      'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'FinancialYearStatus'; ofType: null; }; } }; }; };
+      'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'FinancialYearStatus'; ofType: null; }; } };
+      'wasKept': { name: 'wasKept'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
     'FinancialYearStatus': { name: 'FinancialYearStatus'; enumValues: 'CLOSED' | 'OPEN' | 'RUNNING'; };
     'Finding': { kind: 'OBJECT'; name: 'Finding'; fields: { 'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'count': { name: 'count'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };

@@ -150,6 +150,8 @@ export const itemShape = defineDocument(
       expenseCategorySchema,
       'For an expense of the book itself and its reversal: what it is for. Null for other items.',
     ),
+    fromAccount: optional(Type.String(), 'For a transfer outside joint actions: the account it is from, such as cash.'),
+    toAccount: optional(Type.String(), 'For such a transfer: the account it goes to, such as bank.'),
     bookingId: optional(idSchema, 'The booking that it is for, where it is about the use of an asset.'),
     inFavourOf: described(itemSideSchema, 'Who is entitled to the open amount.'),
     amount: described(moneySchema, 'The amount, less what was taken back of it.'),

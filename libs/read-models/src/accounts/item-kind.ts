@@ -8,6 +8,7 @@ import {
   paymentOfDifference,
   type AccountEvent,
 } from '@jointly/domain';
+import { ifSet } from '@jointly/kernel';
 import type { AccountItemKind, ItemDocument } from './documents';
 
 type ItemData = Extract<AccountEvent, { type: 'ItemEntered' | 'ItemPosted' }>['data'];
@@ -40,14 +41,18 @@ function classifyOwnBusiness({ action, amount, against, to = '' }: ItemData): Ac
   return isDebit ? 'EXPENSE' : 'EXPENSE_REFUND';
 }
 
-type OwnFields = Pick<ItemDocument, 'batchId' | 'purpose' | 'categoryAccount' | 'incomeCategory' | 'expenseCategory'>;
+type OwnFields = Pick<
+  ItemDocument,
+  'batchId' | 'purpose' | 'categoryAccount' | 'incomeCategory' | 'expenseCategory' | 'fromAccount' | 'toAccount'
+>;
 
-/** What an item is for if it comes from no joint action: a run of dues, an opening list, an income or an expense. */
-export function describeOwnBusiness({ kind, action, purpose, against, to }: ItemData): OwnFields {
+/** What an item is for if it comes from no joint action: a run of dues, an opening list, an income, an expense or a transfer. */
+export function describeOwnBusiness({ kind, action, purpose, amount, against, to }: ItemData): OwnFields {
   if (action && !isJointAction(action)) return { batchId: action.id, ...(purpose && { purpose }) };
   const categoryAccount = kind === 'OBLIGATION' ? against : to;
   const category = categoryOfAccount(categoryAccount);
-  if (!categoryAccount || !category) return {};
+  if (!categoryAccount || !category)
+    return kind === 'TRANSFER' && !action && amount.minor > 0 ? ifSet({ fromAccount: against, toAccount: to }) : {};
   return {
     categoryAccount,
     [classOfAccount(categoryAccount) === 'INCOME' ? 'incomeCategory' : 'expenseCategory']: category,

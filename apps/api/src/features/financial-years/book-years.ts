@@ -9,7 +9,7 @@ import {
   type FinancialYear,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { Instant, Money } from '@jointly/kernel';
+import { days, later, type Instant, type Money } from '@jointly/kernel';
 import {
   accounts,
   classInStatement,
@@ -38,12 +38,16 @@ export async function requireBook(viewer: Viewer, { book }: BookArgs, models: Re
 /** Checks no rights. */
 export async function readBook(id: string, models: ReadModels) {
   const queries = models.accounts.yearsOfBook(toStoredBook(id));
-  const [years, settings] = await Promise.all([queries.years(), models.directory.association()]);
+  const [years, firstDate, settings] = await Promise.all([
+    queries.years(),
+    queries.firstDate(),
+    models.directory.association(),
+  ]);
   const { timeZone, rules, currency } = settings!;
   const rule = { timeZone, rules };
   const closed = standingClosings(years);
   const yearAt = (at: Instant): FinancialYear => findFinancialYear(at, rule, closed);
-  return { id, queries, years, closed, rule, currency, now: models.clock.now(), yearAt };
+  return { id, queries, years, firstDate, closed, rule, currency, now: models.clock.now(), yearAt };
 }
 
 /** The year that ends then; without a time, the present one. @throws Fault BAD_USER_INPUT */
@@ -57,7 +61,10 @@ export function yearEndingAt({ yearAt, now, years }: Book, endsAt?: Instant | nu
   throw badInput(message, { field: 'yearEndsAt' });
 }
 
-export function describeYear({ years, closed, now }: Book, { startsAt, endsAt }: FinancialYear): FinancialYearDocument {
+export function describeYear(
+  { years, firstDate, closed, now }: Book,
+  { startsAt, endsAt }: FinancialYear,
+): FinancialYearDocument {
   const closedUntil = closed.at(-1)?.endsAt;
   const status = closedUntil && endsAt <= closedUntil ? 'CLOSED' : endsAt <= now ? 'OPEN' : 'RUNNING';
   return {
@@ -65,6 +72,7 @@ export function describeYear({ years, closed, now }: Book, { startsAt, endsAt }:
     endsAt,
     status,
     isNextToClose: status === 'OPEN' && (closedUntil ?? startsAt) === startsAt,
+    wasKept: (firstDate ?? now) < later(endsAt, -days(1)),
     isLatestClosed: endsAt === closedUntil,
     proposalId: years.waiting?.endsAt === endsAt ? proposalOn(years.waiting.yearChangeId) : null,
     closings: years.closings.filter((closing) => closing.startsAt === startsAt),

@@ -69,7 +69,7 @@ export const bookSummary = defineField('Query', 'bookSummary', {
     const yearEndsAt = book.yearAt(book.now).endsAt;
     const cut = { until: yearEndsAt, sequence: null };
     const balances = [...(await book.queries.posted(cut))];
-    if (balances.length === 0 && !(await book.queries.firstDate())) return null;
+    if (balances.length === 0 && !book.firstDate) return null;
     const [open, advances] = [await book.queries.sumOpenItems(yearEndsAt), await findAdvances(book, models)];
     const sumGroups = (...groups: AccountGroup[]) =>
       sumBy(balances, ([account, minor]) => (groups.includes(groupOfAccount(account)) ? minor : 0));

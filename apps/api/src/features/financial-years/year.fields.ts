@@ -44,7 +44,7 @@ export const financialYears = defineField('Query', 'financialYears', {
     const book = await requireBook(viewer, args, models);
     const { closings, waiting } = book.years;
     const proposed = [...closings, ...(waiting ? [waiting] : [])].map(({ endsAt }) => momentBefore(endsAt));
-    const first = proposed.reduce(earliest, (await book.queries.firstDate()) ?? book.now);
+    const first = proposed.reduce(earliest, book.firstDate ?? book.now);
     const years = [book.yearAt(book.now)];
     while (years.at(-1)!.startsAt > first && years.length < maxYears)
       years.push(book.yearAt(momentBefore(years.at(-1)!.startsAt)));

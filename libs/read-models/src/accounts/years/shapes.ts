@@ -43,6 +43,7 @@ export const financialYearShape = defineDocument('FinancialYear', 'A financial y
     'Whether entries can still change it.',
   ),
   isNextToClose: described(Type.Boolean(), 'Whether it has ended, and no other year has to be closed first.'),
+  wasKept: described(Type.Boolean(), 'False if the book begins on its last day or later, as with opening balances.'),
   isLatestClosed: described(Type.Boolean(), 'Whether it is the one year that can be reopened.'),
   proposalId: nullable(idSchema, 'The proposal to close or reopen it. Null if none waits.'),
   closings: described(Type.Array(closingShape), 'Each time that it was closed, the earliest first.'),

@@ -32,6 +32,8 @@ const document = graphql(
           ...CorrectedFields
           paymentReference
           countedAt
+          fromAccount
+          toAccount
           notice: paymentNotice {
             ...NoticeFields
           }
@@ -79,6 +81,9 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
     ? ([book.linkTo(list[0]), t(`money.tabs.${list[1]}`)] as const)
     : ([book.linkTo(), t('money.title')] as const);
   const personOf = (person: typeof node.enteredBy) => person && format.name(person);
+  const nameOf = (account: string | null) =>
+    account &&
+    (t.optional(`money.till.${account.toUpperCase()}`) ?? t.optional(`money.transfer.${account.toUpperCase()}`));
   const isOwnBill = item.categoryAccount && item.dueAt && !item.action;
   const canBeCorrected = node.through ? !node.foreignAmount && /^(PAYMENT|INCOME|EXPENSE)/.test(item.kind) : isOwnBill;
   const props = { book, item, then: back[0] };
@@ -102,6 +107,8 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
           of={[
             [t('common.date'), describeDays(visit, { ...item, at: item.recordedAt })],
             [t('money.evidence.countedAt'), node.countedAt && format.day(node.countedAt)],
+            [t('money.transfer.from'), nameOf(node.fromAccount)],
+            [t('money.transfer.to'), nameOf(node.toAccount)],
             [t('money.reference'), item.reference ?? (isOpen && node.paymentReference)],
             [t('money.reason'), item.reason !== item.reference && item.reason],
             [t('money.item.enteredBy'), personOf(node.enteredBy)],

@@ -67,7 +67,7 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
 function NextStep({ book, year, all }: InYear & { readonly all: readonly Year[] }) {
   const visit = useMemberVisit();
   const waiting = all.find(({ proposal }) => proposal);
-  const next = waiting ?? (book.mayRecord && [year, ...all].find(({ isNextToClose }) => isNextToClose));
+  const next = waiting ?? (book.mayRecord && [year, ...all].find((one) => one.isNextToClose && one.wasKept));
   if (!next) return null;
   const step = !waiting ? 'close' : waiting.proposal?.kind === 'YEAR_CLOSING' ? 'closing' : 'reopening';
   return (

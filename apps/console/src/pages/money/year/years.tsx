@@ -12,6 +12,7 @@ const document = graphql(`
       endsAt
       status
       isNextToClose
+      wasKept
       isLatestClosed
       proposal {
         id
