@@ -1,12 +1,12 @@
 // The parts of a study that are lists of rows: what buyers ask for, and what support institutions can do.
-import { Facts, Input, showsNextRow } from '../../components';
+import { Facts } from '../../components';
 import { useVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 import type { Cluster } from './query';
-import { withEmptyRows } from './text-rows';
+import { FieldRows } from './text-rows';
 
 const lists = { demand: ['buyer', 'product', 'requirements'], capacities: ['institution', 'offers', 'lacks'] } as const;
-type Row = Readonly<Partial<Record<(typeof lists)[keyof typeof lists][number], string | null>>>;
+type Row = Readonly<Record<string, string | null>>;
 
 const buildLists = (study: Cluster['study']) =>
   (['demand', 'capacities'] as const).map((list) => ({
@@ -38,18 +38,12 @@ export function AssessmentFields({ study }: Pick<Cluster, 'study'>) {
   return buildLists(study).map(({ list, fields, rows }) => (
     <div>
       <h3>{t(`programme.study.${list}`)}</h3>
-      {withEmptyRows(rows, 10).map((row, place) => (
-        <fieldset class="inline">
-          {fields.map((name, column) => (
-            <Input
-              name={`${list}.${place}.${name}`}
-              label={t(`programme.study.${name}`)}
-              value={row?.[name]}
-              {...(column === 0 && { placeholder: showsNextRow })}
-            />
-          ))}
-        </fieldset>
-      ))}
+      <FieldRows
+        name={list}
+        rows={rows}
+        more={10}
+        fields={Object.fromEntries(fields.map((name) => [name, { label: t(`programme.study.${name}`) }]))}
+      />
     </div>
   ));
 }

@@ -1,18 +1,12 @@
-import { Card, Facts, FoldedForm, FormWithReason, Input, showsNextRow } from '../../components';
+import { Card, Facts, FoldedForm, FormWithReason, Input } from '../../components';
 import { useVisit } from '../../visit';
 import { PaperLink } from './paper-link';
-import type { Cluster } from './query';
-import { withEmptyRows } from './text-rows';
+import type { Cluster, ClusterProps } from './query';
+import { FieldRows } from './text-rows';
 import { getStakeholderOptions } from '../../parts/members/stakeholders';
 
-interface BodiesProps {
-  readonly cluster: Cluster;
-  /** Whether the viewer may plan for the cluster, and so change what is shown here. */
-  readonly isPlanner: boolean;
-}
-
 /** The commission and the steering committee: who has a seat, what they decided, and the forms for both. */
-export function Bodies({ cluster: { id: clusterId, bodies, minutes }, isPlanner }: BodiesProps) {
+export function Bodies({ cluster: { id: clusterId, bodies, minutes }, isPlanner }: ClusterProps) {
   const { t, format } = useVisit();
   return Object.entries(t.labels('programme.bodies.names', ['COMMISSION', 'STEERING_COMMITTEE'])).map(
     ([body, name]) => {
@@ -46,7 +40,7 @@ export function Bodies({ cluster: { id: clusterId, bodies, minutes }, isPlanner 
             </div>
           ))}
           {isPlanner && <SeatsForm seats={seats} values={{ clusterId, body }} />}
-          {isPlanner && <MinutesForm values={{ clusterId, body }} seats={seats.length} />}
+          {isPlanner && <MinutesForm values={{ clusterId, body }} seats={seats} />}
         </Card>
       );
     },
@@ -55,10 +49,11 @@ export function Bodies({ cluster: { id: clusterId, bodies, minutes }, isPlanner 
 
 interface FormProps {
   readonly values: { readonly clusterId: string; readonly body: string };
+  readonly seats: Cluster['bodies'][number]['seats'];
 }
 
-/** Who has a seat, with empty rows for more. Each row is hidden until the one before it is filled in. */
-function SeatsForm({ seats, values }: FormProps & { readonly seats: Cluster['bodies'][number]['seats'] }) {
+/** Who has a seat, with empty rows for more. */
+function SeatsForm({ seats, values }: FormProps) {
   const { t } = useVisit();
   return (
     <FoldedForm
@@ -67,28 +62,20 @@ function SeatsForm({ seats, values }: FormProps & { readonly seats: Cluster['bod
       values={values}
       submit={t('programme.bodies.saveSeats')}
     >
-      {withEmptyRows(seats, 10).map((seat, row) => (
-        <fieldset class="inline">
-          <Input
-            name={`seats.${row}.name`}
-            label={t('programme.bodies.seatHolder')}
-            value={seat?.name}
-            size={24}
-            placeholder={showsNextRow}
-          />
-          <Input
-            name={`seats.${row}.stakeholder`}
-            label={t('programme.bodies.stakeholder')}
-            options={getStakeholderOptions(t)}
-            value={seat?.stakeholder ?? ''}
-          />
-        </fieldset>
-      ))}
+      <FieldRows
+        name="seats"
+        rows={seats}
+        more={10}
+        fields={{
+          name: { label: t('programme.bodies.seatHolder'), size: 24 },
+          stakeholder: { label: t('programme.bodies.stakeholder'), options: getStakeholderOptions(t) },
+        }}
+      />
     </FoldedForm>
   );
 }
 
-function MinutesForm({ values, seats }: FormProps & { readonly seats: number }) {
+function MinutesForm({ values, seats }: FormProps) {
   const { t, format } = useVisit();
   return (
     <FoldedForm
@@ -100,7 +87,7 @@ function MinutesForm({ values, seats }: FormProps & { readonly seats: number }) 
       <Input name="heldAt" day="start" label={t('programme.bodies.metOn')} value={format.now} />
       <div class="inline">
         <Input name="present" label={t('programme.bodies.present')} />
-        <Input name="invited" label={t('programme.bodies.invited')} value={seats > 0 ? seats : undefined} />
+        <Input name="invited" label={t('programme.bodies.invited')} value={seats.length || undefined} />
       </div>
       <Input name="decided" type="textarea" label={t('programme.bodies.decisions')} />
       <Input name="evidence" />

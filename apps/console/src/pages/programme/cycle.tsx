@@ -1,11 +1,12 @@
+import { Temporal } from 'temporal-polyfill';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Checks, Columns, LineChart } from '../../components';
 import type { PageContent } from '../../frame';
-import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import { lastMomentBefore } from '../../texts/moments';
+import { useVisit, type MemberVisit } from '../../visit';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { Network, tieFields } from '../../parts/results/network';
 import { ClusterHeader, type Chosen } from './header';
-import { monthEndingAt, monthsBefore } from './months';
 
 /**
  * `ties` counts the members that joint actions link. `withoutAgent` leaves out joint actions in which a development
@@ -52,9 +53,9 @@ const parts = {
 type Cluster = ResultField<typeof document, 'cluster'>;
 
 function Months({ months }: { readonly months: NonNullable<Cluster['months']> }) {
-  const visit = useMemberVisit();
-  const { t, format } = visit;
-  const labels = months.map(({ asOf }) => monthEndingAt(visit, asOf));
+  const { t, format } = useVisit();
+  // The API gives a month by the first moment after it.
+  const labels = months.map(({ asOf }) => format.month(lastMomentBefore(asOf)));
   const chart = (figure: (typeof parts)[keyof typeof parts][number]) => {
     // The share of obligations that were kept is null if there were none. 0 % would mean that all were broken.
     const values = months.map((month) => (month[figure] === null ? null : Math.round(Number(month[figure]))));
@@ -99,7 +100,8 @@ function Ties({ ties }: { readonly ties: NonNullable<Cluster['ties']> }) {
 export async function cycle(visit: MemberVisit, cluster: Chosen): Promise<PageContent | undefined> {
   const chosenPeriod = readPeriod(visit);
   const end = chosenPeriod.end ?? visit.format.now;
-  const start = chosenPeriod.start ?? monthsBefore(visit, end, 11);
+  const localEnd = Temporal.Instant.from(end).toZonedDateTimeISO(visit.format.timeZone);
+  const start = chosenPeriod.start ?? localEnd.subtract({ months: 11 }).toInstant().toString();
   const { months, ties } = (await visit.query(document, { id: cluster.id, start, end })).cluster!;
   // Both are null if the viewer may not see totals of all members.
   if (!months || !ties) return undefined;

@@ -1,19 +1,17 @@
 import { Badge, FoldedForm, Input, Task, TaskCard } from '../../components';
 import { PaperLink } from './paper-link';
-import type { Programme } from './query';
+import type { ClusterProps, Programme } from './query';
 import { useVisit } from '../../visit';
 
 const tones = { OPEN: 'wait', KEPT: 'good', MISSED: 'bad', WITHDRAWN: undefined } as const;
 
-interface DutiesProps {
-  readonly data: Programme;
-  readonly isPlanner: boolean;
-}
-
 /** What partners of a cluster have to do, whether they did it, and the forms for both. */
-export function Duties({ data: { cluster, suppliers }, isPlanner }: DutiesProps) {
+export function Duties({
+  cluster: { id: clusterId, duties },
+  suppliers,
+  isPlanner,
+}: ClusterProps & Pick<Programme, 'suppliers'>) {
   const { t, format } = useVisit();
-  const { id: clusterId, duties } = cluster!;
   // Only suppliers that support clusters, such as banks and universities, have an `institution`.
   const partners = (suppliers?.nodes ?? []).filter(({ status, institution }) => institution && status === 'ACTIVE');
   if (duties.length + partners.length === 0) return null;

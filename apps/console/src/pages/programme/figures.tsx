@@ -18,7 +18,7 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
   const reportable = (plan?.targets ?? []).filter(
     ({ indicator, reporter }) => !indicator && (figures ?? (reporter && reporter.id === who.me?.person?.id)),
   );
-  const names = reportable.map(({ name }) => [name, name] as const);
+  const names = reportable.map(({ name }) => ({ id: name, name }));
   if (!figures && names.length === 0) return null;
   return (
     <Card title={t('programme.figures.title')} note={t('programme.figures.about')}>
@@ -40,11 +40,7 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
         values={{ clusterId }}
         submit={t('programme.figures.submit')}
       >
-        {names.length > 0 ? (
-          <Input name="name" label={t('programme.figures.name')} options={Object.fromEntries(names)} />
-        ) : (
-          <Input name="name" label={t('programme.figures.name')} />
-        )}
+        <Input name="name" label={t('programme.figures.name')} {...(names.length > 0 && { options: names })} />
         <Input name="value" label={t('programme.figures.value')} />
         <Input name="countedAt" day="start" label={t('programme.figures.countedOn')} value={format.now} />
         <Input name="method" label={t('programme.figures.method')} size={32} />

@@ -1,8 +1,10 @@
 // The fields for trainers and workers who came to a training, and for who led it.
+import { compact, uniqBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
-import { Checkbox, Input, showsNextRow } from '../../components';
+import { Checkbox, Input } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { useVisit, type MemberVisit } from '../../visit';
+import { FieldRows } from './text-rows';
 
 const document = graphql(`
   query TrainedPeople {
@@ -26,14 +28,10 @@ const document = graphql(`
 /** Whoever was trained in any cluster can come again, or lead a later training. */
 export async function trainedPeople(visit: MemberVisit): Promise<Named[]> {
   const trainings = (await visit.query(document)).clusters?.nodes.flatMap((cluster) => cluster.trainings) ?? [];
-  const all = trainings.flatMap(({ guests, trainer }) => [...(guests ?? []), ...(trainer ? [trainer] : [])]);
+  const all = compact(trainings.flatMap(({ guests, trainer }) => [guests, trainer].flat()));
   const { compare } = new Intl.Collator(visit.format.language);
-  return [...new Map(all.map((one) => [one.id, one])).values()].sort((one, other) =>
-    compare(one.name ?? '', other.name ?? ''),
-  );
+  return uniqBy(all, ({ id }) => id).sort((one, other) => compare(one.name ?? '', other.name ?? ''));
 }
-
-const newRows = 30;
 
 interface Props {
   readonly known: readonly Named[];
@@ -56,18 +54,15 @@ export function GuestFields({ known, training }: Props) {
             {names[id]}
           </Checkbox>
         ))}
-        {Array.from({ length: newRows }, (_, row) => (
-          <fieldset class="inline">
-            <Input name={`newGuests.${row}.name`} label={t('programme.training.newGuest')} placeholder={showsNextRow} />
-            <Input name={`newGuests.${row}.sex`} label={t('programme.training.sex')} options={sexes} />
-            <Input
-              name={`newGuests.${row}.yearOfBirth`}
-              label={t('programme.training.yearOfBirth')}
-              size={4}
-              inputMode="numeric"
-            />
-          </fieldset>
-        ))}
+        <FieldRows
+          name="newGuests"
+          more={30}
+          fields={{
+            name: { label: t('programme.training.newGuest') },
+            sex: { label: t('programme.training.sex'), options: sexes },
+            yearOfBirth: { label: t('programme.training.yearOfBirth'), size: 4, inputMode: 'numeric' },
+          }}
+        />
       </fieldset>
       {known.length > 0 && (
         <Input

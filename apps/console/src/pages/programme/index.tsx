@@ -24,7 +24,7 @@ import { Duties } from './duties';
 import { Figures } from './figures';
 import { firms } from './firms';
 import { ClusterHeader, mayPlan } from './header';
-import { clustersDocument, programmeDocument, type Programme } from './query';
+import { clustersDocument, programmeDocument, type ClusterProps, type Programme } from './query';
 import { report } from './report';
 import { Revise } from './revise';
 import { Stage } from './stage';
@@ -33,9 +33,8 @@ import { Targets } from './targets';
 import { trainingPage } from './training';
 import { Twins } from './twins';
 
-interface Props {
+interface Props extends ClusterProps {
   readonly data: Programme;
-  readonly isPlanner: boolean;
 }
 
 /**
@@ -44,13 +43,13 @@ interface Props {
  */
 function PlanTab({
   data,
+  cluster,
   isPlanner,
   version,
   people,
 }: Props & { readonly version: number | null; readonly people: readonly Named[] | undefined }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const cluster = data.cluster!;
   const { id, plans, targets, figures, trainings } = cluster;
   const plan = version ? plans.find((one) => one.version === version) : plans.at(-1);
   const actions = data.jointActions?.nodes ?? [];
@@ -98,23 +97,20 @@ function PlanTab({
   );
 }
 
-function OrganisationTab({ data, isPlanner }: Props) {
-  const cluster = data.cluster!;
-  return (
-    <Columns>
-      <Stack>
-        <Stage cluster={cluster} />
-        <Study cluster={cluster} isPlanner={isPlanner} />
-      </Stack>
-      <Stack>
-        <Bodies cluster={cluster} isPlanner={isPlanner} />
-        {isPlanner && <FindSupplier of={data.suppliers} />}
-        <Duties data={data} isPlanner={isPlanner} />
-        <Twins twins={cluster.twins} clusterId={cluster.id} isPlanner={isPlanner} />
-      </Stack>
-    </Columns>
-  );
-}
+const OrganisationTab = ({ data: { suppliers }, ...props }: Props) => (
+  <Columns>
+    <Stack>
+      <Stage {...props.cluster} />
+      <Study {...props} />
+    </Stack>
+    <Stack>
+      <Bodies {...props} />
+      {props.isPlanner && <FindSupplier of={suppliers} />}
+      <Duties {...props} suppliers={suppliers} />
+      <Twins {...props} />
+    </Stack>
+  </Columns>
+);
 
 /** `/clusters/…`: what a cluster wants to reach, how far it is, and who does what for it. */
 export const clusters: Page = async (visit, askedId, part, trainingId) => {
@@ -134,7 +130,7 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
   const data = await visit.query(programmeDocument, { id, version, supplier: searchedSupplier(visit) });
   // `declined` is null for viewers who may not see totals of all members.
   const seesTotals = data.cluster!.declined !== null;
-  const props = { data, isPlanner: seesTotals && mayPlan(visit) };
+  const props = { data, cluster: data.cluster!, isPlanner: seesTotals && mayPlan(visit) };
   const actions = (
     <>
       {Boolean(data.networks?.nodes.length) && (

@@ -1,6 +1,5 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { twinFields } from './twins';
 
 /** The clusters of the association, to find the one that a page is about. */
 export const clustersDocument = graphql(`
@@ -138,7 +137,19 @@ export const programmeDocument = graphql(
           }
         }
         twins {
-          ...TwinFields
+          id
+          name
+          territory
+          results {
+            id
+            kind
+            title
+            happenedAt
+            participants
+            evidence {
+              path
+            }
+          }
         }
         readiness {
           activity
@@ -200,7 +211,7 @@ export const programmeDocument = graphql(
       }
     }
   `,
-  [planFields, trainingFields, twinFields],
+  [planFields, trainingFields],
 );
 
 export type Programme = ResultOf<typeof programmeDocument>;
@@ -210,3 +221,9 @@ export type Target = Plan['targets'][number];
 export type Training = Cluster['trainings'][number];
 export type Attendance = NonNullable<Training['attendance']>;
 export type Action = NonNullable<Programme['jointActions']>['nodes'][number];
+
+export interface ClusterProps {
+  readonly cluster: Cluster;
+  /** Whether the viewer may plan for the cluster, and so change what is shown of it. */
+  readonly isPlanner: boolean;
+}

@@ -24,7 +24,7 @@ export function Ready({ cluster: { id: clusterId, readiness }, activity }: Ready
       mutation={isReady ? 'withdrawReadiness' : 'stateReadiness'}
       values={{ clusterId, activity, enterpriseId: firm.id }}
     >
-      <button>{isReady ? t('programme.readiness.withdraw') : t('programme.readiness.submit')}</button>
+      <button>{t(isReady ? 'programme.readiness.withdraw' : 'programme.readiness.submit')}</button>
     </MutationForm>
   );
 }

@@ -16,8 +16,7 @@ interface ReviseProps {
 
 /** The form for the next version of a plan. It begins with the present one. */
 export function Revise({ title, clusterId, plan, actions, people }: ReviseProps) {
-  const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
+  const { t, format, linkTo } = useMemberVisit();
   return (
     <FoldedForm
       title={title}
@@ -47,39 +46,34 @@ export function Revise({ title, clusterId, plan, actions, people }: ReviseProps)
 
 /** The planned activities, with empty rows for more. */
 function ActivityFields({ plan, actions }: Pick<ReviseProps, 'plan' | 'actions'>) {
-  const visit = useMemberVisit();
-  const { t } = visit;
+  const { t } = useMemberVisit();
   const planned = plan?.activities.flatMap((activity) => activity.actions) ?? [];
   const titles = { '': '–', ...Object.fromEntries([...actions, ...planned].map(({ id, title }) => [id, title])) };
-  return (
-    <>
-      {withEmptyRows(plan?.activities, 5).map((activity, row) => (
-        <FieldGroup label={t('programme.plan.activity')}>
-          <Input
-            name={`activities.${row}.name`}
-            label={t('programme.plan.activityName')}
-            value={activity?.name}
-            size={24}
-            placeholder={showsNextRow}
-          />
-          <Input
-            name={`activities.${row}.responsible`}
-            label={t('programme.plan.responsible')}
-            value={activity?.responsible}
-            size={20}
-          />
-          <Input name={`activities.${row}.dueAt`} day="end" label={t('programme.plan.dueOn')} value={activity?.dueAt} />
-          {/* An empty field follows, for one more joint action. */}
-          {[...(activity?.actions ?? []), { id: '' }].map(({ id }, place) => (
-            <Input
-              name={`activities.${row}.actionIds.${place}`}
-              label={t('programme.plan.jointAction')}
-              options={titles}
-              value={id}
-            />
-          ))}
-        </FieldGroup>
+  return withEmptyRows(plan?.activities, 5).map((activity, row) => (
+    <FieldGroup label={t('programme.plan.activity')}>
+      <Input
+        name={`activities.${row}.name`}
+        label={t('programme.plan.activityName')}
+        value={activity?.name}
+        size={24}
+        placeholder={showsNextRow}
+      />
+      <Input
+        name={`activities.${row}.responsible`}
+        label={t('programme.plan.responsible')}
+        value={activity?.responsible}
+        size={20}
+      />
+      <Input name={`activities.${row}.dueAt`} day="end" label={t('programme.plan.dueOn')} value={activity?.dueAt} />
+      {/* An empty field follows, for one more joint action. */}
+      {[...(activity?.actions ?? []), { id: '' }].map(({ id }, place) => (
+        <Input
+          name={`activities.${row}.actionIds.${place}`}
+          label={t('programme.plan.jointAction')}
+          options={titles}
+          value={id}
+        />
       ))}
-    </>
-  );
+    </FieldGroup>
+  ));
 }

@@ -5,12 +5,8 @@ import { isCoordinator, useMemberVisit } from '../../visit';
 
 const stages = ['PRE_CLUSTER', 'UNDERPERFORMING', 'PERFORMING'] as const;
 
-interface StageProps {
-  readonly cluster: Cluster;
-}
-
 /** The stage of a cluster, and the form by which a coordinator proposes another with its evidence. */
-export function Stage({ cluster: { id: clusterId, stage, stageEvidence, proposedStage } }: StageProps) {
+export function Stage({ id: clusterId, stage, stageEvidence, proposedStage }: Cluster) {
   const visit = useMemberVisit();
   const { t } = visit;
   const options = t.labels(

@@ -4,7 +4,7 @@ import { useVisit } from '../../visit';
 import { getDeclineReasons } from '../../parts/joint-actions/decline-reasons';
 import { AssessmentFields, Assessments } from './assessments';
 import { PaperLink } from './paper-link';
-import type { Cluster } from './query';
+import type { Cluster, ClusterProps } from './query';
 import { TextRows } from './text-rows';
 
 const lists = ['strengths', 'weaknesses', 'opportunities', 'threats'] as const;
@@ -21,15 +21,10 @@ const Findings = ({ title, all }: { readonly title: string; readonly all: readon
     </div>
   );
 
-interface StudyProps {
-  readonly cluster: Cluster;
-  readonly isPlanner: boolean;
-}
-
 /** Where a cluster stands: what hinders it, by the latest study and by how often members declined, and what was found. */
-export function Study({ cluster, isPlanner }: StudyProps) {
+export function Study({ cluster, isPlanner }: ClusterProps) {
   const { t, format } = useVisit();
-  const { id, study, declined } = cluster;
+  const { study, declined } = cluster;
   // Members that decline a purchase choose from the same reasons as the people who make a study.
   const reasons = Object.entries(getDeclineReasons(t)).flatMap(([reason, word]) => {
     const { count = 0 } = declined?.find((one) => one.reason === reason) ?? {};
@@ -54,18 +49,13 @@ export function Study({ cluster, isPlanner }: StudyProps) {
         <Findings title={t(`programme.study.${list}`)} all={study?.[list] ?? []} />
       ))}
       <Assessments study={study} />
-      {isPlanner && <StudyForm clusterId={id} study={study} />}
+      {isPlanner && <StudyForm {...cluster} />}
     </Card>
   );
 }
 
-interface StudyFormProps {
-  readonly clusterId: string;
-  readonly study: Cluster['study'];
-}
-
 /** Records a study. The form begins with what the latest one found. */
-function StudyForm({ clusterId, study }: StudyFormProps) {
+function StudyForm({ id: clusterId, study }: Cluster) {
   const { t } = useVisit();
   return (
     <FoldedForm

@@ -1,4 +1,6 @@
 // The fields of a plan's targets.
+import { mapKeys } from 'es-toolkit';
+import { ifSet } from '@jointly/kernel';
 import { FieldGroup, Hidden, Input, showsNextRow } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
@@ -36,8 +38,7 @@ interface MeasuringProps {
 /** Whom a target is for, who reports it, and how often. */
 function Measuring({ row, target, people }: MeasuringProps) {
   const { t, format } = useVisit();
-  const named = [...people, ...(target?.reporter ? [target.reporter] : [])];
-  const reporters = format.namesById(named);
+  const reporters = format.namesById(people.concat(target?.reporter ?? []));
   const intervals = t.labels('programme.intervals', ['MONTH', 'QUARTER', 'HALF_YEAR', 'YEAR']);
   return (
     <>
@@ -69,7 +70,7 @@ export function TargetFields({ present, people }: TargetFieldsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   // A second target for a computed figure has a row like those that people count themselves.
-  const hasField = (target: Plan['targets'][number]): boolean =>
+  const hasField = (target: Target): boolean =>
     indicators.some((one) => one === target.indicator) &&
     target === present.find(({ indicator }) => indicator === target.indicator);
   const ownTargets = withEmptyRows(
@@ -80,33 +81,19 @@ export function TargetFields({ present, people }: TargetFieldsProps) {
     <>
       <FieldGroup label={t('programme.plan.automaticTargets')}>
         {indicators.map((indicator, row) => {
+          const target = present.find((one) => one.indicator === indicator);
+          const label = t(`programme.indicators.${indicator}`);
           const {
             level = computed[indicator as keyof typeof computed] ?? 'OUTCOME',
-            value,
-            name,
+            name = label,
             forWhom,
             every,
-            reporter,
-          } = present.find((one) => one.indicator === indicator) ?? {};
+          } = target ?? {};
+          const presets = ifSet({ indicator, level, name, forWhom, every, reporterId: target?.reporter?.id });
           return (
             <>
-              <Hidden
-                values={Object.fromEntries(
-                  Object.entries({
-                    indicator,
-                    level,
-                    name: name ?? t(`programme.indicators.${indicator}`),
-                    forWhom,
-                    every,
-                    reporterId: reporter?.id,
-                  }).map(([field, preset]) => [`targets.${row}.${field}`, preset ?? undefined]),
-                )}
-              />
-              <Input
-                name={`targets.${row}.value`}
-                label={`${t(`programme.indicators.${indicator}`)}${getUnit(visit, indicator)}`}
-                value={value}
-              />
+              <Hidden values={mapKeys(presets, (_, field) => `targets.${row}.${field}`)} />
+              <Input name={`targets.${row}.value`} label={label + getUnit(visit, indicator)} value={target?.value} />
             </>
           );
         })}

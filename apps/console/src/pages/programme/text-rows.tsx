@@ -1,4 +1,4 @@
-import { FieldGroup, Input } from '../../components';
+import { FieldGroup, Input, showsNextRow, type GivenFigure, type InputProps } from '../../components';
 
 /** The present rows of a list, with empty ones for more. */
 export const withEmptyRows = <Row,>(rows: readonly Row[] = [], more = 3): readonly (Row | undefined)[] => [
@@ -20,3 +20,27 @@ export const TextRows = ({ name, title, texts }: TextRowsProps) => (
     ))}
   </FieldGroup>
 );
+
+interface FieldRowsProps {
+  readonly name: string;
+  readonly rows?: readonly Readonly<Record<string, GivenFigure>>[] | undefined;
+  /** The number of empty rows. */
+  readonly more: number;
+  /** The fields of a row, by their names in it. */
+  readonly fields: Readonly<Record<string, Omit<InputProps, 'name'>>>;
+}
+
+/** The fields of a list of objects. Each row is hidden until the one before it is filled in. */
+export const FieldRows = ({ name, rows, more, fields }: FieldRowsProps) =>
+  withEmptyRows(rows, more).map((row, place) => (
+    <fieldset class="inline">
+      {Object.entries(fields).map(([field, props], column) => (
+        <Input
+          name={`${name}.${place}.${field}`}
+          value={row?.[field]}
+          placeholder={column === 0 ? showsNextRow : undefined}
+          {...props}
+        />
+      ))}
+    </fieldset>
+  ));

@@ -1,7 +1,7 @@
 // Trainings and visits: their rows in the plan, and the page that records one.
 import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, CheckboxList, Form, FormWithReason, Input, PageHeader, Task } from '../../components';
+import { Card, CheckboxList, Form, FormWithReason, Input, PageHeader, present, Task } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Named } from '../../parts/pickers/parties';
 import { useMemberVisit, type MemberVisit } from '../../visit';
@@ -128,7 +128,7 @@ function TrainingForm({ clusterId, cluster, training, members, children }: Train
   const presentMembers = training?.enterprises ?? [];
   // The training may belong to an activity of an earlier plan.
   const planned = cluster.plans.at(-1)?.activities.map(({ name }) => name) ?? [];
-  const activityOptions = [...planned, ...(training?.activity ? [training.activity] : [])].map((name) => [name, name]);
+  const activities = present([...planned, training?.activity]).map((name) => ({ id: name, name }));
   return (
     <Form
       mutation={training ? 'correctTraining' : 'recordTraining'}
@@ -142,7 +142,7 @@ function TrainingForm({ clusterId, cluster, training, members, children }: Train
       <Input
         name="activity"
         label={t('programme.training.activity')}
-        options={{ '': '–', ...(Object.fromEntries(activityOptions) as Record<string, string>) }}
+        options={{ '': '–', ...format.namesById(activities) }}
         value={training?.activity ?? ''}
       />
       <CheckboxList

@@ -1,33 +1,9 @@
 // A cluster's partner clusters, and what came of the partnerships.
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
 import { Card, FoldedForm, FormWithReason, Input } from '../../components';
 import { useVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 import { PaperLink } from './paper-link';
-
-export const twinFields = graphql(`
-  fragment TwinFields on TwinCluster {
-    id
-    name
-    territory
-    results {
-      id
-      kind
-      title
-      happenedAt
-      participants
-      evidence {
-        path
-      }
-    }
-  }
-`);
-
-interface Props {
-  readonly clusterId: string;
-  readonly isPlanner: boolean;
-}
+import type { Cluster, ClusterProps } from './query';
 
 const kinds = ['VISIT', 'PARTNERSHIP', 'CLUB', 'JOINT_VENTURE'] as const;
 
@@ -51,9 +27,9 @@ function ResultForm({ clusterId, twinId }: { readonly clusterId: string; readonl
 
 function Twin({
   twin: { id, name, territory, results },
-  clusterId,
+  cluster: { id: clusterId },
   isPlanner,
-}: Props & { readonly twin: ResultOf<typeof twinFields> }) {
+}: ClusterProps & { readonly twin: Cluster['twins'][number] }) {
   const { t, format } = useVisit();
   const remove = (twinningId: string, title: string) =>
     isPlanner && <FormWithReason title={title} mutation="removeTwinningRecord" values={{ clusterId, twinningId }} />;
@@ -81,9 +57,10 @@ function Twin({
   );
 }
 
-export function Twins({ twins, ...props }: Props & { readonly twins: readonly ResultOf<typeof twinFields>[] }) {
+export function Twins(props: ClusterProps) {
   const { t } = useVisit();
-  const { clusterId, isPlanner } = props;
+  const { cluster, isPlanner } = props;
+  const { id: clusterId, twins } = cluster;
   if (!isPlanner && twins.length === 0) return null;
   return (
     <Card title={t('programme.twins.title')}>

@@ -1,7 +1,7 @@
 // The browsers and apps in which a person is signed in.
 import { orderBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
-import { Badge, Card, MutationForm, Row, Table } from '../../components';
+import { Badge, Card, Form, MutationForm, Table } from '../../components';
 import type { Page } from '../../page';
 import type { Visit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
@@ -54,12 +54,15 @@ export const devices: Page = async (visit) => {
         }}
       />
       <Card title={t('devices.lost.title')}>
-        <MutationForm mutation="signOutEverywhere" values={{ personId: who.me?.person?.id }} then="/enter" class="form">
+        <Form
+          mutation="signOutEverywhere"
+          values={{ personId: who.me?.person?.id }}
+          then="/enter"
+          submit={t('frame.signOutEverywhere')}
+          look="danger"
+        >
           <p>{t('devices.lost.help')}</p>
-          <Row>
-            <button class="danger">{t('frame.signOutEverywhere')}</button>
-          </Row>
-        </MutationForm>
+        </Form>
       </Card>
     </>,
   );

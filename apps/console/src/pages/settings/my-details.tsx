@@ -89,7 +89,7 @@ function Contact({ person, choice, contact }: Parts & { readonly contact: 'PHONE
         >
           <Input
             name={name}
-            {...(isPhone && { type: 'tel' as const })}
+            type={isPhone ? 'tel' : undefined}
             label={label}
             value={present ?? ''}
             size={24}

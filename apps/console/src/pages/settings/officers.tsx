@@ -95,23 +95,20 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
   return settingsPage(
     { title: t('people.officers.title') },
     <>
-      <Roles data={data} />
+      <Roles {...data} />
       {isCoordinator(visit) && <Appoint data={data} former={former} />}
     </>,
   );
 }
 
-/** The API also lists roles that have ended, which can be given again. */
-const currentRoles = ({ format }: MemberVisit, { association }: Data) =>
-  (association?.roles ?? []).filter(({ end }) => !end || end > format.now);
-
-function Roles({ data }: Omit<Parts, 'former'>) {
+function Roles({ association }: Data) {
   const visit = useMemberVisit();
   const { t, format, address } = visit;
   return (
     <Table
       name={t('people.officers.title')}
-      rows={currentRoles(visit, data)}
+      // The API also lists roles that have ended, which can be given again.
+      rows={(association?.roles ?? []).filter(({ end }) => !end || end > format.now)}
       hasDownload
       columns={{
         name: { label: t('common.name'), value: ({ person }) => format.name(person) },
@@ -159,7 +156,8 @@ function Appoint({ data, former }: Parts) {
   const delegates = (data.enterprises?.nodes ?? []).flatMap((one) =>
     currentMandates(visit, one).map(({ person }) => ({ person, of: one.name })),
   );
-  const officers = isSearched ? [] : (data.association?.roles ?? []).map(({ person }) => ({ person, of: null }));
+  const roles = data.association?.roles ?? [];
+  const officers = isSearched ? [] : roles.map(({ person }) => ({ person, of: null }));
   // `of` is the enterprise of a delegate. The set drops it if it has the same name as the person.
   const people = Object.fromEntries(
     [{ person: former, of: null }, ...delegates, ...officers].flatMap(({ person, of }) =>
@@ -169,10 +167,18 @@ function Appoint({ data, former }: Parts) {
   // The person whose role was just taken back comes first and is selected. Otherwise, nobody among several people is
   // selected beforehand, so that nobody gets a role by mistake.
   const offered = former || Object.keys(people).length === 1 ? people : { '': '–', ...people };
-  const holders = format.namesById((data.association?.roles ?? []).flatMap(({ person }) => person ?? []));
-  const anyOf = (all: readonly (readonly [string, string])[]) => ({ '': '–', ...Object.fromEntries(all) });
-  const clusters = anyOf((data.clusters?.nodes ?? []).map(({ id, name }) => [id, name]));
-  const actions = anyOf((data.jointActions?.nodes ?? []).map(({ id, title }) => [id, title]));
+  const holders = format.namesById(roles.flatMap(({ person }) => person ?? []));
+  const clusters = { '': '–', ...format.namesById(data.clusters?.nodes ?? []) };
+  const actions = {
+    '': '–',
+    ...Object.fromEntries((data.jointActions?.nodes ?? []).map(({ id, title }) => [id, title])),
+  };
+  const roleFields = (
+    <>
+      <Input name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
+      <Input name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
+    </>
+  );
   return (
     <Card>
       <details open={isSearched || former !== null || visit.refused?.form.has('role')}>
@@ -181,8 +187,7 @@ function Appoint({ data, former }: Parts) {
           <Search found={Object.keys(people).length} label={t('people.officers.search')} />
           <Form mutation="grantRole" then={address.pathname} submit={t('people.officers.submit')}>
             <Input name="personId" label={t('people.officers.person')} options={offered} required />
-            <Input name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
-            <Input name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
+            {roleFields}
             <Input name="clusterIds.0" label={t('people.officers.onlyCluster')} options={clusters} />
             <Input name="actionIds.0" label={t('people.officers.onlyAction')} options={actions} />
             <small>{t('people.officers.help')}</small>
@@ -192,8 +197,7 @@ function Appoint({ data, former }: Parts) {
       <FoldedForm title={t('people.officers.newPerson')} mutation="grantRole" submit={t('people.officers.submit')}>
         <Input name="person.name" size={24} required />
         <Input name="person.phone" type="tel" label={t('people.phone')} size={20} />
-        <Input name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
-        <Input name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
+        {roleFields}
       </FoldedForm>
       <a href={visit.linkTo('audit', 'auditors', 'new')}>{t('audit.invite.title')}</a>
     </Card>

@@ -1,14 +1,14 @@
 // All clusters side by side, and the strategy that adds up their figures.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import { Card, CheckboxList, Facts, FoldedForm, Input, showsNextRow, Table } from '../../../components';
+import { Card, CheckboxList, Facts, FoldedForm, Input, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { joinWithCommas } from '../../../texts/join';
 import { mayPlan, type Named } from '../header';
 import { indicators as computed } from '../target-fields';
 import { describeBasis, formatFigure, getTargetName } from '../targets';
-import { withEmptyRows } from '../text-rows';
+import { FieldRows } from '../text-rows';
 import { ProgrammeHeader } from './header';
 
 const document = graphql(`
@@ -74,8 +74,7 @@ const progress = (visit: MemberVisit, target: Target): string =>
   );
 
 function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; readonly clusters: readonly Named[] }) {
-  const visit = useMemberVisit();
-  const { t } = visit;
+  const { t } = useMemberVisit();
   const summable = [...computed.filter((one) => one !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as const;
   const indicators = { '': t('programme.all.reported'), ...t.labels('programme.indicators', summable) };
   return (
@@ -92,23 +91,16 @@ function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; rea
         options={clusters}
         ticked={strategy?.clusters}
       />
-      {withEmptyRows(strategy?.targets, 6).map((target, row) => (
-        <fieldset class="inline">
-          <Input
-            name={`targets.${row}.name`}
-            label={t('programme.figures.name')}
-            value={target?.name}
-            placeholder={showsNextRow}
-          />
-          <Input
-            name={`targets.${row}.indicator`}
-            label={t('programme.all.countedFrom')}
-            options={indicators}
-            value={target?.indicator ?? ''}
-          />
-          <Input name={`targets.${row}.value`} label={t('programme.figures.value')} value={target?.value} />
-        </fieldset>
-      ))}
+      <FieldRows
+        name="targets"
+        rows={strategy?.targets}
+        more={6}
+        fields={{
+          name: { label: t('programme.figures.name') },
+          indicator: { label: t('programme.all.countedFrom'), options: indicators },
+          value: { label: t('programme.figures.value') },
+        }}
+      />
     </FoldedForm>
   );
 }

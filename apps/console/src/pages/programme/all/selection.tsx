@@ -3,7 +3,7 @@ import { graphql, type ResultField } from '../../../api/graphql';
 import {
   Badge,
   Card,
-  Checkbox,
+  CheckboxList,
   EmptyState,
   Facts,
   FieldGroup,
@@ -11,14 +11,13 @@ import {
   Form,
   Hidden,
   Input,
-  showsNextRow,
   Table,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { mayPlan, type Named } from '../header';
 import { PaperLink } from '../paper-link';
-import { withEmptyRows } from '../text-rows';
+import { FieldRows } from '../text-rows';
 import { ProgrammeHeader } from './header';
 
 const document = graphql(`
@@ -117,17 +116,15 @@ function Criteria({ criteria }: Selection) {
       mutation="setSelectionCriteria"
       submit={t('programme.selection.saveCriteria')}
     >
-      {withEmptyRows(criteria, 6).map((criterion, row) => (
-        <fieldset class="inline">
-          <Input
-            name={`criteria.${row}.name`}
-            label={t('programme.selection.criterion')}
-            value={criterion?.name}
-            placeholder={showsNextRow}
-          />
-          <Input name={`criteria.${row}.weight`} label={t('programme.selection.weight')} value={criterion?.weight} />
-        </fieldset>
-      ))}
+      <FieldRows
+        name="criteria"
+        rows={criteria}
+        more={6}
+        fields={{
+          name: { label: t('programme.selection.criterion') },
+          weight: { label: t('programme.selection.weight') },
+        }}
+      />
     </FoldedForm>
   );
 }
@@ -168,8 +165,10 @@ function Marks({ cluster: { id: clusterId, name }, criteria, candidates }: Selec
   );
 }
 
-function Decision({ isPlanner, ...selection }: Selection & { readonly isPlanner: boolean }) {
-  const { t, format } = useVisit();
+function Decision(selection: Selection) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const isPlanner = mayPlan(visit);
   const { decision, candidates } = selection;
   if (!decision && (!isPlanner || candidates.length === 0)) return null;
   const note = decision && (
@@ -197,14 +196,12 @@ function Decision({ isPlanner, ...selection }: Selection & { readonly isPlanner:
           mutation="selectClusters"
           submit={t('programme.selection.saveDecision')}
         >
-          <fieldset>
-            <legend>{t('programme.selection.chosen')}</legend>
-            {candidates.map((one) => (
-              <Checkbox name="clusterIds" value={one.cluster!.id} checked={isChosen(selection, one)}>
-                {one.cluster!.name}
-              </Checkbox>
-            ))}
-          </fieldset>
+          <CheckboxList
+            name="clusterIds"
+            label={t('programme.selection.chosen')}
+            options={candidates.map((one) => one.cluster!)}
+            ticked={decision?.clusters}
+          />
           <Input name="reason" size={32} label={t('common.reason')} hint={t('programme.selection.reasonHint')} />
           <Input name="evidence" />
         </FoldedForm>
@@ -216,13 +213,12 @@ function Decision({ isPlanner, ...selection }: Selection & { readonly isPlanner:
 export async function selectionPage(visit: MemberVisit, clusters: readonly Named[]): Promise<PageContent | undefined> {
   const { clusterSelection: selection } = await visit.query(document);
   if (!selection) return undefined;
-  const [isPlanner, title] = [mayPlan(visit), visit.t('programme.selection.title')];
   const body = (
     <>
       <ProgrammeHeader />
-      <Decision {...selection} isPlanner={isPlanner} />
+      <Decision {...selection} />
       <Ranking {...selection} />
-      {isPlanner && (
+      {mayPlan(visit) && (
         <Card title={visit.t('programme.selection.marks')}>
           <Criteria {...selection} />
           {selection.criteria.length > 0 && clusters.map((cluster) => <Marks {...selection} cluster={cluster} />)}
@@ -230,5 +226,5 @@ export async function selectionPage(visit: MemberVisit, clusters: readonly Named
       )}
     </>
   );
-  return { title, body };
+  return { title: visit.t('programme.selection.title'), body };
 }
