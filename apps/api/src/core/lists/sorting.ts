@@ -1,7 +1,7 @@
 // Sorts and pages lists in memory. SQL can't do it where names are sealed or figures are computed.
 import { countryOf } from '@jointly/contacts';
 import type { ReadModels } from '@jointly/installation';
-import { firstPage, mapPage, type Page } from '@jointly/read-models';
+import { firstPage, mapPage, type EnterpriseDocument, type Page } from '@jointly/read-models';
 import { connection, encodeCursor, type Connection } from '../graphql/types/connection';
 import { badInput } from '../http/fault';
 import type { SortedPageArgs } from '../fields/general.args';
@@ -88,4 +88,13 @@ export async function languageOf(models: ReadModels): Promise<string | undefined
   const association = await models.directory.association();
   const country = association && countryOf(association);
   return association?.locale ?? (country && new Intl.Locale(`und-${country}`).maximize().language);
+}
+
+/** The order of entries by their sealed names. */
+export async function orderByName(
+  entries: readonly Pick<EnterpriseDocument, 'since' | 'name'>[],
+  models: ReadModels,
+): Promise<Order<Listed>> {
+  const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
+  return { keyOf: ({ since }) => since, nameOf: (since) => names.get(since), language: await languageOf(models) };
 }

@@ -1,4 +1,5 @@
 // Brings telephone numbers and e-mail addresses into one form.
+import { mapValues } from 'es-toolkit';
 import { countryOf, phonesIn, type CountryCode } from '@jointly/contacts';
 import type { JsonObject, JsonValue } from '@jointly/kernel';
 import { defineQuery, type Ask } from '../../core/queries/query';
@@ -31,22 +32,14 @@ function findCountry(place: Parameters<typeof countryOf>[0]): CountryCode | unde
 function normalizeContacts(value: JsonValue, country: CountryCode | undefined): JsonValue {
   if (Array.isArray(value)) return (value as readonly JsonValue[]).map((each) => normalizeContacts(each, country));
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([field, given]) => {
-      if (field === 'phones' && Array.isArray(given))
-        return [
-          field,
-          (given as readonly JsonValue[]).flatMap((typed) =>
-            typeof typed === 'string' ? normalizePhones(typed, country) : typed,
-          ),
-        ];
-      if (typeof given !== 'string') return [field, normalizeContacts(given, country)];
-      return [
-        field,
-        field === 'phone' ? normalizePhone(given, country) : field === 'email' ? normalizeEmail(given) : given,
-      ];
-    }),
-  );
+  return mapValues(value as JsonObject, (given, field) => {
+    if (field === 'phones' && Array.isArray(given))
+      return (given as readonly JsonValue[]).flatMap((typed) =>
+        typeof typed === 'string' ? normalizePhones(typed, country) : typed,
+      );
+    if (typeof given !== 'string') return normalizeContacts(given, country);
+    return field === 'phone' ? normalizePhone(given, country) : field === 'email' ? normalizeEmail(given) : given;
+  });
 }
 
 /** People write several numbers in one field. */
@@ -56,8 +49,8 @@ function normalizePhones(typed: string, country: CountryCode | undefined): reado
 }
 
 function normalizePhone(typed: string, country: CountryCode | undefined): string {
-  const { phones, fault } = phonesIn(typed, country);
-  return phones.length === 1 && !fault ? phones[0]! : typed;
+  const phones = normalizePhones(typed, country);
+  return phones.length === 1 ? phones[0]! : typed;
 }
 
 /**

@@ -2,15 +2,11 @@ import { uniq } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { hasEnded } from './has-ended';
 
-/** The names of the delegates of each member. */
-type Delegates = ReadonlyMap<string, readonly (string | null)[]>;
-
 /** The names of the people who represent each enterprise now. */
-export async function loadDelegateNames(models: ReadModels): Promise<Delegates> {
+export async function loadDelegateNames(models: ReadModels): Promise<ReadonlyMap<string, readonly (string | null)[]>> {
   const mandates = await models.directory.mandates();
   const current = mandates.filter((one) => !hasEnded(one, models.clock.now()));
-  const ids = uniq(current.map(({ personId }) => personId));
-  const persons = await models.directory.personsById(ids);
+  const persons = await models.directory.personsById(uniq(current.map(({ personId }) => personId)));
   const names = new Map(persons.map(({ id, name: sealedName }) => [id, models.name(sealedName)]));
   const found = new Map<string, (string | null)[]>();
   for (const { enterpriseId, personId } of current)

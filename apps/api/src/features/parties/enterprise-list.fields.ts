@@ -20,7 +20,7 @@ import { type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
-import { languageOf, sortedPage, type Order } from '../../core/lists/sorting';
+import { orderByName, sortedPage, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
 import { loadDelegateNames } from './delegates';
 
@@ -86,7 +86,6 @@ export const enterprises = defineField('Query', 'enterprises', {
 async function sortedEnterprises(viewer: Viewer, args: EnterprisesArgs, models: ReadModels) {
   const { clusterId, membership, search, only } = args;
   const { entries } = await models.directory.enterprises(wholeList);
-  const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
   const delegates = search && viewer.seesMembers ? await loadDelegateNames(models) : undefined;
   const figures = only && (await loadFigures(viewer, only, models));
   const found = entries.filter(
@@ -95,21 +94,21 @@ async function sortedEnterprises(viewer: Viewer, args: EnterprisesArgs, models: 
       (!membership || one.membership === membership) &&
       // OWING and OVERDUE keep members whose figure is not zero. NOT_TAKEN_PART keeps the others.
       (!figures || Boolean(figures.get(one.id)) !== (only === 'NOT_TAKEN_PART')) &&
-      [names.get(one.since)!, ...(delegates?.get(one.id) ?? [])].some((name) => matchesSearch(search, name)),
+      (!search ||
+        [models.name(one.name), ...(delegates?.get(one.id) ?? [])].some((name) => matchesSearch(search, name))),
   );
-  return sortedPage(found, await chooseOrder(viewer, args, names, models), args);
+  return sortedPage(found, await chooseOrder(viewer, args, entries, models), args);
 }
 
 async function chooseOrder(
   viewer: Viewer,
   { byName, orderBy }: EnterprisesArgs,
-  names: ReadonlyMap<unknown, string | null>,
+  entries: readonly EnterpriseDocument[],
   models: ReadModels,
 ): Promise<Order<EnterpriseDocument>> {
   const order = orderBy ?? (byName ? 'NAME' : 'REGISTERED');
-  const keyOf = ({ since }: EnterpriseDocument): number => since;
-  if (order === 'REGISTERED') return { keyOf };
-  if (order === 'NAME') return { keyOf, nameOf: (since) => names.get(since), language: await languageOf(models) };
+  if (order === 'REGISTERED') return { keyOf: ({ since }) => since };
+  if (order === 'NAME') return orderByName(entries, models);
   const figures = await loadFigures(viewer, order, models);
   return { keyOf: ({ id }) => figures.get(id) ?? (order === 'RELIABILITY' ? null : 0) };
 }

@@ -80,11 +80,13 @@ const registrationNumber = described(
   'Its registration or tax number. There is one record for each number, so that an enterprise keeps its history when it registers again. Without one, the association gives it a member number.',
 );
 
+const whoTheyAre = described(person, 'Their name, contacts and login.');
+
 const officer = named(
   'Officer',
   'An officer from the first day.',
   Type.Object({
-    person: described(person, 'Their name, contacts and login.'),
+    person: whoTheyAre,
     role: described(roleSchema, 'Their role. Auditors can only be appointed later.'),
   }),
 );
@@ -93,7 +95,7 @@ const { enterpriseId: _of, personId: _whose, identity: _how, ...mandate } = Appo
 const delegate = named(
   'Delegate',
   'A delegate of an enterprise, appointed by a signed paper.',
-  Type.Object({ person: described(person, 'Their name, contacts and login.'), ...mandate }),
+  Type.Object({ person: whoTheyAre, ...mandate }),
 );
 
 export const registrationMutations = [
@@ -121,7 +123,7 @@ export const registrationMutations = [
     },
   ),
   mutation(
-    { ...RegisterPerson, input: Type.Object({ person: described(person, 'Their name, contacts and login.') }) },
+    { ...RegisterPerson, input: Type.Object({ person: whoTheyAre }) },
     {
       returns: [changedEntity(personShape)],
       creates: ['personId', newPersonId],

@@ -11,7 +11,7 @@ import { enumType } from '../../core/graphql/types/enums';
 import { forbidden } from '../../core/http/fault';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
-import { languageOf, readToSort, sortedPage } from '../../core/lists/sorting';
+import { orderByName, readToSort, sortedPage } from '../../core/lists/sorting';
 import { enterpriseOrders } from './enterprise-list.fields';
 
 const SupplierOrder = enumType('SupplierOrder', 'An order of suppliers.', { NAME: enterpriseOrders.NAME });
@@ -34,10 +34,8 @@ const fits = ({ search, isBuyer }: SuppliersArgs, supplier: SupplierDocument, mo
 
 async function suppliersByName(args: SuppliersArgs, models: ReadModels) {
   const entries = await readToSort((page) => models.directory.suppliers(page));
-  const names = new Map<unknown, string | null>(entries.map(({ since, name }) => [since, models.name(name)]));
   const found = entries.filter((one) => fits(args, one, models));
-  const language = await languageOf(models);
-  return sortedPage(found, { keyOf: ({ since }) => since, nameOf: (since) => names.get(since), language }, args);
+  return sortedPage(found, await orderByName(entries, models), args);
 }
 
 /** For people whose role has to do with suppliers. @throws Fault FORBIDDEN */

@@ -2,8 +2,8 @@
 import { uniq } from 'es-toolkit';
 import { covers, placeOf, titledStream } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { readLeafBody } from '@jointly/kernel';
 import type { AgentTerm, Tie } from '@jointly/read-models';
+import { eventAt } from '../../core/queries/event-at';
 import { filterAsync } from '../../core/queries/filter-async';
 
 /**
@@ -15,8 +15,7 @@ async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): 
   const stream = sequences.length > 0 && titledStream({ association: models.association, data: { id: actionId } });
   if (!stream || !covers(term, placeOf((await models.load(stream)).state, {}))) return false;
   return sequences.some((sequence) => {
-    const [row] = models.log.rows(models.association, sequence, sequence);
-    const { recordedAt, metadata } = readLeafBody(row!.body);
+    const { recordedAt, metadata } = eventAt(sequence, models).event;
     const isInTerm = recordedAt >= term.start && [term.endedAt, term.end].every((end) => !end || recordedAt < end);
     return isInTerm && metadata.actor === term.personId && metadata.onBehalfOf === undefined;
   });

@@ -80,8 +80,17 @@ export async function sumFirmReports(clusterId: string, year: number, { director
     .map(([practice, firms]) => ({ practice: practice as keyof typeof adopted, firms }))
     .filter(({ firms }) => firms >= smallestGroup);
   const practices = orderBy(common, ['firms'], ['desc']);
-  const counted = { jobs: people('jobs'), women: people('women'), young: people('young') };
   const answers = mapValues(figures, (_, name) => reports.filter((report) => report[name] !== undefined).length);
-  const basis = { firms: reports.length, members: Math.max(total ?? 0, reports.length), answers };
-  return { year, ...basis, ...counted, sales: amount('sales'), exports: amount('exports'), practices };
+  return {
+    year,
+    firms: reports.length,
+    members: Math.max(total ?? 0, reports.length),
+    answers,
+    jobs: people('jobs'),
+    women: people('women'),
+    young: people('young'),
+    sales: amount('sales'),
+    exports: amount('exports'),
+    practices,
+  };
 }

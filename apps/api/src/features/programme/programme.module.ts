@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { cluster } from '@jointly/domain';
+import { cluster, programme } from '@jointly/domain';
 import { directory } from '@jointly/read-models';
 import { RegisterCommands } from '../../core/commands/register-commands';
 import { collectFields } from '../../core/fields/define-field';
@@ -11,7 +11,6 @@ import { programmeMutations, returns } from './programme.mutations';
 import * as programmeFields from './programme.fields';
 import * as readinessFields from './readiness.fields';
 import * as resultFields from './result.fields';
-import { selectionMutations } from './selection.mutations';
 import * as selectionFields from './selection.fields';
 import { findProgrammeTasks } from './tasks';
 import * as tieFields from './tie.fields';
@@ -25,7 +24,6 @@ import * as trainingFields from './training.fields';
     ...programmeMutations,
     ...trainingMutations,
     ...firmReportMutations,
-    ...selectionMutations,
     ...collectFields(
       firmReportFields,
       monthFields,
@@ -40,5 +38,6 @@ import * as trainingFields from './training.fields';
   ],
 })
 @RegisterCommands(cluster, returns)
+@RegisterCommands(programme, [])
 @RegisterTasks([directory], findProgrammeTasks)
 export class ProgrammeModule {}

@@ -1,7 +1,7 @@
 // Who would take part in what a cluster plans.
 import { Type, type Static } from '@sinclair/typebox';
 import { enterpriseIdSchema, nameSchema } from '@jointly/domain';
-import { groupBy, nullable, described, type EnterpriseId } from '@jointly/kernel';
+import { groupBy, nullable, described } from '@jointly/kernel';
 import { clusterShape, defineDocument, directory } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { requireCluster } from './cluster-actions';
@@ -31,8 +31,9 @@ export const readiness = defineField(clusterShape, 'readiness', {
     const own = await viewer.ownEnterprises(models.directory);
     const found = await models.directory.enterprisesById(ready.map(({ enterpriseId }) => enterpriseId));
     const members = new Set(found.flatMap(({ id, membership }) => (membership === 'MEMBER' ? id : [])));
-    const isSeen = (id: EnterpriseId): boolean => members.has(id) && (viewer.seesTotals || own.includes(id));
-    const visibleMembers = ready.filter(({ enterpriseId }) => isSeen(enterpriseId));
+    const visibleMembers = ready.filter(
+      ({ enterpriseId: one }) => members.has(one) && (viewer.seesTotals || own.includes(one)),
+    );
     return [...groupBy(visibleMembers, ({ activity }) => activity)].map(([activity, entries]) => {
       const ids = entries.map(({ enterpriseId }) => enterpriseId);
       return {

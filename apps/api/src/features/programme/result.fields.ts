@@ -1,5 +1,6 @@
 // What came of a cluster's joint actions in a period.
 import { Type, type Static } from '@sinclair/typebox';
+import { flatMapAsync } from 'es-toolkit';
 import { actedTogether } from '@jointly/indicators';
 import { idSchema } from '@jointly/domain';
 import { moneySchema, described, roundMoney } from '@jointly/kernel';
@@ -30,7 +31,7 @@ export const results = defineField(clusterShape, 'results', {
     if (!viewer.seesTotals) return null;
     const { currency } = (await models.directory.association())!;
     const ties = (await models.ties.all()).filter(({ recordedAt }) => !end || recordedAt < end);
-    const found = (await listClusterActions(viewer, id, models)).map(async (actionId) => {
+    return flatMapAsync(await listClusterActions(viewer, id, models), async (actionId) => {
       const togetherUntil = (moment?: typeof end) =>
         readActedTogether({ action: actionId }, models.indicators, moment ?? undefined);
       const [before, after] = [start ? await togetherUntil(start) : undefined, await togetherUntil(end)];
@@ -46,6 +47,5 @@ export const results = defineField(clusterShape, 'results', {
       ]).size;
       return [{ actionId, members, saved: roundMoney(saved, currency) }];
     });
-    return (await Promise.all(found)).flat();
   },
 });

@@ -13,6 +13,7 @@ import type { ReadModels } from '@jointly/installation';
 import { sortBy, uniq } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
+import { hasEnded } from '../parties/has-ended';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
 
 /** A count of fewer people could reveal the sex or age of one of them. */
@@ -141,7 +142,7 @@ function delegatesAt(
       ({ given, enterpriseId }) =>
         given === 'DELEGATE' || given === 'CONFIRMED_ON_BEHALF' || (given === 'ELECTED' && consortia.has(enterpriseId)),
     )
-    .filter(({ start, end, endedAt }) => endedAt === null && start <= now && (end === null || now < end));
+    .filter((mandate) => mandate.start <= now && !hasEnded(mandate, now));
   const current = sortBy(inForce, [(one) => `${one.start} ${one.id}`]);
   return new Map(current.map(({ enterpriseId, personId }) => [enterpriseId, personId]));
 }

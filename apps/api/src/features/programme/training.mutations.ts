@@ -10,10 +10,9 @@ import {
   RegisterGuest,
 } from '@jointly/domain';
 import { named, optional, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
-import { clusterShape } from '@jointly/read-models';
 import { allOrNothing } from '../../core/commands/handler';
 import { mutation, type MutationOptions } from '../../core/commands/mutation';
-import { changedEntity } from '../../core/commands/payload';
+import { returns } from './programme.mutations';
 
 const newGuests = optional(
   Type.Array(named('TrainingGuest', 'A trainer or a worker who came to a training.', guestSchema), {
@@ -29,7 +28,7 @@ const withGuests = (command: AnyCommandDefinition, options: MutationOptions = {}
       guestIds.push(newPersonId((await send(RegisterGuest, person, String(place))).commandId));
     return send(command, { ...training, ...(guestIds.length > 0 && { guestIds }) });
   });
-  return mutation(command, { add: { newGuests }, returns: [changedEntity(clusterShape)], handle, ...options });
+  return mutation(command, { add: { newGuests }, returns, handle, ...options });
 };
 
 export const trainingMutations = [
