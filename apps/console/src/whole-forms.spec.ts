@@ -52,7 +52,7 @@ it('The form for a plan keeps the names of targets, a second target for one figu
     people: [],
   });
   expect(sent(rendered(form))).toMatchObject({
-    ...{ 'targets.0.name': 'Purchases', 'targets.13.name': 'At best', 'targets.13.indicator': 'JOINT_ACTIONS' },
+    ...{ 'targets.0.name': 'Purchases', 'targets.22.name': 'At best', 'targets.22.indicator': 'JOINT_ACTIONS' },
     'activities.0.actionIds.0': 'purchase_9',
   });
 });
