@@ -21,6 +21,7 @@ export {
   type Changed,
   type DocumentId,
   type Documents,
+  type From,
   type Writers,
 } from './tables';
 export * from './running/worker';

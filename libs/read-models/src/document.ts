@@ -2,7 +2,7 @@
 import { Type, type Static, type TProperties, type TSchema } from '@sinclair/typebox';
 import { bookOf, idSchema, associationBook } from '@jointly/domain';
 import { named, nullable, described, type SealedField } from '@jointly/kernel';
-import type { WithSealPlaces } from './documents';
+import type { Listed, WithSealPlaces } from './documents';
 
 /** Declares a document and the API type of the same name. The description of each field serves both. */
 export const defineDocument = <Fields extends TProperties>(title: string, description: string, fields: Fields) =>
@@ -20,6 +20,9 @@ export function bookIdOf(actionId: string): string | null {
 
 /** The type of a stored document of this shape. Sealed fields stay sealed until somebody may read them. */
 export type DocumentOf<Shape extends TSchema> = WithSealPlaces<Static<Shape>>;
+
+/** The same for a document that lists show in the order in which it appeared. */
+export type ListedDocumentOf<Shape extends TSchema> = DocumentOf<Shape> & Listed;
 
 /**
  * Text about a party, which is stored encrypted with the party's key. The API shows it as plain text, or as null after

@@ -1,7 +1,25 @@
 // Helpers for projections that store documents: sealed fields, and changes by event type.
-import { withChange, type Recorded, type Change } from '@jointly/projections';
+import { documents, withChange, type Change, type From, type Recorded } from '@jointly/projections';
 import { isSealed, sealedAt, type DomainEvent, type SealedAt, type SealedField, type SealPlace } from '@jointly/kernel';
 import { isAboutChange } from '@jointly/domain';
+
+/**
+ * A table whose documents are listed in the order in which they appeared.
+ * @param lists the columns by which each list is filtered. Each list gets an index.
+ */
+export const listed = <Document extends Listed, Column extends string = never>(
+  columns?: Record<Column, From<Document>>,
+  lists: readonly (readonly Column[])[] = [[]],
+) =>
+  documents<Document, Column | 'since'>({
+    columns: { ...columns, since: 'since' } as Record<Column | 'since', From<Document>>,
+    indexes: lists.map((by) => ['association', ...by, 'since']),
+  });
+
+export interface Listed {
+  /** The number of the first event about it. */
+  readonly since: number;
+}
 
 /** The document in a row. */
 export const parseDocument = <Document>(row: { readonly document: string }): Document =>
@@ -46,6 +64,26 @@ export const withSealPlaces = <Data>(data: Data, place: SealPlace): WithSealPlac
 export type FoldsInto<Tables, E extends DomainEvent, Type extends E['type'] = E['type']> = {
   readonly [One in Type]: (event: Recorded<Extract<E, { type: One }>>, tables: Tables) => void;
 };
+
+/** A document's new values after an event, by event type. */
+type Changes<Event, Document, Type extends string> = {
+  readonly [One in Type]: (event: Extract<Event, { type: One }>, known: Document) => Partial<Document>;
+};
+
+/**
+ * Makes the folds of events that each change one document.
+ * @param update finds the event's document and changes it
+ */
+export const changeFolds =
+  <Event extends { readonly type: string }, Tables, Document>(
+    update: (event: Event, tables: Tables, change: Change<Document>) => void,
+  ) =>
+  <Type extends Event['type']>(changes: Changes<Event, Document, Type>) => {
+    const folds = {} as Record<Type, (event: Event, tables: Tables) => void>;
+    for (const type in changes)
+      folds[type] = (event, tables) => update(event, tables, (known) => changes[type](event as never, known));
+    return folds;
+  };
 
 /** Applies the function for the event's type. TypeScript can't check such a table for all types at once. */
 export const applyFold = <Tables, E extends DomainEvent>(

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { batchLineKindSchema, duesFields, idSchema, instantSchema, personIdSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable } from '@jointly/kernel';
-import { bookId, defineDocument, evidence, id, sealedText, type DocumentOf } from '../document';
+import { bookId, defineDocument, evidence, id, sealedText, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const batchKindSchema = enumSchema('BatchKind', 'The kind of a batch.', {
   DUES: 'A run of dues and joining fees.',
@@ -46,11 +46,9 @@ export const batchShape = defineDocument(
   },
 );
 
-export interface BatchDocument extends DocumentOf<typeof batchShape> {
+export interface BatchDocument extends ListedDocumentOf<typeof batchShape> {
   /** The reason of the reversal that waits. */
   readonly reasonToReverse?: DocumentOf<typeof sealedText> | undefined;
-  /** The number of the first event about it. */
-  readonly since: number;
 }
 
 export const batchLineShape = defineDocument('BatchLine', 'A line of a run of dues or of an opening list.', {

@@ -3,15 +3,12 @@ import { batchCategory, totalOfLines, type BatchEvent } from '@jointly/domain';
 import { sealedAt, subtractMoney } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type Writers, type Change } from '@jointly/projections';
 import { omit, pick } from 'es-toolkit';
-import { applyFold, withSealPlaces, type FoldsInto } from '../documents';
+import { listed, applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import { proposalOn } from '../proposals';
 import type { BatchDocument, BatchLineDocument } from './documents';
 
 const tables = {
-  batches: documents<BatchDocument, 'book' | 'kind' | 'since'>({
-    columns: { book: 'bookId', kind: 'kind', since: 'since' },
-    indexes: [['association', 'book', 'kind', 'since']],
-  }),
+  batches: listed<BatchDocument, 'book' | 'kind'>({ book: 'bookId', kind: 'kind' }, [['book', 'kind']]),
   /** The lines of each batch are apart from it, so that a list of batches stays small. */
   lines: documents<{ readonly lines: readonly BatchLineDocument[] }>(),
 };

@@ -23,8 +23,7 @@ export function toAction(
   // Entries are made only after an event of the purchase, so it exists.
   const purchase = state as Purchase;
   const { terms, item, progress } = purchase;
-  // All participants see the same coarse step, so that it reveals no member's quantity.
-  const publishedPercent = progress.told;
+
   const committed = committedPool(purchase);
   const gap = {
     quantity: inWholePacks(
@@ -56,7 +55,8 @@ export function toAction(
     collection: purchase.collection ?? null,
     demanded: volume(demandPool(purchase)),
     committed: volume(committed),
-    progress: publishedPercent,
+    // All participants see the same coarse step, so that it reveals no member's quantity.
+    progress: progress.told,
     thresholdMet: purchase.thresholdMet ?? null,
     gap: volume(gap),
     since: firstEvent,

@@ -39,7 +39,7 @@ import {
   type Instant,
   type PersonId,
 } from '@jointly/kernel';
-import { bookId, evidence, id, sealedText, defineDocument, type DocumentOf } from '../document';
+import { bookId, evidence, id, sealedText, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
 import { consentFields } from '../consent';
 
 const count = Type.Integer();
@@ -78,15 +78,13 @@ export const bulkPurchaseShape = defineDocument('BulkPurchase', 'A bulk purchase
 });
 
 /** A purchase as lists of joint actions show it. */
-export interface ActionDocument extends DocumentOf<typeof bulkPurchaseShape> {
+export interface ActionDocument extends ListedDocumentOf<typeof bulkPurchaseShape> {
   /** The category of its event stream, which is the kind of joint action. */
   readonly kind: 'bulkPurchase';
   readonly association: AssociationId;
   readonly openedBy: PersonId;
   /** When its phase began. */
   readonly phaseSince: Instant;
-  /** The number of the first event about it. */
-  readonly since: number;
 }
 
 const baseline = defineDocument(
@@ -215,12 +213,10 @@ export const purchaseDetailsShape = defineDocument('BulkPurchase', 'A bulk purch
   endReason: nullable(reasonSchema, 'Why it failed or was cancelled.'),
 });
 /** The details of a purchase. `ActionDocument` has its title and phase, and `ParticipantDocument` a member's part. */
-export interface PurchaseDocument extends DocumentOf<typeof purchaseDetailsShape> {
+export interface PurchaseDocument extends ListedDocumentOf<typeof purchaseDetailsShape> {
   readonly disclosure: Disclosure;
   readonly openedBy: PersonId;
   readonly phaseSince: Instant;
-  /** The number of the first event about it. */
-  readonly since: number;
 }
 
 const demand = defineDocument('Demand', 'What a member intends to buy. It binds nobody.', {
@@ -282,8 +278,6 @@ export const participantShape = defineDocument('Participant', 'One member’s pa
 });
 
 /** One member's part in one purchase. Other members don't see it, unless the association's rule allows it. */
-export interface ParticipantDocument extends DocumentOf<typeof participantShape> {
+export interface ParticipantDocument extends ListedDocumentOf<typeof participantShape> {
   readonly purchaseId: string;
-  /** The number of the first event about it. */
-  readonly since: number;
 }

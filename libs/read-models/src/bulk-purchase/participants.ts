@@ -2,7 +2,7 @@
 import type { BulkPurchaseEvent, BulkPurchaseState, Consent, Purchase } from '@jointly/domain';
 import { money, type EnterpriseId, type EventMetadata } from '@jointly/kernel';
 import { withChange, type Recorded, type Change } from '@jointly/projections';
-import { withChangesWhere, type FoldsInto } from '../documents';
+import { changeFolds, withChangesWhere, type FoldsInto } from '../documents';
 import { consentFieldsOf } from '../consent';
 import type { ParticipantDocument } from './documents';
 import type { BulkPurchaseTables } from './tables';
@@ -17,7 +17,7 @@ interface OfMember {
  * nothing.
  */
 function updateParticipant(
-  { data, sequence }: { readonly data: OfMember; readonly sequence: number },
+  { data, sequence }: Recorded<BulkPurchaseEvent> & { readonly data: OfMember },
   { participants }: BulkPurchaseTables,
   change: Change<ParticipantDocument>,
 ): void {
@@ -52,11 +52,9 @@ const withConsent = <Declared extends { readonly consent: Consent }>({
 
 const joinedFields = { response: 'JOINED', declineReason: null } as const;
 
-const withStatus =
-  (status: 'WITHDRAWN' | 'RELEASED') =>
-  ({ commitment }: ParticipantDocument): Partial<ParticipantDocument> => ({
-    commitment: commitment && { ...commitment, status },
-  });
+const withStatus = ({ commitment }: ParticipantDocument, status: 'WITHDRAWN' | 'RELEASED') => ({
+  commitment: commitment && { ...commitment, status },
+});
 
 type OfPrepayment = Extract<
   BulkPurchaseEvent,
@@ -93,39 +91,34 @@ export function updateHandOut(
 }
 
 /** The events that change a member's own part of a purchase. */
-export const participantFolds = {
-  EnterpriseInvited: (event, tables) => updateParticipant(event, tables, { invited: true }),
-  InvitationDeclined: (event, tables) =>
-    updateParticipant(event, tables, { response: 'DECLINED', declineReason: event.data.reason }),
-  DemandRegistered: (event, tables) =>
-    updateParticipant(event, tables, { ...joinedFields, demand: withConsent(event) }),
-  DemandRevised: (event, tables) => updateParticipant(event, tables, { ...joinedFields, demand: withConsent(event) }),
-  DemandWithdrawn: (event, tables) => updateParticipant(event, tables, { demand: null }),
-  CommitmentMade: (event, tables) =>
-    updateParticipant(event, tables, { ...joinedFields, commitment: { ...withConsent(event), status: 'BINDING' } }),
-  CommitmentWithdrawn: (event, tables) => updateParticipant(event, tables, withStatus('WITHDRAWN')),
-  PurchasePartLapsed: (event, tables) =>
-    updateParticipant(event, tables, (part) => ({
-      ...withStatus('WITHDRAWN')(part),
-      response: 'DECLINED',
-      demand: null,
-    })),
-  CommitmentReleased: (event, tables) => updateParticipant(event, tables, withStatus('RELEASED')),
-  MemberShareConfirmed: (event, tables) => updateParticipant(event, tables, { confirmedCost: event.data.cost }),
-  MemberDeliveryShared: (event, tables) => updateParticipant(event, tables, { acceptedQuantity: event.data.quantity }),
-  MemberCostAllocated: (event, tables) => {
+export const participantFolds = changeFolds(updateParticipant)({
+  EnterpriseInvited: () => ({ invited: true }),
+  InvitationDeclined: ({ data }) => ({ response: 'DECLINED', declineReason: data.reason }),
+  DemandRegistered: (event) => ({ ...joinedFields, demand: withConsent(event) }),
+  DemandRevised: (event) => ({ ...joinedFields, demand: withConsent(event) }),
+  DemandWithdrawn: () => ({ demand: null }),
+  CommitmentMade: (event) => ({ ...joinedFields, commitment: { ...withConsent(event), status: 'BINDING' } }),
+  CommitmentWithdrawn: (_event, part) => withStatus(part, 'WITHDRAWN'),
+  PurchasePartLapsed: (_event, part) => ({
+    ...withStatus(part, 'WITHDRAWN'),
+    response: 'DECLINED',
+    demand: null,
+  }),
+  CommitmentReleased: (_event, part) => withStatus(part, 'RELEASED'),
+  MemberShareConfirmed: ({ data }) => ({ confirmedCost: data.cost }),
+  MemberDeliveryShared: ({ data }) => ({ acceptedQuantity: data.quantity }),
+  MemberCostAllocated: ({ data }, { allocations }) => {
     // The invoice has a read model of its own.
-    const { memberInvoice: _, ...allocation } = event.data;
+    const { memberInvoice: _, ...allocation } = data;
     const { amount, tax, prepaid } = allocation;
     // It is settled at once if the member has paid all of it before the order.
     const settled = amount.minor + (tax?.minor ?? 0) <= (prepaid?.minor ?? 0);
-    updateParticipant(event, tables, ({ allocations }) => ({
+    return {
       allocations: [...allocations, { ...allocation, settled }],
-    }));
+    };
   },
   // `itemId` is the id that the charge has in the member's account, too.
-  SettlementRecorded: (event, tables) =>
-    updateParticipant(event, tables, ({ allocations }) => ({
-      allocations: withChangesWhere(allocations, { chargeId: event.data.itemId }, { settled: event.data.settled }),
-    })),
-} satisfies Partial<FoldsInto<BulkPurchaseTables, BulkPurchaseEvent>>;
+  SettlementRecorded: ({ data }, { allocations }) => ({
+    allocations: withChangesWhere(allocations, { chargeId: data.itemId }, { settled: data.settled }),
+  }),
+}) satisfies Partial<FoldsInto<BulkPurchaseTables, BulkPurchaseEvent>>;

@@ -2,7 +2,7 @@
 import type { BulkPurchaseEvent } from '@jointly/domain';
 import { ifSet, parseStreamId } from '@jointly/kernel';
 import type { Recorded, Change } from '@jointly/projections';
-import { withChangesWhere, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
+import { changeFolds, withChangesWhere, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
 import type { PurchaseDocument } from './documents';
 import type { BulkPurchaseTables } from './tables';
 
@@ -14,105 +14,30 @@ const update = (
   change: Change<PurchaseDocument>,
 ): void => purchases.update(parseStreamId(stream).id, change);
 
-type Baseline = PurchaseDocument['baselines'][number];
 type Invoice = PurchaseDocument['invoices'][number];
-type Delivery = PurchaseDocument['deliveries'][number];
 
-function addOffer(event: EventOfType<'OfferRecorded' | 'PaperBidEntered'>, tables: BulkPurchaseTables): void {
+function withOffer(event: EventOfType<'OfferRecorded' | 'PaperBidEntered'>, { offers }: PurchaseDocument) {
   const { offerId: id, ...offer } = withSealPlaces(event.data, event);
-  update(event, tables, ({ offers }) => ({
-    // A bid on paper is not valid until another person has confirmed it.
-    offers: [...offers, { id, ...offer, expired: event.type === 'PaperBidEntered' }],
-  }));
+  // A bid on paper is not valid until another person has confirmed it.
+  return { offers: [...offers, { id, ...offer, expired: event.type === 'PaperBidEntered' }] };
 }
 
 const setExpired =
-  (expired: boolean) => (event: EventOfType<'OfferExpired' | 'PaperBidConfirmed'>, tables: BulkPurchaseTables) =>
-    update(event, tables, ({ offers }) => ({
-      offers: withChangesWhere(offers, { id: event.data.offerId }, { expired }),
-    }));
+  (expired: boolean) =>
+  ({ data }: EventOfType<'OfferExpired' | 'PaperBidConfirmed'>, { offers }: PurchaseDocument) => ({
+    offers: withChangesWhere(offers, { id: data.offerId }, { expired }),
+  });
 
 const changeInvoice =
   (change: Partial<Invoice>) =>
-  (event: EventOfType<`Invoice${'Approved' | 'Questioned' | 'Voided'}`>, tables: BulkPurchaseTables) =>
-    update(event, tables, ({ invoices }) => ({
-      invoices: withChangesWhere(invoices, { id: event.data.invoiceId }, change),
-    }));
+  ({ data }: EventOfType<`Invoice${'Approved' | 'Questioned' | 'Voided'}`>, { invoices }: PurchaseDocument) => ({
+    invoices: withChangesWhere(invoices, { id: data.invoiceId }, change),
+  });
 
 /** The changes, by event type. */
 export const purchaseFolds = {
   BulkPurchaseOpened: (event, { purchases }) => purchases.put(event.data.purchaseId, newPurchase(event)),
-  TermsChanged: (event, tables) => update(event, tables, { terms: event.data.terms }),
-  BaselineDeclared: (event, tables) => {
-    const { baselineId: id, ...declared } = withSealPlaces(event.data, event);
-    const status = { status: 'DECLARED', declaredById: event.metadata.actor, verifiedById: null } as const;
-    update(event, tables, ({ baselines }) => ({ baselines: [...baselines, { id, ...declared, ...status }] }));
-  },
-  BaselineVerified: (event, tables) => {
-    const verification: Partial<Baseline> = { status: 'VERIFIED', verifiedById: event.metadata.actor };
-    update(event, tables, ({ baselines }) => ({
-      baselines: withChangesWhere(baselines, { id: event.data.baselineId }, verification),
-    }));
-  },
-  BaselineRejected: (event, tables) =>
-    update(event, tables, ({ baselines }) => ({
-      baselines: baselines.filter(({ id }) => id !== event.data.baselineId),
-    })),
-  OfferRecorded: addOffer,
-  PaperBidEntered: addOffer,
-  PaperBidConfirmed: setExpired(false),
   PaperBidRejected: documentsUnchanged,
-  OfferExpired: setExpired(true),
-  AwardProposed: (event, tables) => {
-    const { approvalsNeeded: approvalsOutstanding, ...proposed } = withSealPlaces(event.data, event);
-    const decisions = { proposedById: event.metadata.actor, approvedByIds: [], approvalsOutstanding };
-    update(event, tables, { award: { ...proposed, ...decisions } });
-  },
-  AwardApproved: (event, tables) =>
-    update(event, tables, ({ award }) => ({
-      award: award && {
-        ...award,
-        approvedByIds: [...award.approvedByIds, event.metadata.actor],
-        approvalsOutstanding: event.data.approvalsOutstanding,
-      },
-    })),
-  AwardRejected: (event, tables) => update(event, tables, { award: null }),
-  // The supplier will not deliver, so its offer is no longer valid either.
-  AwardWithdrawn: (event, tables) =>
-    update(event, tables, ({ offers }) => ({
-      award: null,
-      offers: withChangesWhere(offers, { id: event.data.offerId }, { expired: true }),
-    })),
-  ConflictOfInterestStated: (event, tables) =>
-    update(event, tables, ({ conflictsOfInterest: conflicts }) => ({
-      conflictsOfInterest: [...conflicts, { personId: event.data.personId }],
-    })),
-  ConflictOfInterestEnded: (event, tables) =>
-    update(event, tables, ({ conflictsOfInterest: conflicts }) => ({
-      conflictsOfInterest: conflicts.filter(({ personId }) => personId !== event.data.personId),
-    })),
-  PurchaseConfirmed: (event, tables) => update(event, tables, { confirmation: event.data }),
-  PurchaseFailed: (event, tables) => update(event, tables, { endReason: event.data.reason }),
-  BulkPurchaseCancelled: (event, tables) => update(event, tables, { endReason: event.data.reason }),
-  DeliveryRecorded: (event, tables) => {
-    const { deliveryId: id, quantity, reference, evidence } = withSealPlaces(event.data, event);
-    const note = ifSet({ reference, evidence });
-    const delivery = { id, quantity, ...note, recordedAt: event.occurredAt };
-    update(event, tables, ({ deliveries }) => ({
-      deliveries: [...deliveries, { ...delivery, inspection: null }],
-      // This is the total of all deliveries. It is unknown until the new one has been inspected too.
-      acceptedQuantity: null,
-    }));
-  },
-  DeliveryInspected: (event, tables) => update(event, tables, withInspection(event, withSealPlaces(event.data, event))),
-  InspectionWithdrawn: (event, tables) =>
-    update(event, tables, (purchase) => ({ ...withInspection(event, null)(purchase), acceptedQuantity: null })),
-  DeliveryCompleted: (event, tables) => update(event, tables, { acceptedQuantity: event.data.accepted }),
-  InvoiceRecorded: (event, tables) =>
-    update(event, tables, ({ invoices }) => ({ invoices: [...invoices, newInvoice(event)] })),
-  InvoiceApproved: changeInvoice({ awaitsApproval: false }),
-  InvoiceQuestioned: changeInvoice({ awaitsApproval: true }),
-  InvoiceVoided: changeInvoice({ voided: true }),
   CostsAllocated: (event, tables) => {
     const { allocationId, invoiceIds, again } = event.data;
     // Invoices that are only shared again, by other quantities, keep their first allocation.
@@ -125,13 +50,81 @@ export const purchaseFolds = {
       ),
     }));
   },
+  ...changeFolds(update)({
+    TermsChanged: ({ data }) => ({ terms: data.terms }),
+    BaselineDeclared: (event, { baselines }) => {
+      const { baselineId: id, ...declared } = withSealPlaces(event.data, event);
+      const status = { status: 'DECLARED', declaredById: event.metadata.actor, verifiedById: null } as const;
+      return { baselines: [...baselines, { id, ...declared, ...status }] };
+    },
+    BaselineVerified: (event, { baselines }) => {
+      const verification = { status: 'VERIFIED', verifiedById: event.metadata.actor } as const;
+      return {
+        baselines: withChangesWhere(baselines, { id: event.data.baselineId }, verification),
+      };
+    },
+    BaselineRejected: ({ data }, { baselines }) => ({
+      baselines: baselines.filter(({ id }) => id !== data.baselineId),
+    }),
+    OfferRecorded: withOffer,
+    PaperBidEntered: withOffer,
+    PaperBidConfirmed: setExpired(false),
+    OfferExpired: setExpired(true),
+    AwardProposed: (event) => {
+      const { approvalsNeeded: approvalsOutstanding, ...proposed } = withSealPlaces(event.data, event);
+      const decisions = { proposedById: event.metadata.actor, approvedByIds: [], approvalsOutstanding };
+      return { award: { ...proposed, ...decisions } };
+    },
+    AwardApproved: (event, { award }) => ({
+      award: award && {
+        ...award,
+        approvedByIds: [...award.approvedByIds, event.metadata.actor],
+        approvalsOutstanding: event.data.approvalsOutstanding,
+      },
+    }),
+    AwardRejected: () => ({ award: null }),
+    // The supplier will not deliver, so its offer is no longer valid either.
+    AwardWithdrawn: ({ data }, { offers }) => ({
+      award: null,
+      offers: withChangesWhere(offers, { id: data.offerId }, { expired: true }),
+    }),
+    ConflictOfInterestStated: ({ data }, { conflictsOfInterest: conflicts }) => ({
+      conflictsOfInterest: [...conflicts, { personId: data.personId }],
+    }),
+    ConflictOfInterestEnded: ({ data }, { conflictsOfInterest: conflicts }) => ({
+      conflictsOfInterest: conflicts.filter(({ personId }) => personId !== data.personId),
+    }),
+    PurchaseConfirmed: ({ data }) => ({ confirmation: data }),
+    PurchaseFailed: ({ data }) => ({ endReason: data.reason }),
+    BulkPurchaseCancelled: ({ data }) => ({ endReason: data.reason }),
+    DeliveryRecorded: (event, { deliveries }) => {
+      const { deliveryId: id, quantity, reference, evidence } = withSealPlaces(event.data, event);
+      const note = ifSet({ reference, evidence });
+      const delivery = { id, quantity, ...note, recordedAt: event.occurredAt };
+      return {
+        deliveries: [...deliveries, { ...delivery, inspection: null }],
+        // This is the total of all deliveries. It is unknown until the new one has been inspected too.
+        acceptedQuantity: null,
+      };
+    },
+    DeliveryInspected: (event, { deliveries }) => ({
+      deliveries: withChangesWhere(
+        deliveries,
+        { id: event.data.deliveryId },
+        { inspection: withSealPlaces(event.data, event) },
+      ),
+    }),
+    InspectionWithdrawn: ({ data }, { deliveries }) => ({
+      deliveries: withChangesWhere(deliveries, { id: data.deliveryId }, { inspection: null }),
+      acceptedQuantity: null,
+    }),
+    DeliveryCompleted: ({ data }) => ({ acceptedQuantity: data.accepted }),
+    InvoiceRecorded: (event, { invoices }) => ({ invoices: [...invoices, newInvoice(event)] }),
+    InvoiceApproved: changeInvoice({ awaitsApproval: false }),
+    InvoiceQuestioned: changeInvoice({ awaitsApproval: true }),
+    InvoiceVoided: changeInvoice({ voided: true }),
+  }),
 } satisfies Partial<FoldsInto<BulkPurchaseTables, BulkPurchaseEvent>>;
-
-const withInspection =
-  ({ data }: EventOfType<'DeliveryInspected' | 'InspectionWithdrawn'>, inspection: Delivery['inspection']) =>
-  ({ deliveries }: PurchaseDocument): Partial<PurchaseDocument> => ({
-    deliveries: withChangesWhere(deliveries, { id: data.deliveryId }, { inspection }),
-  });
 
 const newPurchase = ({
   data,

@@ -1,26 +1,17 @@
 // The database tables of the read model of bulk purchases.
 import { documents, type Writers } from '@jointly/projections';
+import { listed } from '../documents';
 import type { ActionDocument, ParticipantDocument, PurchaseDocument } from './documents';
 
 export const tables = {
   /** Purchases as lists of joint actions show them. */
-  actions: documents<ActionDocument, 'since' | 'phase' | 'cluster'>({
-    columns: { since: 'since', phase: 'phase', cluster: 'clusterId' },
-    indexes: [['association', 'since']],
-  }),
+  actions: listed<ActionDocument, 'phase' | 'cluster'>({ phase: 'phase', cluster: 'clusterId' }),
   /** The details of each purchase, without the members' own parts. */
   purchases: documents<PurchaseDocument>(),
-  participants: documents<ParticipantDocument, 'purchase' | 'enterprise' | 'since'>({
-    columns: {
-      purchase: 'purchaseId',
-      enterprise: 'enterpriseId',
-      since: 'since',
-    },
-    indexes: [
-      ['association', 'purchase', 'since'],
-      ['association', 'enterprise', 'since'],
-    ],
-  }),
+  participants: listed<ParticipantDocument, 'purchase' | 'enterprise'>(
+    { purchase: 'purchaseId', enterprise: 'enterpriseId' },
+    [['purchase'], ['enterprise']],
+  ),
 };
 
 export type BulkPurchaseTables = Writers<typeof tables>;

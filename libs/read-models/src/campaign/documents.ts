@@ -10,7 +10,7 @@ import {
   nameSchema,
 } from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described, enumSchema } from '@jointly/kernel';
-import { evidence, id, defineDocument, type DocumentOf } from '../document';
+import { evidence, id, defineDocument, type ListedDocumentOf } from '../document';
 
 const phases = enumSchema('CampaignPhase', 'The phase of a campaign. It follows from what happened and is never set.', {
   PLANNED: 'No budget is approved yet.',
@@ -57,9 +57,7 @@ export const campaignShape = defineDocument('Campaign', 'A campaign, such as a f
   ),
 });
 
-export interface CampaignDocument extends DocumentOf<typeof campaignShape> {
-  /** The number of the first event about it. */
-  readonly since: number;
+export interface CampaignDocument extends ListedDocumentOf<typeof campaignShape> {
   /** The ids of the account items for this campaign that are not settled yet. */
   readonly open: readonly string[];
   readonly isFunding: boolean;

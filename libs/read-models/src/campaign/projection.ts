@@ -1,8 +1,8 @@
 // Computes the read model of campaigns from the events of campaigns, fundings and accounts.
 import { account, campaign, funding, type AccountEvent, type CampaignEvent, type FundingEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import { defineProjection, documents, withChange, type Recorded, type Change } from '@jointly/projections';
-import { withChangesWhere, withSealPlaces } from '../documents';
+import { defineProjection, withChange, type Recorded, type Change } from '@jointly/projections';
+import { listed, withChangesWhere, withSealPlaces } from '../documents';
 import type { CampaignDocument, CampaignPhase } from './documents';
 
 type EventOfType<Type extends CampaignEvent['type']> = Recorded<Extract<CampaignEvent, { type: Type }>>;
@@ -74,10 +74,7 @@ export const campaigns = defineProjection({
   foldVersion: 1,
   categories: [campaign.category, funding.category, account.category],
   tables: {
-    campaigns: documents<CampaignDocument, 'since'>({
-      columns: { since: 'since' },
-      indexes: [['association', 'since']],
-    }),
+    campaigns: listed<CampaignDocument>(),
   },
   fold(event: Recorded<CampaignEvent | FundingEvent | AccountEvent>, { campaigns }) {
     const { stream, data, type } = event;

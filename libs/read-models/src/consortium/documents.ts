@@ -21,7 +21,7 @@ import {
   statutesRulesSchema,
 } from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described } from '@jointly/kernel';
-import { evidence, id, defineDocument, type DocumentOf } from '../document';
+import { evidence, id, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const count = Type.Integer();
 const { netAssets, reserves, perShare } = AccountsApproved.schema.properties;
@@ -95,10 +95,7 @@ export const consortiumShape = defineDocument('Consortium', 'A consortium, which
   ),
   signatures: perEnterprise(Type.Array(signature), 'Enterprises that signed and have no shares for it yet.'),
 });
-export interface ConsortiumDocument extends DocumentOf<typeof consortiumShape> {
-  /** The number of the first event about it. */
-  readonly since: number;
-}
+export type ConsortiumDocument = ListedDocumentOf<typeof consortiumShape>;
 
 const { electorate, present, quorum, majority } = resultFields;
 
@@ -159,11 +156,9 @@ export const meetingShape = defineDocument('Meeting', 'A meeting of a consortium
   isCancelled: described(Type.Boolean(), 'True if the meeting was called off.'),
   minutes: nullable(evidence, 'Its signed minutes, once they are added.'),
 });
-export interface MeetingDocument extends DocumentOf<typeof meetingShape> {
+export interface MeetingDocument extends ListedDocumentOf<typeof meetingShape> {
   /** The meeting whose items without a quorum are called a second time at this one. */
   readonly secondCallOf?: string;
-  /** The number of the first event about it. */
-  readonly since: number;
 }
 
 export const rulePackShape = defineDocument(

@@ -14,7 +14,7 @@ import {
 import { defineProjection, documents, rows, type Recorded, type StreamStates } from '@jointly/projections';
 import { pick, sum, uniq } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
-import { withSealPlaces } from '../documents';
+import { listed, withSealPlaces } from '../documents';
 import type { ConsortiumDocument, MeetingDocument, RulePackDocument } from './documents';
 
 /** The number of shares that an enterprise holds from a point in time on. */
@@ -26,10 +26,7 @@ interface HoldingRow {
 }
 
 const tables = {
-  consortia: documents<ConsortiumDocument, 'since'>({
-    columns: { since: 'since' },
-    indexes: [['association', 'since']],
-  }),
+  consortia: listed<ConsortiumDocument>(),
   meetings: documents<MeetingDocument, 'consortium' | 'since' | 'endsAt'>({
     columns: {
       consortium: 'consortiumId',

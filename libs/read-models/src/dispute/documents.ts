@@ -10,7 +10,7 @@ import {
   personIdSchema,
 } from '@jointly/domain';
 import { moneySchema, nullable, described, enumSchema } from '@jointly/kernel';
-import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../document';
+import { evidence, id, sealedText, defineDocument, type ListedDocumentOf } from '../document';
 
 const statement = defineDocument('DisputeStatement', 'A statement in a dispute.', {
   saidById: described(personIdSchema, 'The author of the statement. Null if the viewer may not see them.'),
@@ -59,9 +59,7 @@ export const disputeShape = defineDocument('Dispute', 'A dispute between a membe
   outcomes: described(Type.Array(outcome), 'The outcomes that mediators proposed, the latest last.'),
 });
 
-export interface DisputeDocument extends DocumentOf<typeof disputeShape> {
+export interface DisputeDocument extends ListedDocumentOf<typeof disputeShape> {
   /** The disputed joint action. Commands that decide on the dispute have to name it. */
   readonly action: { readonly kind: string; readonly id: string };
-  /** The number of the first event about it. */
-  readonly since: number;
 }

@@ -1,23 +1,23 @@
 // Computes the read model of disputes from their events.
 import { dispute, type DisputeEvent } from '@jointly/domain';
 import { ifSet, money } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type Writers, type Change } from '@jointly/projections';
-import { withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
+import { defineProjection, type Recorded, type Writers, type Change } from '@jointly/projections';
+import { changeFolds, listed, withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import type { DisputeDocument } from './documents';
 
 const tables = {
-  disputes: documents<DisputeDocument, 'action' | 'status' | 'since'>({
-    columns: { action: 'actionId', status: 'status', since: 'since' },
-    indexes: [
-      ['association', 'action', 'since'],
-      ['association', 'status', 'since'],
-    ],
-  }),
+  disputes: listed<DisputeDocument, 'action' | 'status'>({ action: 'actionId', status: 'status' }, [
+    ['action'],
+    ['status'],
+  ]),
 };
 type Tables = Writers<typeof tables>;
 type EventOfType<Type extends DisputeEvent['type'] = DisputeEvent['type']> = Recorded<
   Extract<DisputeEvent, { type: Type }>
 >;
+
+const update = ({ data }: EventOfType, { disputes }: Tables, change: Change<DisputeDocument>): void =>
+  disputes.update(data.disputeId, change);
 
 const folds: FoldsInto<Tables, DisputeEvent> = {
   DisputeOpened: (event, { disputes }) => {
@@ -46,33 +46,32 @@ const folds: FoldsInto<Tables, DisputeEvent> = {
       statements: [...statements, toStatement(event)],
     });
   },
-  DisputeStatementAdded: (event, tables) =>
-    update(event, tables, ({ statements }) => ({ statements: [...statements, toStatement(event)] })),
-  DisputeWithdrawn: (event, tables) => endUndecided(event, tables, 'WITHDRAWN'),
-  DisputeOutcomeProposed: (event, tables) => {
-    const { outcomeId: id, amount, excused, grounds } = withSealPlaces(event.data, event);
-    const proposed = { ...ifSet({ amount }), ...(excused && { excused }), grounds };
-    const decision = { proposedById: event.metadata.actor, decidedById: null, decidedAt: null };
-    update(event, tables, ({ status, outcomes }) => ({
-      status: status === 'OPENED' ? 'MEDIATION' : status,
-      outcomes: [...outcomes, { id, ...proposed, status: 'PROPOSED', ...decision }],
-    }));
-  },
-  DisputeOutcomeTurnedDown: (event, tables) =>
-    update(event, tables, ({ status, outcomes }) => ({
+  ...changeFolds(update)({
+    DisputeStatementAdded: (event, { statements }) => ({ statements: [...statements, toStatement(event)] }),
+    DisputeWithdrawn: (_event, known) => endUndecided(known, 'WITHDRAWN'),
+    DisputeOutcomeProposed: (event, { status, outcomes }) => {
+      const { outcomeId: id, amount, excused, grounds } = withSealPlaces(event.data, event);
+      const proposed = { ...ifSet({ amount }), ...(excused && { excused }), grounds };
+      const decision = { proposedById: event.metadata.actor, decidedById: null, decidedAt: null };
+      return {
+        status: status === 'OPENED' ? 'MEDIATION' : status,
+        outcomes: [...outcomes, { id, ...proposed, status: 'PROPOSED', ...decision }],
+      };
+    },
+    DisputeOutcomeTurnedDown: (event, { status, outcomes }) => ({
       status: status === 'MEDIATION' ? 'OPENED' : status,
       outcomes: withDecision(event, outcomes, 'TURNED_DOWN'),
-    })),
-  DisputeDecided: (event, tables) =>
-    update(event, tables, ({ outcomes }) => ({
+    }),
+    DisputeDecided: (event, { outcomes }) => ({
       status: 'DECIDED',
       outcomes: withDecision(
         event,
         withChangesWhere(outcomes, { status: 'DECIDED' }, { status: 'REPLACED' }),
         'DECIDED',
       ),
-    })),
-  DisputeLapsed: (event, tables) => endUndecided(event, tables, 'LAPSED'),
+    }),
+    DisputeLapsed: (_event, known) => endUndecided(known, 'LAPSED'),
+  }),
 };
 
 type Outcomes = DisputeDocument['outcomes'];
@@ -94,14 +93,10 @@ function toStatement(
   return { saidById: event.metadata.actor, saidAt: event.occurredAt, statement, evidence };
 }
 
-const update = ({ data }: EventOfType, { disputes }: Tables, change: Change<DisputeDocument>): void =>
-  disputes.update(data.disputeId, change);
-
-const endUndecided = (event: EventOfType, tables: Tables, status: DisputeDocument['status']): void =>
-  update(event, tables, ({ outcomes }) => ({
-    status,
-    outcomes: withChangesWhere(outcomes, { status: 'PROPOSED' }, { status: 'TURNED_DOWN' }),
-  }));
+const endUndecided = ({ outcomes }: DisputeDocument, status: DisputeDocument['status']): Partial<DisputeDocument> => ({
+  status,
+  outcomes: withChangesWhere(outcomes, { status: 'PROPOSED' }, { status: 'TURNED_DOWN' }),
+});
 
 /** The read model of disputes between members and the association, with all statements and decisions. */
 export const disputes = defineProjection({

@@ -10,9 +10,6 @@ import type { facts } from './projection';
 
 type FactNamed<Name> = Extract<Fact, { fact: Name }>;
 
-const oneOf = (values: readonly string[]) =>
-  sql<string>`(SELECT value FROM json_each(${JSON.stringify(uniq(values))}))`;
-
 /** Finds out which orders and obligations were kept, and what members committed. */
 export class AssociationRecordQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
@@ -92,7 +89,8 @@ export class AssociationRecordQueries {
   }
 
   private selectParts(actionIds: readonly string[]) {
-    return this.reader.from('participation').where('actionId', 'in', oneOf(actionIds));
+    const ids = sql<string>`(SELECT value FROM json_each(${JSON.stringify(uniq(actionIds))}))`;
+    return this.reader.from('participation').where('actionId', 'in', ids);
   }
 
   /** The last fact of a kind about each member in each joint action, or in each `part` of it. */

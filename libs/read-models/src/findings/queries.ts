@@ -6,16 +6,15 @@ import { isWithin, type Permit } from '@jointly/domain';
 import { groupBy, indexBy, partId } from '@jointly/kernel';
 import { parseDocument } from '../documents';
 import type { Reader } from '../reader';
-import type { Finding, FindingNote, FindingRule } from './documents';
+import type { Finding, FindingRule } from './documents';
 import { mostSteps, type Observation, type Observed } from './observed';
 import type { findings } from './projection';
+import type { Notes } from './tables';
 import { rules } from './rules';
 import { inOrder, type Found } from './rules/rule';
 
 /** The joint actions and the period that a reader may see. Empty for all. */
 export type Limits = Pick<Permit['scope'], 'actions' | 'start' | 'end'>;
-
-type Notes = { readonly findingId: string; readonly notes: readonly FindingNote[]; readonly sequence: number };
 
 const allRules = Object.keys(rules) as FindingRule[];
 const allKinds = ['purchase', 'round', 'late', 'change', 'rule', 'relief', 'paper', 'approvals', 'ownMatters'] as const;

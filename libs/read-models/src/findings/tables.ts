@@ -12,15 +12,16 @@ export interface Proposed extends Step {
   readonly hasPaper: boolean;
 }
 
+/** The answers to a finding, and the number of the last one's event. */
+export type Notes = { readonly findingId: string; readonly notes: readonly FindingNote[]; readonly sequence: number };
+
 export const tables = {
   /** Queries read the rows that have a `kind`. Most papers have one use, so they have none. */
   observed: documents<Observation, 'kind'>({
     columns: { kind: (one) => (one.kind === 'paper' && conflictingUses(one).length === 0 ? null : one.kind) },
     indexes: [['association', 'kind', 'sequence']],
   }),
-  notes: documents<{ readonly findingId: string; readonly notes: readonly FindingNote[]; readonly sequence: number }>({
-    indexes: [['association']],
-  }),
+  notes: documents<Notes>({ indexes: [['association']] }),
   // Only the fold reads the other tables.
   associations: documents<{ readonly rules: AssociationRules; readonly grants: readonly RoleGrant[] }>(),
   proposed: documents<Proposed>(),

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { enterpriseIdSchema, FundingOpened, grantFields, idSchema, instantSchema } from '@jointly/domain';
 import { moneySchema, perEnterprise, nullable, described, sumOf, enumSchema } from '@jointly/kernel';
-import { id, sealedText, defineDocument, type DocumentOf } from '../document';
+import { id, sealedText, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const pledge = defineDocument('Pledge', 'What a member pledged.', {
   id,
@@ -66,9 +66,7 @@ export const fundingShape = defineDocument(
   },
 );
 
-export interface FundingDocument extends DocumentOf<typeof fundingShape> {
+export interface FundingDocument extends ListedDocumentOf<typeof fundingShape> {
   /** The joint action for which money is raised. */
   readonly action: { readonly kind: string; readonly id: string };
-  /** The number of the first event about it. */
-  readonly since: number;
 }

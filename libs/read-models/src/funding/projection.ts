@@ -1,86 +1,118 @@
 // Computes the read model of fundings from their events.
 import { funding, isAboutConfirmation, type FundingEvent } from '@jointly/domain';
 import { money, sumMoney, type Money } from '@jointly/kernel';
-import {
-  defineProjection,
-  documents,
-  withChange,
-  type Recorded,
-  type Writers,
-  type Change,
-} from '@jointly/projections';
-import { withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
+import { defineProjection, withChange, type Recorded, type Writers, type Change } from '@jointly/projections';
+import { changeFolds, listed, withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import type { FundingDocument, PledgeDocument } from './documents';
 
 const tables = {
-  fundings: documents<FundingDocument, 'action' | 'since'>({
-    columns: { action: ({ action }) => action.id, since: 'since' },
-    indexes: [['association', 'action', 'since']],
-  }),
+  fundings: listed<FundingDocument, 'action'>({ action: ({ action }) => action.id }, [['action']]),
 };
 type Tables = Writers<typeof tables>;
 type EventOfType<Type extends FundingEvent['type'] = FundingEvent['type']> = Recorded<
   Extract<FundingEvent, { type: Type }>
 >;
 
+/** Changes a funding, and computes its totals from the pledges and grants that are in effect. */
+const update = ({ data }: EventOfType, { fundings }: Tables, change: Change<FundingDocument>): void =>
+  fundings.update(data.fundingId, (known) => {
+    const funding = withChange(known, change);
+    const { target } = funding;
+    const sumOf = (parts: readonly { readonly amount: Money }[]) =>
+      sumMoney(
+        parts.map(({ amount }) => amount),
+        target.currency,
+      );
+    const validPledges = funding.pledges.filter(({ status }) => status !== 'WITHDRAWN');
+    return { ...funding, pledged: sumOf(validPledges), granted: sumOf(funding.grants), members: validPledges.length };
+  });
+
+const updatePledge = (
+  event: EventOfType<
+    | 'PledgeWithdrawn'
+    | 'PledgeLapsed'
+    | 'ContributionCalled'
+    | 'ContributionSettlementRecorded'
+    | 'ContributionReturned'
+  >,
+  tables: Tables,
+  change: Change<PledgeDocument>,
+): void =>
+  update(event, tables, ({ pledges }) => ({
+    pledges: withChangesWhere(pledges, { enterpriseId: event.data.enterpriseId }, change),
+  }));
+
+const updateGrant = (
+  event: EventOfType<'GrantBridged' | 'GrantSettlementRecorded' | 'GrantReturned'>,
+  tables: Tables,
+  change: Change<FundingDocument['grants'][number]>,
+): void =>
+  update(event, tables, ({ grants }) => ({ grants: withChangesWhere(grants, { id: event.data.grantId }, change) }));
+
 const folds: FoldsInto<Tables, FundingEvent> = {
   FundingOpened: (event, { fundings }) => fundings.put(event.data.fundingId, newFunding(event)),
-  ContributionPledged: (event, tables) => {
-    const { enterpriseId, pledgeId: id, amount } = event.data;
-    const notCalledYet = { called: null, chargeId: null, dueAt: null, borne: null };
-    const pledge = { id, enterpriseId, amount, status: 'PLEDGED', ...notCalledYet } as const;
-    update(event, tables, ({ pledges }) => ({
-      pledges: [...pledges.filter((other) => other.enterpriseId !== enterpriseId), pledge],
-    }));
-  },
-  PledgeWithdrawn: (event, tables) => updatePledge(event, tables, { status: 'WITHDRAWN' }),
-  PledgeLapsed: (event, tables) => updatePledge(event, tables, { status: 'WITHDRAWN' }),
-  GrantRecorded: (event, tables) => {
-    const { grantId: id, grantor, amount, goesBack, party } = withSealPlaces(event.data, event);
-    const grant = {
-      id,
-      grantor,
-      amount,
-      goesBack,
-      partyId: party?.id ?? null,
-      isPaid: false,
-      bridgeId: null,
-      borne: null,
-    };
-    update(event, tables, ({ grants }) => ({ grants: [...grants, grant] }));
-  },
-  // Somebody advances the grant until it is paid.
-  GrantBridged: (event, tables) => updateGrant(event, tables, { bridgeId: event.data.bridge?.party.id ?? null }),
-  GrantWithdrawn: (event, tables) =>
-    update(event, tables, ({ grants }) => ({ grants: grants.filter(({ id }) => id !== event.data.grantId) })),
-  GrantSettlementRecorded: (event, tables) => updateGrant(event, tables, { isPaid: event.data.settled }),
-  GrantReturned: (event, tables) => updateGrant(event, tables, { borne: event.data.borne }),
-  FundingClosed: (event, tables) => {
-    const outcome = event.data.reached ? 'REACHED' : 'FAILED';
-    update(event, tables, ({ pledges }) => ({ outcome, closedAt: event.occurredAt, pledges: withoutCall(pledges) }));
-  },
-  ContributionCalled: (event, tables) => {
-    const { chargeId, amount: called, dueAt } = event.data;
-    updatePledge(event, tables, { status: 'CALLED', called, chargeId, dueAt });
-  },
-  ContributionSettlementRecorded: (event, tables) =>
-    updatePledge(event, tables, { status: event.data.settled ? 'RECEIVED' : 'CALLED' }),
-  FundingCancelled: (event, tables) => {
-    const { lost, isSpent, reason } = withSealPlaces(event.data, event);
-    const outcome = isSpent ? ('SPENT' as const) : ('CANCELLED' as const);
-    const ending = { outcome, lost, cancellationReason: reason ?? null };
-    // The part of a pledge or grant that was spent or lost is `borne` by its giver: here all of it. Separate events
-    // follow for each party that gets a part of it back.
-    update(event, tables, ({ closedAt, grants, pledges }) => ({
-      grants: grants.map((one) => (one.goesBack === 'NEVER' ? one : { ...one, borne: one.borne ?? one.amount })),
-      ...ending,
-      closedAt: closedAt ?? event.occurredAt,
-      pledges: withoutCall(pledges).map((pledge) =>
-        pledge.called ? { ...pledge, status: 'RETURNED', borne: pledge.borne ?? pledge.called } : pledge,
-      ),
-    }));
-  },
-  ContributionReturned: (event, tables) => updatePledge(event, tables, { borne: event.data.borne }),
+  ...changeFolds(update)({
+    ContributionPledged: ({ data }, { pledges }) => {
+      const { enterpriseId, pledgeId: id, amount } = data;
+      const notCalledYet = { called: null, chargeId: null, dueAt: null, borne: null };
+      const pledge = { id, enterpriseId, amount, status: 'PLEDGED', ...notCalledYet } as const;
+      return {
+        pledges: [...pledges.filter((other) => other.enterpriseId !== enterpriseId), pledge],
+      };
+    },
+    GrantRecorded: (event, { grants }) => {
+      const { grantId: id, grantor, amount, goesBack, party } = withSealPlaces(event.data, event);
+      const grant = {
+        id,
+        grantor,
+        amount,
+        goesBack,
+        partyId: party?.id ?? null,
+        isPaid: false,
+        bridgeId: null,
+        borne: null,
+      };
+      return { grants: [...grants, grant] };
+    },
+    GrantWithdrawn: ({ data }, { grants }) => ({ grants: grants.filter(({ id }) => id !== data.grantId) }),
+    FundingClosed: (event, { pledges }) => {
+      const outcome = event.data.reached ? 'REACHED' : 'FAILED';
+      return { outcome, closedAt: event.occurredAt, pledges: withoutCall(pledges) };
+    },
+    FundingCancelled: (event, { closedAt, grants, pledges }) => {
+      const { lost, isSpent, reason } = withSealPlaces(event.data, event);
+      const outcome = isSpent ? ('SPENT' as const) : ('CANCELLED' as const);
+      const ending = { outcome, lost, cancellationReason: reason ?? null };
+      // The part of a pledge or grant that was spent or lost is `borne` by its giver: here all of it. Separate events
+      // follow for each party that gets a part of it back.
+      return {
+        grants: grants.map((one) => (one.goesBack === 'NEVER' ? one : { ...one, borne: one.borne ?? one.amount })),
+        ...ending,
+        closedAt: closedAt ?? event.occurredAt,
+        pledges: withoutCall(pledges).map((pledge) =>
+          pledge.called ? { ...pledge, status: 'RETURNED', borne: pledge.borne ?? pledge.called } : pledge,
+        ),
+      };
+    },
+  }),
+  ...changeFolds(updatePledge)({
+    PledgeWithdrawn: () => ({ status: 'WITHDRAWN' }),
+    PledgeLapsed: () => ({ status: 'WITHDRAWN' }),
+    ContributionCalled: ({ data: { chargeId, amount: called, dueAt } }) => ({
+      status: 'CALLED',
+      called,
+      chargeId,
+      dueAt,
+    }),
+    ContributionSettlementRecorded: ({ data }) => ({ status: data.settled ? 'RECEIVED' : 'CALLED' }),
+    ContributionReturned: ({ data }) => ({ borne: data.borne }),
+  }),
+  ...changeFolds(updateGrant)({
+    // Somebody advances the grant until it is paid.
+    GrantBridged: ({ data }) => ({ bridgeId: data.bridge?.party.id ?? null }),
+    GrantSettlementRecorded: ({ data }) => ({ isPaid: data.settled }),
+    GrantReturned: ({ data }) => ({ borne: data.borne }),
+  }),
 };
 
 const newFunding = ({ data, sequence: since }: EventOfType<'FundingOpened'>): FundingDocument => {
@@ -107,42 +139,6 @@ const newFunding = ({ data, sequence: since }: EventOfType<'FundingOpened'>): Fu
 /** Marks the open pledges as not called. Separate events follow for those that are called. */
 const withoutCall = (pledges: readonly PledgeDocument[]): readonly PledgeDocument[] =>
   withChangesWhere(pledges, { status: 'PLEDGED' }, { status: 'NOT_CALLED' });
-
-/** Changes a funding, and computes its totals from the pledges and grants that are in effect. */
-const update = ({ data }: EventOfType, { fundings }: Tables, change: Change<FundingDocument>): void =>
-  fundings.update(data.fundingId, (known) => {
-    const funding = withChange(known, change);
-    const { target } = funding;
-    const sumOf = (parts: readonly { readonly amount: Money }[]) =>
-      sumMoney(
-        parts.map(({ amount }) => amount),
-        target.currency,
-      );
-    const validPledges = funding.pledges.filter(({ status }) => status !== 'WITHDRAWN');
-    return { ...funding, pledged: sumOf(validPledges), granted: sumOf(funding.grants), members: validPledges.length };
-  });
-
-const updateGrant = (
-  event: EventOfType<'GrantBridged' | 'GrantSettlementRecorded' | 'GrantReturned'>,
-  tables: Tables,
-  change: Partial<FundingDocument['grants'][number]>,
-): void =>
-  update(event, tables, ({ grants }) => ({ grants: withChangesWhere(grants, { id: event.data.grantId }, change) }));
-
-const updatePledge = (
-  event: EventOfType<
-    | 'PledgeWithdrawn'
-    | 'PledgeLapsed'
-    | 'ContributionCalled'
-    | 'ContributionSettlementRecorded'
-    | 'ContributionReturned'
-  >,
-  tables: Tables,
-  change: Partial<PledgeDocument>,
-): void =>
-  update(event, tables, ({ pledges }) => ({
-    pledges: withChangesWhere(pledges, { enterpriseId: event.data.enterpriseId }, change),
-  }));
 
 /** The read model of fundings, with an entry for each attempt to fund a joint action. */
 export const fundings = defineProjection({

@@ -1,6 +1,7 @@
 import { actingCategories, associationStream, titledStream } from '@jointly/domain';
 import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
-import { defineProjection, documents, rows, type Documents, type Recorded } from '@jointly/projections';
+import { defineProjection, rows, type Documents, type Recorded } from '@jointly/projections';
+import { listed } from '../documents';
 import { decisionStepsOf, papersIn } from './decisions';
 import type { EventRow, Mention, TitledDocument } from './documents';
 import { topicOf } from './topics';
@@ -22,7 +23,7 @@ export const history = defineProjection({
         ['association', 'owner', 'sequence'],
       ],
     }),
-    titled: documents<TitledDocument, 'since'>({ columns: { since: 'since' }, indexes: [['association', 'since']] }),
+    titled: listed<TitledDocument>(),
   },
   fold(event: Recorded, { mentions, events, titled }) {
     const { eventId, metadata } = event;

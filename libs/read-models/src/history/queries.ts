@@ -1,15 +1,11 @@
 // Finds the events about a thing or a person.
 import { sql } from 'kysely';
+import type { Listed } from '../documents';
 import { EventQueries } from './event-queries';
 import { readPage, type Page, type PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type { Mention } from './documents';
 import type { history } from './projection';
-
-/** The number of an event in its association's log. */
-interface LogNumber {
-  readonly since: number;
-}
 
 export class HistoryQueries {
   readonly events: EventQueries;
@@ -19,7 +15,7 @@ export class HistoryQueries {
   }
 
   /** The events about a thing or a person (`THING` means both), in the order in which they were recorded. */
-  about(id: string, page: PageRequest): Promise<Page<LogNumber>> {
+  about(id: string, page: PageRequest): Promise<Page<Listed>> {
     return readPage(this.reader.from('mentions', { as: 'THING', id }).select('sequence as since'), page, {
       by: 'sequence',
     });
@@ -38,8 +34,8 @@ export class HistoryQueries {
 
   /** The number of the last event about a thing or a person. */
   async lastAbout(id: string): Promise<number | null> {
-    const last = this.reader.from('mentions', { as: 'THING', id }).select(sql<number | null>`max(sequence)`.as('last'));
-    return (await last.executeTakeFirstOrThrow()).last;
+    const last = await this.sequencesAbout(id).orderBy('sequence', 'desc').limit(1).executeTakeFirst();
+    return last?.sequence ?? null;
   }
 
   /** The numbers of the first 200 events about both a thing and a person. */

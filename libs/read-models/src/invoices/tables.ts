@@ -1,5 +1,6 @@
 import { associationBook } from '@jointly/domain';
 import { documents, type Writers } from '@jointly/projections';
+import { listed } from '../documents';
 import type { BilledParty, MemberInvoiceDocument, UnissuedInvoice } from './documents';
 
 export const tables = {
@@ -9,20 +10,15 @@ export const tables = {
   billings: documents<{ readonly invoiceIds: readonly string[] }>(),
   /** The invoice of each item of an account, by the item's id. */
   items: documents<{ readonly invoiceId: string }>(),
-  invoices: documents<MemberInvoiceDocument | UnissuedInvoice, 'status' | 'book' | 'enterprise' | 'action' | 'since'>({
-    columns: {
+  invoices: listed<MemberInvoiceDocument | UnissuedInvoice, 'status' | 'book' | 'enterprise' | 'action'>(
+    {
       status: ({ number }) => (number === undefined ? 'UNISSUED' : 'ISSUED'),
       book: ({ bookId }) => bookId ?? associationBook,
       enterprise: 'enterpriseId',
       action: 'actionId',
-      since: 'since',
     },
-    indexes: [
-      ['association', 'book', 'since'],
-      ['association', 'enterprise', 'since'],
-      ['association', 'action', 'since'],
-    ],
-  }),
+    [['book'], ['enterprise'], ['action']],
+  ),
 };
 
 export type InvoiceTables = Writers<typeof tables>;

@@ -29,7 +29,7 @@ import {
   described,
   type Instant,
 } from '@jointly/kernel';
-import { evidence, id, defineDocument, type DocumentOf } from '../document';
+import { evidence, id, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const { grade, plots } = saleDeliveryFields;
 
@@ -47,11 +47,9 @@ export const jointSaleShape = defineDocument('JointSale', 'A joint sale: members
     'Null until it is approved.',
   ),
 });
-export interface JointSaleDocument extends DocumentOf<typeof jointSaleShape> {
+export interface JointSaleDocument extends ListedDocumentOf<typeof jointSaleShape> {
   /** When its phase began. */
   readonly phaseSince: Instant;
-  /** The number of the first event about it. */
-  readonly since: number;
 }
 
 const offer = defineDocument('SaleOffer', 'A buyer’s price list.', {
@@ -130,8 +128,6 @@ export const salePartShape = defineDocument('SalePart', 'One member’s part in 
 });
 
 /** One member's part in a sale. Other members don't see it. */
-export interface SalePartDocument extends DocumentOf<typeof salePartShape> {
+export interface SalePartDocument extends ListedDocumentOf<typeof salePartShape> {
   readonly saleId: string;
-  /** The number of the first event about it. */
-  readonly since: number;
 }

@@ -12,7 +12,7 @@ import {
 } from '@jointly/domain';
 import { ifSet, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
-import { withSealPlaces } from '../documents';
+import { listed, withSealPlaces } from '../documents';
 import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
 
 /** What lists and pages need and the sale's own state does not contain. */
@@ -27,15 +27,9 @@ interface Extras {
 const tables = {
   /** What the sale's state does not contain, kept until the next event. */
   beside: documents<Extras>(),
-  sales: documents<JointSaleDocument, 'since'>({
-    columns: { since: 'since' },
-    indexes: [['association', 'since']],
-  }),
+  sales: listed<JointSaleDocument>(),
   details: documents<SaleDetails>(),
-  parts: documents<SalePartDocument, 'sale' | 'since'>({
-    columns: { sale: 'saleId', since: 'since' },
-    indexes: [['association', 'sale', 'since']],
-  }),
+  parts: listed<SalePartDocument, 'sale'>({ sale: 'saleId' }, [['sale']]),
 };
 
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
@@ -79,8 +73,6 @@ const totalQuantity = ({ item }: Sale, all: readonly { readonly quantity: Quanti
 
 function toDocument(sale: Sale, { since, phaseSince }: Extras): JointSaleDocument {
   const { saleId: id, clusterId, title, item, terms, currency, openedAt, progress, promises, deliveries } = sale;
-  // All participants see the same coarse step, so that it reveals no member's quantity.
-  const publishedPercent = progress.told;
   return {
     id,
     clusterId,
@@ -92,7 +84,8 @@ function toDocument(sale: Sale, { since, phaseSince }: Extras): JointSaleDocumen
     since,
     phaseSince,
     phase: salePhase(sale),
-    progress: publishedPercent,
+    // All participants see the same coarse step, so that it reveals no member's quantity.
+    progress: progress.told,
     promised: totalQuantity(sale, [...promises.values()].flat()),
     handedOver: totalQuantity(sale, [...deliveries.values()]),
     contract: sale.contract ?? null,

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { enterpriseIdSchema, idSchema, instantSchema, leadershipFields, nameSchema } from '@jointly/domain';
 import { nullable, described } from '@jointly/kernel';
-import { id, defineDocument, type DocumentOf } from '../document';
+import { id, defineDocument, type ListedDocumentOf } from '../document';
 
 /** What the leader may do for an enterprise, and the largest amount (`most`) to which the leader can commit it. */
 const { scopes, most } = leadershipFields;
@@ -29,9 +29,7 @@ export const networkShape = defineDocument(
   },
 );
 
-export interface NetworkDocument extends DocumentOf<typeof networkShape> {
+export interface NetworkDocument extends ListedDocumentOf<typeof networkShape> {
   /** The election of its leader. */
   readonly electionId?: string;
-  /** The number of the first event about it. */
-  readonly since: number;
 }

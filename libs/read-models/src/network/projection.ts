@@ -3,7 +3,7 @@ import type { NetworkEvent } from '@jointly/domain';
 import { ifSet, parseStreamId } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type Writers, type Change } from '@jointly/projections';
 import { omit } from 'es-toolkit';
-import { documentsUnchanged, applyFold, type FoldsInto } from '../documents';
+import { changeFolds, documentsUnchanged, applyFold, type FoldsInto } from '../documents';
 import type { NetworkDocument } from './documents';
 
 /** A network without the number of its members, which is counted when somebody asks. */
@@ -14,18 +14,14 @@ type Tables = Writers<typeof tables>;
 
 const noLeader = { leaderId: null, leadershipEndsAt: null, scopes: [] };
 
+const update = ({ stream }: Recorded<NetworkEvent>, { networks }: Tables, change: Change<OwnNetwork>): void =>
+  networks.update(parseStreamId(stream).id, change);
+
 const folds: FoldsInto<Tables, NetworkEvent> = {
   NetworkFormed: ({ data, sequence: since }, { networks }) => {
     const { networkId: id, name, parentId = null } = data;
     networks.put(id, { id, name, parentId, ...noLeader, enterpriseIds: [], since });
   },
-  TitleCorrected: (event, tables) => update(event, tables, { name: event.data.title }),
-  NetworkJoined: (event, tables) =>
-    update(event, tables, ({ enterpriseIds }) => ({ enterpriseIds: [...enterpriseIds, event.data.enterpriseId] })),
-  NetworkLeft: (event, tables) =>
-    update(event, tables, ({ enterpriseIds }) => ({
-      enterpriseIds: enterpriseIds.filter((id) => id !== event.data.enterpriseId),
-    })),
   LeaderElected: documentsUnchanged,
   NetworkConfirmed: (event, tables) => {
     const { leadership } = event.data;
@@ -37,10 +33,14 @@ const folds: FoldsInto<Tables, NetworkEvent> = {
   // The event can also end an election that nobody had confirmed. The leader then stays.
   LeaderDismissed: (event, tables) =>
     replaceLeader(event, tables, (leader) => (leader.electionId === event.data.electionId ? noLeader : leader)),
+  ...changeFolds(update)({
+    TitleCorrected: ({ data }) => ({ name: data.title }),
+    NetworkJoined: ({ data }, { enterpriseIds }) => ({ enterpriseIds: [...enterpriseIds, data.enterpriseId] }),
+    NetworkLeft: ({ data }, { enterpriseIds }) => ({
+      enterpriseIds: enterpriseIds.filter((id) => id !== data.enterpriseId),
+    }),
+  }),
 };
-
-const update = ({ stream }: Recorded<NetworkEvent>, { networks }: Tables, change: Change<OwnNetwork>): void =>
-  networks.update(parseStreamId(stream).id, change);
 
 type Leader = Pick<OwnNetwork, 'leaderId' | 'leadershipEndsAt' | 'scopes' | 'most' | 'electionId'>;
 

@@ -1,7 +1,7 @@
 // How the events of price lists and supply agreements change their documents.
 import type { AgreementEvent, PriceListEvent } from '@jointly/domain';
 import type { Recorded, Change } from '@jointly/projections';
-import { documentsUnchanged, withChangesWhere, withSealPlaces, type FoldsInto } from '../documents';
+import { changeFolds, documentsUnchanged, withChangesWhere, withSealPlaces, type FoldsInto } from '../documents';
 import type { SupplyAgreementDocument, SupplyVersionDocument } from './documents';
 import type { RoundTables } from './tables';
 
@@ -11,11 +11,13 @@ const update = (
   change: Change<SupplyAgreementDocument>,
 ) => agreements.update(event.data.agreementId, change);
 
-const withVersion =
-  (version: number, change: Change<SupplyVersionDocument>) =>
-  ({ versions }: Pick<SupplyAgreementDocument, 'versions'>) => ({
-    versions: withChangesWhere(versions, { version }, change),
-  });
+const withVersion = (
+  { versions }: SupplyAgreementDocument,
+  version: number,
+  change: Change<SupplyVersionDocument>,
+) => ({
+  versions: withChangesWhere(versions, { version }, change),
+});
 
 const withoutCurrent = ({ versions }: SupplyAgreementDocument) => ({
   versions: withChangesWhere(versions, { status: 'CURRENT' }, { status: 'REPLACED' }),
@@ -54,32 +56,33 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
     };
     agreements.put(id, { ...known, versions: [version, ...known.versions] });
   },
-  SupplyTermsApproved: (event, tables) => {
-    const { version, approvalsOutstanding } = event.data;
-    const isInForce = approvalsOutstanding === 0;
-    if (isInForce) update(event, tables, (known) => ({ ...withoutCurrent(known), hasEnded: false, endReason: null }));
-    const approved = withVersion(version, ({ approvedByIds }) => ({
-      approvedByIds: [...approvedByIds, event.metadata.actor],
-      status: isInForce ? 'CURRENT' : 'PROPOSED',
-    }));
-    update(event, tables, approved);
-  },
-  SupplyTermsRejected: (event, tables) => {
-    const { version, reason: rejection } = withSealPlaces(event.data, event);
-    update(event, tables, withVersion(version, { status: 'REJECTED', rejection }));
-  },
-  SupplyTermsLapsed: (event, tables) => update(event, tables, withVersion(event.data.version, { status: 'LAPSED' })),
-  SupplyAgreementEnded: (event, tables) => {
-    const { reason: endReason } = withSealPlaces(event.data, event);
-    update(event, tables, (known) => ({ ...withoutCurrent(known), hasEnded: true, endReason }));
-  },
-  SupplierInterestStated: (event, tables) => {
-    const { personId, reason } = withSealPlaces(event.data, event);
-    update(event, tables, ({ interests }) => ({ interests: [...interests, { personId, reason }] }));
-  },
-  SupplierInterestEnded: (event, tables) =>
-    update(event, tables, ({ interests }) => ({
-      interests: interests.filter(({ personId }) => personId !== event.data.personId),
-    })),
   RoundOrderCounted: documentsUnchanged,
+  ...changeFolds(update)({
+    SupplyTermsApproved: (event, known) => {
+      const { version, approvalsOutstanding } = event.data;
+      const isInForce = approvalsOutstanding === 0;
+      const before = isInForce ? { ...known, ...withoutCurrent(known), hasEnded: false, endReason: null } : known;
+      const approved = withVersion(before, version, ({ approvedByIds }) => ({
+        approvedByIds: [...approvedByIds, event.metadata.actor],
+        status: isInForce ? 'CURRENT' : 'PROPOSED',
+      }));
+      return { ...before, ...approved };
+    },
+    SupplyTermsRejected: (event, known) => {
+      const { version, reason: rejection } = withSealPlaces(event.data, event);
+      return withVersion(known, version, { status: 'REJECTED', rejection });
+    },
+    SupplyTermsLapsed: ({ data }, known) => withVersion(known, data.version, { status: 'LAPSED' }),
+    SupplyAgreementEnded: (event, known) => {
+      const { reason: endReason } = withSealPlaces(event.data, event);
+      return { ...withoutCurrent(known), hasEnded: true, endReason };
+    },
+    SupplierInterestStated: (event, { interests }) => {
+      const { personId, reason } = withSealPlaces(event.data, event);
+      return { interests: [...interests, { personId, reason }] };
+    },
+    SupplierInterestEnded: ({ data }, { interests }) => ({
+      interests: interests.filter(({ personId }) => personId !== data.personId),
+    }),
+  }),
 };

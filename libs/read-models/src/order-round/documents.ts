@@ -25,7 +25,8 @@ import {
   type Instant,
   type SealedAt,
 } from '@jointly/kernel';
-import { defineDocument, evidence, id, sealedText, type DocumentOf } from '../document';
+import { defineDocument, evidence, id, sealedText, type DocumentOf, type ListedDocumentOf } from '../document';
+import type { Listed } from '../documents';
 
 const supplierId = described(idSchema, 'The supplier, as the register lists it.');
 
@@ -141,29 +142,26 @@ export const orderRoundShape = defineDocument('OrderRound', 'One order of many a
   invoices: memberTotal(Type.Array(invoiceShape), 'The invoices and credit notes, in the order of recording.'),
 });
 
-/** `since` is the number of the first event about it. */
-type Stored<Document> = Document & { readonly since: number };
+export type PriceListDocument = ListedDocumentOf<typeof priceListShape>;
+export type SupplyAgreementDocument = ListedDocumentOf<typeof supplyAgreementShape>;
 
-export type PriceListDocument = Stored<DocumentOf<typeof priceListShape>>;
-export type SupplyAgreementDocument = Stored<DocumentOf<typeof supplyAgreementShape>>;
-
-export interface OrderRoundDocument extends Stored<DocumentOf<typeof orderRoundShape>> {
+export interface OrderRoundDocument extends ListedDocumentOf<typeof orderRoundShape> {
   /** Whether an officer has a step to take, now or when the goods arrive. */
   readonly work: 'WAITS' | 'NONE';
 }
 
 /** That a member has answered in a round. `since` is that of the round. */
-export type AnswerDocument = Stored<{
+export interface AnswerDocument extends Listed {
   readonly roundId: string;
   readonly agreementId: string;
   readonly enterpriseId: EnterpriseId;
   readonly status: 'FILLED' | 'EMPTY' | 'LEFT_OUT';
   readonly leftOutReason?: SealedAt;
-}>;
+}
 
 /** The last hand-out to a member in a round. `since` is the number of its event. */
-export type HandOutDocument = Stored<{
+export interface HandOutDocument extends Listed {
   readonly roundId: string;
   readonly enterpriseId: EnterpriseId;
   readonly at: Instant;
-}>;
+}

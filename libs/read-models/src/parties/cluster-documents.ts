@@ -8,7 +8,6 @@ import {
   enterpriseIdSchema,
   figureFields,
   firmFigureFields,
-  idSchema,
   instantSchema,
   minutesWith,
   nameSchema,
@@ -21,9 +20,7 @@ import {
   twinningResultFields,
 } from '@jointly/domain';
 import { described, nullable, optional, type EnterpriseId, type Instant } from '@jointly/kernel';
-import { defineDocument, evidence, sealedText, type DocumentOf } from '../document';
-
-const id = described(idSchema, 'An opaque id that never changes.');
+import { defineDocument, evidence, sealedText, type DocumentOf, id, type ListedDocumentOf } from '../document';
 
 const { twinId: _twinId, ...resultFields } = twinningResultFields;
 
@@ -118,9 +115,7 @@ export const clusterShape = defineDocument('Cluster', 'A territory and a sector.
   twins: described(Type.Array(twinShape), 'Its partner clusters.'),
   duties: described(Type.Array(dutyShape), 'What partners have to do, in the order of recording.'),
 });
-export interface ClusterDocument extends DocumentOf<typeof clusterShape> {
-  /** The number of the first event about it. */
-  readonly since: number;
+export interface ClusterDocument extends ListedDocumentOf<typeof clusterShape> {
   /** The years whose totals of firms’ reports are published. */
   readonly publishedYears: readonly number[];
   readonly firstStudiedAt?: Instant;

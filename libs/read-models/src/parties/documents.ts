@@ -26,11 +26,10 @@ import {
   type PersonId,
   type SealedAt,
 } from '@jointly/kernel';
-import { sealedText, defineDocument, type DocumentOf } from '../document';
+import { sealedText, defineDocument, type DocumentOf, id, type ListedDocumentOf } from '../document';
 import type { WithCorrections } from './corrections';
 import { consentFields } from '../consent';
 
-const id = described(idSchema, 'An opaque id that never changes.');
 const itsName = nullable(sealedText, 'Its name. Null if it was erased.');
 const end = nullable(instantSchema, 'Its end, exclusive. Null for none.');
 
@@ -128,15 +127,13 @@ export const plotShape = defineDocument('Plot', 'A plot where an enterprise’s 
 });
 export type PlotDocument = DocumentOf<typeof plotShape>;
 
-export interface EnterpriseDocument extends DocumentOf<typeof enterpriseShape> {
+export interface EnterpriseDocument extends ListedDocumentOf<typeof enterpriseShape> {
   /** Absent if no plot was ever located. */
   readonly plots?: readonly PlotDocument[];
   readonly association: AssociationId;
   /** In the order of time. The last one has no end while the membership lasts. */
   readonly memberships: readonly MembershipSpan[];
   readonly registeredAt: Instant;
-  /** The number of the first event about it. */
-  readonly since: number;
 }
 
 export const mandateShape = defineDocument('Mandate', 'A mandate of a person to act for an enterprise.', {
@@ -174,9 +171,7 @@ export const supplierContactsShape = defineDocument('Supplier', 'How to reach a 
   email: nullable(sealedText, 'Its e-mail address. Null if it is unknown. For coordinators and treasurers.'),
 });
 
-export interface SupplierDocument extends DocumentOf<typeof supplierShape>, WithCorrections {
-  /** The number of the first event about it. */
-  readonly since: number;
+export interface SupplierDocument extends ListedDocumentOf<typeof supplierShape>, WithCorrections {
   /** Only for officers who invite it, since members could use them to buy without the others. */
   readonly phone?: SealedAt;
   readonly email?: SealedAt;

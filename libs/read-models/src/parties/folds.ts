@@ -18,8 +18,8 @@ import {
   type CorrectionEvent,
 } from '@jointly/domain';
 import { parseStreamId, type Instant } from '@jointly/kernel';
-import { wholeAssociation, type Change } from '@jointly/projections';
-import { documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
+import { wholeAssociation, type Change, type Recorded } from '@jointly/projections';
+import { changeFolds, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
 import { consentFieldsOf } from '../consent';
 import type { AssociationDocument } from './documents';
 import { clusterFolds } from './cluster-folds';
@@ -35,8 +35,11 @@ export type DirectoryEvent =
   | PersonEvent
   | SupplierEvent;
 
-const updateAssociation = ({ associations }: DirectoryTables, change: Change<AssociationDocument>): void =>
-  associations.update(wholeAssociation, change);
+const updateAssociation = (
+  _event: Recorded<AssociationEvent>,
+  { associations }: DirectoryTables,
+  change: Change<AssociationDocument>,
+): void => associations.update(wholeAssociation, change);
 
 const toStatedRules = (rules: AssociationRules) => ({ version: rules.version, ...statedRulesOf(rules) });
 
@@ -62,32 +65,27 @@ const associationFolds: FoldsInto<DirectoryTables, AssociationEvent> = {
     const known = { id: association, name, currency, timeZone, locale, rules: toStatedRules(rules), foundedAt };
     associations.put(wholeAssociation, { association, ...known, paymentAccount: null, grants: [], agents: [] });
   },
-  LanguageChanged: (event, tables) => updateAssociation(tables, { locale: event.data.locale }),
   RulesProposed: documentsUnchanged,
-  RulesChanged: (event, tables) => updateAssociation(tables, { rules: toStatedRules(event.data.rules) }),
-  RoleGranted: (event, tables) =>
-    updateAssociation(tables, (known) =>
-      withGrants(known, withRole(known.grants, event.data, event.metadata.actor), event.recordedAt),
-    ),
-  RoleConfirmed: (event, tables) =>
-    updateAssociation(tables, (known) =>
-      withGrants(known, withConfirmedRole(known.grants, event.data), event.recordedAt),
-    ),
-  RoleRevoked: (event, tables) =>
-    updateAssociation(tables, (known) => withGrants(known, withoutRole(known.grants, event.data), event.recordedAt)),
-  PaymentAccountProposed: (event, tables) => updateAssociation(tables, { proposedAccount: event.data }),
-  PaymentAccountConfirmed: (event, tables) =>
-    updateAssociation(tables, ({ proposedAccount, paymentAccount }) => ({
-      paymentAccount: { ...proposedAccount!, confirmedAt: event.occurredAt, before: paymentAccount?.number ?? null },
-      proposedAccount: null,
-    })),
-  PaymentAccountRejected: (_event, tables) => updateAssociation(tables, { proposedAccount: null }),
   TitleCorrected: (event, tables) => {
     const { stream, data } = event;
     const { subjectId, title: name } = data;
-    if (parseStreamId(stream).category === 'association') updateAssociation(tables, { name });
+    if (parseStreamId(stream).category === 'association') updateAssociation(event, tables, { name });
     else tables.clusters.update(subjectId, { name });
   },
+  ...changeFolds(updateAssociation)({
+    LanguageChanged: ({ data }) => ({ locale: data.locale }),
+    RulesChanged: ({ data }) => ({ rules: toStatedRules(data.rules) }),
+    RoleGranted: (event, known) =>
+      withGrants(known, withRole(known.grants, event.data, event.metadata.actor), event.recordedAt),
+    RoleConfirmed: (event, known) => withGrants(known, withConfirmedRole(known.grants, event.data), event.recordedAt),
+    RoleRevoked: (event, known) => withGrants(known, withoutRole(known.grants, event.data), event.recordedAt),
+    PaymentAccountProposed: ({ data }) => ({ proposedAccount: data }),
+    PaymentAccountConfirmed: (event, { proposedAccount, paymentAccount }) => ({
+      paymentAccount: { ...proposedAccount!, confirmedAt: event.occurredAt, before: paymentAccount?.number ?? null },
+      proposedAccount: null,
+    }),
+    PaymentAccountRejected: () => ({ proposedAccount: null }),
+  }),
 };
 
 function addMandate(

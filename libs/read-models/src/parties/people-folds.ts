@@ -11,7 +11,7 @@ import {
 import { ifSet, parseStreamId } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type Change } from '@jointly/projections';
 import { omit, uniq } from 'es-toolkit';
-import { documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
+import { changeFolds, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
 import type { WithCorrections } from './corrections';
 import type { PersonDocument } from './documents';
 import { joinFolds } from './join-folds';
@@ -48,26 +48,23 @@ const updatePerson = (
   change: Change<PersonDocument>,
 ): void => persons.update(data.personId, change);
 
-const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = {
-  ContactProposed: (event, tables) => {
+const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = changeFolds(updatePerson)({
+  ContactProposed: (event) => {
     const { phone: newPhone, email: newEmail } = withSealPlaces(event.data, event);
-    updatePerson(event, tables, ifSet({ newPhone, newEmail }));
+    return ifSet({ newPhone, newEmail });
   },
-  ContactConfirmed: (event, tables) =>
-    updatePerson(event, tables, ({ newPhone, newEmail, confirmedContacts }) => {
-      const { contact, contactId: proposalId } = event.data;
-      const changed = contact === 'PHONE' ? { phone: newPhone, newPhone: null } : { email: newEmail, newEmail: null };
-      // Without a proposal, the present number or address was confirmed.
-      return { ...(proposalId && changed), confirmedContacts: uniq([...confirmedContacts, contact]) };
-    }),
-  ContactRejected: (event, tables) =>
-    updatePerson(event, tables, event.data.contact === 'PHONE' ? { newPhone: null } : { newEmail: null }),
-  ContactRemoved: (event, tables) =>
-    updatePerson(event, tables, ({ confirmedContacts }) => ({
-      ...(event.data.contact === 'PHONE' ? { phone: null, newPhone: null } : { email: null, newEmail: null }),
-      confirmedContacts: confirmedContacts.filter((one) => one !== event.data.contact),
-    })),
-};
+  ContactConfirmed: ({ data }, { newPhone, newEmail, confirmedContacts }) => {
+    const { contact, contactId: proposalId } = data;
+    const changed = contact === 'PHONE' ? { phone: newPhone, newPhone: null } : { email: newEmail, newEmail: null };
+    // Without a proposal, the present number or address was confirmed.
+    return { ...(proposalId && changed), confirmedContacts: uniq([...confirmedContacts, contact]) };
+  },
+  ContactRejected: ({ data }) => (data.contact === 'PHONE' ? { newPhone: null } : { newEmail: null }),
+  ContactRemoved: ({ data }, { confirmedContacts }) => ({
+    ...(data.contact === 'PHONE' ? { phone: null, newPhone: null } : { email: null, newEmail: null }),
+    confirmedContacts: confirmedContacts.filter((one) => one !== data.contact),
+  }),
+});
 
 const endCorrection = (event: Recorded<CorrectionEvent>, tables: DirectoryTables): void =>
   updateEntry(event, tables, (known) => {

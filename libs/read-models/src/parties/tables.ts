@@ -1,5 +1,6 @@
 // The database tables of the directory.
 import { documents, type Writers } from '@jointly/projections';
+import { listed } from '../documents';
 import type { ClusterDocument, FirmReportDocument, TrainingDocument } from './cluster-documents';
 import type {
   AssociationDocument,
@@ -12,10 +13,7 @@ import type {
 
 export const tables = {
   associations: documents<AssociationDocument>(),
-  clusters: documents<ClusterDocument, 'since'>({
-    columns: { since: 'since' },
-    indexes: [['association', 'since']],
-  }),
+  clusters: listed<ClusterDocument>(),
   trainings: documents<TrainingDocument, 'cluster'>({
     columns: { cluster: 'clusterId' },
     indexes: [['association', 'cluster']],
@@ -24,18 +22,10 @@ export const tables = {
     columns: { cluster: 'clusterId', year: 'year' },
     indexes: [['association', 'cluster', 'year']],
   }),
-  enterprises: documents<EnterpriseDocument, 'since' | 'membership' | 'cluster' | 'isListed'>({
-    columns: {
-      since: 'since',
-      membership: 'membership',
-      isListed: ({ originalId }) => (originalId ? 0 : 1),
-      cluster: 'clusterId',
-    },
-    indexes: [
-      ['association', 'since'],
-      ['association', 'cluster', 'since'],
-    ],
-  }),
+  enterprises: listed<EnterpriseDocument, 'membership' | 'cluster' | 'isListed'>(
+    { membership: 'membership', isListed: ({ originalId }) => (originalId ? 0 : 1), cluster: 'clusterId' },
+    [[], ['cluster']],
+  ),
   mandates: documents<MandateDocument, 'enterprise' | 'person'>({
     columns: { enterprise: 'enterpriseId', person: 'personId' },
     indexes: [
@@ -43,10 +33,7 @@ export const tables = {
       ['association', 'enterprise'],
     ],
   }),
-  suppliers: documents<SupplierDocument, 'since'>({
-    columns: { since: 'since' },
-    indexes: [['association', 'since']],
-  }),
+  suppliers: listed<SupplierDocument>(),
   persons: documents<PersonDocument>(),
   usedCodes: documents<UsedCodeDocument>(),
 };

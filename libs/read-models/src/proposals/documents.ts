@@ -11,7 +11,7 @@ import {
   type CommandId,
   type JsonObject,
 } from '@jointly/kernel';
-import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../document';
+import { evidence, id, sealedText, defineDocument, type ListedDocumentOf } from '../document';
 
 const term = defineDocument('ProposalTerm', 'A detail of a proposal.', {
   field: described(Type.String(), 'The field of the mutation that proposed it, such as "quantity".'),
@@ -72,10 +72,8 @@ export const proposalShape = defineDocument(
   },
 );
 
-export interface ProposalDocument extends DocumentOf<typeof proposalShape> {
+export interface ProposalDocument extends ListedDocumentOf<typeof proposalShape> {
   readonly association: AssociationId;
-  /** The number of the first event about it. */
-  readonly since: number;
   /** The command that made the proposal. Null if a rule or a process made it. */
   readonly commandId: CommandId | null;
   /** The person whose decision ended it. */

@@ -12,7 +12,7 @@ import {
   nameSchema,
 } from '@jointly/domain';
 import { optional, nullable, described, type AssociationId } from '@jointly/kernel';
-import { evidence, id, sealedText, defineDocument, type DocumentOf } from '../document';
+import { evidence, id, sealedText, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const criteria = defineDocument('MarkCriteria', 'What products have to meet to carry a mark.', {
   version: described(Type.Integer(), 'Its version, by which members apply.'),
@@ -26,10 +26,7 @@ export const qualityMarkShape = defineDocument('QualityMark', 'A mark that membe
   title: described(nameSchema, 'The short name that lists and messages show.'),
   criteria: described(Type.Array(criteria), 'Every version of its criteria, the latest last.'),
 });
-export interface QualityMarkDocument extends DocumentOf<typeof qualityMarkShape> {
-  /** The number of the first event about it. */
-  readonly since: number;
-}
+export type QualityMarkDocument = ListedDocumentOf<typeof qualityMarkShape>;
 
 const licence = defineDocument('MarkLicence', 'The standing of a licence from a point in time on.', {
   standing: described(markStanding, 'Whether the licence may be used at present.'),

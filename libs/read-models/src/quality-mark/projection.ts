@@ -2,15 +2,12 @@
 import { holderIn, qualityMark, type QualityMark, type QualityMarkEvent, type QualityMarkState } from '@jointly/domain';
 import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
 import { ifSet } from '@jointly/kernel';
-import { withSealPlaces } from '../documents';
+import { listed, withSealPlaces } from '../documents';
 import type { MarkHolderDocument, QualityMarkDocument } from './documents';
 
 /** `since` is the number of the first event about a mark or a holder. */
 const tables = {
-  marks: documents<QualityMarkDocument, 'since'>({
-    columns: { since: 'since' },
-    indexes: [['association', 'since']],
-  }),
+  marks: listed<QualityMarkDocument>(),
   holders: documents<MarkHolderDocument, 'mark' | 'since' | 'code'>({
     columns: { mark: 'markId', since: 'since', code: ({ code = null }) => code },
     indexes: [['association', 'mark', 'since'], ['code']],

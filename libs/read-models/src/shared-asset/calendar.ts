@@ -45,15 +45,15 @@ export async function takenTime(reader: Reader<typeof sharedAssets>, question: C
     blocksTaken(reader, question),
   ]);
   return [
-    ...bookings.map(({ key, ...row }) => ({ id: key, of: 'BOOKING' as const, ...takenSlot(row) })),
+    ...bookings.map(({ key, takenFrom, takenUntil }) => ({
+      id: key,
+      of: 'BOOKING' as const,
+      start: takenFrom as Instant,
+      end: takenUntil as Instant,
+    })),
     ...blocks,
   ].reduce(withBlock, emptyCalendar);
 }
-
-const takenSlot = (row: { readonly takenFrom: unknown; readonly takenUntil: unknown }): Slot => ({
-  start: row.takenFrom as Instant,
-  end: row.takenUntil as Instant,
-});
 
 const selectBookings = (reader: Reader<typeof sharedAssets>, question: CalendarQuestion) =>
   bookingsAround(reader, question)

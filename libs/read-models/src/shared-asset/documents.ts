@@ -27,7 +27,7 @@ import {
   type AssociationId,
   type Instant,
 } from '@jointly/kernel';
-import { bookId, id, sealedText, defineDocument, type DocumentOf } from '../document';
+import { bookId, id, sealedText, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const count = Type.Integer();
 
@@ -76,11 +76,9 @@ export const assetShape = defineDocument(
 );
 
 /** An asset as lists show it: what it is, by which rules it is shared, and its status. */
-export interface AssetDocument extends DocumentOf<typeof assetShape> {
+export interface AssetDocument extends ListedDocumentOf<typeof assetShape> {
   readonly association: AssociationId;
   readonly rules: AccessRules;
-  /** The number of the first event about it. */
-  readonly since: number;
   /** The number and the time of the asset's last event. Its figures are computed at that point. */
   readonly sequence: number;
   readonly asOf: Instant;

@@ -1,5 +1,6 @@
 // The database tables of the read model of shared assets.
 import { documents, rows, type Writers } from '@jointly/projections';
+import { listed } from '../documents';
 import type { BlockDocument } from './block-documents';
 import type { BookingDocument, SeriesDocument } from './booking-documents';
 import type { AssetDocument, CostDocument, LedgerRow, ReadingDocument } from './documents';
@@ -9,15 +10,7 @@ import type { AssetDetails } from './file-documents';
 const whileItLasts = '~';
 
 export const tables = {
-  assets: documents<AssetDocument, 'since' | 'kind' | 'phase' | 'cluster'>({
-    columns: {
-      since: 'since',
-      kind: 'kind',
-      phase: 'phase',
-      cluster: 'clusterId',
-    },
-    indexes: [['association', 'since']],
-  }),
+  assets: listed<AssetDocument, 'kind' | 'phase' | 'cluster'>({ kind: 'kind', phase: 'phase', cluster: 'clusterId' }),
   /** The details of each asset that lists do not need. */
   files: documents<AssetDetails>(),
   bookings: documents<BookingDocument, BookingColumn>({
@@ -60,14 +53,8 @@ export const tables = {
       ['association', 'asset', 'of', 'since'],
     ],
   }),
-  readings: documents<ReadingDocument, 'asset' | 'since'>({
-    columns: { asset: 'assetId', since: 'since' },
-    indexes: [['association', 'asset', 'since']],
-  }),
-  costs: documents<CostDocument, 'asset' | 'since'>({
-    columns: { asset: 'assetId', since: 'since' },
-    indexes: [['association', 'asset', 'since']],
-  }),
+  readings: listed<ReadingDocument, 'asset'>({ asset: 'assetId' }, [['asset']]),
+  costs: listed<CostDocument, 'asset'>({ asset: 'assetId' }, [['asset']]),
   ledger: rows<LedgerRow>({
     columns: ['asset', 'at', 'kind', 'enterprise', 'member', 'reference', 'minor', 'units'],
     indexes: [['association', 'asset', 'at']],

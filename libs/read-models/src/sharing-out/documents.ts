@@ -3,7 +3,7 @@
 import { Type } from '@sinclair/typebox';
 import { distributionFields, idSchema, surplusPartSchema } from '@jointly/domain';
 import { memberTotal, perEnterprise, nullable, described, enumSchema } from '@jointly/kernel';
-import { id, defineDocument, type DocumentOf } from '../document';
+import { id, defineDocument, type ListedDocumentOf } from '../document';
 
 const { surplus, received, spent, carried, putAside, ...others } = distributionFields;
 
@@ -26,9 +26,7 @@ export const distributionShape = defineDocument('Distribution', 'A distribution 
   decidedById: nullable(idSchema, 'The person who approved or rejected it.'),
 });
 
-export interface DistributionDocument extends DocumentOf<typeof distributionShape> {
+export interface DistributionDocument extends ListedDocumentOf<typeof distributionShape> {
   /** The joint action that earned the surplus. */
   readonly action: { readonly kind: string; readonly id: string };
-  /** The number of the first event about it. */
-  readonly since: number;
 }

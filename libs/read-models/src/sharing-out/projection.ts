@@ -1,14 +1,11 @@
 // Computes the read model of distributions from their events.
 import { sharingOut, type SharingOutEvent } from '@jointly/domain';
-import { defineProjection, documents, type Recorded, type Writers } from '@jointly/projections';
-import { documentsUnchanged, applyFold, type FoldsInto } from '../documents';
+import { defineProjection, type Recorded, type Writers } from '@jointly/projections';
+import { listed, documentsUnchanged, applyFold, type FoldsInto } from '../documents';
 import type { DistributionDocument } from './documents';
 
 const tables = {
-  distributions: documents<DistributionDocument, 'action' | 'since'>({
-    columns: { action: ({ action }) => action.id, since: 'since' },
-    indexes: [['association', 'action', 'since']],
-  }),
+  distributions: listed<DistributionDocument, 'action'>({ action: ({ action }) => action.id }, [['action']]),
 };
 type Tables = Writers<typeof tables>;
 

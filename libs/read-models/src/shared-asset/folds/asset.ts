@@ -1,19 +1,13 @@
 // Keeps an asset's file up to date. It contains the details: opening hours, tariffs and prices for comparison.
 import { sortBy } from 'es-toolkit';
 import { sealedAt } from '@jointly/kernel';
-import { withChangesWhere, documentsUnchanged, withSealPlaces } from '../../documents';
+import { changeFolds, withChangesWhere, documentsUnchanged, withSealPlaces } from '../../documents';
 import type { AssetDetails } from '../file-documents';
 import { updateAssetDetails, type AssetFolds, type EventOfType } from './update';
 import { noteReading } from './readings';
 
 export const assetFolds = {
   AssetRegistered: (event, { files }) => files.put(event.data.assetId, newFile(event)),
-  TitleCorrected: (event, tables) => updateAssetDetails(event, tables, { title: event.data.title }),
-  // The new rules apply to bookings from the time when they were recorded, even if the event has an earlier date.
-  AccessRulesChanged: (event, tables) =>
-    updateAssetDetails(event, tables, ({ openings }) => ({
-      openings: [...openings, { from: event.recordedAt, hours: event.data.rules.openingHours }],
-    })),
   CustodiansNamed: documentsUnchanged,
   AcquisitionRecorded: documentsUnchanged,
   AssetAcquired: documentsUnchanged,
@@ -24,34 +18,39 @@ export const assetFolds = {
     const id = `reading_${event.eventId}`;
     if (reading !== undefined) noteReading(event, { id, of: 'COMMISSIONING', at: event.occurredAt, reading }, tables);
   },
-  AssetRetired: (event, tables) =>
-    updateAssetDetails(event, tables, {
+  ...changeFolds(updateAssetDetails)({
+    TitleCorrected: ({ data }) => ({ title: data.title }),
+    // The new rules apply to bookings from the time when they were recorded, even if the event has an earlier date.
+    AccessRulesChanged: (event, { openings }) => ({
+      openings: [...openings, { from: event.recordedAt, hours: event.data.rules.openingHours }],
+    }),
+    AssetRetired: (event) => ({
       retiredAt: event.occurredAt,
       retirementReason: sealedAt(event.data.reason, event),
     }),
-  TariffSet: (event, tables) => {
-    const { assetId: _, tariffId: id, ...terms } = event.data;
-    // A tariff that begins at the same time as another replaces it.
-    updateAssetDetails(event, tables, ({ tariffs }) => ({
-      tariffs: sortBy(
-        [...tariffs.filter(({ startsAt }) => startsAt !== terms.startsAt), { id, ...terms }],
-        ['startsAt'],
-      ),
-    }));
-  },
-  HireBaselineDeclared: (event, tables) => {
-    const { assetId: _, baselineId: id, declaredBy: declaredById, ...declared } = withSealPlaces(event.data, event);
-    const baseline = { id, ...declared, declaredById, verifiedById: null, verifiedAt: null };
-    updateAssetDetails(event, tables, ({ hireBaselines }) => ({ hireBaselines: [...hireBaselines, baseline] }));
-  },
-  HireBaselineVerified: (event, tables) =>
-    updateAssetDetails(event, tables, ({ hireBaselines }) => ({
+    TariffSet: ({ data }, { tariffs }) => {
+      const { assetId: _, tariffId: id, ...terms } = data;
+      // A tariff that begins at the same time as another replaces it.
+      return {
+        tariffs: sortBy(
+          [...tariffs.filter(({ startsAt }) => startsAt !== terms.startsAt), { id, ...terms }],
+          ['startsAt'],
+        ),
+      };
+    },
+    HireBaselineDeclared: (event, { hireBaselines }) => {
+      const { assetId: _, baselineId: id, declaredBy: declaredById, ...declared } = withSealPlaces(event.data, event);
+      const baseline = { id, ...declared, declaredById, verifiedById: null, verifiedAt: null };
+      return { hireBaselines: [...hireBaselines, baseline] };
+    },
+    HireBaselineVerified: (event, { hireBaselines }) => ({
       hireBaselines: withChangesWhere(
         hireBaselines,
         { id: event.data.baselineId },
         { verifiedById: event.metadata.actor, verifiedAt: event.recordedAt },
       ),
-    })),
+    }),
+  }),
 } satisfies AssetFolds;
 
 const newFile = ({ data, occurredAt, sequence }: EventOfType<'AssetRegistered'>): AssetDetails => ({

@@ -1,10 +1,13 @@
 // Keeps bookings up to date until the asset is handed over.
 import { earliest, sealedAt, type Instant, type SealedAt } from '@jointly/kernel';
 import { omit } from 'es-toolkit';
-import { withSealPlaces } from '../../documents';
+import { changeFolds, withSealPlaces } from '../../documents';
 import type { BookingDocument, BookingEnding } from '../booking-documents';
 import type { AssetTables } from '../tables';
 import { updateBooking, updateAssetDetails, type AssetFolds, type EventOfType } from './update';
+
+const asHeld = ({ data }: EventOfType<'BookingHeld' | 'BookingPromoted'>, { end }: BookingDocument) =>
+  ({ status: 'HELD', takenUntil: end, expiresAt: data.expiresAt }) as const;
 
 export const bookingFolds = {
   BookingRequested: (event, tables) => {
@@ -13,35 +16,9 @@ export const bookingFolds = {
   },
   WaitlistJoined: (event, tables) =>
     addBooking(event, { status: 'WAITLISTED', takenUntil: null, expiresAt: null }, tables),
-  BookingHeld: (event, tables) => updateBooking(event, tables, (booking) => asHeld(booking, event)),
-  BookingPromoted: (event, tables) => updateBooking(event, tables, (booking) => asHeld(booking, event)),
-  BookingConfirmed: (event, tables) =>
-    updateBooking(event, tables, { status: 'CONFIRMED', expiresAt: null, confirmedBy: event.data.by }),
-  BookingDeclined: (event, tables) => {
-    const reason = sealedAt(event.data.reason, event);
-    updateBooking(event, tables, asEnded(event, 'DECLINED', { reason }));
-  },
-  BookingLapsed: (event, tables) => updateBooking(event, tables, asEnded(event, 'LAPSED', { cause: event.data.cause })),
-  ReleaseCutOffPassed: (event, tables) => updateBooking(event, tables, { cutOffPassed: true }),
   BookingReleased: (event, tables) => {
     const how = { late: event.data.late, reason: reasonOf(event, tables) };
     updateBooking(event, tables, asEnded(event, 'RELEASED', how));
-  },
-  BookingMissed: (event, tables) =>
-    updateBooking(event, tables, ({ end, noShowAt }) => ({
-      ...asEnded(event, 'NO_SHOW'),
-      // The asset was reserved until the booking counted as missed.
-      takenUntil: earliest(end, noShowAt),
-    })),
-  BookingExcused: (event, tables) => {
-    const excused = { at: event.occurredAt, reason: sealedAt(event.data.reason, event) };
-    updateBooking(event, tables, { excused });
-  },
-  BookingDisplaced: (event, tables) => {
-    const displacement = omit(event.data, ['assetId', 'bookingId', 'enterpriseId']);
-    // The answer to a command lists the bookings that it displaced.
-    const displacedBy = event.metadata.commandId ?? null;
-    updateBooking(event, tables, { ...asEnded(event, 'DISPLACED'), displacement, displacedBy });
   },
   RecurringBookingRequested: ({ data }, { series }) => {
     const { seriesId: id, ...requested } = data;
@@ -51,10 +28,36 @@ export const bookingFolds = {
     const { seriesId, reason: releasedBecause = null } = withSealPlaces(event.data, event);
     series.update(seriesId, { releasedBecause });
   },
-  WaitlistLeft: (event, tables) => {
-    const { cause, reason = null } = withSealPlaces(event.data, event);
-    updateBooking(event, tables, asEnded(event, statusAfterWaiting[cause], { cause, reason }));
-  },
+  ...changeFolds(updateBooking)({
+    BookingHeld: asHeld,
+    BookingPromoted: asHeld,
+    BookingConfirmed: ({ data }) => ({ status: 'CONFIRMED', expiresAt: null, confirmedBy: data.by }),
+    BookingDeclined: (event) => {
+      const reason = sealedAt(event.data.reason, event);
+      return asEnded(event, 'DECLINED', { reason });
+    },
+    BookingLapsed: (event) => asEnded(event, 'LAPSED', { cause: event.data.cause }),
+    ReleaseCutOffPassed: () => ({ cutOffPassed: true }),
+    BookingMissed: (event, { end, noShowAt }) => ({
+      ...asEnded(event, 'NO_SHOW'),
+      // The asset was reserved until the booking counted as missed.
+      takenUntil: earliest(end, noShowAt),
+    }),
+    BookingExcused: (event) => {
+      const excused = { at: event.occurredAt, reason: sealedAt(event.data.reason, event) };
+      return { excused };
+    },
+    BookingDisplaced: (event) => {
+      const displacement = omit(event.data, ['assetId', 'bookingId', 'enterpriseId']);
+      // The answer to a command lists the bookings that it displaced.
+      const displacedBy = event.metadata.commandId ?? null;
+      return { ...asEnded(event, 'DISPLACED'), displacement, displacedBy };
+    },
+    WaitlistLeft: (event) => {
+      const { cause, reason = null } = withSealPlaces(event.data, event);
+      return asEnded(event, statusAfterWaiting[cause], { cause, reason });
+    },
+  }),
 } satisfies AssetFolds;
 
 /** If a booking was released with its whole series, the reason that was given for the series. */
@@ -121,9 +124,6 @@ export function noteLength(
   if (length > tables.files.getOrThrow(event.data.assetId).longestBooking)
     updateAssetDetails(event, tables, { longestBooking: length });
 }
-
-const asHeld = ({ end }: BookingDocument, { data }: EventOfType<'BookingHeld' | 'BookingPromoted'>) =>
-  ({ status: 'HELD', takenUntil: end, expiresAt: data.expiresAt }) as const;
 
 const asEnded = (
   { occurredAt }: EventOfType,

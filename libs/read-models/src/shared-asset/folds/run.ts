@@ -2,12 +2,18 @@
 import { Decimal, earliest, ifSet, quantityOf, quantityToDecimal } from '@jointly/kernel';
 import type { SharedAssetEvent } from '@jointly/domain';
 import { type Change } from '@jointly/projections';
-import { withChangesWhere } from '../../documents';
+import { changeFolds, withChangesWhere } from '../../documents';
 import type { RunDocument, RunPart } from '../block-documents';
 import type { LedgerRow } from '../documents';
 import type { AssetTables } from '../tables';
 import type { AssetFolds, EventOfType } from './update';
 import { updateBlock, firstRecorded } from './upkeep';
+
+const updateRun = (
+  event: EventOfType<`Run${string}` & SharedAssetEvent['type']>,
+  tables: AssetTables,
+  change: Change<RunDocument>,
+): void => updateBlock<'RUN'>(event, event.data.runId, tables, change);
 
 export const runFolds = {
   RunScheduled: (event, { blocks }) => {
@@ -28,35 +34,8 @@ export const runFolds = {
       ...firstRecorded(event),
     });
   },
-  RunJoined: (event, tables) => {
-    const { enterpriseId, quantity } = event.data;
-    updateRun(event, tables, (run) =>
-      withParts(run, [...partsOfOthers(run, enterpriseId), { enterpriseId, quantity, share: null }]),
-    );
-  },
   RunLeft: leaveRun,
   RunPlaceLapsed: leaveRun,
-  RunJoiningClosed: (event, tables) => {
-    const { leftOut } = event.data;
-    updateRun(event, tables, (run) => ({
-      status: 'READY',
-      isMinimumReached: true,
-      ...withParts(
-        run,
-        run.parts.filter(({ enterpriseId }) => !leftOut.includes(enterpriseId)),
-      ),
-    }));
-  },
-  RunCancelled: (event, tables) => {
-    const { cause: cancelledFor } = event.data;
-    const belowMinimum = cancelledFor === 'BELOW_MINIMUM' && { isMinimumReached: false };
-    updateRun(event, tables, { status: 'CANCELLED', takesTime: false, cancelledFor, ...belowMinimum });
-  },
-  // A run that ends early frees the rest of its time.
-  RunCompleted: (event, tables) => {
-    const { at } = event.data;
-    updateRun(event, tables, ({ end }) => ({ status: 'COMPLETED', end: earliest(end, at) }));
-  },
   RunCostStated: (event, tables) => (event.data.awaitsApproval ? undefined : updateCost(event, tables)),
   RunCostApproved: updateCost,
   RunCostShared: (event, tables) => {
@@ -66,6 +45,25 @@ export const runFolds = {
     const share = { attended, chargeId, amount, dueAt };
     updateRun(event, tables, ({ parts }) => ({ parts: withChangesWhere(parts, { enterpriseId }, { share }) }));
   },
+  ...changeFolds(updateRun)({
+    RunJoined: ({ data: { enterpriseId, quantity } }, run) =>
+      withParts(run, [...partsOfOthers(run, enterpriseId), { enterpriseId, quantity, share: null }]),
+    RunJoiningClosed: ({ data: { leftOut } }, run) => ({
+      status: 'READY',
+      isMinimumReached: true,
+      ...withParts(
+        run,
+        run.parts.filter(({ enterpriseId }) => !leftOut.includes(enterpriseId)),
+      ),
+    }),
+    RunCancelled: ({ data }) => {
+      const { cause: cancelledFor } = data;
+      const belowMinimum = cancelledFor === 'BELOW_MINIMUM' && { isMinimumReached: false };
+      return { status: 'CANCELLED', takesTime: false, cancelledFor, ...belowMinimum };
+    },
+    // A run that ends early frees the rest of its time.
+    RunCompleted: ({ data: { at } }, { end }) => ({ status: 'COMPLETED', end: earliest(end, at) }),
+  }),
 } satisfies AssetFolds;
 
 function leaveRun(event: EventOfType<'RunLeft' | 'RunPlaceLapsed'>, tables: AssetTables): void {
@@ -79,12 +77,6 @@ function updateCost(event: Costing, tables: AssetTables): void {
   updateRun(event, tables, { cost, ...ifSet({ supplierId }) });
   enterInLedger(event, 'RUN_COST', { enterprise: null, minor: cost.minor - (replaces?.cost.minor ?? 0) }, tables);
 }
-
-const updateRun = (
-  event: EventOfType<`Run${string}` & SharedAssetEvent['type']>,
-  tables: AssetTables,
-  change: Change<RunDocument>,
-): void => updateBlock<'RUN'>(event, event.data.runId, tables, change);
 
 const enterInLedger = (
   { data, occurredAt }: Costing | EventOfType<'RunCostShared'>,
