@@ -4,6 +4,7 @@ import type { Quantity } from '../../texts/formatter';
 import { isAboveZero } from '../../parts/money/amounts';
 import type { OfSale, StaffSale } from './staff.query';
 import { useMemberVisit } from '../../visit';
+import { memberColumn } from '../../parts/members/member-column';
 
 export const sumQuantities = (all: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
   value: all.reduce((sum, { quantity }) => sum.plus(quantity.value), new Decimal(0)).toFixed(),
@@ -40,7 +41,8 @@ export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: st
 
 /** What each member promised and delivered. */
 export function Members({ sale }: OfSale) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format } = visit;
   const rows = listMembers(sale, format.now);
   if (rows.length === 0) return null;
   const hasContract = sale.contract !== null;
@@ -54,11 +56,7 @@ export function Members({ sale }: OfSale) {
       hasSearch={rows.length > 8}
       hasDownload
       columns={{
-        name: {
-          label: t('common.member'),
-          value: ({ enterprise }) => format.name(enterprise),
-          href: ({ enterprise }) => enterprise && linkTo('members', enterprise.id),
-        },
+        name: memberColumn(visit),
         status: hasContract && {
           label: t('purchase.status.label'),
           value: ({ status }) => t(`sale.status.${status}`),

@@ -65,8 +65,10 @@ const measures = [
 ] as const;
 type Measure = (typeof measures)[number];
 
-export const loadAssociationRecord = async ({ query }: MemberVisit, year?: number): Promise<YearRecord | null> =>
-  (await query(document, { year: year ?? null })).associationRecord;
+export const loadAssociationRecord = async (
+  { query }: MemberVisit,
+  year: number | null = null,
+): Promise<YearRecord | null> => (await query(document, { year })).associationRecord;
 
 /** The measures that say something, with a column for each finished quarter. */
 export function AssociationRecord({ of: { year, quarters, returning, growingStakes } }: { readonly of: YearRecord }) {
@@ -116,7 +118,7 @@ export function AssociationRecord({ of: { year, quarters, returning, growingStak
 export async function associationPage(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, format, address } = visit;
   const asked = Number(/^2[01]\d\d$/.exec(address.searchParams.get('year') ?? '')?.[0]);
-  const record = await loadAssociationRecord(visit, asked || undefined);
+  const record = await loadAssociationRecord(visit, asked || null);
   if (!record) return undefined;
   const thisYear = new Date(format.now).getUTCFullYear();
   const tabs = [thisYear - 2, thisYear - 1, thisYear].map((year) => ({

@@ -15,7 +15,6 @@ import { Choice, chosenPeriod } from './period';
 import { lastTwelveMonths, monthNames, type Period } from '../../parts/results/months';
 import { choicesDocument, resultsDocument, type Clusters, type Results } from './query';
 import { ByAction, ByMember, ByMonth, buildSheet, Totals, type Unpaid } from './savings';
-import type { Sheet } from '../../download';
 import { withHeader } from '../../parts/page-content';
 import { SavingsByBasis, splitSavings } from '../../parts/money/gain';
 
@@ -27,46 +26,46 @@ export const results: Page = async (visit) => {
   const [{ foundedAt }, clusters] = [choices.association!, choices.clusters?.nodes ?? []];
   const cluster = clusters.find(({ id }) => id === address.searchParams.get('cluster'));
   const period = chosenPeriod(visit, foundedAt);
-  const shown: Shown = period
-    ? await loadResults(visit, period, cluster?.id)
-    : { body: <Notice>{t('results.noDays')}</Notice> };
-  const lastDay = period && lastMomentBefore(period.end);
   const days =
-    period && t('print.period', { from: format.dayAndYear(period.start), until: format.dayAndYear(lastDay!) });
+    period &&
+    t('print.period', {
+      from: format.dayAndYear(period.start),
+      until: format.dayAndYear(lastMomentBefore(period.end)),
+    });
   return withHeader(
     { title: t('results.title'), note: joinWithDots(cluster?.name, days) },
     <>
       <Choice foundedAt={foundedAt} clusters={clusters} clusterId={cluster?.id} />
-      {shown.body}
-      {period && (await loadNetwork(visit, period, cluster ? [cluster] : clusters))}
-      {shown.sheet && <Download sheet={shown.sheet} />}
+      {period ? await loadResults(visit, period, clusters, cluster) : <Notice>{t('results.noDays')}</Notice>}
     </>,
   );
 };
 
-interface Shown {
-  readonly body: ComponentChildren;
-  readonly sheet?: () => Sheet;
-}
-
-async function loadResults(visit: MemberVisit, period: Period, clusterId: string | undefined): Promise<Shown> {
+async function loadResults(
+  visit: MemberVisit,
+  period: Period,
+  clusters: Clusters,
+  cluster?: Clusters[number],
+): Promise<ComponentChildren> {
   const record = await loadAssociationRecord(visit);
   const [data, unpaid] = await Promise.all([
-    visit.query(resultsDocument, { ...period, clusterId: clusterId ?? null }),
+    visit.query(resultsDocument, { ...period, clusterId: cluster?.id ?? null }),
     loadUnpaid(visit),
   ]);
+  const network = await loadNetwork(visit, period, cluster ? [cluster] : clusters);
   const found = unlessWithheld(() => data.results);
   // A role that is limited to a cluster shows the results of that cluster only.
-  if (!found) return { body: <Notice>{visit.t('results.chooseCluster')}</Notice> };
-  const body = (
+  if (!found) return [<Notice>{visit.t('results.chooseCluster')}</Notice>, network];
+  return (
     <>
       <AllSavings of={found} unpaid={unpaid} isUnfinished={period.end === lastTwelveMonths(visit).end} />
       <Participation of={found} />
       <Trust of={found} />
       {record && <AssociationRecord of={record} />}
+      {network}
+      <Download sheet={() => buildSheet(visit, hardSavings(found), unpaid)} />
     </>
   );
-  return { body, sheet: () => buildSheet(visit, hardSavings(found), unpaid) };
 }
 
 async function loadUnpaid(visit: MemberVisit): Promise<Unpaid> {

@@ -3,6 +3,7 @@ import { Card, Columns, Facts, Meter, Stack, Table } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import type { Results } from './query';
 import { TookPartChart, KeptChart } from '../../parts/results/charts';
+import { memberColumn } from '../../parts/members/member-column';
 
 interface Props {
   readonly of: Results;
@@ -49,7 +50,8 @@ export function Participation({ of }: Props) {
 }
 
 function Inactive({ of: { inactive: rows } }: Props) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t } = visit;
   if (rows.length === 0) return null;
   return (
     <Table
@@ -59,11 +61,7 @@ function Inactive({ of: { inactive: rows } }: Props) {
       sort="name"
       pageSize={10}
       columns={{
-        name: {
-          label: t('common.member'),
-          value: ({ enterprise }) => format.name(enterprise),
-          href: ({ enterprise }) => enterprise && linkTo('members', enterprise.id),
-        },
+        name: memberColumn(visit),
         answered: {
           label: t('results.funnel.responded'),
           value: ({ responded: k, invited: n }) =>

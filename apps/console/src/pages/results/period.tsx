@@ -37,7 +37,7 @@ export function Choice({ foundedAt, clusters, clusterId }: ChoiceProps) {
     founded < `${year}` && tab(`${year - 1}`, `${year - 1}-01-01`, `${year - 1}-12-31`),
     founded < `${year}` && tab(t('results.periods.all'), founded),
   ];
-  const options = { '': t('results.allClusters'), ...Object.fromEntries(clusters.map(({ id, name }) => [id, name])) };
+  const options = { '': t('results.allClusters'), ...format.namesById(clusters) };
   return (
     <>
       <Tabs label={t('results.periods.label')} tabs={tabs} />

@@ -4,12 +4,14 @@ import { gatePrice } from '@jointly/kernel';
 import { Card, Stat, Stats, Table } from '../../components';
 import type { Sheet } from '../../download';
 import type { Money } from '../../texts/formatter';
-import { useVisit, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { useVisit, useMemberVisit, type Visit } from '../../visit';
 import { folders } from '../../parts/joint-actions/folders';
 import type { Savings } from './query';
 import { basisText, wordsFor, SavingsChart, type MonthsProps } from '../../parts/results/charts';
+import { memberColumn } from '../../parts/members/member-column';
+import { savingColumns } from '../../parts/results/saving-columns';
 
-export interface SavingsProps {
+interface SavingsProps {
   readonly of: Savings;
 }
 
@@ -60,19 +62,10 @@ export function ByMonth(props: MonthsProps) {
   );
 }
 
-type Amounts = Pick<Savings['byMember'][number], 'baselineCost' | 'jointCost' | 'saving' | 'rate'>;
-
-function amountColumns(visit: MemberVisit, of: Savings) {
-  const words = wordsFor(visit, of);
-  const amount = (label: string, name: 'baselineCost' | 'jointCost' | 'saving') =>
-    ({ label, value: (row: Amounts) => row[name], total: true }) as const;
-  return {
-    alone: amount(words.alone, 'baselineCost'),
-    together: amount(words.together, 'jointCost'),
-    saving: { ...amount(words.saving, 'saving'), place: 'key' as const },
-    rate: { label: visit.t('results.rate'), value: (row: Amounts) => percent(visit, row.rate) },
-  };
-}
+const amountColumns = (visit: Visit, of: Savings) => ({
+  ...savingColumns(wordsFor(visit, of)),
+  rate: { label: visit.t('results.rate'), value: ({ rate }: Pick<Savings, 'rate'>) => percent(visit, rate) },
+});
 
 export function ByAction({ id, unpaid, of }: SavingsProps & { readonly id: string; readonly unpaid: Unpaid }) {
   const visit = useMemberVisit();
@@ -106,11 +99,10 @@ export function ByAction({ id, unpaid, of }: SavingsProps & { readonly id: strin
 
 export function ByMember({ id, of }: SavingsProps & { readonly id: string }) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
   return (
     <Table
       id={id}
-      title={t('results.byMember', { what: wordsFor(visit, of).saving })}
+      title={visit.t('results.byMember', { what: wordsFor(visit, of).saving })}
       rows={of.byMember}
       sort="-saving"
       sortable={['member', 'alone', 'together', 'saving']}
@@ -118,11 +110,7 @@ export function ByMember({ id, of }: SavingsProps & { readonly id: string }) {
       hasDownload={of.byMember.length > 5}
       pageSize={5}
       columns={{
-        member: {
-          label: t('common.member'),
-          value: ({ enterprise }) => format.name(enterprise),
-          href: ({ enterprise }) => enterprise && linkTo('members', enterprise.id),
-        },
+        member: memberColumn(visit),
         ...amountColumns(visit, of),
       }}
     />

@@ -1,10 +1,14 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, Facts, Figure, PageHeader, SavingBar } from '../../components';
+import { Card, Facts, Figure, SavingBar } from '../../components';
 import type { Page } from '../../page';
 import { provenSaving, stageFields } from '../../parts/money/gain';
-import { plus, isZero } from '../../parts/money/amounts';
-import { useVisit } from '../../visit';
+import { isZero } from '../../parts/money/amounts';
+import { useVisit, type Visit } from '../../visit';
+import { groupBy } from '@jointly/kernel';
+import { sumValues } from '../../components/table/columns';
+import type { Money } from '../../texts/formatter';
+import { withHeader } from '../../parts/page-content';
 
 const document = graphql(
   `
@@ -58,62 +62,55 @@ export const why: Page = async (visit, id) => {
   const realised = provenSaving(purchase?.savings)?.realised;
   if (!purchase || !realised) return undefined;
   const { baselineCost, jointCost, saving } = realised;
-  return {
-    title: purchase.title,
-    isNarrow: true,
-    body: (
-      <>
-        <PageHeader
-          back={[linkAs(firm.id, 'purchases', purchase.id), purchase.title]}
-          title={t('saving.title', { firm: firm.name })}
+  const page = withHeader(
+    {
+      back: [linkAs(firm.id, 'purchases', purchase.id), purchase.title],
+      title: t('saving.title', { firm: firm.name }),
+      isNarrow: true,
+    },
+    <>
+      <Card>
+        <Figure value={saving} />
+        <SavingBar
+          base={[Number(jointCost.amount), t('saving.costPaid')]}
+          saved={[Number(saving.amount), t('saving.saved')]}
         />
-        <Card>
-          <Figure value={saving} />
-          <SavingBar
-            base={[Number(jointCost.amount), t('saving.costPaid')]}
-            saved={[Number(saving.amount), t('saving.saved')]}
-          />
-          <Facts
-            of={[
-              [t('saving.costAlone'), format.exact(baselineCost)],
-              [t('saving.costPaid'), `−${format.exact(jointCost)}`],
-            ]}
-            total={[t('saving.saved'), format.exact(saving)]}
-          />
-        </Card>
-        <Sources purchase={purchase} realised={realised} />
-      </>
-    ),
-  };
+        <Facts
+          of={[
+            [t('saving.costAlone'), format.exact(baselineCost)],
+            [t('saving.costPaid'), `−${format.exact(jointCost)}`],
+          ]}
+          total={[t('saving.saved'), format.exact(saving)]}
+        />
+      </Card>
+      <Sources purchase={purchase} realised={realised} />
+    </>,
+  );
+  return { ...page, title: purchase.title };
 };
 
-type CostLine = NonNullable<
-  ResultField<typeof document, 'bulkPurchase'>['part']
->['allocations'][number]['lines'][number];
+type Purchase = ResultField<typeof document, 'bulkPurchase'>;
 
 /** One line for each kind of cost. What was charged by a wrong invoice and taken back adds up to nothing. */
-function linesByKind(lines: readonly CostLine[]): CostLine[] {
-  const sums = new Map<CostLine['kind'], CostLine>();
-  for (const line of lines) {
-    const { amount, currency } = line.amount;
-    const before = sums.get(line.kind)?.amount.amount ?? '0';
-    const sum = plus(amount, before);
-    sums.set(line.kind, { ...line, amount: { amount: sum, currency } });
-  }
-  return [...sums.values()].filter(({ amount }) => !isZero(amount));
+function listCosts({ t, format }: Visit, { part }: Purchase): [label: string, amount: string][] {
+  const lines = part?.allocations.flatMap((one) => one.lines) ?? [];
+  return [...groupBy(lines, ({ kind }) => t(`saving.costKinds.${kind}`))].flatMap(([label, ofKind]) => {
+    const sum = sumValues(ofKind.map(({ amount }) => amount)) as Money;
+    return isZero(sum) ? [] : [[label, format.exact(sum)]];
+  });
 }
 
 interface SourcesProps {
-  readonly purchase: ResultField<typeof document, 'bulkPurchase'>;
+  readonly purchase: Purchase;
   readonly realised: ResultOf<typeof stageFields>;
 }
 
 /** Where the price alone comes from, and what the member paid for each kind of cost. */
 function Sources({ purchase, realised }: SourcesProps) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   const alone = purchase.baselines.find(({ status }) => status === 'VERIFIED');
   const acceptedQuantity = purchase.part?.acceptedQuantity;
-  const lines = linesByKind((purchase.part?.allocations ?? []).flatMap((one) => one.lines));
   return (
     <>
       {alone && acceptedQuantity && (
@@ -129,10 +126,7 @@ function Sources({ purchase, realised }: SourcesProps) {
         </Card>
       )}
       <Card title={t('saving.costPaid')}>
-        <Facts
-          of={lines.map(({ kind, amount }) => [t(`saving.costKinds.${kind}`), format.exact(amount)])}
-          total={[t('table.total'), format.exact(realised.jointCost)]}
-        />
+        <Facts of={listCosts(visit, purchase)} total={[t('table.total'), format.exact(realised.jointCost)]} />
       </Card>
     </>
   );
