@@ -40,7 +40,9 @@ export const auditors: AuditPage = async (visit, part) => {
       {t('audit.invite.title')}
     </LinkButton>
   );
-  const body = (
+  return inAuditFrame(
+    visit,
+    { tab: 'auditors', actions },
     <>
       <Permits permits={permits ?? []} />
       {looks && looks.nodes.length > 0 && (
@@ -58,18 +60,18 @@ export const auditors: AuditPage = async (visit, part) => {
           }}
         />
       )}
-    </>
+    </>,
   );
-  return inAuditFrame(visit, { title: t('audit.tabs.auditors'), body, actions });
 };
 
 function scopeInWords({ t, format }: Visit, { start, end, actions }: Permit): string {
-  const limits = [
-    actions.length > 0 && format.list(actions.map(({ title }) => title)),
-    start && t('audit.auditors.from', { day: format.day(start) }),
-    end && t('audit.auditors.to', { day: format.lastDay(end) }),
-  ];
-  return joinWithDots(...limits) || t('audit.auditors.everything');
+  return (
+    joinWithDots(
+      format.list(actions.map(({ title }) => title)),
+      start && t('audit.auditors.from', { day: format.day(start) }),
+      end && t('audit.auditors.to', { day: format.lastDay(end) }),
+    ) || t('audit.auditors.everything')
+  );
 }
 
 function Permits({ permits }: { readonly permits: readonly Permit[] }) {

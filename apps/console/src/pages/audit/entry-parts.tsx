@@ -3,6 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { PaperLink, Row } from '../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../visit';
+import { joinWithDots } from '../../texts/join';
 
 export const entryFields = graphql(`
   fragment EntryFields on LogEntry {
@@ -46,12 +47,17 @@ export const linkToEntry = ({ linkTo }: MemberVisit, sequence: number): string =
   linkTo('audit', 'entries', `${sequence}`);
 
 /** The API's sentence, with amounts and times as the reader writes them. */
-export const describeEntry = ({ format }: Visit, { summary }: Pick<Entry, 'summary'>): string =>
+export const describeEntry = ({ format }: Visit, { summary }: Entry): string =>
   format
     .withMoments(summary)
     .replace(/(?<![\w.,])(-?\d+(?:\.\d+)?) ([A-Z]{3})\b/g, (_, amount: string, currency: string) =>
       format.money({ amount, currency }),
     );
+
+/** That sentence as a link to the event's page. */
+export const describeWithLink = (visit: MemberVisit, entry: Entry) => (
+  <a href={linkToEntry(visit, entry.sequence)}>{describeEntry(visit, entry)}</a>
+);
 
 export const describeActor = ({ t, format }: Visit, person: { readonly name: string | null } | null): string =>
   person ? format.name(person) : t('audit.entry.automatic');
@@ -72,11 +78,11 @@ export function describeDecisions(visit: Visit, { decisions, recordedBy }: Entry
     t(`audit.entry.steps.${step}`, { name: describeActor(visit, person) }),
   );
   const isUndecided = decisions.every(({ step }) => step === 'PROPOSED');
-  return [...steps, ...(isUndecided ? [t('audit.entry.undecided')] : [])].join(' · ');
+  return joinWithDots(...steps, isUndecided && t('audit.entry.undecided'));
 }
 
 /** A paper that this server can't show is named by its address, so that the auditor can ask for it. */
-export function Papers({ of: { papers } }: { readonly of: Pick<Entry, 'papers'> }) {
+export function Papers({ of: { papers } }: { readonly of: Entry }) {
   const { t } = useVisit();
   if (papers.length === 0) return null;
   return (

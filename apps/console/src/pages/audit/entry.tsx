@@ -38,7 +38,9 @@ export const entryPage: AuditPage = async (visit, number = '') => {
   if (!entry) return undefined;
   const { sequence, details, detailCount, causedBy } = entry;
   const title = t('audit.entry.number', { sequence });
-  const body = (
+  return inAuditFrame(
+    visit,
+    { tab: 'history', title },
     <>
       <Card title={describeEntry(visit, entry)} note={title} footer={<Links access={visit.access} entry={entry} />}>
         <Facts
@@ -47,7 +49,10 @@ export const entryPage: AuditPage = async (visit, number = '') => {
             [t('audit.entry.recorded'), formatMoment(visit, entry.recordedAt)],
             [t('audit.entry.dated'), describeOtherDay(visit, entry)],
             [t('audit.entry.recordedBy'), describeActor(visit, entry.recordedBy)],
-            causedBy !== null && [t('audit.entry.cause'), <EntryLink sequence={causedBy} />],
+            causedBy !== null && [
+              t('audit.entry.cause'),
+              <a href={linkToEntry(visit, causedBy)}>{t('audit.entry.number', { sequence: causedBy })}</a>,
+            ],
             ...listDecisions(visit, entry),
           ]}
         />
@@ -60,15 +65,9 @@ export const entryPage: AuditPage = async (visit, number = '') => {
       {detailCount > details.length && (
         <p>{t('audit.entry.firstRows', { count: details.length, total: detailCount })}</p>
       )}
-    </>
+    </>,
   );
-  return inAuditFrame(visit, { title, body, tab: 'history' });
 };
-
-function EntryLink({ sequence }: { readonly sequence: number }) {
-  const visit = useMemberVisit();
-  return <a href={linkToEntry(visit, sequence)}>{visit.t('audit.entry.number', { sequence })}</a>;
-}
 
 const listDecisions = (visit: AuditVisit, { decisions }: Entry) =>
   decisions.map(({ step, person, sequence, recordedAt }) => {
@@ -76,10 +75,15 @@ const listDecisions = (visit: AuditVisit, { decisions }: Entry) =>
     return [label, <a href={linkToEntry(visit, sequence)}>{formatMoment(visit, recordedAt)}</a>] as const;
   });
 
-function Links({ entry, access }: { readonly entry: Entry; readonly access: Access }) {
+function Links({
+  entry: { within, sequence, type, topic },
+  access,
+}: {
+  readonly entry: Entry;
+  readonly access: Access;
+}) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { within, sequence, type, topic } = entry;
   const action = ['PLAN', 'PEOPLE', 'RULES'].includes(topic) ? undefined : within?.id;
   const replayed = topic === 'MONEY' && access.isFull ? 'books' : action;
   return (

@@ -16,7 +16,6 @@ export const logCheckFields = graphql(`
     startedAt
   }
 `);
-type LogCheck = ResultOf<typeof logCheckFields>;
 
 const document = graphql(
   `
@@ -48,7 +47,9 @@ export const logExport: AuditPage = async (visit) => {
   const { checkpoint, logCheck } = await visit.query(document);
   const { size, note, onPaper, key } = checkpoint!;
   const association = address.pathname.split('/')[1]!;
-  const body = (
+  return inAuditFrame(
+    visit,
+    { tab: 'export' },
     <Columns hasAside>
       <Stack>
         <Card title={t('logExport.keep')}>
@@ -65,7 +66,7 @@ export const logExport: AuditPage = async (visit) => {
             {t('logExport.onPaper')} <code>{onPaper}</code>
           </small>
         </Card>
-        {keepsBooks(visit) ? <Notice>{t('logExport.onlyAuditors')}</Notice> : <DownloadLog access={visit.access} />}
+        {keepsBooks(visit) ? <Notice>{t('logExport.onlyAuditors')}</Notice> : <DownloadLog {...visit.access} />}
         <Card title={t('logExport.check')}>
           <p>{t('logExport.checkHelp')}</p>
           <Row>
@@ -79,21 +80,20 @@ export const logExport: AuditPage = async (visit) => {
       </Stack>
       <Stack>
         <Card title={t('logCheck.title')}>
-          <ServerCheck of={logCheck!} />
+          <ServerCheck {...logCheck!} />
         </Card>
       </Stack>
-    </Columns>
+    </Columns>,
   );
-  return inAuditFrame(visit, { title: t('audit.tabs.export'), body });
 };
 
 /** Without its script, the browser itself downloads the file and shows how much has arrived. */
-function DownloadLog({ access }: { readonly access: Access }) {
+function DownloadLog({ isFull }: Access) {
   const { t, linkAs } = useMemberVisit();
   return (
     <Card title={t('logExport.download')}>
       <p>
-        {t('logExport.downloadHelp')} {!access.isFull && t('logExport.limited')}
+        {t('logExport.downloadHelp')} {!isFull && t('logExport.limited')}
       </p>
       <Row>
         <a class="btn primary" id="log" download href={linkAs(undefined, ...logExportPath)}>
@@ -109,10 +109,8 @@ function DownloadLog({ access }: { readonly access: Access }) {
 }
 
 /** What the server found when it checked its own log. */
-export function ServerCheck({ of }: { readonly of: LogCheck }) {
+export function ServerCheck({ size, checked, faultAt, startedAt }: ResultOf<typeof logCheckFields>) {
   const { t, format, address, linkTo } = useMemberVisit();
-  const { size, checked, faultAt, startedAt } = of;
-  const since = { day: format.day(startedAt), time: format.time(startedAt) };
   const goOn = (
     <a class="no-print" href={address.pathname}>
       {t('logCheck.goOn')}
@@ -125,7 +123,10 @@ export function ServerCheck({ of }: { readonly of: LogCheck }) {
     <Checks
       of={[
         faultAt === null
-          ? { tone: 'good', text: t('logCheck.intact', { checked, ...since }) }
+          ? {
+              tone: 'good',
+              text: t('logCheck.intact', { checked, day: format.day(startedAt), time: format.time(startedAt) }),
+            }
           : { tone: 'bad', text: t('logCheck.fault', { faultAt }) },
         faultAt === null &&
           checked < size && {

@@ -6,6 +6,7 @@ import { Card, Facts, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { groupName } from '../../parts/money/group-name';
 import { getLabel, valuesInWords, type Value } from '../../parts/approvals/change-words';
+import { uniqBy } from 'es-toolkit';
 
 const valueFields = graphql(`
   fragment RecordedValueFields on ChangeValue {
@@ -112,13 +113,10 @@ const mostColumns = 6;
 function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total: number | undefined }) {
   const visit = useVisit();
   const { t } = visit;
-  const name = getHeading(visit, rows[0]!);
-  const parts = [
-    ...groupBy(
-      rows.flatMap(({ after }) => after),
-      ({ field }) => field,
-    ).values(),
-  ].map(([part]) => part!);
+  const parts = uniqBy(
+    rows.flatMap(({ after }) => after),
+    ({ field }) => field,
+  );
   const [ownColumns, rest] =
     parts.length > mostColumns ? [parts.slice(0, mostColumns - 1), parts.slice(mostColumns - 1)] : [parts, []];
   const columnOf = (label: string, shown: readonly Value[]): Column<Field> => ({
@@ -137,7 +135,7 @@ function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total
   return (
     <Table
       id={rows[0]!.field}
-      title={name}
+      title={getHeading(visit, rows[0]!)}
       note={note}
       rows={rows}
       columns={columns}

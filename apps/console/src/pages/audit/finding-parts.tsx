@@ -34,16 +34,12 @@ export function SplitBars({ of: { parts, amount, limit } }: { readonly of: Findi
 /** The officers' notes, each with its author and day. */
 export function Notes({ of: { notes } }: { readonly of: Finding }) {
   const { t, format } = useVisit();
-  return (
-    <>
-      {notes.map(({ text, writtenAt, writtenBy }) => (
-        <p>
-          <q>{text ?? t('findings.erasedNote')}</q>{' '}
-          <small>
-            {format.name(writtenBy)}, {format.dayAndYear(writtenAt)}
-          </small>
-        </p>
-      ))}
-    </>
-  );
+  return notes.map(({ text, writtenAt, writtenBy }) => (
+    <p>
+      <q>{text ?? t('findings.erasedNote')}</q>{' '}
+      <small>
+        {format.name(writtenBy)}, {format.dayAndYear(writtenAt)}
+      </small>
+    </p>
+  ));
 }

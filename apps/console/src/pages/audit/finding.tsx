@@ -51,11 +51,14 @@ export async function oneFinding(visit: AuditVisit, id: string) {
   const { finding } = await visit.query(oneDocument, { id });
   if (!finding) return undefined;
   const { rule, events, linked } = finding;
-  const title = t(`findings.title.${rule}`);
   const entries = events.toReversed().map((entry) => inTimeline(visit, entry));
   const actions = linked.flatMap(({ title: name, action }) => (action ? [{ name, ...action }] : []));
   return withHeader(
-    { back: [linkTo('audit', 'findings'), t('audit.tabs.findings')], title, badge: <Status of={finding} /> },
+    {
+      back: [linkTo('audit', 'findings'), t('audit.tabs.findings')],
+      title: t(`findings.title.${rule}`),
+      badge: <Status of={finding} />,
+    },
     <Columns hasAside>
       <Stack>
         <Card title={t('findings.what')}>

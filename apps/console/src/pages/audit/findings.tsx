@@ -34,22 +34,23 @@ export const findings: AuditPage = async (visit, id) => {
   if (id !== undefined) return oneFinding(visit, id);
   const { t } = visit;
   const { groups, isAcrossActions } = await loadFindings(visit);
-  const body = (
+  return inAuditFrame(
+    visit,
+    { tab: 'findings' },
     <>
       <Notice>
         {t('findings.help')} {!isAcrossActions && t('findings.limited')}
       </Notice>
       {groups.map((group) => (
-        <Group group={group} />
+        <Group {...group} />
       ))}
       {groups.length === 0 && (
         <Card isFlush>
           <NothingFound />
         </Card>
       )}
-    </>
+    </>,
   );
-  return inAuditFrame(visit, { title: t('audit.tabs.findings'), body });
 };
 
 function NothingFound() {
@@ -61,10 +62,9 @@ function NothingFound() {
   );
 }
 
-function Group({ group }: { readonly group: Findings['groups'][number] }) {
+function Group({ rule, count, findings: rows }: Findings['groups'][number]) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
-  const { rule, count, findings: rows } = group;
   const cut = count > rows.length ? ` ${t('findings.onlyLatest', { shown: rows.length, count })}` : '';
   return (
     <Table

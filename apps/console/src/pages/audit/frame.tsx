@@ -31,34 +31,40 @@ export type AuditPage = (visit: AuditVisit, ...path: string[]) => Promise<PageCo
 
 type Tab = NameIn<'audit.tabs'>;
 
-/** The tabs after the overview, by the second part of their path. Only officers have the last. */
-const tabs: readonly Tab[] = ['history', 'replay', 'savings', 'findings', 'export', 'report', 'auditors'];
+/** After the overview, each is also the second part of its path. Only officers have the last. */
+const tabs: readonly Tab[] = ['overview', 'history', 'replay', 'savings', 'findings', 'export', 'report', 'auditors'];
 
-interface Content {
-  readonly title: string;
-  readonly body: ComponentChildren;
-  /** Buttons in the header. */
+interface Header {
+  readonly tab: Tab;
+  /** Without it, the page has the name of its tab. */
+  readonly title?: string;
   readonly actions?: ComponentChildren;
-  /** The tab that the page belongs to, if its path names none. */
-  readonly tab?: Tab;
 }
 
 /** A page of the audit, below its header and tabs. */
-export function inAuditFrame(visit: AuditVisit, { title, body, actions, tab }: Content): PageContent {
-  const { t, linkTo, address } = visit;
-  const shown = tabs.filter((one) => one !== 'auditors' || keepsBooks(visit));
-  const current = tab ?? address.pathname.split('/')[3] ?? '';
-  const all = [
-    { href: linkTo('audit'), label: t('audit.tabs.overview'), isCurrent: current === '' },
-    ...shown.map((one) => ({ href: linkTo('audit', one), label: t(`audit.tabs.${one}`), isCurrent: current === one })),
-  ];
+export function inAuditFrame(
+  visit: AuditVisit,
+  { tab, title, actions }: Header,
+  content: ComponentChildren,
+): PageContent {
+  const { t, format, linkTo, access } = visit;
+  const note = access.expiresAt
+    ? t('audit.readOnly', { day: format.lastDay(access.expiresAt) })
+    : t('audit.forOfficers');
+  const shown = tabs
+    .filter((one) => one !== 'auditors' || keepsBooks(visit))
+    .map((one) => ({
+      href: one === 'overview' ? linkTo('audit') : linkTo('audit', one),
+      label: t(`audit.tabs.${one}`),
+      isCurrent: one === tab,
+    }));
   return {
-    title,
+    title: title ?? t(`audit.tabs.${tab}`),
     body: (
       <>
-        <PageHeader title={t('audit.title')} note={accessInWords(visit)} actions={actions} />
-        <Tabs label={t('audit.title')} tabs={all} />
-        {body}
+        <PageHeader title={t('audit.title')} note={note} actions={actions} />
+        <Tabs label={t('audit.title')} tabs={shown} />
+        {content}
       </>
     ),
   };
@@ -68,8 +74,4 @@ export function inAuditFrame(visit: AuditVisit, { title, body, actions, tab }: C
 export function linkWith({ linkAs }: MemberVisit, path: string[], values: Record<string, string | undefined>): string {
   const given = Object.entries(values).filter((entry): entry is [string, string] => entry[1] !== undefined);
   return `${linkAs(undefined, 'audit', ...path)}?${new URLSearchParams(given)}`;
-}
-
-function accessInWords({ t, format, access: { expiresAt } }: AuditVisit): string {
-  return expiresAt ? t('audit.readOnly', { day: format.lastDay(expiresAt) }) : t('audit.forOfficers');
 }

@@ -1,9 +1,9 @@
 // The history of the association, a joint action or a member, with filters and as a file.
 import type { VariablesOf } from 'gql.tada';
-import { loadAll } from '../../api/all';
+import { loadAll, type Connection } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { Card, EmptyState, Field, Hidden, LinkButton, Notice, Table, Download, Alert } from '../../components';
-import type { Sheet } from '../../download';
+import type { Sheet, SheetCell } from '../../download';
 import { joinWithDots } from '../../texts/join';
 import {
   entryFields,
@@ -88,7 +88,9 @@ export const history: AuditPage = async (visit) => {
     aboutId: readId(visit, 'about') ?? (access.actionCount ? subjects.actions[0]?.id : null) ?? null,
     personId: readId(visit, 'person') ?? null,
     topics: topic ? [topic] : type ? null : [...usualTopics],
-    ...{ type, start: from.at, end: to.at },
+    type,
+    start: from.at,
+    end: to.at,
   };
   const load = async (first: number, after: string | null) =>
     (await visit.query(entriesDocument, { ...filter, first, after })).logEntries;
@@ -108,7 +110,7 @@ export const history: AuditPage = async (visit) => {
       )}
     </>
   );
-  return { ...inAuditFrame(visit, { title: t('audit.tabs.history'), body }), ...(isTooLong && { status: 422 }) };
+  return { ...inAuditFrame(visit, { tab: 'history' }, body), ...(isTooLong && { status: 422 }) };
 };
 
 interface FiltersProps {
@@ -118,14 +120,13 @@ interface FiltersProps {
 }
 
 function Filters({ access, subjects, filter }: FiltersProps) {
-  const visit = useMemberVisit();
-  const { t, address, linkTo } = visit;
+  const { t, format, address, linkTo } = useMemberVisit();
   const chosen = (name: string) => address.searchParams.get(name) ?? '';
   const about = {
     ...(!access.actionCount && { '': t('audit.history.association') }),
-    ...visit.format.namesById([...subjects.actions, ...subjects.members]),
+    ...format.namesById([...subjects.actions, ...subjects.members]),
   };
-  const people = { '': t('audit.history.anybody'), ...visit.format.namesById(subjects.people) };
+  const people = { '': t('audit.history.anybody'), ...format.namesById(subjects.people) };
   const kinds = { '': t('audit.history.usual'), ...t.labels('audit.topics', topics) };
   return (
     <Card>
@@ -149,7 +150,7 @@ function Filters({ access, subjects, filter }: FiltersProps) {
   );
 }
 
-function Entries({ rows }: { readonly rows: Parameters<typeof Table<Entry>>[0]['rows'] }) {
+function Entries({ rows }: { readonly rows: Connection<Entry> }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const dated = (entry: Entry) => {
@@ -184,7 +185,7 @@ function buildSheet(visit: AuditVisit, entries: readonly Entry[]): Sheet {
   const { t, format } = visit;
   const namesOf = ({ decisions }: Entry, ...steps: readonly string[]) =>
     decisions.flatMap(({ step, person }) => (steps.includes(step) ? describeActor(visit, person) : [])).join(', ');
-  const columns: readonly (readonly [string, (entry: Entry) => Sheet['rows'][number][number]])[] = [
+  const columns: readonly (readonly [string, (entry: Entry) => SheetCell])[] = [
     [t('audit.history.entry'), ({ sequence }) => sequence],
     [t('audit.entry.recorded'), ({ recordedAt }) => ({ day: format.timeField(recordedAt) })],
     [t('audit.entry.dated'), ({ happenedAt }) => ({ day: format.field(happenedAt) })],

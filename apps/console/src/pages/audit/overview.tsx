@@ -1,7 +1,7 @@
 // The first page of an audit: what the permit covers, and a way into each part.
 import { graphql } from '../../api/graphql';
 import { Card, Columns, Facts, Figure, LinkButton, Stack, Task, TaskCard, Timeline } from '../../components';
-import { linkToEntry, describeDecisions, describeEntry } from './entry-parts';
+import { describeDecisions, describeWithLink } from './entry-parts';
 import { FindingsCard, loadFindings } from './findings';
 import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
 import { entriesDocument, usualTopics } from './history';
@@ -28,10 +28,17 @@ const totalsDocument = graphql(`
 export const overview: AuditPage = async (visit) => {
   const { t } = visit;
   const subjects = await loadSubjects(visit);
-  const body = (
+  const actions = (
+    <LinkButton href={visit.linkTo('audit', 'export')} look="primary" icon="download">
+      {t('logExport.downloadAndCheck')}
+    </LinkButton>
+  );
+  return inAuditFrame(
+    visit,
+    { tab: 'overview', title: t('audit.title'), actions },
     <>
       <Columns>
-        <Permit access={visit.access} />
+        <Permit {...visit.access} />
         <Card title={t('audit.replay.title')} note={t('audit.replay.about')}>
           <ReplayForm access={visit.access} subjects={subjects} />
         </Card>
@@ -41,19 +48,12 @@ export const overview: AuditPage = async (visit) => {
         <Stack>{await loadSavingsCard(visit, subjects)}</Stack>
         {await loadHistoryCard(visit, subjects)}
       </Columns>
-    </>
+    </>,
   );
-  const actions = (
-    <LinkButton href={visit.linkTo('audit', 'export')} look="primary" icon="download">
-      {t('logExport.downloadAndCheck')}
-    </LinkButton>
-  );
-  return inAuditFrame(visit, { title: t('audit.title'), body, actions });
 };
 
-function Permit({ access }: { readonly access: Access }) {
+function Permit({ start, end, actionCount }: Access) {
   const { t, format } = useMemberVisit();
-  const { start, end, actionCount } = access;
   return (
     <Card title={t('audit.permit.title')}>
       <Facts
@@ -94,7 +94,7 @@ async function loadHistoryCard(visit: AuditVisit, { actions }: Subjects) {
   if (aboutId === undefined) return null;
   const { logEntries } = await visit.query(entriesDocument, { first: 6, aboutId, topics: [...usualTopics] });
   const entries = (logEntries?.nodes ?? []).map((entry) => ({
-    text: <a href={linkToEntry(visit, entry.sequence)}>{describeEntry(visit, entry)}</a>,
+    text: describeWithLink(visit, entry),
     at: entry.recordedAt,
     note: describeDecisions(visit, entry),
   }));

@@ -5,7 +5,7 @@ import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Field, LinkButton, Notice, Row } from '../../components';
 import { lastMomentBefore } from '../../texts/moments';
 import { QueryFailed, useMemberVisit, type MemberVisit } from '../../visit';
-import { entryFields, linkToEntry, formatMoment, Papers, describeDecisions, describeEntry } from './entry-parts';
+import { entryFields, formatMoment, Papers, describeDecisions, describeWithLink } from './entry-parts';
 import { Differences, Fields, recordedFields } from './fields';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
 import { readDay, readId, NameSearch, loadSubjects, type Subjects } from './subjects';
@@ -89,7 +89,9 @@ export const replay: AuditPage = async (visit) => {
   const day = readDay(visit, 'day', 'end');
   const found = day.error ?? (of === undefined ? t('audit.replay.noActions') : await loadReplay(visit, of, day.at));
   const shownDay = typeof found === 'string' ? day.typed : visit.format.field(found.asOf);
-  const body = (
+  return inAuditFrame(
+    visit,
+    { tab: 'replay' },
     <>
       <Card>
         <ReplayForm access={visit.access} subjects={subjects} of={of} day={shownDay} />
@@ -99,9 +101,8 @@ export const replay: AuditPage = async (visit) => {
       ) : (
         <Past of={of!} name={choices[of!]!} replay={found} />
       )}
-    </>
+    </>,
   );
-  return inAuditFrame(visit, { title: t('audit.tabs.replay'), body });
 };
 
 /** `of` is "books", "indicators", the id of a member (for its indicators) or that of a joint action. */
@@ -169,14 +170,11 @@ function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, st
         <EmptyState icon="clock" title={t('audit.replay.nothingYet', { day: format.day(asOf) })} action={steps} />
       </Card>
     );
-  const { sequence, recordedAt } = lastEntry;
   return (
     <>
-      <Card title={t('audit.replay.lastEntry')} note={formatMoment(visit, recordedAt)} action={steps} isFlush>
+      <Card title={t('audit.replay.lastEntry')} note={formatMoment(visit, lastEntry.recordedAt)} action={steps} isFlush>
         <div class="body stack tight">
-          <p>
-            <a href={linkToEntry(visit, sequence)}>{describeEntry(visit, lastEntry)}</a>
-          </p>
+          <p>{describeWithLink(visit, lastEntry)}</p>
           <small>{describeDecisions(visit, lastEntry)}</small>
           <Papers of={lastEntry} />
           {changes.length === 0 && <small>{t('audit.replay.noChanges')}</small>}

@@ -120,7 +120,9 @@ export const report: AuditPage = async (visit) => {
   // The checkpoint comes last, so that it covers all that the report shows.
   const { checkpoint, logCheck } = await visit.query(document);
   const title = t('report.title');
-  const body = (
+  return inAuditFrame(
+    visit,
+    { tab: 'report', title },
     <PrintSheet
       from={who.association!.name}
       title={title}
@@ -136,9 +138,9 @@ export const report: AuditPage = async (visit) => {
       }
     >
       <h3>{t('report.scope')}</h3>
-      <Scope access={visit.access} />
+      <Scope {...access} />
       <h3>{t('report.verified')}</h3>
-      <ServerCheck of={logCheck!} />
+      <ServerCheck {...logCheck!} />
       <Checks of={[{ text: t('report.notVerified') }]} />
       <h3>{t('report.totals')}</h3>
       {!access.isFull && <p>{t('report.limitedTotals')}</p>}
@@ -147,18 +149,16 @@ export const report: AuditPage = async (visit) => {
         {t('audit.tabs.findings')} ({format.number(found.count)})
       </h3>
       <AllFindings of={found} />
-    </PrintSheet>
+    </PrintSheet>,
   );
-  return inAuditFrame(visit, { title, body });
 };
 
-function Scope({ access }: { readonly access: Access }) {
+function Scope({ start, end, actionCount, isRecorded }: Access) {
   const { t, format, who } = useMemberVisit();
-  const { start, end, actionCount } = access;
   return (
     <Facts
       of={[
-        [t(access.isRecorded ? 'report.auditor' : 'report.byOfficer'), who.me?.person?.name],
+        [t(isRecorded ? 'report.auditor' : 'report.byOfficer'), who.me?.person?.name],
         [t('audit.permit.from'), start ? format.dayAndYear(start) : t('audit.permit.founding')],
         [t('audit.permit.to'), format.dayAndYear(end ? lastMomentBefore(end) : format.now)],
         [t('audit.permit.actions'), actionCount ? format.number(actionCount) : t('audit.permit.all')],

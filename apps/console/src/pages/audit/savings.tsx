@@ -3,17 +3,10 @@ import { graphql, type ResultField } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, EmptyState, Figure, LinkButton, Notice, Row, Table, Task, TaskCard } from '../../components';
 import { useMemberVisit, type Visit } from '../../visit';
-import {
-  entryFields,
-  linkToEntry,
-  formatMoment,
-  Papers,
-  describeDecisions,
-  describeEntry,
-  type Entry,
-} from './entry-parts';
+import { entryFields, formatMoment, Papers, describeDecisions, describeWithLink } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
 import { loadSubjects } from './subjects';
+import { savingColumns } from '../../parts/results/saving-columns';
 
 const document = graphql(
   `
@@ -63,15 +56,13 @@ const document = graphql(
 );
 
 type Trace = ResultField<typeof document, 'savingTrace'>;
-type Total = Trace['totals'][number];
 
 /** `/savings`, `/savings/<joint action>` and `/savings/<joint action>/<member>`. */
 export const savings: AuditPage = async (visit, ...path) => {
   const { t, access } = visit;
   const [actionId = null, enterpriseId = null] = path;
   if (path.some((id) => !/^[\w-]{1,80}$/.test(id))) return undefined;
-  const title = t('audit.tabs.savings');
-  if (!actionId && !access.isFull) return inAuditFrame(visit, { title, body: await permittedActions(visit) });
+  if (!actionId && !access.isFull) return inAuditFrame(visit, { tab: 'savings' }, await permittedActions(visit));
   const data = await visit.query(document, { actionId, enterpriseId });
   const trace = unlessWithheld(() => data.savingTrace);
   // Null means that there is no such trace. Undefined means that it is withheld.
@@ -96,7 +87,7 @@ export const savings: AuditPage = async (visit, ...path) => {
   ) : (
     <Notice tone="wait">{t('audit.outsidePeriod')}</Notice>
   );
-  return inAuditFrame(visit, { title, body });
+  return inAuditFrame(visit, { tab: 'savings' }, body);
 };
 
 /** A limited permit does not open the association's total, so the way begins at a joint action. */
@@ -132,7 +123,7 @@ export const describeBasis = ({ t }: Visit, { basis }: { readonly basis: string 
   t.optional(`results.bases.${basis}`) ?? t.optional(`audit.savings.bases.${basis}`) ?? basis;
 
 interface PartsProps {
-  readonly total: Total;
+  readonly total: Trace['totals'][number];
   readonly id: string;
   readonly path: readonly string[];
 }
@@ -141,11 +132,10 @@ interface PartsProps {
 function Parts({ total, id, path }: PartsProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const title = describeBasis(visit, total);
   return (
     <Table
       id={id}
-      title={title}
+      title={describeBasis(visit, total)}
       note={t(total.isHard ? 'audit.savings.hard' : 'audit.savings.soft')}
       action={<Figure value={total.saving} />}
       rows={total.parts}
@@ -158,9 +148,7 @@ function Parts({ total, id, path }: PartsProps) {
           value: ({ of }) => format.name(of),
           href: ({ of }) => (path.length < 2 ? linkTo('audit', 'savings', ...path, of.id) : undefined),
         },
-        alone: { label: t('audit.savings.alone'), value: ({ baselineCost }) => baselineCost, total: true },
-        together: { label: t('audit.savings.together'), value: ({ jointCost }) => jointCost, total: true },
-        saving: { label: t('audit.savings.saving'), value: ({ saving }) => saving, total: true, place: 'key' },
+        ...savingColumns(t.labels('audit.savings', ['alone', 'together', 'saving'])),
       }}
     />
   );
@@ -178,23 +166,16 @@ function Source({ source, actionId }: { source: Trace['sources'][number]; action
     <Card title={t(`audit.savings.steps.${source.step}`)} action={earlier} isFlush>
       <ol class="trace">
         {source.entries.map((entry) => (
-          <Step entry={entry} />
+          <li>
+            {describeWithLink(visit, entry)}
+            <b class="num">{entry.amount && visit.format.exact(entry.amount)}</b>
+            <small>
+              {formatMoment(visit, entry.recordedAt)} · {describeDecisions(visit, entry)}
+            </small>
+            <Papers of={entry} />
+          </li>
         ))}
       </ol>
     </Card>
-  );
-}
-
-function Step({ entry }: { readonly entry: Entry }) {
-  const visit = useMemberVisit();
-  return (
-    <li>
-      <a href={linkToEntry(visit, entry.sequence)}>{describeEntry(visit, entry)}</a>
-      <b class="num">{entry.amount && visit.format.exact(entry.amount)}</b>
-      <small>
-        {formatMoment(visit, entry.recordedAt)} · {describeDecisions(visit, entry)}
-      </small>
-      <Papers of={entry} />
-    </li>
   );
 }
