@@ -54,20 +54,3 @@ export const membersCanAnswer = ({ phase }: Staged): boolean => phase === 'OPEN'
 
 /** Whether the purchase failed or was cancelled. */
 const failedOrWasCancelled = (phase: Phase): boolean => stages[phase] === -1;
-
-interface Volume {
-  readonly members: number;
-  readonly quantity: { readonly value: string };
-}
-
-/** Whether the purchase would reach its threshold if all members ordered what they asked for. */
-export const isEnoughAskedFor = ({
-  demanded,
-  threshold,
-}: {
-  readonly demanded: Volume | null;
-  readonly threshold: Volume;
-}): boolean =>
-  demanded !== null &&
-  demanded.members >= threshold.members &&
-  Number(demanded.quantity.value) >= Number(threshold.quantity.value);

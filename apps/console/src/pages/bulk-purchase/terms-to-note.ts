@@ -1,20 +1,13 @@
 import { present } from '../../components';
 import type { Visit } from '../../visit';
-
-interface Purchase {
-  readonly item: { readonly unit: string };
-  readonly packSize: string | null;
-  readonly terms: {
-    readonly prepayment: {
-      readonly share: string;
-      readonly dueAt: string;
-      readonly waivedForGoodRecord: boolean | null;
-    } | null;
-  };
-}
+import type { MyPurchase } from './member/member.query';
+import type { StaffPurchase } from './staff/data';
 
 /** The terms that only some purchases have: whole packs, and a payment before the order. */
-export const termsToNote = ({ t, format }: Visit, { item, packSize, terms: { prepayment } }: Purchase): string[] =>
+export const termsToNote = (
+  { t, format }: Visit,
+  { item, packSize, terms: { prepayment } }: MyPurchase | StaffPurchase,
+): string[] =>
   present([
     packSize !== null && t('purchase.answer.packSize', { size: format.quantity({ value: packSize, unit: item.unit }) }),
     prepayment &&

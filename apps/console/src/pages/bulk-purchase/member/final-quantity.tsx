@@ -24,8 +24,9 @@ export function FinalQuantity({ purchase }: Parts) {
   const isLess = ordered !== undefined && Number(quantity.value) < Number(ordered.value);
   const isHandedOut = purchase.part?.isHandedOut;
   const notes = [
-    isHandedOut && ordered && t('purchase.myOrder.handedOut', { ordered: format.quantity(ordered) }),
-    !isHandedOut && isLess && t('purchase.myOrder.reduced', { ordered: format.quantity(ordered) }),
+    ordered &&
+      (isHandedOut || isLess) &&
+      t(isHandedOut ? 'purchase.myOrder.handedOut' : 'purchase.myOrder.reduced', { ordered: format.quantity(ordered) }),
     purchase.phase === 'ORDERED' && t('purchase.myOrder.confirmed'),
   ];
   return (

@@ -42,7 +42,9 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       {isAnswered(visit, parts) && <AnswerForm {...parts} />}
       <Price {...parts} />
       {!showsOtherQuantity && <Prepayment {...parts} />}
-      <Collection {...parts} />
+      {purchase.collection && isBuyer(purchase) && (
+        <Card title={visit.t('purchase.collection.title')}>{purchase.collection}</Card>
+      )}
       <Pool {...parts} />
       <Terms {...parts} />
       <Wishes {...parts} />
@@ -94,14 +96,6 @@ function MaximumTooLow({ purchase: { part, phase, currency } }: Parts) {
   if (phase !== 'COMMITTING' || order?.status !== 'BINDING' || order.counts) return null;
   const maximum = `${format.price(order.maximumLandedUnitPrice)} ${currency}`;
   return <Notice tone="bad">{t('purchase.myOrder.maximumTooLow', { maximum })}</Notice>;
-}
-
-/** Where and when members collect their goods. */
-function Collection({ purchase }: Parts) {
-  const { t } = useVisit();
-  const { collection } = purchase;
-  if (!collection || !isBuyer(purchase)) return null;
-  return <Card title={t('purchase.collection.title')}>{collection}</Card>;
 }
 
 /** What the member agrees to by its order, in a few sentences. */

@@ -1,12 +1,11 @@
 import { Card, Facts, Meter } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import type { Parts } from './member.query';
-import { useMemberVisit } from '../../../visit';
+import { useVisit } from '../../../visit';
 
 /** How full the pool is, and the price alone, at the minimum, now, and at the next quantity with a lower price. */
 export function Pool({ purchase, quote }: Parts) {
-  const visit = useMemberVisit();
-  const { t, format } = visit;
+  const { t, format } = useVisit();
   const { progress, threshold, item, phase } = purchase;
   if (phase !== 'OPEN' && phase !== 'COMMITTING') return null;
   const minimum = format.quantity(threshold.quantity);

@@ -38,22 +38,24 @@ interface StepButtonProps {
   readonly id: 'less' | 'more';
   /** The quantity after the step. */
   readonly value: number;
-  readonly label: string;
   readonly step: number;
+  readonly unit: string;
   /** Whether quantities are whole steps. */
   readonly isWhole: boolean;
 }
 
 /** A link to this page with another quantity, so that it also works without a script. */
-function StepButton({ id, value, label, step, isWhole }: StepButtonProps) {
-  const { format, firm } = useMemberVisit();
+function StepButton({ id, value, step, unit, isWhole }: StepButtonProps) {
+  const { t, format, firm } = useMemberVisit();
   const parameters = new URLSearchParams({ quantity: format.typed(value.toFixed(6)), for: firm!.id });
   return (
     <a
       class="btn"
       id={id}
       href={`?${parameters}`}
-      aria-label={label}
+      aria-label={t(id === 'less' ? 'purchase.answer.decrease' : 'purchase.answer.increase', {
+        step: format.quantity({ value: `${step}`, unit }),
+      })}
       data-count={id === 'less' ? -step : step}
       data-whole={isWhole || undefined}
     >
@@ -75,8 +77,7 @@ export function Quantity(parts: Parts) {
   const [lower = 0, higher = 0] = packs
     ? [packs.ceil().minus(1), packs.floor().plus(1)].map((count) => count.times(step).toNumber())
     : [value - step, value + step];
-  const steps = { step, isWhole: packs !== undefined };
-  const stepInWords = format.quantity({ value: `${step}`, unit });
+  const steps = { step, unit, isWhole: packs !== undefined };
   return (
     <>
       <Card
@@ -84,14 +85,7 @@ export function Quantity(parts: Parts) {
         note={termsToNote(visit, purchase).join(' ')}
         action={
           <div class="stepper wide">
-            {value > step && (
-              <StepButton
-                id="less"
-                value={lower}
-                {...steps}
-                label={t('purchase.answer.decrease', { step: stepInWords })}
-              />
-            )}
+            {value > step && <StepButton id="less" value={lower} {...steps} />}
             <input
               id="quantity"
               name="quantity.value"
@@ -104,12 +98,7 @@ export function Quantity(parts: Parts) {
               value={quantity ? format.typed(quantity.value) : typedQuantity(visit)}
               required
             />
-            <StepButton
-              id="more"
-              value={higher}
-              {...steps}
-              label={t('purchase.answer.increase', { step: stepInWords })}
-            />
+            <StepButton id="more" value={higher} {...steps} />
           </div>
         }
       />

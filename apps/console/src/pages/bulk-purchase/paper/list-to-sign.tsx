@@ -1,4 +1,4 @@
-import { PageHeader, PrintSheet, Table } from '../../../components';
+import { PrintSheet, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithDots } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
@@ -6,6 +6,7 @@ import { priceToSign } from '../staff/held-back';
 import { membersCanAnswer } from '../stage';
 import { byName, loadStaffData, type Participant } from '../staff/data';
 import { termsToNote } from '../terms-to-note';
+import { printPage } from '../../../parts/page-content';
 
 /**
  * The list on which members sign for their answers at a meeting or, after the delivery, for their goods. Each row says
@@ -27,40 +28,32 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
       `${t(isHandOut ? 'purchase.handOut.share' : 'purchase.status.requested')} ${format.quantity(quantity)}`;
     return joinWithDots(title, item.name, format.dayAndYear(format.now), known, most);
   };
-  const body = (
-    <>
-      <div class="no-print">
-        <PageHeader
-          back={[linkTo('purchases', id), title]}
-          title={t('common.listToSign')}
-          note={t('purchase.listToSign.help')}
-        />
-      </div>
-      <PrintSheet
-        from={purchase.book?.title ?? who.association?.name}
-        title={title}
-        details={!isHandOut && termsToNote(visit, purchase).join(' · ')}
-      >
-        <Table
-          name={title}
-          isBare
-          rows={rows}
-          pageSize={Infinity}
-          columns={{
-            name: {
-              label: t('common.member'),
-              value: ({ name }) => name,
-              note: signedFor,
-            },
-            quantity: {
-              label: t(isHandOut ? 'purchase.handOut.taken' : 'purchase.fields.quantity', { unit: item.unit }),
-              place: 'sign',
-            },
-            signature: { label: t('purchase.onPaper.signature'), place: 'sign' },
-          }}
-        />
-      </PrintSheet>
-    </>
+  const page = printPage(
+    { back: [linkTo('purchases', id), title], title: t('common.listToSign'), note: t('purchase.listToSign.help') },
+    <PrintSheet
+      from={purchase.book?.title ?? who.association?.name}
+      title={title}
+      details={!isHandOut && termsToNote(visit, purchase).join(' · ')}
+    >
+      <Table
+        name={title}
+        isBare
+        rows={rows}
+        pageSize={Infinity}
+        columns={{
+          name: {
+            label: t('common.member'),
+            value: ({ name }) => name,
+            note: signedFor,
+          },
+          quantity: {
+            label: t(isHandOut ? 'purchase.handOut.taken' : 'purchase.fields.quantity', { unit: item.unit }),
+            place: 'sign',
+          },
+          signature: { label: t('purchase.onPaper.signature'), place: 'sign' },
+        }}
+      />
+    </PrintSheet>,
   );
-  return { title, body };
+  return { ...page, title };
 }

@@ -71,7 +71,7 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
 }
 
 /** A long list is typed in and saved page by page. */
-const isLong = ({ participants }: OfPurchase['purchase']): boolean => participants.length > rowsPerForm;
+const isLong = ({ participants }: StaffPurchase): boolean => participants.length > rowsPerForm;
 
 const buildSheet = ({ t }: MemberVisit, { title, item, participants }: StaffPurchase) => ({
   name: title,
@@ -93,7 +93,10 @@ function buildRows(visit: MemberVisit, { purchase, rows, unclear }: TableProps) 
     const known = knownAnswer(visit, purchase, member);
     const isOrdering = purchase.phase === 'COMMITTING';
     return {
-      ...{ id, name: visit.format.name(name), field: `each..${place}`, known },
+      id,
+      name: visit.format.name(name),
+      field: `each..${place}`,
+      known,
       asked: isOrdering && known === undefined ? member.demand?.quantity : undefined,
       price: isOrdering ? priceToSign(purchase, id) : undefined,
       typed: rows.get(id),

@@ -2,6 +2,7 @@ import { Card, Expected, Facts, Form, Hidden, Input } from '../../../components'
 import { useVisit, type Visit } from '../../../visit';
 import { mutationForYes, type PaperAnswer } from './answers';
 import type { StaffPurchase } from '../staff/data';
+import { mapKeys } from 'es-toolkit';
 
 interface PreviewProps {
   readonly purchase: StaffPurchase;
@@ -30,22 +31,19 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
         then={then}
       >
         <Facts of={answers.map((answer) => [getMemberName(visit, answer), inWords(visit, answer, item.unit)])} />
-        {answers.map((answer, place) => {
+        {answers.map((answer, place) => (
           // Each row is a request of its own, see `splitIntoRequests`.
-          const fields = Object.entries(toFields(visit, answer, item.unit));
-          return (
-            <>
-              <Hidden values={Object.fromEntries(fields.map(([name, value]) => [`each..${place}.${name}`, value]))} />
-              <Expected
-                name={`each..${place}.quantity.value`}
-                label={getMemberName(visit, answer)}
-                unit={item.unit}
-                // An order is compared with the request. A new request is often typed to correct a far-off one.
-                figure={phase === 'COMMITTING' ? answer.member.demand?.quantity : null}
-              />
-            </>
-          );
-        })}
+          <>
+            <Hidden values={mapKeys(toFields(visit, answer, item.unit), (_, name) => `each..${place}.${name}`)} />
+            <Expected
+              name={`each..${place}.quantity.value`}
+              label={getMemberName(visit, answer)}
+              unit={item.unit}
+              // An order is compared with the request. A new request is often typed to correct a far-off one.
+              figure={phase === 'COMMITTING' ? answer.member.demand?.quantity : null}
+            />
+          </>
+        ))}
         <Input name="evidence" label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} required />
       </Form>
     </Card>

@@ -6,6 +6,8 @@ import { InvoiceLinks } from '../invoice-links';
 import type { MemberInvoice } from '../outcome.query';
 import type { OfPurchase, Participant, StaffPurchase } from './data';
 import { useMemberVisit } from '../../../visit';
+import { sumValues } from '../../../components/table/columns';
+import { memberColumn } from '../../../parts/members/member-column';
 
 const isBound = ({ commitment }: Participant): boolean => commitment?.status === 'BINDING';
 
@@ -25,10 +27,8 @@ export function askedNotOrdered({ participants, demanded, committed }: StaffPurc
 /** What the member has to pay: the payment before the order, or else all its open bills. */
 function dueFrom(one: Participant) {
   if (isBound(one) && one.prepayment?.settled === false) return one.prepayment.amount;
-  const [first, ...others] = one.allocations
-    .filter(({ settled, amount }) => !settled && isAboveZero(amount))
-    .map(({ charge, amount }) => charge?.open ?? amount);
-  return first && others.reduce((sum, { amount }) => ({ ...sum, amount: plus(sum.amount, amount) }), first);
+  const openBills = one.allocations.filter(({ settled, amount }) => !settled && isAboveZero(amount));
+  return sumValues(openBills.map(({ charge, amount }) => charge?.open ?? amount));
 }
 
 /** The tone of each status. Rows are sorted in this order, so that members whom an officer has to call come first. */
@@ -73,7 +73,8 @@ function buildRows(purchase: StaffPurchase) {
 type Row = ReturnType<typeof buildRows>[number];
 
 export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices: readonly MemberInvoice[] }) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format, linkTo } = visit;
   const rows = buildRows(purchase);
   if (rows.length === 0) return null;
   const invoicesByMember = groupBy(invoices, ({ enterprise }) => enterprise?.id ?? '');
@@ -98,9 +99,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
       pageSize={25}
       columns={{
         name: {
-          label: t('common.member'),
-          value: ({ enterprise }) => format.name(enterprise),
-          href: ({ enterprise }) => enterprise && linkTo('members', enterprise.id),
+          ...memberColumn(visit),
           note: ({ declineReason: why }) => why && why !== 'OTHER' && t(`purchase.declineReasons.${why}`),
         },
         status: {

@@ -32,6 +32,9 @@ export interface OfPurchase {
 /** Answers from a signed paper, which count only once a second person has approved them. */
 export const waitingAnswers = ({ waiting }: StaffPurchase) => waiting.filter(({ kind }) => kind === 'WORD');
 
+export const isHandOutWaiting = ({ waiting }: StaffPurchase): boolean =>
+  waiting.some(({ kind }) => kind === 'HAND_OUT');
+
 /** The invited members in the order of their names, as on a list to sign. */
 export function byName({ format }: Visit, { participants }: StaffPurchase) {
   return participants

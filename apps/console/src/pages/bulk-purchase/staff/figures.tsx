@@ -8,11 +8,8 @@ import { isOver } from '../stage';
 import type { OfPurchase } from './data';
 import { isAboveZero } from '../../../parts/money/amounts';
 
-export const Figures = (props: OfPurchase & { readonly saving: Money | undefined }) =>
-  props.purchase.confirmation ? <AfterOrder {...props} /> : <BeforeOrder {...props} />;
-
 /** How far the purchase is from its minimum. Until members can order, their requests count. */
-function BeforeOrder({ purchase }: OfPurchase) {
+export function BeforeOrder({ purchase }: OfPurchase) {
   const { t, format } = useVisit();
   const { threshold, committed, demanded, item, phase, participants } = purchase;
   const isOrdering = phase === 'COMMITTING';
@@ -50,7 +47,7 @@ function BeforeOrder({ purchase }: OfPurchase) {
 }
 
 /** What was saved, what was ordered, and what it costs. */
-function AfterOrder({ purchase, saving }: Parameters<typeof Figures>[0]) {
+export function AfterOrder({ purchase, saving }: OfPurchase & { readonly saving: Money | undefined }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const { confirmation, acceptedQuantity, award, item } = purchase;

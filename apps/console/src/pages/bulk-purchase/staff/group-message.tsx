@@ -1,14 +1,21 @@
 import { Card, Row, Stack } from '../../../components';
 import { useVisit } from '../../../visit';
+import { membersCanAnswer } from '../stage';
+import type { OfPurchase } from './data';
 
-interface GroupMessageProps {
-  /** It says what is asked, until when and how to answer. It contains no codes and no names. */
-  readonly text: string;
-}
-
-/** A text for the members’ WhatsApp group, to copy or to send from the viewer’s own phone. */
-export function GroupMessage({ text }: GroupMessageProps) {
-  const { t } = useVisit();
+/**
+ * A text for the members’ WhatsApp group while they can answer, to copy or to send from the viewer’s own phone. It says
+ * what is asked, until when and how to answer. It contains no codes and no names.
+ */
+export function GroupMessage({ purchase }: OfPurchase) {
+  const { t, format, address } = useVisit();
+  const { title, phase, demandClosesAt, commitmentsCloseAt } = purchase;
+  if (!membersCanAnswer(purchase)) return null;
+  const text = t(phase === 'OPEN' ? 'people.groupMessage.askForDemand' : 'people.groupMessage.askForOrders', {
+    title,
+    day: format.lastDay(phase === 'OPEN' ? demandClosesAt : commitmentsCloseAt),
+    link: address.origin + address.pathname,
+  });
   return (
     <Card>
       <details>

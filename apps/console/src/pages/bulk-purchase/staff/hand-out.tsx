@@ -3,19 +3,20 @@ import { Expected, Field, Form, Hidden, Input, LinkButton, Notice, rowsPerForm, 
 import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
-import { byName, loadStaffData, type OfPurchase, type StaffPurchase } from './data';
+import { byName, loadStaffData, type OfPurchase, type StaffPurchase, isHandOutWaiting } from './data';
 import { withHeader } from '../../../parts/page-content';
+import { chunk } from 'es-toolkit';
 
 /** Records what members really took, where it differs from their share. Their bills follow once it is approved. */
 export async function handOut(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
   const purchase = (await loadStaffData(visit, id))?.purchase;
   if (!purchase || !(maySend(purchase, 'recordHandOut') || visit.refused)) return undefined;
-  const [title, back] = [t('purchase.handOut.title'), linkTo('purchases', id)];
+  const back = linkTo('purchases', id);
   return withHeader(
     {
       back: [back, purchase.title],
-      title,
+      title: t('purchase.handOut.title'),
       note: t('purchase.handOut.help'),
       actions: (
         <LinkButton href={linkTo('purchases', id, 'list')} icon="print">
@@ -25,9 +26,7 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
       isNarrow: true,
     },
     <>
-      {purchase.waiting.some(({ kind }) => kind === 'HAND_OUT') && (
-        <Notice tone="wait">{t('purchase.handOut.replaces')}</Notice>
-      )}
+      {isHandOutWaiting(purchase) && <Notice tone="wait">{t('purchase.handOut.replaces')}</Notice>}
       {/* Members can't open the photo of a signed list, since it shows what the others took. */}
       <Form
         mutation="recordHandOut"
@@ -64,24 +63,23 @@ function Taken({ purchase }: OfPurchase) {
   const { t, form } = visit;
   const { unit } = purchase.item;
   const rows = buildRows(visit, purchase);
-  const pages = Array.from({ length: Math.ceil(rows.length / rowsPerForm) }, (_, page) =>
-    rows.slice(page * rowsPerForm, (page + 1) * rowsPerForm),
-  );
+  const pages = chunk(rows, rowsPerForm);
   const shown = pages[Number(form?.get('page'))] ?? pages[0] ?? [];
-  const carried = ({ field, id, typed }: Row) => ({
-    [`${field}.enterpriseId`]: id,
-    [`${field}.quantity.value`]: typed,
-    [`${field}.quantity.unit`]: unit,
-  });
   return (
     <>
       {pages.length > 1 && <TurnPage pages={pages} shown={pages.indexOf(shown)} />}
       {rows
         .filter((row) => row.typed && !shown.includes(row))
-        .map((row) => (
+        .map(({ field, id, typed, name, share }) => (
           <>
-            <Hidden values={carried(row)} />
-            <Expected name={`${row.field}.quantity.value`} label={row.name} unit={unit} figure={row.share} />
+            <Hidden
+              values={{
+                [`${field}.enterpriseId`]: id,
+                [`${field}.quantity.value`]: typed,
+                [`${field}.quantity.unit`]: unit,
+              }}
+            />
+            <Expected name={`${field}.quantity.value`} label={name} unit={unit} figure={share} />
           </>
         ))}
       <Table

@@ -1,7 +1,7 @@
 import Decimal from 'decimal.js';
 import { Notice } from '../../../components';
 import { useVisit } from '../../../visit';
-import type { StaffPurchase } from './data';
+import type { StaffPurchase, OfPurchase } from './data';
 
 /** The price to which a member has to agree, so that its order counts as soon as the threshold is reached. */
 export const priceToAgree = ({ orderPrices }: StaffPurchase, enterpriseId: string | undefined) =>
@@ -13,18 +13,14 @@ export function priceToSign(purchase: StaffPurchase, enterpriseId: string | unde
   return price && { ...price, amount: new Decimal(price.amount).toFixed(2, Decimal.ROUND_UP) };
 }
 
-/** The members whose maximum prices are too low for a purchase of which enough is ordered. */
-const membersHoldingBack = (purchase: StaffPurchase) =>
-  purchase.participants.filter(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.holdsBack);
-
 const highest = (amounts: readonly (string | undefined)[]): string =>
   Decimal.max(0, ...amounts.map((amount) => amount ?? 0)).toFixed();
 
 /** Says that members' maximum prices keep a purchase from going ahead, whose they are, and what to do. */
-export function HeldBack({ purchase }: { readonly purchase: StaffPurchase }) {
+export function HeldBack({ purchase }: OfPurchase) {
   const { t, format } = useVisit();
   const { phase, committed, currency, item } = purchase;
-  const members = membersHoldingBack(purchase);
+  const members = purchase.participants.filter(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.holdsBack);
   if (!committed || members.length === 0 || (phase !== 'COMMITTING' && phase !== 'FAILED')) return null;
   const inWords = (amount: string): string => format.perUnit({ amount, currency }, item.unit);
   const most = inWords(highest(members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount)));
@@ -42,9 +38,9 @@ export function HeldBack({ purchase }: { readonly purchase: StaffPurchase }) {
         })}
       </p>
       <p>
-        {phase === 'FAILED'
-          ? t('purchase.heldBack.adviceAfterFailure', { price })
-          : t('purchase.heldBack.adviceWhileOpen', { price })}
+        {t(phase === 'FAILED' ? 'purchase.heldBack.adviceAfterFailure' : 'purchase.heldBack.adviceWhileOpen', {
+          price,
+        })}
       </p>
       <small>{members.map(({ enterprise }) => format.name(enterprise)).join(', ')}</small>
     </Notice>

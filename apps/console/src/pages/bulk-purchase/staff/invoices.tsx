@@ -2,25 +2,21 @@ import { FieldGroup, Hidden, Input, ReasonField } from '../../../components';
 import { useVisit } from '../../../visit';
 import { Currencies } from '../../../parts/money/exchange';
 import { SellerWarning } from '../../../parts/money/seller-warning';
-import type { StaffData, StaffPurchase } from './data';
-
-interface FieldsProps {
-  readonly data: StaffData;
-}
+import type { StaffPurchase, OfPurchase } from './data';
 
 /** The fields of the supplier's invoice, or of a credit note for an earlier one. */
-export function NewInvoice({ data }: FieldsProps) {
-  const { currency: ownCurrency, award, offers, confirmation } = data.purchase;
+export function NewInvoice({ purchase }: OfPurchase) {
+  const { currency: ownCurrency, award, offers, confirmation } = purchase;
   const { t, address } = useVisit();
   // An invoice is usually in the currency of the offer.
   const quoted = offers?.find(({ id }) => id === award?.offerId)?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
   const currency = address.searchParams.get('currency') === ownCurrency ? ownCurrency : quoted;
-  const earlier = validInvoices(data.purchase)
+  const earlier = validInvoices(purchase)
     .filter(({ creditsId }) => !creditsId)
     .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
   return (
     <>
-      <SellerWarning missing={data.purchase.missingSellerDetails} book={data.purchase.book?.id} />
+      <SellerWarning missing={purchase.missingSellerDetails} book={purchase.book?.id} />
       <Hidden
         values={{
           supplierId: award?.supplier?.id,
@@ -59,7 +55,7 @@ export function NewInvoice({ data }: FieldsProps) {
 export const validInvoices = ({ invoices }: StaffPurchase) => (invoices ?? []).filter(({ voided }) => !voided);
 
 /** The fields that take back an invoice that was recorded wrongly. */
-export function WrongInvoice({ data: { purchase } }: FieldsProps) {
+export function WrongInvoice({ purchase }: OfPurchase) {
   const { t, format } = useVisit();
   const invoices = validInvoices(purchase).map(({ id, number, total }) => ({
     id,

@@ -1,10 +1,9 @@
 // Suppliers' offers as a table, beside what members would pay alone.
-import Decimal from 'decimal.js';
 import { Badge, Notice, present, Table, type Tone } from '../../../components';
-import type { Money } from '../../../texts/formatter';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { comparesOffers } from '../stage';
 import type { OfPurchase, StaffPurchase } from './data';
+import { isAboveZero, subtract } from '../../../parts/money/amounts';
 
 type Offer = StaffPurchase['offers'][number];
 type Cost = NonNullable<StaffPurchase['offerComparison']>['offers'][number];
@@ -45,7 +44,7 @@ export function Offers({ purchase }: OfPurchase) {
         rows={rows}
         pageSize={Infinity}
         columns={{
-          supplier: { label: t('common.supplier'), cell: (row) => <Name {...row} />, note: (row) => row.note },
+          supplier: { label: t('common.supplier'), cell: nameWithBadge, note: (row) => row.note },
           prices: {
             label: t('purchase.offers.priceList', { unit: item.unit }),
             cell: (row) => <Tiers of={row.tiers} unit={item.unit} />,
@@ -116,7 +115,7 @@ function aloneRows({ t }: MemberVisit, purchase: StaffPurchase, compared: StaffP
   return rows.length === 1 ? [{ ...rows[0]!, cost }] : [...rows, { name, cost }];
 }
 
-const Name = ({ name, badge }: Row) => (
+const nameWithBadge = ({ name, badge }: Row) => (
   <>
     {name} {badge && <Badge tone={badge[1]}>{badge[0]}</Badge>}
   </>
@@ -159,18 +158,15 @@ function listWarnings({ t, format }: MemberVisit, purchase: StaffPurchase): stri
   const chosenOffer = offers.find(({ offerId }) => offerId === award?.offerId);
   if (!chosenOffer) return [];
   const chosen = format.name(chosenOffer.supplier);
-  const [cheapest] = offers;
-  const warnIfDearer = (alternative: Money | null | undefined, warning: (more: string) => string): string[] => {
-    if (!alternative) return [];
-    const extraCost = new Decimal(chosenOffer.total.amount).minus(alternative.amount);
-    if (extraCost.lte(0)) return [];
-    const { currency } = alternative;
-    return [warning(`${format.whole({ amount: extraCost.toFixed(), currency }, 'ceil')} ${currency}`)];
-  };
-  return [
-    ...warnIfDearer(cheapest!.canBeOrdered ? cheapest!.total : undefined, (more) =>
-      t('purchase.offers.dearerThan', { chosen, more, other: format.name(cheapest!.supplier) }),
-    ),
-    ...warnIfDearer(offerComparison?.alone, (more) => t('purchase.offers.dearerThanAlone', { chosen, more })),
-  ];
+  const cheapest = offers[0]!;
+  const [overOffer, overAlone] = [cheapest.canBeOrdered ? cheapest.total : null, offerComparison?.alone].map(
+    (other) => {
+      const extraCost = other && subtract(chosenOffer.total, other);
+      return extraCost && isAboveZero(extraCost) && `${format.whole(extraCost, 'ceil')} ${extraCost.currency}`;
+    },
+  );
+  return present([
+    overOffer && t('purchase.offers.dearerThan', { chosen, more: overOffer, other: format.name(cheapest.supplier) }),
+    overAlone && t('purchase.offers.dearerThanAlone', { chosen, more: overAlone }),
+  ]);
 }

@@ -32,8 +32,7 @@ export function Order({ purchase }: OfPurchase) {
 function describeGoods({ t, format }: MemberVisit, { item, offers, award, confirmation }: StaffPurchase): string {
   const quantity = confirmation?.quantity;
   const offer = offers.find(({ id }) => id === award?.offerId);
-  const tiers = offer?.tiers ?? [];
-  const price = tiers.findLast(({ from }) => Number(from) <= Number(quantity?.value))?.unitPrice;
+  const price = offer?.tiers?.findLast(({ from }) => Number(from) <= Number(quantity?.value))?.unitPrice;
   const goods = joinWithCommas(
     item.name,
     quantity && format.quantity(quantity),

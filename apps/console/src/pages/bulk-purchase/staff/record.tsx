@@ -1,20 +1,19 @@
 import { Card, Timeline } from '../../../components';
 import type { OfPurchase } from './data';
 import { useMemberVisit } from '../../../visit';
+import { validInvoices } from './invoices';
 
 /** The supplier's invoices, the deliveries, the order and the opening of a purchase, the latest first. */
 export function PurchaseRecord({ purchase }: OfPurchase) {
   const { t, format, linkTo } = useMemberVisit();
-  const { invoices, deliveries, confirmation, award, openedAt, previous } = purchase;
+  const { deliveries, confirmation, award, openedAt, previous } = purchase;
   const supplier = format.name(award?.supplier);
-  const billed = (invoices ?? [])
-    .filter(({ voided }) => !voided)
-    .map(({ number, total, allocationId, awaitsApproval, creditsId }) => ({
-      text: `${t(creditsId ? 'purchase.history.creditNote' : 'purchase.history.invoice', { number })}: ${format.money(total)}`,
-      note: awaitsApproval
-        ? t('common.awaitingApproval')
-        : t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared'),
-    }));
+  const billed = validInvoices(purchase).map(({ number, total, allocationId, awaitsApproval, creditsId }) => ({
+    text: `${t(creditsId ? 'purchase.history.creditNote' : 'purchase.history.invoice', { number })}: ${format.money(total)}`,
+    note: awaitsApproval
+      ? t('common.awaitingApproval')
+      : t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared'),
+  }));
   const delivered = (deliveries ?? []).map(({ quantity, recordedAt, inspection }) => ({
     text: t('purchase.history.delivered', { quantity: format.quantity(quantity) }),
     at: recordedAt,

@@ -1,7 +1,7 @@
 import { maySend } from '../../../api/mutations';
 import { LinkButton, MoreActions, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
+import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { FindSupplier } from '../../../parts/pickers/find-supplier';
 import { Waiting } from '../../../parts/tasks/due';
@@ -11,14 +11,14 @@ import { Invited } from '../tender/invited';
 import { Answers } from './answers';
 import { Conflicts } from './conflicts';
 import { Ended } from '../ended';
-import { Figures } from './figures';
+import { AfterOrder, BeforeOrder } from './figures';
 import { HeldBack } from './held-back';
 import { Offers } from './offers';
 import { Order } from './order';
 import { loadOutcome } from '../outcome.query';
 import { PurchaseRecord } from './record';
 import { comparesOffers, isOver, membersCanAnswer, PurchaseStages } from '../stage';
-import { loadStaffData, waitingAnswers, type OfPurchase } from './data';
+import { loadStaffData, waitingAnswers, type OfPurchase, isHandOutWaiting } from './data';
 import { Steps } from './steps';
 import { termsToNote } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
@@ -31,6 +31,7 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
   const { purchase } = data;
   const { title, item, phase } = purchase;
   const { saving, invoices } = await loadOutcome(visit, purchase);
+  const unconfirmed = membersCanAnswer(purchase) ? waitingAnswers(purchase).length : 0;
   return withHeader(
     {
       back: [linkTo('purchases'), t('navigation.to.purchases')],
@@ -42,9 +43,10 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
       <PurchaseStages of={purchase} />
       <Ended purchase={purchase} />
       <HeldBack purchase={purchase} />
-      <Unconfirmed purchase={purchase} />
+      {unconfirmed > 0 && <Notice tone="wait">{t('purchase.onPaper.waiting', { count: unconfirmed })}</Notice>}
+      {isHandOutWaiting(purchase) && <Notice tone="wait">{t('purchase.handOut.waiting')}</Notice>}
       <Waiting of={purchase} />
-      <Figures purchase={purchase} saving={saving} />
+      {purchase.confirmation ? <AfterOrder purchase={purchase} saving={saving} /> : <BeforeOrder purchase={purchase} />}
       <Conflicts purchase={purchase} />
       {comparesOffers(phase) && <Offers purchase={purchase} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
@@ -53,7 +55,7 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
       {(phase === 'POOLED' || phase === 'TENDERING') && <FindSupplier of={data.foundSuppliers} />}
       <Order purchase={purchase} />
       <Steps data={data} />
-      <ForGroup purchase={purchase} />
+      <GroupMessage purchase={purchase} />
       <Answers purchase={purchase} invoices={invoices} />
       {!comparesOffers(phase) && <Offers purchase={purchase} />}
       <PurchaseRecord purchase={purchase} />
@@ -85,33 +87,4 @@ function Actions({ purchase }: OfPurchase) {
       <MoreActions of={purchase} />
     </>
   );
-}
-
-/** Says what was entered and counts only once a second person has approved it. */
-function Unconfirmed({ purchase }: OfPurchase) {
-  const { t } = useVisit();
-  const count = waitingAnswers(purchase).length;
-  return (
-    <>
-      {count > 0 && membersCanAnswer(purchase) && (
-        <Notice tone="wait">{t('purchase.onPaper.waiting', { count })}</Notice>
-      )}
-      {purchase.waiting.some(({ kind }) => kind === 'HAND_OUT') && (
-        <Notice tone="wait">{t('purchase.handOut.waiting')}</Notice>
-      )}
-    </>
-  );
-}
-
-/** A message for the members' group while they can answer, with a link to this page. */
-function ForGroup({ purchase }: OfPurchase) {
-  const { t, format, address } = useVisit();
-  const { title, phase, demandClosesAt, commitmentsCloseAt } = purchase;
-  if (!membersCanAnswer(purchase)) return null;
-  const link = `${address.origin}${address.pathname}`;
-  const text =
-    phase === 'OPEN'
-      ? t('people.groupMessage.askForDemand', { title, day: format.lastDay(demandClosesAt), link })
-      : t('people.groupMessage.askForOrders', { title, day: format.lastDay(commitmentsCloseAt), link });
-  return <GroupMessage text={text} />;
 }

@@ -9,10 +9,8 @@ import { offersByCost } from './offers';
 import { OfferFields } from '../offer-fields';
 import { Prices } from '../prices';
 import { waitingAnswers, type StaffData, type StaffPurchase } from './data';
-
-export interface StepProps {
-  readonly data: StaffData;
-}
+import type { FunctionComponent } from 'preact';
+import type { TitledStep } from '../../../parts/tasks/next-steps';
 
 export const uninspectedDelivery = ({ deliveries }: StaffPurchase) => deliveries?.find(({ inspection }) => !inspection);
 
@@ -33,8 +31,8 @@ export const amountsAboveReserve = ({ viewerActions }: StaffPurchase) =>
 const mostUnfolded = 12;
 
 /** The fields of each step. A step without fields is only a button. */
-export const fields = {
-  inviteEnterprises: ({ data }: StepProps) => {
+export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<StaffData>>>> = {
+  inviteEnterprises: (data) => {
     const { t, format } = useVisit();
     const all = uninvitedMembers(data);
     return (
@@ -50,8 +48,7 @@ export const fields = {
     );
   },
   registerSupplier: () => <Input name="name" label={useVisit().t('common.supplier')} />,
-  declareBaseline: ({ data }: StepProps) => {
-    const { currency, item } = data.purchase;
+  declareBaseline: ({ purchase: { currency, item } }) => {
     const { t, format } = useVisit();
     return (
       <>
@@ -64,13 +61,12 @@ export const fields = {
       </>
     );
   },
-  recordOffer: ({ data }: StepProps) => {
+  recordOffer: ({ purchase: { currency: ownCurrency, item, previous, baselines }, suppliers }) => {
     const { address } = useVisit();
-    const { currency: ownCurrency, item, previous, baselines } = data.purchase;
     const currency = address.searchParams.get('currency') ?? ownCurrency;
     return (
       <>
-        <Input name="supplierId" options={data.suppliers} value={previous?.supplier?.id} />
+        <Input name="supplierId" options={suppliers} value={previous?.supplier?.id} />
         <Exchange of={ownCurrency} named={currency} />
         <OfferFields
           currency={currency}
@@ -81,9 +77,9 @@ export const fields = {
       </>
     );
   },
-  awardDirectly: ({ data }: StepProps) => {
+  awardDirectly: ({ purchase }) => {
     const { t, format } = useVisit();
-    const validOffers = offersByCost(data.purchase).map(({ offerId, supplier, total }) => ({
+    const validOffers = offersByCost(purchase).map(({ offerId, supplier, total }) => ({
       id: offerId,
       name: `${format.name(supplier)}: ${format.money(total)}`,
     }));
@@ -94,7 +90,7 @@ export const fields = {
       </>
     );
   },
-  confirmPurchase: ({ data: { purchase } }: StepProps) => {
+  confirmPurchase: ({ purchase }) => {
     const count = waitingAnswers(purchase).length;
     return count > 0 && <Notice tone="bad">{useVisit().t('purchase.unconfirmedAnswers', { count })}</Notice>;
   },
@@ -111,8 +107,7 @@ export const fields = {
     );
   },
   withdrawInvitation: ReasonField,
-  recordDelivery: ({ data }: StepProps) => {
-    const { item, confirmation, deliveries } = data.purchase;
+  recordDelivery: ({ purchase: { item, confirmation, deliveries } }) => {
     const { t } = useVisit();
     const missingQuantity = (deliveries ?? []).reduce(
       (rest, { quantity, inspection }) => rest.minus((inspection?.accepted ?? quantity).value),
@@ -132,7 +127,7 @@ export const fields = {
       </>
     );
   },
-  inspectDelivery: ({ data: { purchase } }: StepProps) => {
+  inspectDelivery: ({ purchase }) => {
     const { t } = useVisit();
     const { unit } = purchase.item;
     const delivery = uninspectedDelivery(purchase);
@@ -167,19 +162,19 @@ export const fields = {
   },
   recordInvoice: NewInvoice,
   voidInvoice: WrongInvoice,
-  absorbExcessCost: ({ data: { purchase } }: StepProps) => {
+  absorbExcessCost: ({ purchase }) => {
     const { t, format } = useVisit();
     const amounts = amountsAboveReserve(purchase);
     if (!amounts) return null;
-    const [excess, reserve] = ['excess', 'reserve'].map((named) =>
-      format.money(amounts.find(({ name }) => name === named)!.money!),
-    );
+    const amount = (named: string) => format.money(amounts.find(({ name }) => name === named)!.money!);
     return (
       <>
         <Hidden values={{ asLoss: 'true' }} />
-        <Notice tone="bad">{t('purchase.aboveReserve', { excess: excess!, reserve: reserve! })}</Notice>
+        <Notice tone="bad">
+          {t('purchase.aboveReserve', { excess: amount('excess'), reserve: amount('reserve') })}
+        </Notice>
       </>
     );
   },
   cancelBulkPurchase: ReasonField,
-} as const;
+};

@@ -1,21 +1,27 @@
 // Which steps an officer can take in a purchase, and which of them is the next one.
-import type { ComponentChildren } from 'preact';
 import { maySend } from '../../../api/mutations';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { NextSteps, type TitledStep as Step } from '../../../parts/tasks/next-steps';
 import { validInvoices } from './invoices';
-import { isEnoughAskedFor, type Phase } from '../stage';
-import type { StaffData } from './data';
-import { amountsAboveReserve, fields, uninspectedDelivery, uninvitedMembers, type StepProps } from './step-fields';
+import type { Phase } from '../stage';
+import type { StaffData, StaffPurchase } from './data';
+import { amountsAboveReserve, fields, uninspectedDelivery, uninvitedMembers } from './step-fields';
 
 /** The steps of each phase in their usual order. The first possible one is the next step. */
 const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
   DRAFT: ['inviteEnterprises'],
   OPEN: ['declareBaseline', 'closeDemand', 'inviteEnterprises'],
   POOLED: [
-    ...(['recordLinksSent', 'remindSuppliers', 'openBids', 'recordOffer'] as const),
-    ...(['inviteSuppliers', 'answerBidder', 'declareBaseline'] as const),
-    ...(['registerSupplier', 'withdrawInvitation', 'stateConflictOfInterest'] as const),
+    'recordLinksSent',
+    'remindSuppliers',
+    'openBids',
+    'recordOffer',
+    'inviteSuppliers',
+    'answerBidder',
+    'declareBaseline',
+    'registerSupplier',
+    'withdrawInvitation',
+    'stateConflictOfInterest',
   ],
   TENDERING: [
     'remindSuppliers',
@@ -35,14 +41,25 @@ const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
 
 /** What only some purchases need, or what also happens by itself. It is never the next step. */
 const rareSteps: readonly Step[] = [
-  ...(['answerBidder', 'withdrawInvitation', 'withdrawAward'] as const),
-  ...(['stateConflictOfInterest', 'voidInvoice', 'cancelBulkPurchase'] as const),
+  'answerBidder',
+  'withdrawInvitation',
+  'withdrawAward',
+  'stateConflictOfInterest',
+  'voidInvoice',
+  'cancelBulkPurchase',
 ];
 
-interface StepsProps extends StepProps {
+interface StepsProps {
+  readonly data: StaffData;
   /** Only the steps that few purchases need. They come last on the page. */
   readonly areRare?: boolean;
 }
+
+/** Whether the purchase would reach its threshold if all members ordered what they asked for. */
+const isEnoughAskedFor = ({ demanded, threshold }: StaffPurchase): boolean =>
+  demanded !== null &&
+  demanded.members >= threshold.members &&
+  Number(demanded.quantity.value) >= Number(threshold.quantity.value);
 
 /** Whether the step is done already or needed only sometimes. It is then listed below the next steps. */
 function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
@@ -59,7 +76,7 @@ function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
   );
 }
 
-function isOffered(visit: MemberVisit, step: Step, { data }: StepsProps): boolean {
+function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   const { purchase } = data;
   if (step === 'inviteEnterprises' && uninvitedMembers(data).length === 0) return false;
   if (step === 'voidInvoice' && validInvoices(purchase).length === 0) return false;
@@ -72,12 +89,11 @@ function isOffered(visit: MemberVisit, step: Step, { data }: StepsProps): boolea
   return maySend(purchase, step);
 }
 
-export function Steps(props: StepsProps) {
+export function Steps({ data, areRare = false }: StepsProps) {
   const visit = useMemberVisit();
-  const { data, areRare = false } = props;
   const { id, phase } = data.purchase;
   const all = [...(stepsByPhase[phase] ?? []), 'cancelBulkPurchase' as const].filter(
-    (step) => rareSteps.includes(step) === areRare && isOffered(visit, step, props),
+    (step) => rareSteps.includes(step) === areRare && isOffered(visit, step, data),
   );
   return (
     <NextSteps
@@ -85,8 +101,8 @@ export function Steps(props: StepsProps) {
       also={all.filter((step) => comesLater(step, data))}
       values={{ purchaseId: id }}
       fieldsOf={(step) => {
-        const Fields = (fields as Partial<Record<Step, (props: StepProps) => ComponentChildren>>)[step];
-        return Fields && <Fields data={data} />;
+        const Fields = fields[step];
+        return Fields && <Fields {...data} />;
       }}
     />
   );

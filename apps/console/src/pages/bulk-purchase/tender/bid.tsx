@@ -16,7 +16,6 @@ import { useVisit, type Visit } from '../../../visit';
 import { OfferFields } from '../offer-fields';
 import { Currencies } from '../../../parts/money/exchange';
 import { readHalves } from './link';
-import { Restored } from './restored';
 import { readerFor } from '../../../forms/reader';
 import { withHeader } from '../../../parts/page-content';
 
@@ -75,7 +74,10 @@ function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: R
     { title, note: t('tender.bid.invitedBy', { association }) },
     <>
       {restoredAt && !receipt && (
-        <Restored at={restoredAt} says="tender.restored.supplier" then={takes && 'tender.restored.bidAgain'} />
+        <Notice tone="bad" role="status">
+          {t('tender.restored.supplier', { time: format.dayAndTime(restoredAt) })}{' '}
+          {takes && t('tender.restored.bidAgain')}
+        </Notice>
       )}
       {receipt && (
         <Notice tone="good" role="status" title={t(receipt.code ? 'tender.bid.sealed' : 'tender.bid.withdrawn')}>
@@ -88,17 +90,16 @@ function invitationPage({ t, format }: Visit, invitation: Invitation, receipt: R
           {winningPrice && t('tender.winningPrice', { price: format.perUnit(winningPrice, item.unit) })}
         </Notice>
       )}
-      <Wanted invitation={invitation} />
+      <Wanted {...invitation} />
       {answers.length > 0 && <Answers all={answers} />}
-      {takes && <Bid invitation={invitation} />}
+      {takes && <Bid {...invitation} />}
     </>,
   );
 }
 
 /** `about` is the approximate quantity, and `tellsPrice` whether all suppliers are told the winning price. */
-function Wanted({ invitation }: { readonly invitation: Invitation }) {
+function Wanted({ item, about, packSize, specification, delivery, closesAt, takes, tellsPrice }: Invitation) {
   const { t, format } = useVisit();
-  const { item, about, packSize, specification, delivery, closesAt, takes, tellsPrice } = invitation;
   const inUnits = (value: string): string => format.quantity({ value, unit: item.unit });
   return (
     <Card title={item.name} note={takes && t('tender.deadline', { time: format.dayAndTime(closesAt) })}>
@@ -127,7 +128,7 @@ export const Answers = ({ all }: { readonly all: Invitation['answers'] }) => (
   </TaskCard>
 );
 
-function Bid({ invitation: { currency: buyersCurrency, currencies = [], item } }: { readonly invitation: Invitation }) {
+function Bid({ currency: buyersCurrency, currencies = [], item }: Invitation) {
   const { t, address } = useVisit();
   const chosenCurrency = address.searchParams.get('currency');
   const all = [buyersCurrency, ...currencies.map((one) => one.currency)];

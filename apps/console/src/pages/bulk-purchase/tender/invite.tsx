@@ -1,15 +1,9 @@
 import { Checkbox, CheckboxList, Input, Stack } from '../../../components';
 import { useVisit } from '../../../visit';
-
-interface InviteProps {
-  readonly data: {
-    readonly purchase: { readonly currency: string };
-    readonly suppliers: readonly { readonly id: string; readonly name: string | null }[];
-  };
-}
+import type { StaffData } from '../staff/data';
 
 /** The fields of an invitation to sealed bids. */
-export function Invite({ data: { purchase, suppliers } }: InviteProps) {
+export function Invite({ purchase, suppliers }: StaffData) {
   const { t, refused } = useVisit();
   return (
     <>

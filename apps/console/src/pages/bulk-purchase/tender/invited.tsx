@@ -3,7 +3,6 @@ import { Notice, Task, TaskCard } from '../../../components';
 import type { OfPurchase } from '../staff/data';
 import { Send } from '../../../parts/members/send';
 import { Answers } from './bid';
-import { Restored } from './restored';
 import { useMemberVisit } from '../../../visit';
 
 /**
@@ -31,11 +30,10 @@ export function Invited({ purchase }: OfPurchase) {
   return (
     <>
       {tender.restoredAt && (
-        <Restored
-          at={tender.restoredAt}
-          says="tender.restored.officers"
-          then={tender.closesAt <= format.now && 'tender.restored.pastDeadline'}
-        />
+        <Notice tone="bad" role="status">
+          {t('tender.restored.officers', { time: format.dayAndTime(tender.restoredAt) })}{' '}
+          {tender.closesAt <= format.now && t('tender.restored.pastDeadline')}
+        </Notice>
       )}
       {tender.openedBy.map((one) => (
         <Notice tone="wait">{t('tender.awaitingSecondOpener', { name: format.name(one) })}</Notice>
