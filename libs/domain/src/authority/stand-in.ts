@@ -39,6 +39,7 @@ export function listOfficers({ association, owner }: Governance, now: Instant): 
 export const byInterestedOfficer = { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } };
 
 type Lookups = AssociationLookups & Partial<EnterpriseLookups> & { readonly standIn?: StreamState<EnterpriseState> };
+type Deciding = Command<{ readonly memberId?: string; readonly reason?: string }>;
 type State = { readonly custodians?: Set<PersonId> };
 
 const refusalsForInterest = ['OWN_PAYMENT', 'OWN_MATTER', 'CONFLICT_OF_INTEREST', 'SAME_ENTERPRISE'];
@@ -68,19 +69,19 @@ export function withStandIn(step: AnyCommandDefinition): AnyCommandDefinition {
   return {
     ...step,
     input: objectSchema({ ...step.input.properties, ...memberIdField }),
-    lookups(command) {
+    lookups(command: Deciding) {
       const { association, data } = command;
       const ofMember = data.memberId && {
         association: associationStream(association),
         standIn: enterpriseStream(association, data.memberId),
       };
-      return { ...ofMember, ...step.lookups?.(command) };
+      return { ...ofMember, ...(step.lookups?.(command) as object) };
     },
-    policies: step.policies.map((policy) => (...given) => {
-      const refused = policy(...given);
-      return refused?.code === 'NOT_PERMITTED' && findStandIn(step, ...given) ? undefined : refused;
+    policies: step.policies.map((policy) => (command: Deciding, state: State, known: Lookups) => {
+      const refused = policy(command, state, known);
+      return refused?.code === 'NOT_PERMITTED' && findStandIn(step, command, state, known) ? undefined : refused;
     }),
-    decide(command, state, known) {
+    decide(command: Deciding, state: State, known: Lookups) {
       const decision = step.decide({ ...command, data: omit(command.data, ['memberId']) }, state, known);
       const lookups = { withoutThirdOfficer: 'DELEGATE', input: omit(command.data, ['reason']) };
       const isDelegate =

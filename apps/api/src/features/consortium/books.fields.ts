@@ -8,7 +8,7 @@ import {
   type ConsortiumState,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, moneySchema, subtractMoney, type JsonObject } from '@jointly/kernel';
+import { described, moneySchema, subtractMoney } from '@jointly/kernel';
 import { accounts, consortia, consortiumShape, defineDocument, directory, sectionShape } from '@jointly/read-models';
 import type { MutationContext } from '../../core/commands/handler';
 import { defineField } from '../../core/fields/define-field';
@@ -52,7 +52,7 @@ const latestBooks = defineQuery({
 export async function noteNetAssets({ send, ask }: MutationContext, consortiumId: string) {
   const { netAssets } = (await ask(latestBooks, consortiumId)) ?? {};
   // A repeated request may find other net assets, so each figure has a key of its own.
-  if (netAssets) await send(NoteNetAssets, { consortiumId, netAssets } as JsonObject, `${netAssets.minor}`);
+  if (netAssets) await send(NoteNetAssets, { consortiumId, netAssets }, `${netAssets.minor}`);
   return netAssets;
 }
 

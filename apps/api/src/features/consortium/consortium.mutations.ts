@@ -14,7 +14,7 @@ import {
   WriteRulePack,
   type Motion,
 } from '@jointly/domain';
-import { money, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
+import { money, type AnyCommandDefinition } from '@jointly/kernel';
 import { consortiumShape } from '@jointly/read-models';
 import { allOrNothing } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
@@ -39,7 +39,7 @@ const byTheBooks = (command: Pick<AnyCommandDefinition, 'type'>) =>
     if (!netAssets) return work.send(command, data);
     const amount = money(Math.max(0, netAssets.minor), netAssets.currency);
     const motions = agenda?.map((one) => (one.subject === 'APPROVE_ACCOUNTS' ? { amount, ...one } : one));
-    return work.send(command, { ...data, ...(motions && { agenda: motions }) } as JsonObject);
+    return work.send(command, { ...data, ...(motions && { agenda: motions }) });
   });
 
 export const consortiumMutations = [

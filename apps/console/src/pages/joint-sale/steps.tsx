@@ -107,7 +107,7 @@ const fields = {
     );
     const expected = Object.fromEntries(
       rows.map(({ enterprise, owed, delivered, status }) => [
-        enterprise?.id,
+        enterprise?.id ?? '',
         status === 'missing' ? Decimal.sub(owed.value, delivered.value).toFixed() : owed,
       ]),
     );

@@ -125,7 +125,7 @@ const isProposedByAnother: ConfirmMandateRule = ({ actor, now, data }, enterpris
   const isWaiting = mandate?.awaits !== undefined && !mandate.endedAt && mandate.personId === data.personId;
   if (!isWaiting) return noSuch('proposal');
   // Officers confirm their own mandate only if there is no third officer, and the other one has no interest in it.
-  const by = mandate.awaits!;
+  const by = mandate.awaits;
   const isThird = (officer: PersonId) =>
     officer !== by && officer !== actor && holdsOffice(known.association.state, { actor: officer, now });
   const isOwnMatter =
