@@ -101,7 +101,7 @@ function describeTime({ t, format }: MemberVisit, { day, whyFull }: ShownDay, ch
   const time = isAllDay(choice, day)
     ? t('equipment.booking.allDay')
     : `${format.time(choice.start)} – ${format.time(choice.end)}`;
-  return whyFull ? t(`equipment.booking.${whyFull}`, { time }) : time;
+  return whyFull ? t(`equipment.full.${whyFull}`, { time }) : time;
 }
 
 const isAllDay = ({ start, end }: Slot, { span }: Day): boolean => start === span.start && end === span.end;

@@ -1,5 +1,6 @@
 import { days } from '@jointly/kernel';
 import type { OpenAccount } from '../../accounts/state/account';
+import { allItems } from '../../accounts/state/items';
 import { accountStream } from '../../framework/streams';
 import { ConsortiumStory, coordinator, etb, officer, paper, testAssociation } from '../../testing';
 import { ConfirmVotes, NoteNetAssets, ReportVotes } from './commands';
@@ -19,7 +20,7 @@ describe('A payout', () => {
     const story = withBooks(84_000);
     story.decides(accounts(84_000), pays(4_000));
     const { items } = story.world.state<OpenAccount>(accountStream(testAssociation, story.members[0]!, story.id));
-    const dividend = [...items.values()].find(({ itemId }) => itemId.startsWith('dividend'))!;
+    const dividend = allItems(items).find(({ itemId }) => itemId.startsWith('dividend'))!;
     expect(Date.parse(dividend.dues[0]!.dueAt) - Date.parse(story.world.now)).toBeGreaterThan(days(6));
   });
 

@@ -1,5 +1,5 @@
 // Rules that several commands on shared assets have in common.
-import type { AssociationId, Command, EnterpriseId, PersonId, Refusal } from '@jointly/kernel';
+import type { AssociationId, Command, EnterpriseId, PersonId, Refusal, StreamState } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import { hasRoleOrOffice, placeOf, type AssociationLookups } from '../../../authority';
 import type { ActionRule } from '../../../joint-action/commands-on';
@@ -9,7 +9,7 @@ import { refusal } from '../refusals';
 import type { Asset, Booking, SharedAssetState } from '../state/asset';
 import { isKept } from '../state/old-bookings';
 import { enterpriseStream } from '../../../framework/streams';
-import { everMandated } from '../../../parties/enterprise/state';
+import { everMandated, type EnterpriseState } from '../../../parties/enterprise/state';
 import type { ByEnterprise } from '../../../framework/lookups';
 
 /** A rule about the asset itself. */
@@ -40,8 +40,8 @@ export const lookUpUsers = ({ bookings }: Asset, association: AssociationId) =>
 
 /** Those of the enterprises from `lookUpUsers` that the person acts or acted for. */
 export const findOwnUsers = (known: object, person: PersonId): EnterpriseId[] =>
-  Object.values(known).flatMap(({ state }) =>
-    state.mandates && everMandated(state, person) ? state.enterpriseId : [],
+  Object.values(known).flatMap(({ state }: StreamState<EnterpriseState>) =>
+    'mandates' in state && everMandated(state, person) ? state.enterpriseId : [],
   );
 
 /** The actor must never have acted for the enterprise of this use. */
