@@ -1,11 +1,11 @@
 // What all commands on batches have in common: they are for people who keep the book.
-import { ifSet, newId, partId, type Command, type CommandId, type Policy } from '@jointly/kernel';
+import { ifSet, newId, partId, type Command, type CommandId, type Policy, type StreamState } from '@jointly/kernel';
 import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
 import { objectSchema } from '../../framework/schemas';
 import { associationBook, enterpriseStream, ownedId } from '../../framework/streams';
-import { everMandated } from '../../parties/enterprise/state';
+import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
 import type { BatchEvent, BatchLine } from './events';
 import { refusal } from './refusals';
 import { batchStream, type Batches } from './state';
@@ -23,7 +23,10 @@ export const withMembers = ({ association }: Pick<Command, 'association'>, ids: 
 
 /** Nobody decides on a batch that singles out their own enterprise. A stand-in's own member is not singled out. */
 export const isNotOwnAccount: BatchRule = ({ actor }, _state, known: object) =>
-  Object.entries(known).some(([name, { state }]) => name !== 'standIn' && state.mandates && everMandated(state, actor))
+  Object.entries(known).some(
+    ([name, { state }]: [string, StreamState<EnterpriseState>]) =>
+      name.startsWith('enterprise_') && everMandated(state, actor),
+  )
     ? refusal('OWN_PAYMENT')
     : undefined;
 
