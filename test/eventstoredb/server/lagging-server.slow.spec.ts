@@ -106,18 +106,18 @@ describe('A server whose read models lag', () => {
   });
 
   it('refuses at once a role that was revoked on another server', async () => {
-    const { coordinator, agent } = village.by;
+    const { agent } = village.by;
     const adopts = () => agent.on(other()).isRefused('adoptClusterPlan', { clusterId: village.clusterId, ...plan });
     const { body } = await agent.on(other()).send('{ me { person { id } } }');
     expect(await adopts()).toBeUndefined();
-    await coordinator.doesApproved('revokeRole', { personId: body.data.me.person.id, role: 'CDA' });
+    await agent.does('revokeRole', { personId: body.data.me.person.id, role: 'CDA' });
     expect(await adopts()).toBe('NOT_PERMITTED');
   });
 
   const paymentOf = (reference: string, party = { kind: 'MEMBER', id: village.members[0]!.enterpriseId }) => ({
     party,
     direction: 'IN',
-    amount: birr(70),
+    amount: birr(40),
     reference,
     paidAt: new Date(Date.now() - 60_000).toISOString(),
   });
@@ -181,7 +181,7 @@ describe('A server whose read models lag', () => {
   });
 
   it('tells the treasurer that the payment is saved, while the next page waits', async () => {
-    const { status, html } = await page('/village/money', formOf('Second'));
+    const { status, html } = await page('/village/money', formOf('Second', '50'));
     expect(status).toBe(503);
     // The list of its proposals is empty only because it can't be read yet.
     expect(html).toMatch(/Payment recorded\. If it needs approval, it now waits .*This page is being updated/);
@@ -196,8 +196,8 @@ describe('A server whose read models lag', () => {
   });
 
   it('offers to send a form again that it could not finish, with the same key', async () => {
-    await page('/village/money', formOf('Third'));
-    const { status, refresh, html } = await page('/village/money', formOf('Fourth'));
+    await page('/village/money', formOf('Third', '60'));
+    const { status, refresh, html } = await page('/village/money', formOf('Fourth', '70'));
     expect([status, refresh]).toEqual([503, null]);
     expect(html).toContain('Send again');
     expect(html).not.toContain('id="done"');
@@ -205,14 +205,14 @@ describe('A server whose read models lag', () => {
     expect(html).toContain('name="payments.0.amount.amount" value="70"');
   });
 
-  const formOf = (reference: string): Record<string, string> => ({
+  const formOf = (reference: string, amount: string): Record<string, string> => ({
     do: 'enterPayments',
     idempotencyKey: reference,
     'notice.done': 'Payment recorded.',
     'payments.0.party.kind': 'MEMBER',
     'payments.0.party.id': village.members[0]!.enterpriseId,
     'payments.0.direction': 'IN',
-    'payments.0.amount.amount': '70',
+    'payments.0.amount.amount': amount,
     'payments.0.amount.currency': 'ETB',
     'payments.0.reference': reference,
     'payments.0.paidAt.start': new Date(Date.now() - 86_400_000).toISOString().slice(0, 10),

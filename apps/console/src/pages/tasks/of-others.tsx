@@ -32,8 +32,9 @@ export function listOthersTasks(visit: MemberVisit, all: readonly ResultOf<typeo
   const groups = groupBy(rows, ({ title, href, persons }) => JSON.stringify([title, href, persons]));
   return [...groups.values()].map((group) => {
     const one = { ...group[0]!, ...listToDos(visit, group)[0] };
-    // Only people who keep the accounts can open the pages on which payments are entered.
-    return { ...one, href: one.command !== 'enterPayments' || keepsBooks(visit) ? one.href : undefined };
+    // Only people who keep the accounts can open the pages on which payments are entered and years are closed.
+    const isInBooks = one.command === 'enterPayments' || one.command === 'closeYear';
+    return { ...one, href: !isInBooks || keepsBooks(visit) ? one.href : undefined };
   });
 }
 
