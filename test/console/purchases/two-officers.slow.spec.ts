@@ -156,6 +156,10 @@ test('A coordinator and a treasurer, with nobody else', async () => {
     // Money that a member paid early is kept for its bill.
     await takeCash('Presser 1', '17,000', '17,000.00');
     await openTask(coordinator, 'Approve 1 payment');
+    // It has a warning, so it is not ticked beforehand.
+    await coordinator.getByRole('button', { name: 'Approve selected' }).click();
+    await coordinator.getByRole('alert').getByText('Nothing is selected.').waitFor();
+    await coordinator.getByRole('checkbox').check();
     await send(coordinator, 'Approve selected');
     await eventually(
       () => treasurer.goto(`${server.url}/village/money/pay`).then(() => treasurer.getByText('17,000.00').count()),

@@ -1,6 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { groupBy } from '@jointly/kernel';
 import { Card, FoldedForm, Input, Meter, PaperLink, Row, Table } from '../../components';
+import { checkBefore } from '../../forms/checks';
+import { question } from '../../forms/questions';
 import { useVisit } from '../../visit';
 import { ApprovalCard } from './approval-card';
 import { ChangesInBrief } from './changes';
@@ -9,6 +11,11 @@ import { getAction, givesCredit, type Proposal } from './proposal';
 
 export * from './proposal';
 export { termsInWords } from './terms-in-words';
+
+// The API takes an empty list, and the next page would say that the requests are approved.
+checkBefore('decide', (form) =>
+  [...form.keys()].some((name) => name.includes('decisions.')) ? form : question('NOTHING_TICKED', '', {}),
+);
 
 interface RefuseProps {
   /** Absent if the viewer chooses the proposal in a field among the children. */
