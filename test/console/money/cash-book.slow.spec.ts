@@ -21,6 +21,7 @@ test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => 
   };
   const approve = async () => {
     await open(coordinator, 'money/confirm');
+    for (const entry of await coordinator.getByRole('checkbox').all()) await entry.check();
     await send(coordinator, 'Approve selected');
   };
   const bring = async (...lines: string[]) => {

@@ -29,6 +29,8 @@ function everyQuestion(ids: Readonly<Record<string, string>>): string[] {
     year: '2025',
     terms: `{ title: "Dues", periodStartsAt: "2026-01-01T00:00:00Z", periodEndsAt: "2027-01-01T00:00:00Z", dueAt: "2027-02-01T00:00:00Z", rates: [{ amount: { amount: "100", currency: "ETB" } }] }`,
     sequence: '1',
+    amount: '"10"',
+    direction: 'IN',
     figure: 'SAVINGS',
     code: '"F1"',
     list: '"members"',
