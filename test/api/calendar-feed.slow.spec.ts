@@ -163,8 +163,8 @@ test('a calendar that programs subscribe to', async () => {
     const times = await feed(verifier, { assetId });
     for (const { path } of [books, times]) expect((await read(path)).status).toBe(200);
     const verifierId = await personOf(verifier);
-    await coordinator.doesApproved('revokeRole', { personId: await personOf(treasurer), role: 'TREASURER' });
     await coordinator.doesApproved('revokeRole', { personId: verifierId, role: 'VERIFIER' });
+    await coordinator.doesApproved('revokeRole', { personId: await personOf(treasurer), role: 'TREASURER' });
     await coordinator.does('eraseEntry', { id: verifierId, reason: 'OBJECTION' });
     for (const { path } of [books, times]) expect((await read(path)).status).toBe(404);
   });

@@ -172,6 +172,6 @@ test('Messages reach a member at the contact that an officer approved', async ()
     const { id } = (await treasurer.ask('{ me { person { id } } }')).me.person;
     await treasurer.does('revokeRole', { personId: id, role: 'TREASURER' });
     await moveClock(server, '2026-01-21T05:00:00.000Z');
-    await receivers.told(mail, 'aucun responsable ne peut le faire');
+    await receivers.told(mail, 'aucun responsable ne peut la donner');
   });
 });

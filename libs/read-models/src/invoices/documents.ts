@@ -18,6 +18,8 @@ export interface BillingDetails extends Omit<DocumentOf<typeof billingDetailsSha
 /** What is known about an enterprise, or about the owner of a book. */
 export interface BilledParty {
   readonly name?: SealedAt | string;
+  /** The name that waits for a second person. */
+  readonly proposedName?: SealedAt | string;
   readonly legalName?: SealedAt | undefined;
   readonly address?: SealedAt | undefined;
   readonly taxNumber?: SealedAt | undefined;

@@ -20,6 +20,8 @@ const changes: Readonly<Record<string, (data: Data, before?: BilledParty) => Bil
   'association PaymentAccountConfirmed': (_data, before) => ({ paymentAccount: before?.proposedAccount }),
   'enterprise EnterpriseRegistered': ({ name }) => ({ name: name! }),
   'enterprise EntryCorrected': ({ name }) => (name ? { name } : {}),
+  'enterprise CorrectionProposed': ({ name }) => ({ proposedName: name! }),
+  'enterprise CorrectionConfirmed': (_data, before) => ({ name: before!.proposedName! }),
   'consortium ConsortiumRegistered': ({ enterpriseId }) => ({ registeredAs: enterpriseId }),
   'billingDetails BillingDetailsSet': ({ legalName, address, taxNumber }) => ({ legalName, address, taxNumber }),
 };
