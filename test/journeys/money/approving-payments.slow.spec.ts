@@ -48,7 +48,7 @@ test('A bank’s list', async () => {
     const { treasurer, cashier, verifier } = village.by;
     const id = await entered(treasurer, { bankList: '02.02.2026;Presser 2;70.00' });
     expect((await evidenceFor(cashier, id)).path).toEqual(expect.any(String));
-    expect((await evidenceFor(verifier, id)).path).toBeNull();
+    expect(await verifier.ask(`{ node(id: "${id}") { id } }`)).toEqual({ node: null });
   });
 
   await step('is no evidence of a corrected row, and the approver sees what was corrected or left out', async () => {

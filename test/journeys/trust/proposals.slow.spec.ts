@@ -65,7 +65,7 @@ test('a proposal', async () => {
     const { coordinator, treasurer } = small.by;
     const { personId } = await coordinator.does('registerPerson', { person: { name: 'Saba' } }, 'personId');
     const treasurerId = (await treasurer.ask('{ me { person { id } } }')).me.person.id;
-    await coordinator.doesApproved('revokeRole', { personId: treasurerId, role: 'TREASURER' });
+    await treasurer.does('revokeRole', { personId: treasurerId, role: 'TREASURER' });
     const selection = 'proposals { waitsFor { name } }';
     const { proposals } = await coordinator.does('grantRole', { personId, role: 'MEDIATOR' }, selection);
     expect(proposals[0].waitsFor).toContainEqual({ name: 'Delegate of Presser 0' });
