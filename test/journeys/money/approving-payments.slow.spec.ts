@@ -82,8 +82,8 @@ test('A bank’s list', async () => {
     const { treasurer } = village.by;
     const { sha256 } = await evidenceFor(treasurer, await entered(treasurer, { bankList: '02.02.2026;All;70.00' }));
     const chair = village.members[0]!.by;
-    const id = await entered(chair, { evidence: { uri: `evidence:${sha256}`, sha256 } }, { book });
-    expect((await evidenceFor(chair, id)).path).toBeNull();
+    const cited = entered(chair, { evidence: { uri: `evidence:${sha256}`, sha256 } }, { book });
+    await expect(cited).rejects.toThrow('NOT_PERMITTED');
   });
 
   await step('An officer asks for the proposals of one kind, so that others don’t fill the list', async () => {
