@@ -1,6 +1,6 @@
 // A member pays weekly dues. Years later, the server has packed these items, and officers take some of them back.
 import { join } from 'node:path';
-import { account, accountStream } from '@jointly/domain';
+import { account, accountStream, allAggregates } from '@jointly/domain';
 import { associationId } from '@jointly/kernel';
 import { caughtUp } from '../../harness/caught-up';
 import { moveClock, proposals, verdict } from '../../harness/client';
@@ -11,7 +11,8 @@ import { birr, found, type Village } from '../../scenes/village';
 
 let server: SpawnedServer;
 let village: Village;
-const compact = jest.spyOn(account, 'compact');
+const inUse = allAggregates.find(({ category }) => category === account.category)!;
+const compact = jest.spyOn(inUse, 'compact');
 const week = (nth: number): string => new Date(Date.UTC(2026, 2, 1 + 7 * nth)).toISOString();
 const memberId = (): string => village.members[0]!.enterpriseId;
 const batchIds: string[] = [];
