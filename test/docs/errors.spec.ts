@@ -9,7 +9,9 @@ const documented = codesIn(page);
 
 describe('docs/errors.md', () => {
   it('explains every code that the product can answer with, and no other', () => {
-    expect([...new Set(documented)].sort()).toEqual(errorCodes(root, ['apps/api/src', 'libs']));
+    // Only pages show this one. The API answers INVALID_INPUT.
+    const codes = errorCodes(root, ['apps/api/src', 'libs']).filter((code) => code !== 'NOT_A_PHONE');
+    expect([...new Set(documented)].sort()).toEqual(codes);
   });
 
   it('explains each once among faults, and once among refusals', () => {

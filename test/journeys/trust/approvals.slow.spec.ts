@@ -102,7 +102,7 @@ test('A proposal shows everything that its approval changes', async () => {
   await step('The only officer’s looser rules wait for a member’s delegate', async () => {
     const { by, members } = await found(server, 'alone', 1, ['coordinator', 'treasurer']);
     const { me } = await by.treasurer.ask('{ me { person { id } } }');
-    await by.coordinator.doesApproved('revokeRole', { personId: me.person.id, role: 'TREASURER' });
+    await by.treasurer.does('revokeRole', { personId: me.person.id, role: 'TREASURER' });
     const asked = await by.coordinator.does(
       'changeRules',
       { costLimit: birr(5_000) },

@@ -20,7 +20,7 @@ import { envelope, userError, type Envelope } from '../graphql/types/mutation-pa
 import type { RequestContext } from '../graphql/context';
 import { Metrics } from '../http/metrics.service';
 import { Queries } from '../queries/queries.service';
-import { hasHadPaper, mayCite } from '../rights/citing';
+import { hasHadPaper, mayCite } from '../rights/citing.queries';
 import { INSTALLATION } from '../installation/tokens';
 import { DomainCommand } from './command';
 import {

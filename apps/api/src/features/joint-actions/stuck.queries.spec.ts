@@ -5,14 +5,15 @@ import { toDo } from './to-do.queries';
 
 it('The list of stuck tasks checks only the 50 officers who have had their roles longest', async () => {
   const officers = Array.from({ length: 60 }, (_, place) => `person_${place}`);
-  const viewer = { seesTotals: true, person: officers[0], officers } as unknown as Viewer;
+  const within = () => Promise.resolve({ seesTotals: true });
+  const viewer = { seesTotals: true, person: officers[0], officers, within } as unknown as Viewer;
   const models = {
     load: () => Promise.resolve({ state: { status: 'ACTIVE', grants: [] } }),
     clock: { now: () => '2026-01-05T09:00:00.000Z' },
-    proposals: { byIds: () => Promise.resolve([{ proposedAt: '2026-01-04T09:00:00.000Z' }]) },
-    history: { lastAbout: () => Promise.resolve(undefined) },
+    proposals: { byIds: () => Promise.resolve([]) },
+    history: { lastAbout: () => Promise.resolve({ recordedAt: '2026-01-04T09:00:00.000Z' }) },
   } as unknown as ReadModels;
-  jest.spyOn(toDo, 'answer').mockResolvedValue([{ command: 'decide', dueAt: null, subjectId: 'proposal_1' }]);
+  jest.spyOn(toDo, 'answer').mockResolvedValue([{ command: 'closeDemand', dueAt: null, subjectId: 'purchase_1' }]);
   const [task] = await stuck.answer(viewer, {}, models);
   expect(task!.personIds).toEqual(officers.slice(1, 51));
 });

@@ -4,7 +4,7 @@ import { EvidenceObject } from '../../core/graphql/types/evidence';
 import { defineField } from '../../core/fields/define-field';
 import { eventAt } from '../../core/queries/event-at';
 import { defineQuery } from '../../core/queries/query';
-import { mayCite, withRightsAt } from '../../core/rights/citing';
+import { mayCite, withRightsAt } from '../../core/rights/citing.queries';
 import { isFull } from '../../core/rights/inspect';
 import { EvidenceFiles, type Claimed } from './evidence-files.service';
 

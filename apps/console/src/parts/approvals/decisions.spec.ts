@@ -74,7 +74,7 @@ describe('The approver of a proposal', () => {
       'A field of tomorrow yes',
     ])
       expect(text).toContain(`|${line}|`);
-    expect(text).toContain('KindAmountfreight30.00 ETB');
+    expect(text).toContain('TypeAmountfreight30.00 ETB');
   });
 
   it('reads a removed row as it was, marked once', () => {
