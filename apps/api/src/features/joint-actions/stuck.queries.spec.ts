@@ -10,8 +10,8 @@ it('The list of stuck tasks checks only the 50 officers who have had their roles
   const models = {
     load: () => Promise.resolve({ state: { status: 'ACTIVE', grants: [] } }),
     clock: { now: () => '2026-01-05T09:00:00.000Z' },
-    proposals: { byIds: () => Promise.resolve([]) },
-    history: { lastAbout: () => Promise.resolve({ recordedAt: '2026-01-04T09:00:00.000Z' }) },
+    proposals: { byIds: () => Promise.resolve([{ proposedAt: '2026-01-04T09:00:00.000Z' }]) },
+    history: { lastAbout: () => Promise.resolve(undefined) },
   } as unknown as ReadModels;
   jest.spyOn(toDo, 'answer').mockResolvedValue([{ command: 'closeDemand', dueAt: null, subjectId: 'purchase_1' }]);
   const [task] = await stuck.answer(viewer, {}, models);

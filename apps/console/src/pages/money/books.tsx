@@ -72,7 +72,8 @@ export async function books(visit: MemberVisit, consortium?: string, part = ''):
   const pages = {
     ...lists,
     ...years,
-    ...(book.mayRecord && { ...forms, ...(consortium ? ofConsortium : ofAssociation) }),
+    // Saved links to a consortium's forms stay open to all who read its book.
+    ...((book.mayRecord || consortium) && { ...forms, ...(consortium ? ofConsortium : ofAssociation) }),
   };
   return Object.hasOwn(pages, part) ? pages[part]!(visit, book) : undefined;
 }

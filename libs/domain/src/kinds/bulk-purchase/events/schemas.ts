@@ -39,7 +39,6 @@ const allocationMethodSchema = enumSchema('AllocationMethod', 'How one kind of c
   PROPORTIONAL: 'In proportion to the accepted quantity.',
   EQUAL: 'The same amount for every member that receives goods.',
 });
-export type AllocationMethod = Static<typeof allocationMethodSchema>;
 
 const allocationTermsSchema = named(
   'AllocationTerms',

@@ -16,7 +16,7 @@ export interface Invitation {
   readonly response: 'NONE' | 'JOINED' | 'DECLINED';
 }
 
-export interface Demand extends Readonly<Static<TObject<typeof demandFields>>> {
+interface Demand extends Readonly<Static<TObject<typeof demandFields>>> {
   /** The last event with this demand. */
   readonly statedBy: EventId;
 }
