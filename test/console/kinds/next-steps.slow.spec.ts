@@ -87,7 +87,7 @@ test('Sales, fairs and machines reach their end by what their pages offer, and n
   await step(
     'a sale in which every folded form is sent too',
     async () =>
-      void (await play(await startSale(), 'CLOSED', { ...sale, 'registerSupplier name': 'Second buyer' }, true)),
+      void (await play(await startSale(), 'CLOSED', { ...sale, 'registerSupplier name': 'Buyer {number}' }, true)),
   );
 
   const startFair = () => start('campaigns', 'Continue to budget', { Name: 'Fair', Goal: 'To find buyers.' });

@@ -31,11 +31,14 @@ const isFolded = (form: Element): boolean => form.closest('details:not([open])')
 const formsOn = (page: Page): Element[] =>
   all(page, 'main form').filter((form) => fieldsIn(form).some(({ name }) => name === 'do'));
 
+/** For answers that must differ each time, such as the name of a new buyer. */
+let lastNumber = 0;
+
 function fillIn(form: Element, answers: Answers): void {
   for (const field of fieldsIn(form).filter(({ type }) => type !== 'hidden' && type !== 'submit')) {
     const [, answer] =
       Object.entries(answers).find(([key]) => new RegExp(key).test(`${mutationOf(form)} ${field.name}`)) ?? [];
-    if (answer !== undefined) field.value = answer;
+    if (answer !== undefined) field.value = answer.replace('{number}', () => `${++lastNumber}`);
     else if (!field.hasAttribute('required') || field.value) continue;
     else if (field.type === 'file') chosenFiles.set(field, [paper]);
     else if (field.localName === 'select') [...field.options].at(-1)!.selected = true;
