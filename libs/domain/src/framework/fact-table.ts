@@ -13,5 +13,9 @@ export type FactTable<State, E extends DomainEvent> = {
 /** For an event type without facts. */
 export const noFacts = (): readonly NewFact[] => [];
 
+/** For several event types without facts. Spread it last, so that a type that the table has already does not compile. */
+export const withoutFacts = <const Type extends string>(...types: readonly Type[]) =>
+  Object.fromEntries(types.map((type) => [type, noFacts])) as Record<Type, typeof noFacts>;
+
 /** A fact to which the joint action is still to be added. */
 export type FactWithoutAction<F = NewFact> = F extends NewFact ? Omit<F, 'action'> : never;

@@ -2,14 +2,13 @@
 import { money, type ActionRef, type EnterpriseId, type EventId, type Money, type NewFact } from '@jointly/kernel';
 import { getOrThrow } from '../framework/get-or-throw';
 import { requireExisting } from '../framework/existing';
-import { noFacts, type FactTable } from '../framework/fact-table';
+import { withoutFacts, type FactTable } from '../framework/fact-table';
 import type { FundingEvent, RecordedFundingEvent } from './events';
 import { amountsToCall } from './rules';
 import type { Funding, FundingState } from './state';
 
 /** The facts of a funding: who commits to how much, and who raises money together. */
 export const fundingFacts: FactTable<FundingState, FundingEvent> = {
-  FundingOpened: noFacts,
   ContributionPledged: (before, { data, eventId }) => {
     const { enterpriseId, amount } = data;
     const earlier = getFunding(before, data).contributions.get(enterpriseId)?.boundBy;
@@ -19,11 +18,6 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
   },
   PledgeWithdrawn: endedPledgeFacts,
   PledgeLapsed: endedPledgeFacts,
-  GrantRecorded: noFacts,
-  GrantBridged: noFacts,
-  GrantSettlementRecorded: noFacts,
-  GrantWithdrawn: noFacts,
-  GrantReturned: noFacts,
   /** Each member is committed to the amount that it is asked to pay. If the target was missed, this is nothing. */
   FundingClosed: (before, { data, eventId }) => {
     const funding = getFunding(before, data);
@@ -33,8 +27,6 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
     const tie = { fact: 'tie', parties, action: partOfAction(data) } as const;
     return [...newCommitmentFacts(data, funding, amountsToCall(funding), eventId), ...(isActingTogether ? [tie] : [])];
   },
-  ContributionCalled: noFacts,
-  ContributionSettlementRecorded: noFacts,
   /** Changes to amounts that were already called follow from the events that return money. */
   FundingCancelled: (before, { data, eventId }) => {
     const funding = getFunding(before, data);
@@ -44,6 +36,16 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
     const { boundBy } = getOrThrow(getFunding(before, data).contributions, data.enterpriseId);
     return commitmentFacts(data, data.enterpriseId, data.borne, eventId, boundBy);
   },
+  ...withoutFacts(
+    'FundingOpened',
+    'GrantRecorded',
+    'GrantBridged',
+    'GrantSettlementRecorded',
+    'GrantWithdrawn',
+    'GrantReturned',
+    'ContributionCalled',
+    'ContributionSettlementRecorded',
+  ),
 };
 
 type OfFunding = Pick<FundingEvent['data'], 'action' | 'fundingId'>;

@@ -3,7 +3,7 @@ import { Set } from 'immutable';
 import { parseStreamId, type Aggregate, type RecordedEvent } from '@jointly/kernel';
 import type { AccountEvent } from '../accounts/events';
 import type { Posting } from '../accounts/state/account';
-import { noFacts } from '../framework/fact-table';
+import { withoutFacts } from '../framework/fact-table';
 import type { Kind } from '../framework/kind';
 import { defineProcessManager, type Reaction } from '../framework/process-manager';
 import { billingDetails, BillingDetailsSet } from './billing-details';
@@ -46,12 +46,7 @@ export const invoiceKind: Kind = {
   refusals: ['Members’ invoices', invoiceRefusals],
   aggregates: [invoiceNumbers, billingDetails, restores],
   events: [InvoicesNumbered, MemberInvoiceReplaced, DecisionInvoiced, BillingDetailsSet],
-  facts: {
-    InvoicesNumbered: noFacts,
-    MemberInvoiceReplaced: noFacts,
-    DecisionInvoiced: noFacts,
-    BillingDetailsSet: noFacts,
-  },
+  facts: withoutFacts('InvoicesNumbered', 'MemberInvoiceReplaced', 'DecisionInvoiced', 'BillingDetailsSet'),
   process: defineProcessManager<AccountEvent>(
     'invoice-numbers',
     { ItemPosted: ({ data }) => invoiceDecision(data) },

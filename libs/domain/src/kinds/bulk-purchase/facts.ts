@@ -1,6 +1,6 @@
 import { money, type EnterpriseId, type Money, type NewFact, type Quantity, type SavingStage } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
+import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import { amountAt } from '../../framework/price';
 import { baselineClass } from '../../parts/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
@@ -13,9 +13,6 @@ import { factIds } from '../../parts/fact-ids';
  * none, so the purchase exists before every event that has some.
  */
 export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
-  BulkPurchaseOpened: noFacts,
-  TermsChanged: noFacts,
-  TitleCorrected: noFacts,
   EnterpriseInvited: (_before, { data }) => [purchaseFact(data, { fact: 'invited', enterprise: data.enterpriseId })],
   InvitationDeclined: (_before, { data }) => {
     const { enterpriseId: enterprise, reason } = data;
@@ -24,33 +21,10 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   DemandRegistered: (before, event) => [...joinedFacts(before, event.data.enterpriseId), intendedFact(before, event)],
   DemandRevised: (before, event) => [intendedFact(before, event)],
   DemandWithdrawn: (before, event) => [intendedFact(before, event)],
-  DemandClosed: noFacts,
-  PoolProgressTold: noFacts,
-  BaselineDeclared: noFacts,
-  BaselineRejected: noFacts,
   BaselineVerified: (_before, { data }) => {
     const { baselineId: baseline, basis } = data;
     return [purchaseFact(data, { fact: 'baselineLocked', baseline, basis, class: baselineClass[basis] })];
   },
-  SuppliersInvited: noFacts,
-  InvitationApproved: noFacts,
-  InvitationWithdrawn: noFacts,
-  BidderAnswered: noFacts,
-  BidLinksSent: noFacts,
-  SuppliersReminded: noFacts,
-  BidOpeningAgreed: noFacts,
-  NoBidReceived: noFacts,
-  PaperBidEntered: noFacts,
-  PaperBidConfirmed: noFacts,
-  PaperBidRejected: noFacts,
-  OfferRecorded: noFacts,
-  OfferExpired: noFacts,
-  AwardProposed: noFacts,
-  AwardApproved: noFacts,
-  AwardRejected: noFacts,
-  AwardWithdrawn: noFacts,
-  ConflictOfInterestStated: noFacts,
-  ConflictOfInterestEnded: noFacts,
   CommitmentMade: committedFacts,
   CommitmentWithdrawn: endedCommitmentFacts,
   CommitmentReleased: endedCommitmentFacts,
@@ -58,32 +32,60 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
     ...(before.demands.has(event.data.enterpriseId) ? [intendedFact(before, event)] : []),
     ...(before.commitments.has(event.data.enterpriseId) ? endedCommitmentFacts(before, event) : []),
   ],
-  CommitmentsClosed: noFacts,
-  PrepaymentChanged: noFacts,
-  PurchaseConfirmed: noFacts,
   MemberShareConfirmed: (before, { data: { enterpriseId, quantity, cost } }) =>
     savingFacts(before, 'CONTRACTED', enterpriseId, quantity, cost),
   PurchaseFailed: calledOffFacts,
-  DeliveryRecorded: noFacts,
-  DeliveryInspected: noFacts,
-  InspectionWithdrawn: noFacts,
-  DeliveryCompleted: noFacts,
   // A member that received nothing lost its contracted saving, so its realised saving is zero.
   MemberDeliveryShared: (before, { data: { enterpriseId, quantity } }) =>
     quantity.value === '0' ? zeroSavingFacts(before, enterpriseId, 'REALISED') : [],
-  HandOutRecorded: noFacts,
-  HandOutApproved: noFacts,
-  HandOutRejected: noFacts,
-  InvoiceRecorded: noFacts,
-  InvoiceApproved: noFacts,
-  InvoiceQuestioned: noFacts,
-  InvoiceVoided: noFacts,
   CostsAllocated: tieFacts,
   MemberCostAllocated: realisedFacts,
-  SettlementRecorded: noFacts,
-  BulkPurchaseClosed: noFacts,
-  BulkPurchaseReopened: noFacts,
   BulkPurchaseCancelled: calledOffFacts,
+  ...withoutFacts(
+    'BulkPurchaseOpened',
+    'TermsChanged',
+    'TitleCorrected',
+    'DemandClosed',
+    'PoolProgressTold',
+    'BaselineDeclared',
+    'BaselineRejected',
+    'SuppliersInvited',
+    'InvitationApproved',
+    'InvitationWithdrawn',
+    'BidderAnswered',
+    'BidLinksSent',
+    'SuppliersReminded',
+    'BidOpeningAgreed',
+    'NoBidReceived',
+    'PaperBidEntered',
+    'PaperBidConfirmed',
+    'PaperBidRejected',
+    'OfferRecorded',
+    'OfferExpired',
+    'AwardProposed',
+    'AwardApproved',
+    'AwardRejected',
+    'AwardWithdrawn',
+    'ConflictOfInterestStated',
+    'ConflictOfInterestEnded',
+    'CommitmentsClosed',
+    'PrepaymentChanged',
+    'PurchaseConfirmed',
+    'DeliveryRecorded',
+    'DeliveryInspected',
+    'InspectionWithdrawn',
+    'DeliveryCompleted',
+    'HandOutRecorded',
+    'HandOutApproved',
+    'HandOutRejected',
+    'InvoiceRecorded',
+    'InvoiceApproved',
+    'InvoiceQuestioned',
+    'InvoiceVoided',
+    'SettlementRecorded',
+    'BulkPurchaseClosed',
+    'BulkPurchaseReopened',
+  ),
 };
 
 interface OfPurchase {

@@ -10,7 +10,7 @@ import {
   type SavingStage,
 } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
-import { noFacts, type FactTable } from '../../framework/fact-table';
+import { withoutFacts, type FactTable } from '../../framework/fact-table';
 import type { CampaignEvent } from './events';
 import type { CampaignState } from './state';
 
@@ -22,17 +22,10 @@ const standalone = { basis: 'STANDALONE', class: 'HARD' } as const;
  * gives follows from the events of its funding.
  */
 export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
-  CampaignOpened: noFacts,
-  TitleCorrected: noFacts,
-  CampaignBudgetProposed: noFacts,
   CampaignBudgetApproved: (_before, { data: { campaignId: id, lines } }) =>
     lines.some(({ alone }) => alone)
       ? [{ fact: 'baselineLocked', baseline: id, ...standalone, action: { kind: 'campaign', id } }]
       : [],
-  CampaignBudgetRejected: noFacts,
-  CampaignCostRecorded: noFacts,
-  CampaignCostApproved: noFacts,
-  CampaignCostVoided: noFacts,
   CampaignSalesReported: (before, { data: { enterpriseId, amount } }) => {
     const { campaignId, sales } = requireExisting(before);
     const { verifiedIn } = sales.get(enterpriseId) ?? {};
@@ -64,6 +57,15 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
       subsidy,
     }));
   },
+  ...withoutFacts(
+    'CampaignOpened',
+    'TitleCorrected',
+    'CampaignBudgetProposed',
+    'CampaignBudgetRejected',
+    'CampaignCostRecorded',
+    'CampaignCostApproved',
+    'CampaignCostVoided',
+  ),
 };
 
 const verifiedFactId = (event: EventId): string => `${event}/verified`;

@@ -1,6 +1,6 @@
 import { money, type NewFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
-import { noFacts, type FactTable } from '../../framework/fact-table';
+import { withoutFacts, type FactTable } from '../../framework/fact-table';
 import type { ConsortiumEvent } from './events';
 import type { ConsortiumState } from './state/consortium';
 
@@ -11,17 +11,9 @@ const kind = 'consortium';
  * computed from facts. Membership, meetings and votes count neither as participation nor as acting together.
  */
 export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
-  ConsortiumProposed: noFacts,
-  TitleCorrected: noFacts,
-  StatutesChanged: noFacts,
   StatutesSigned: (_before, { data: { consortiumId: id, enterpriseId: enterprise } }) => [
     { fact: 'responded', enterprise, response: 'JOINED', action: { kind, id } },
   ],
-  SignatureWithdrawn: noFacts,
-  SignatureLapsed: noFacts,
-  ShareTransferAgreed: noFacts,
-  ConsortiumFounded: noFacts,
-  ConsortiumRegistered: noFacts,
   /** Nobody owes anything for the shares any more. This withdraws the commitments that SharesIssued made. */
   ConsortiumAbandoned: (before, { data: { consortiumId: id, charges } }) =>
     charges.map(({ enterpriseId: enterprise, chargeId }): NewFact => {
@@ -34,33 +26,43 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
     value
       ? [{ fact: 'committed', enterprise, value, binding: true, action: { kind, id }, id: `${chargeId}/committed` }]
       : [],
-  SharesPaid: noFacts,
-  SharesTransferred: noFacts,
-  LeaveAnnounced: noFacts,
-  LeaveWithdrawn: noFacts,
-  SharesRedeemed: noFacts,
-  RedemptionCorrected: noFacts,
-  AccountsApproved: noFacts,
-  NetAssetsNoted: noFacts,
-  DecisionTaken: noFacts,
-  DividendShared: noFacts,
-  LoanReceived: noFacts,
-  RelationRecorded: noFacts,
-  GuaranteeIssued: noFacts,
-  GuaranteedDebtRecorded: noFacts,
-  GuaranteeCalled: noFacts,
-  GuaranteeRecovered: noFacts,
-  OfficerElected: noFacts,
-  OfficerDismissed: noFacts,
-  ConsortiumDissolved: noFacts,
-  MeetingCalled: noFacts,
-  MeetingCancelled: noFacts,
-  MeetingOpened: noFacts,
-  ProxyGiven: noFacts,
-  BallotCast: noFacts,
-  VotesReported: noFacts,
-  ReportRejected: noFacts,
-  ReportConfirmed: noFacts,
-  VotesCounted: noFacts,
-  MinutesRecorded: noFacts,
+  ...withoutFacts(
+    'ConsortiumProposed',
+    'TitleCorrected',
+    'StatutesChanged',
+    'SignatureWithdrawn',
+    'SignatureLapsed',
+    'ShareTransferAgreed',
+    'ConsortiumFounded',
+    'ConsortiumRegistered',
+    'SharesPaid',
+    'SharesTransferred',
+    'LeaveAnnounced',
+    'LeaveWithdrawn',
+    'SharesRedeemed',
+    'RedemptionCorrected',
+    'AccountsApproved',
+    'NetAssetsNoted',
+    'DecisionTaken',
+    'DividendShared',
+    'LoanReceived',
+    'RelationRecorded',
+    'GuaranteeIssued',
+    'GuaranteedDebtRecorded',
+    'GuaranteeCalled',
+    'GuaranteeRecovered',
+    'OfficerElected',
+    'OfficerDismissed',
+    'ConsortiumDissolved',
+    'MeetingCalled',
+    'MeetingCancelled',
+    'MeetingOpened',
+    'ProxyGiven',
+    'BallotCast',
+    'VotesReported',
+    'ReportRejected',
+    'ReportConfirmed',
+    'VotesCounted',
+    'MinutesRecorded',
+  ),
 };

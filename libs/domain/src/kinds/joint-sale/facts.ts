@@ -12,7 +12,7 @@ import {
   type SavingStage,
 } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
-import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
+import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import type { JointSaleEvent, PriceList } from './events';
 import { isComplete } from './phase';
 import { findBindingPromises, participants, noPrices, totalOf, worthOf } from './rules';
@@ -44,10 +44,6 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
       ...(sale.proposed ? [gainFact(nothing, 'ESTIMATED'), ...gainFacts(sale, sale.proposed, 'ESTIMATED')] : []),
     ];
   },
-  TitleCorrected: noFacts,
-  PoolProgressTold: noFacts,
-  SaleOfferRecorded: noFacts,
-  GatePricesNoted: noFacts,
   SaleContractProposed: estimatedGains,
   SaleContractRejected: estimatedGains,
   SaleContracted: commitmentFacts,
@@ -59,8 +55,6 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   SaleHandOverEnded: (_before, event, sale) =>
     [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
   SalePromiseExcused: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
-  SaleLotSent: noFacts,
-  SaleLotJudged: noFacts,
   SaleCostRecorded: (_before, _event, sale) => gainsAfterCosts(sale),
   SaleProceedsShared: (before, { data }) => {
     const parties = new Set([...requireExisting(before).deliveries.values()].map(({ enterpriseId }) => enterpriseId));
@@ -74,6 +68,14 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
       ? [...sale.credits.values()].flatMap(({ share }) => (share ? [gainFact(share, 'VERIFIED')] : []))
       : [],
   SaleSettlementRecorded: withdrawnOrRestoredGains,
+  ...withoutFacts(
+    'TitleCorrected',
+    'PoolProgressTold',
+    'SaleOfferRecorded',
+    'GatePricesNoted',
+    'SaleLotSent',
+    'SaleLotJudged',
+  ),
 };
 
 const saleFact = ({ saleId: id }: { readonly saleId: string }, fact: FactWithoutAction): NewFact => ({

@@ -1,7 +1,7 @@
 // The facts that follow from the events of rounds. The indicators are computed from facts.
 import { money, type EnterpriseId, type NewFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
-import { noFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
+import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import { baselineClass } from '../../parts/baseline';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type AgreementState } from './agreement/state';
@@ -41,43 +41,45 @@ function savingFacts(round: Round, { enterpriseId: enterprise, sums }: RoundData
 }
 
 export const roundFacts: FactTable<RoundState, RoundEvent> = {
-  OrderRoundOpened: noFacts,
-  TitleCorrected: noFacts,
-  RoundDeadlineChanged: noFacts,
-  RoundCollectionChanged: noFacts,
-  PhoneOrderRecorded: noFacts,
-  PhoneOrderTold: noFacts,
   BasketSet: committedFacts,
   BasketDropped: committedFacts,
   BasketLeftOut: committedFacts,
-  PoolProgressTold: noFacts,
-  BasketsClosed: noFacts,
-  RoundOrderPlaced: noFacts,
-  ArticleAllotted: noFacts,
-  OrderRoundCancelled: noFacts,
-  OrderRoundFailed: noFacts,
-  RoundReceiptRecorded: noFacts,
-  RoundGoodsHandedOut: noFacts,
-  RoundEmptiesReturned: noFacts,
-  RoundInvoiceRecorded: noFacts,
-  RoundInvoiceApproved: noFacts,
-  RoundInvoiceVoided: noFacts,
   // A tie connects the members that took goods. It is stated once, with the first invoices.
   RoundBilled: (_before, { data: { members } }, round) =>
     round.bills.isEmpty() && members.length > 0
       ? [roundFact(round, { fact: 'tie', parties: members.map(({ enterpriseId }) => enterpriseId) })]
       : [],
   RoundMemberBilled: (before, { data }) => savingFacts(requireExisting(before), data),
-  RoundBillingFinished: noFacts,
+  ...withoutFacts(
+    'OrderRoundOpened',
+    'TitleCorrected',
+    'RoundDeadlineChanged',
+    'RoundCollectionChanged',
+    'PhoneOrderRecorded',
+    'PhoneOrderTold',
+    'PoolProgressTold',
+    'BasketsClosed',
+    'RoundOrderPlaced',
+    'ArticleAllotted',
+    'OrderRoundCancelled',
+    'OrderRoundFailed',
+    'RoundReceiptRecorded',
+    'RoundGoodsHandedOut',
+    'RoundEmptiesReturned',
+    'RoundInvoiceRecorded',
+    'RoundInvoiceApproved',
+    'RoundInvoiceVoided',
+    'RoundBillingFinished',
+  ),
 };
 
-export const agreementFacts: FactTable<AgreementState, AgreementEvent> = {
-  SupplyTermsProposed: noFacts,
-  SupplyTermsApproved: noFacts,
-  SupplyTermsRejected: noFacts,
-  SupplyTermsLapsed: noFacts,
-  SupplyAgreementEnded: noFacts,
-  SupplierInterestStated: noFacts,
-  SupplierInterestEnded: noFacts,
-  RoundOrderCounted: noFacts,
-};
+export const agreementFacts: FactTable<AgreementState, AgreementEvent> = withoutFacts(
+  'SupplyTermsProposed',
+  'SupplyTermsApproved',
+  'SupplyTermsRejected',
+  'SupplyTermsLapsed',
+  'SupplyAgreementEnded',
+  'SupplierInterestStated',
+  'SupplierInterestEnded',
+  'RoundOrderCounted',
+);

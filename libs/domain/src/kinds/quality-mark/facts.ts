@@ -1,16 +1,16 @@
-import { noFacts, type FactTable } from '../../framework/fact-table';
+import { withoutFacts, type FactTable } from '../../framework/fact-table';
 import type { QualityMarkEvent } from './events';
 import type { QualityMarkState } from './state';
 
 /** Participation, savings and reliability are computed from facts. Quality marks do not affect them. */
-export const qualityMarkFacts: FactTable<QualityMarkState, QualityMarkEvent> = {
-  QualityMarkSetUp: noFacts,
-  MarkCriteriaChanged: noFacts,
-  MarkAppliedFor: noFacts,
-  MarkGivenUp: noFacts,
-  MarkApplicationLapsed: noFacts,
-  MarkAudited: noFacts,
-  MarkNoticeAnswered: noFacts,
-  MarkLicenceDecided: noFacts,
-  MarkDecisionTurnedDown: noFacts,
-};
+export const qualityMarkFacts: FactTable<QualityMarkState, QualityMarkEvent> = withoutFacts(
+  'QualityMarkSetUp',
+  'MarkCriteriaChanged',
+  'MarkAppliedFor',
+  'MarkGivenUp',
+  'MarkApplicationLapsed',
+  'MarkAudited',
+  'MarkNoticeAnswered',
+  'MarkLicenceDecided',
+  'MarkDecisionTurnedDown',
+);

@@ -1,6 +1,6 @@
 import type { EnterpriseId, NewFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
-import { noFacts, type FactTable } from '../../framework/fact-table';
+import { noFacts, withoutFacts, type FactTable } from '../../framework/fact-table';
 import { forJoinEvents } from '../duplicates/state';
 import type { EnterpriseState } from './state';
 import type { EnterpriseEvent } from './events';
@@ -9,18 +9,20 @@ import { mapValues } from 'es-toolkit';
 
 /** Who was a member, and when. Participation is measured against the members. */
 export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
-  EnterpriseRegistered: noFacts,
   MemberAdmitted: (before, { data }) => membershipFacts(before, data.enterpriseId, true),
   MembershipEnded: (before, { data }) => membershipFacts(before, data.enterpriseId, false),
-  DelegateAppointed: noFacts,
-  MandateConfirmed: noFacts,
-  MandateEnded: noFacts,
-  MandateMoved: noFacts,
   ...forJoinEvents(noFacts),
   ...mapValues(correctionFolds, () => noFacts),
-  PlotLocated: noFacts,
-  EntryCorrected: noFacts,
-  EntryErased: noFacts,
+  ...withoutFacts(
+    'EnterpriseRegistered',
+    'DelegateAppointed',
+    'MandateConfirmed',
+    'MandateEnded',
+    'MandateMoved',
+    'PlotLocated',
+    'EntryCorrected',
+    'EntryErased',
+  ),
 };
 
 /**
